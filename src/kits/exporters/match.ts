@@ -13,6 +13,20 @@ export interface Match {
   readonly endpoint?: Endpoint | undefined
 }
 
+/**
+ * Whether `other` needs a route before that of `own`, which would otherwise take its requests. Of two overlapping paths,
+ * the one with the first literal segment wins: `/items/export` precedes `/items/*`. Methods only decide between equal
+ * paths, because NGINX does not match them.
+ */
+export function takesPrecedence(other: Endpoint, own: Endpoint): boolean {
+  if (other.path === own.path) return other.method !== undefined && own.method === undefined
+  const ownSegments = own.path.split('/')
+  const otherSegments = other.path.split('/')
+  if (ownSegments.length !== otherSegments.length) return false
+  const differences = ownSegments.map((segment, index) => [segment, otherSegments[index]]).filter(([a, b]) => a !== b)
+  return differences.every((pair) => pair.includes('*')) && differences[0]![0] === '*'
+}
+
 /** Returns a regular expression for a path with wildcards, and undefined for an exact path. */
 const patternOf = ({ path }: Endpoint): string | undefined =>
   path.includes('*') ? path.replaceAll('.', '[.]').replaceAll('*', '[^/]+') : undefined

@@ -1,6 +1,5 @@
 import { applicable } from '../../formats/export.ts'
-import type { Cluster } from '../../kits/exporters/cluster.ts'
-import type { Endpoint } from '../../kits/exporters/match.ts'
+import { type Endpoint, takesPrecedence } from '../../kits/exporters/match.ts'
 import type { RetryPolicy } from '../../kits/exporters/retry/policy.ts'
 import type { OperationSpec } from '../format/types.ts'
 import type { Plan } from '../model/plan.ts'
@@ -33,20 +32,38 @@ function listNeighbours({ edges }: Plan, edge: Edge): Readonly<Record<'own' | 'f
   }
 }
 
-/**
- * Lists the operations whose paths a route needs to identify a call: the called operation or, for a call to the default
- * operation, the named operations that the same caller requests and that the route must exclude.
- */
-function listMatched(plan: Plan, edge: Edge): readonly OperationSpec[] {
-  const edges = operationOf(plan, edge) ? [edge] : listNeighbours(plan, edge).own
-  return [...new Set(edges.flatMap((each) => operationOf(plan, each) ?? []))]
+/** Lists the called service's other operations whose endpoints have a relation to that of the called one. */
+function listSiblings(
+  plan: Plan,
+  edge: Edge,
+  relation: (other: Endpoint, own: Endpoint) => boolean,
+): readonly OperationSpec[] {
+  const own = operationOf(plan, edge)
+  const { operations = [] } = plan.spec.services[edge.to]!
+  return operations.filter((other) => own && other !== own && relation(endpointOf(other), endpointOf(own)))
 }
 
-/** A caller's calls to one host share their connections, so connecting may take as long as the longest timeout. */
-export function clusterScopeOf(plan: Plan, edge: Edge): Pick<Cluster, 'caller' | 'connectTimeout'> {
+/**
+ * Lists the operations that a call's route must exclude: those with a more specific path or, for a call to the default
+ * operation, the named operations that the same caller requests.
+ */
+function listExempt(plan: Plan, edge: Edge): readonly OperationSpec[] {
+  if (operationOf(plan, edge)) return listSiblings(plan, edge, takesPrecedence)
+  return [...new Set(listNeighbours(plan, edge).own.flatMap((other) => operationOf(plan, other) ?? []))]
+}
+
+/**
+ * A caller's calls to one host share a cluster. Connecting may take as long as their longest timeout, and a call without
+ * a retry budget keeps another's, so that applying its file does not remove that budget.
+ */
+export function clusterScopeOf(plan: Plan, edge: Edge): Pick<RetryPolicy, 'budget' | 'caller' | 'connectTimeout'> {
   const { foreign, own } = listNeighbours(plan, edge)
-  const timeouts = [edge, ...own].map((each) => Math.ceil(edgeSpec(plan.spec, each).timeout) || Infinity)
-  return { caller: foreign[0] && callerOf(plan, edge), connectTimeout: Math.max(...timeouts) }
+  const calls = [edge, ...own].map((each) => edgeSpec(plan.spec, each))
+  return {
+    caller: foreign[0] && callerOf(plan, edge),
+    connectTimeout: Math.max(...calls.map(({ timeout }) => Math.ceil(timeout) || Infinity)),
+    budget: calls.flatMap(({ retry }) => retry?.budget ?? [])[0] ?? 'none',
+  }
 }
 
 /**
@@ -62,7 +79,7 @@ export function routeScopeOf(plan: Plan, edge: Edge): Pick<RetryPolicy, 'match' 
     match: operation || (caller && foreign[0]) ? { caller, endpoint: operation && endpointOf(operation) } : undefined,
     except: [
       ...[...otherCallers].map((other) => ({ caller: other })),
-      ...(operation ? [] : listMatched(plan, edge)).map((other) => ({ endpoint: endpointOf(other) })),
+      ...listExempt(plan, edge).map((other) => ({ endpoint: endpointOf(other) })),
     ],
   }
 }
@@ -75,7 +92,7 @@ export function clusterLimitations(plan: Plan, edge: Edge, format: string): read
     own[0] &&
       format !== 'nginx' &&
       `This caller’s calls to ${host} share one balancer, ` +
-        'connect timeout and outlier detection. The simulation keeps them apart.',
+        'connect timeout, retry budget and outlier detection. The simulation keeps them apart.',
     format === 'istio' &&
       foreign[0] &&
       !callerOf(plan, edge) &&
@@ -85,7 +102,8 @@ export function clusterLimitations(plan: Plan, edge: Edge, format: string): read
 
 /** Lists what a proxy's route cannot tell apart, and the paths that it assumes. */
 export function routeLimitations(plan: Plan, edge: Edge, format: string): readonly string[] {
-  const matched = listMatched(plan, edge)
+  const matched = [operationOf(plan, edge) ?? [], listExempt(plan, edge)].flat()
+  const [twin] = listSiblings(plan, edge, (other, own) => other.path === own.path && other.method === own.method)
   const assumed = matched.filter(({ label = '' }) => !ENDPOINT.test(label)).map((own) => endpointOf(own).path)
   const isDefaultRoute = format === 'envoy' && !operationOf(plan, edge)
   return applicable(
@@ -96,6 +114,7 @@ export function routeLimitations(plan: Plan, edge: Edge, format: string): readon
     format === 'nginx' &&
       matched.some((own) => endpointOf(own).method) &&
       'A location applies to every method of its path.',
+    twin && `This route also matches the operation ${twin.name}. Narrow its path to tell them apart.`,
     listNeighbours(plan, edge).own.some(({ operation }) => operation === edge.operation) &&
       'The caller has another call to this operation. A proxy cannot tell them apart, so this file applies to both.',
   )

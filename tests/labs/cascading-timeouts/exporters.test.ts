@@ -29,6 +29,16 @@ test('Istio retries the simulated failures with the simulated backoff', () => {
   )
 })
 
+test.each([
+  ['envoy', /retryBudget:.*percent: 20\n/s],
+  ['maxRetries', /connectionPool:.*http:\s+maxRetries: 3\n/s],
+])('Istio expresses the budget “%s”', (budget, fields) => {
+  expect(exported('istio', { retryAttempts: 1, budget })).toMatchObject({
+    text: expect.stringMatching(fields),
+    limitations: [],
+  })
+})
+
 test('resilience4j expresses a 50–100 ms backoff as 75 ms ± 33%', () => {
   expect(exported('resilience4j', { retryAttempts: 3 }).text).toMatch(/waitDuration: 75ms.*randomizedWaitFactor: 0.33/s)
 })
@@ -63,7 +73,7 @@ test.each([
 
 test.each([
   ['envoy', { retryAttempts: 1, budget: 'grpc' }, 'retry budget'],
-  ['istio', { retryAttempts: 1, budget: 'envoy' }, 'retry budget'],
+  ['istio', { retryAttempts: 1, budget: 'grpc' }, 'retry budget'],
   ['grpc', { retryAttempts: 1 }, 'retries after a timeout'],
   ['grpc', { begins: 'canFinish' }, 'deadline checks'],
   ['istio', { hedgeAfter: 150 }, 'hedging'],

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { exporterOf } from '../../labs/exporting.ts'
@@ -11,7 +11,7 @@ queues: { email_jobs: { consumer: mail, rate: 1 }, "On": { consumer: mail, rate:
 services:
   a:
     calls:
-      fast: { to: b, operation: get, timeout: 50ms, retry: { attempts: 2 }, outlierDetection: {}, breaker: {} }
+      fast: { to: b, operation: get, timeout: 50ms, retry: { attempts: 2, budget: 10% }, outlierDetection: {}, breaker: {} }
       slow: { to: b, operation: report, timeout: 20s }
       b: { timeout: 1s }
   b:
@@ -38,6 +38,72 @@ test('an operation’s timeout applies only to its path and its caller', () => {
   expect(exported('a.calls.fast.retry.envoy').text).toContain('match: { safe_regex: { regex: "/items/[^/]+" }')
   expect(exported('a.calls.slow.retry.nginx').text).toMatch(/Replace \/report.*location = \/report \{.*location \/ \{/s)
 })
+
+describe('two operations of one service', () => {
+  const exportFirst = (format: string, first: string, second: string) =>
+    exporterOf(
+      compile(`
+traffic: { to: a, rate: 5 }
+services:
+  a: { calls: { b: { operation: first, timeout: 50ms } } }
+  b: { operations: { first: { label: "${first}" }, second: { label: "${second}" } } }
+`),
+    )(`a.calls.b.retry.${format}`)
+
+  test.each([
+    ['GET /items/{id}', 'GET /items/export', ['= /items/export', '~ ^/items/[^/]+$']],
+    ['GET /items/{id}', 'POST /items/export', ['= /items/export', '~ ^/items/[^/]+$']],
+    ['/{shop}/{id}', '/{shop}/export', ['~ ^/[^/]+/export$', '~ ^/[^/]+/[^/]+$']],
+    ['/{shop}/export', '/items/{id}', ['~ ^/items/[^/]+$', '~ ^/[^/]+/export$']],
+    ['/items/{id}', '/{shop}/export', ['~ ^/items/[^/]+$']],
+    ['/items/export', '/items/{id}', ['= /items/export']],
+    ['/items/{id}', '/items/export/all', ['~ ^/items/[^/]+$']],
+    ['/{shop}/items', '/main/users', ['~ ^/[^/]+/items$']],
+    ['/items', 'POST /items', ['= /items']],
+  ])('NGINX routes %s beside %s with the locations %j', (first, second, locations) => {
+    expect(exportFirst('nginx', first, second).text.match(/(?<=^ {2}location ).*?(?= \{)/gm)).toEqual([
+      ...locations,
+      '/',
+    ])
+  })
+
+  test.each(['GET /items/{id}', '/items/export'])('Istio and Envoy exempt GET /items/export from %s', (label) => {
+    const documents = (format: string) =>
+      parseAllDocuments(exportFirst(format, label, 'GET /items/export').text).map((own) => own.toJS())
+    const { http } = documents('istio')[0].spec
+    expect(http[0]).toEqual({ match: [{ uri: { exact: '/items/export' }, method: { exact: 'GET' } }], route })
+    expect(http[1].timeout).toBe('0.05s')
+    const [exempt, own] = documents('envoy')
+    expect([exempt.match.path, exempt.route, own.route.timeout]).toEqual(['/items/export', { cluster: 'b' }, '0.05s'])
+  })
+
+  test('a file warns if their routes are the same', () => {
+    expect(exportFirst('istio', '/files/{id}.json', '/files/{id}.zip').limitations.join()).toContain(
+      'also matches the operation second',
+    )
+  })
+})
+
+test.each(['retry', 'breaker', 'outlierDetection'])('%s in Istio says how to keep an existing rule', (mechanism) => {
+  const { text } = exported(`a.calls.fast.${mechanism}.istio`)
+  expect(text).toMatch(/replaces any general DestinationRule of b.*Copy that rule’s subsets and trafficPolicy/s)
+  expect(text).not.toContain('merge this into it')
+  const onlyCaller = compile(
+    'traffic: { to: a, rate: 1 }\nservices: { a: { calls: { b: { retry: {}, breaker: {}, outlierDetection: {} } } }, b: {} }',
+  )
+  const general = exporterOf(onlyCaller)(`a.calls.b.${mechanism}.istio`).text
+  expect(general).toContain('merge this into it')
+  expect(general).not.toMatch(/workloadSelector|retryBudget/)
+})
+
+test.each(['fast.retry', 'fast.breaker', 'fast.outlierDetection', 'slow.retry'])(
+  'the DestinationRule of %s keeps the retry budget',
+  (path) => {
+    const key = `a.calls.${path}.istio`
+    expect(specs(key).at(-1).trafficPolicy.retryBudget).toEqual({ percent: 10, minRetryConcurrency: 3 })
+    expect(exported(key).limitations.join()).not.toContain('cannot express the simulated retry budget')
+  },
+)
 
 test('a default operation exempts the named ones, and clients exempt the services', () => {
   expect(specs('a.calls.b.retry.istio')[0].http.map(({ timeout }: { timeout?: string }) => timeout)).toEqual([

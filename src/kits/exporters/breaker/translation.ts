@@ -28,7 +28,7 @@ export interface BreakerExportSettings extends BreakerSettings, BreakerOptions {
   readonly callers?: number
   readonly hosts?: number
   readonly balancer?: Balancer
-  readonly cluster?: Pick<Cluster, 'caller' | 'connectTimeout'>
+  readonly cluster?: Pick<Cluster, 'budget' | 'caller' | 'connectTimeout'>
 }
 
 /** A trip rule expressed as a failure rate over a window, with notes on any approximation. */

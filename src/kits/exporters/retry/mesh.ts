@@ -58,12 +58,24 @@ function retryLimit({ budget }: RetryPolicy): string {
   return `retry_budget:\n        budget_percent: { value: ${formatDecimal(100 * budget)} }\n        min_retry_concurrency: 3`
 }
 
+/** Envoy takes the first route that matches, so the exceptions to a path precede it. */
+function exemptEnvoyRoutes({ except = [], match }: RetryPolicy, cluster: string): readonly string[] {
+  const endpoints = match?.endpoint ? except.flatMap(({ endpoint }) => endpoint ?? []) : []
+  return endpoints.flatMap((endpoint) => [
+    '# Keep this more specific route first. It has the default timeout of 15 s, so use your own if you have one.',
+    `match: ${formatEnvoyMatch(endpoint)}`,
+    `route: { cluster: ${cluster} }`,
+    '---',
+  ])
+}
+
 /** Exports an Envoy route and its cluster. */
 export function exportEnvoyRetry(policy: RetryPolicy, name = 'next'): string {
   const { backoff, match, retries, summary, timeout, totalTimeout } = policy
   const { on, codes } = conditionsOf(policy)
   return fileText([
     ...formatComments('#', [...summary, methodNote(policy), jitterNote(policy)]),
+    ...exemptEnvoyRoutes(policy, name),
     match?.endpoint && `match: ${formatEnvoyMatch(match.endpoint)}`,
     'route:',
     `  cluster: ${name}`,
@@ -111,7 +123,7 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
       : ['    - route:']),
     `        - destination: { host: ${name} }`,
   ]
-  const needsRule = timeout < Infinity || balancer !== undefined
+  const needsRule = timeout < Infinity || balancer !== undefined || policy.budget !== 'none'
   return fileText([
     ...formatComments('#', [
       ...summary,
@@ -119,6 +131,7 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
       methodNote(policy),
       jitterNote(policy),
       (match ?? except[0]) && 'A host has one VirtualService. Merge the routes of its other calls into this one.',
+      except[0] && 'The first matching route applies, so put the routes of exempt requests at the top.',
       match?.caller && 'sourceLabels must be labels of the calling pods.',
     ]),
     'apiVersion: networking.istio.io/v1',
@@ -141,12 +154,6 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
         ]
       : []),
     ...(match ? [OTHER_REQUESTS, ...route([])] : []),
-    ...(needsRule
-      ? [
-          '---',
-          '# A host has one trafficPolicy. If it already has a DestinationRule, as for a breaker, merge this into it.',
-          ...destinationRuleLines(policy, name),
-        ]
-      : []),
+    ...(needsRule ? ['---', ...destinationRuleLines(policy, name)] : []),
   ])
 }

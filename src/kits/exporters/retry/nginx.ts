@@ -25,9 +25,12 @@ export function exportNginxRetry(policy: RetryPolicy, name = 'next'): string {
   )
   const servers = serverLines(policy)
   const method = balancer && nginxBalancers[balancer]
-  const others = match?.endpoint
-    ? ['/']
-    : except.flatMap(({ endpoint }) => (endpoint ? formatNginxLocation(endpoint) : []))
+  const location = match?.endpoint ? formatNginxLocation(match.endpoint) : '/'
+  const exempt = new Set(except.flatMap(({ endpoint }) => (endpoint ? formatNginxLocation(endpoint) : [])))
+  // Operations that differ only in their method share a location.
+  exempt.delete(location)
+  const withDefaults = (other: string): string =>
+    `  location ${other} { proxy_pass http://${name}; } # keeps the defaults`
   const limit = timeout < Infinity ? `${timeout}ms` : MAX_TIMEOUT
   return fileText([
     ...formatComments('#', [
@@ -42,16 +45,16 @@ export function exportNginxRetry(policy: RetryPolicy, name = 'next'): string {
     ...servers,
     '}',
     'server {',
-    `  location ${match?.endpoint ? formatNginxLocation(match.endpoint) : '/'} {`,
+    // NGINX takes the first regular expression that matches.
+    ...[...exempt].map(withDefaults),
+    `  location ${location} {`,
     `    proxy_pass http://${name};`,
     ...['connect', 'send', 'read'].map((phase) => `    proxy_${phase}_timeout ${limit};`),
     `    proxy_next_upstream ${retries > 0 && conditions.length > 0 ? conditions.join(' ') : 'off'};`,
     `    proxy_next_upstream_tries ${retries + 1};`,
     totalTimeout < Infinity ? `    proxy_next_upstream_timeout ${totalTimeout}ms;` : undefined,
     '  }',
-    ...[...new Set(others)].map(
-      (location) => `  location ${location} { proxy_pass http://${name}; } # keeps the defaults`,
-    ),
+    match?.endpoint && withDefaults('/'),
     '}',
   ])
 }

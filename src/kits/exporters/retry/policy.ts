@@ -1,7 +1,7 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import { exponentialDelay } from '../../../engines/backoff.ts'
 import { applicable } from '../../../formats/export.ts'
-import type { Cluster } from '../cluster.ts'
+import type { Cluster, RetryLimit } from '../cluster.ts'
 import type { Match } from '../match.ts'
 
 /** A delay that doubles from `base` up to `max`, and is then scaled by a random factor from `low` to `high`. */
@@ -27,13 +27,12 @@ export interface RetryPolicy extends Cluster {
   readonly retriesRateLimited?: boolean | undefined
   readonly backoff: Backoff
   readonly cancels: boolean
-  /** Retries per request, no limit, or a budget that allows almost no retries in an outage. */
-  readonly budget: number | 'none' | 'minimal'
+  readonly budget: RetryLimit
   /** Replicas of the called service, if known. */
   readonly hosts?: number
   /** The requests that the policy applies to, unless it applies to all of the host's. */
   readonly match?: Match | undefined
-  /** The requests among those that it does not apply to. */
+  /** The requests that are exempt from the policy. Their routes come first. */
   readonly except?: readonly Match[]
 }
 

@@ -38,8 +38,12 @@ interface Capabilities {
 
 const common = ['cancellation', 'timeoutRetries', 'conditions'] as const
 
-const envoyLimitations = ({ retryConnect, retryTimeouts }: ChainParams): readonly string[] =>
-  applicable(retryTimeouts && !retryConnect && 'The reset condition also retries failed connections.')
+const envoy: Capabilities = {
+  supports: [...common, 'totalTimeout'],
+  budgets: ['none', 'envoy', 'maxRetries'],
+  retryLimitations: ({ retryConnect, retryTimeouts }) =>
+    applicable(retryTimeouts && !retryConnect && 'The reset condition also retries failed connections.'),
+}
 
 const targets = {
   grpc: {
@@ -54,12 +58,8 @@ const targets = {
           'gRPC cannot combine hedging with retries, so this file makes 2 attempts.',
       ),
   },
-  envoy: {
-    supports: [...common, 'totalTimeout'],
-    budgets: ['none', 'envoy', 'maxRetries'],
-    retryLimitations: envoyLimitations,
-  },
-  istio: { supports: [...common, 'totalTimeout'], budgets: ['none'], retryLimitations: envoyLimitations },
+  envoy,
+  istio: envoy,
   resilience4j: { supports: ['cancellation', 'timeoutRetries'], budgets: ['none'] },
   finagle: {
     supports: common,

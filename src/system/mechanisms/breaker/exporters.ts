@@ -11,10 +11,8 @@ import type { Plan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'
 import { type Edge, edgeSpec } from '../../model/topology.ts'
 import { loadSetting } from '../closed-loop/settings.ts'
-import { attemptTimeout, failsOnRateLimit, routingLimitations } from '../retry/exporters.ts'
+import { attemptTimeout, failsOnRateLimit, isMesh, routingLimitations } from '../retry/exporters.ts'
 import { breakerOptionsOf, breakerSettingsOf } from './settings.ts'
-
-const isMesh = (format: string): boolean => format === 'envoy' || format === 'istio'
 
 function settingsOf(plan: Plan, edge: Edge): BreakerExportSettings {
   const call = edgeSpec(plan.spec, edge) as CallSpec

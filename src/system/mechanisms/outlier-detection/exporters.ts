@@ -9,7 +9,7 @@ import { type Edge, edgeSpec } from '../../model/topology.ts'
 import { attemptTimeout, routingLimitations } from '../retry/exporters.ts'
 import { planOutliers } from './state.ts'
 
-type Client = ClientSpec & Partial<CallSpec> & Pick<Cluster, 'caller' | 'connectTimeout'>
+type Client = ClientSpec & Partial<CallSpec> & Pick<Cluster, 'budget' | 'caller' | 'connectTimeout'>
 
 /** Istio cannot set `max_ejection_time`, so Envoy's default applies. */
 const ISTIO_MAX_EJECTION_TIME = 300_000

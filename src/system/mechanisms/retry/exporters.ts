@@ -26,6 +26,8 @@ type Client = ClientSpec & Partial<CallSpec>
 /** The shortest backoff of each kind of jitter, as a ratio of the longest. */
 const shortestDelays = { none: 1, equal: 0.5, full: 0 } as const
 
+export const isMesh = (format: string): boolean => format === 'envoy' || format === 'istio'
+
 export const attemptTimeout = ({ timeout }: ClientSpec): Millis => Math.ceil(timeout) || Infinity
 
 /** Whether a 429 counts as a failure, or undefined if the called service never sends one. */
@@ -77,7 +79,6 @@ function policyOf(plan: Plan, edge: Edge): RetryPolicy {
     retriesRateLimited: failsOnRateLimit(plan, edge),
     backoff: backoffOf(client),
     cancels: client.cancelOnTimeout,
-    budget: client.retry?.budget ?? 'none',
     hosts: replicasOf(plan.spec.services[edge.to]!),
     balancer: client.balancer,
     ...clusterScopeOf(plan, edge),
@@ -95,12 +96,12 @@ function listExpressed({ backoff, retries, timeout }: RetryPolicy, format: strin
     'timeout',
     'retry.attempts',
     format !== 'resilience4j' && 'operation',
-    format === 'envoy' && 'retry.budget',
+    isMesh(format) && 'retry.budget',
     format === 'resilience4j' ? timeout < Infinity && 'cancelOnTimeout' : 'balancer',
     retries > 0 && 'rateLimitResponse',
     ...((retries > 0 && ofRetries[format]) || []),
     // Envoy's jitter is always full.
-    backoff.low === 0 && (format === 'envoy' || format === 'istio') && 'retry.jitter',
+    backoff.low === 0 && isMesh(format) && 'retry.jitter',
   )
 }
 
@@ -137,7 +138,7 @@ export function routingLimitations(plan: Plan, edge: Edge, format: string): read
 function listLimitations(plan: Plan, edge: Edge, format: string): readonly string[] {
   const client: Client = edgeSpec(plan.spec, edge)
   const policy = policyOf(plan, edge)
-  const hasBudget = policy.retries > 0 && policy.budget !== 'none'
+  const hasBudget = policy.retries > 0 && client.retry?.budget !== undefined
   return applicable(
     client.timeout === 0 && format === 'nginx' && 'The simulated call has no timeout, which NGINX cannot express.',
     client.propagateDeadline && 'This file cannot express deadline propagation.',
@@ -146,7 +147,7 @@ function listLimitations(plan: Plan, edge: Edge, format: string): readonly strin
         'so the real caller must send its timeout. This file does not do that.',
     !keepsBackoff(policy, format) && 'The delays before retries differ from the simulated backoff and jitter.',
     hasBudget &&
-      (format === 'envoy'
+      (isMesh(format)
         ? 'Envoy’s retry budget limits concurrent retries, not retries per 10 s, so recovery from an outage will differ.'
         : 'This file cannot express the simulated retry budget, so recovery from an outage will differ.'),
     ...(format === 'resilience4j'
