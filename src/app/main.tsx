@@ -1,5 +1,6 @@
 import './styles.css'
 import { createRoot } from 'react-dom/client'
+import { getStepInterval } from '../view/motion.ts'
 import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
@@ -24,7 +25,7 @@ function start(): void {
   const root = document.getElementById('root')
   if (!root) throw new Error('the page has no root')
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
-  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call))
+  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), getStepInterval)
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   startRouter()

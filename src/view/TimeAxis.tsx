@@ -1,5 +1,6 @@
 import { CHARACTER_WIDTH } from '../base/time-ticks.ts'
 import type { Millis } from '../base/units.ts'
+import { useFrequentFrames } from './motion.ts'
 import { AXIS_RIGHT_MARGIN, computeTimeTicks, type TimeScale } from './time-scale.ts'
 import './timeline.css'
 
@@ -17,6 +18,7 @@ const LABEL_OVERHANG = AXIS_RIGHT_MARGIN - 2
 
 /** Draws full-height time ticks and a marker at the current time. */
 export function TimeAxis({ bottom, from, now, to, top, x }: TimeAxisProps) {
+  useFrequentFrames()
   return (
     <>
       {[...computeTimeTicks(from, to, x(to) - x(from)).entries()].map(([position, { at, text }]) => (

@@ -12,6 +12,7 @@ import { sections } from './sections.ts'
 const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds number] [--page] [--graph] [--sweep] [--ends [lab…]]
        npm run bench -- --against checkout [lab…]
        npm run bench -- --release checkout [visits] [start] [jobs]
+       npm run bench -- --playback checkout [route…]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --loading [route…]
        npm run bench -- --designs
@@ -52,6 +53,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --weak-points a screened search on 10 and 25 services, against the full search of another checkout
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --release this checkout against another: a visit among 100 services, the packaged CLI's start-up, and two jobs
+  --playback the main thread's CPU time and the frame rate during playback, against another built checkout
   --against the labs, or those named, against another checkout of this repository: a ratio for each`
 
 /** The measurements that a benchmark subprocess can run. */
@@ -105,6 +107,7 @@ const { values, positionals } = parseArgs({
     imports: { type: 'boolean', default: false },
     ends: { type: 'boolean', default: false },
     against: { type: 'string' },
+    playback: { type: 'string' },
     release: { type: 'string' },
     'round-trips': { type: 'string' },
     planted: { type: 'string' },
@@ -125,6 +128,8 @@ if (values.measure !== undefined) {
   await (await import('./against.ts')).reportAgainst(values.against, rounds, positionals)
 } else if (values.release !== undefined) {
   await (await import('./release.ts')).reportRelease(values.release, Number(values.rounds ?? 5), positionals)
+} else if (values.playback !== undefined) {
+  await (await import('./playback.ts')).reportPlayback(values.playback, Number(values.rounds ?? 3), positionals)
 } else if (values.symptoms) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)
 } else if (values.ends) await (await import('./ends.ts')).reportEnds(values.quick, positionals)

@@ -7,7 +7,7 @@ import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './di
 import { type EdgeGraphics, setEdgeCount } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
 import { createTransitionHighlight, findLatestTransitions } from './last-taken.ts'
-import { createTransitionDot, DOT_TRAVEL_MS, type TransitionDot } from './token.ts'
+import { createTransitionDot } from './token.ts'
 import { getEdgeEndpoints } from './topology.ts'
 
 /**
@@ -48,7 +48,7 @@ export function createLiveEdges(
   const byPart = new Map(edges.flatMap((edge) => edge.parts.map((part) => [part, edge] as const)))
   const heat = createRateTracker(keys.length, offset)
   const limiter = createFlashLimiter()
-  const disc = createTransitionDot(graphics.overlay)
+  const moveDot = createTransitionDot(graphics.overlay)
   const last = createTransitionHighlight(graphics, definition, labelOf)
   let before = ''
   let travels = false
@@ -88,7 +88,7 @@ export function createLiveEdges(
       before = frame.highlight[settings.diagram]?.current[0] ?? ''
       const isAnimated = playing && travels && !prefersReducedMotion() && !isHot(last.keys[0])
       const elapsed = frame.position.time - (frame.lastTime[offset + keys.indexOf(last.keys[0] ?? '')] ?? 0)
-      moveToken(disc, isAnimated ? last.lines : [], elapsed / settings.speed)
+      moveDot(isAnimated ? last.lines.map(({ line }) => line) : [], elapsed / settings.speed)
       return wait
     },
   }
@@ -100,14 +100,6 @@ const isCurrentEvent = ({ parts }: LiveEdge, { lastEvent, position }: DiagramFra
 
 const sumOverParts = ({ parts }: LiveEdge, values: ArrayLike<number>, offset: number): number =>
   parts.reduce((total, part) => total + (values[offset + part] ?? 0), 0)
-
-/** Moves the animated dot along `path`, `elapsed` wall-clock milliseconds after the transition. Hides it on arrival. */
-function moveToken(token: TransitionDot, path: readonly EdgeGraphics[], elapsed: number): void {
-  const duration = DOT_TRAVEL_MS * Math.min(2, path.length)
-  const lines = path.map(({ line }) => line)
-  if (elapsed < duration) token.show(lines, elapsed / duration)
-  else token.hide()
-}
 
 function edgesOf(graphics: DiagramGraphics, definition: DiagramDefinition): LiveEdge[] {
   const edges = new Map<EdgeGraphics, LiveEdge>()
@@ -139,7 +131,7 @@ function showHeat(edge: LiveEdge, rate: number, justTaken: boolean): void {
   for (const { group, label } of edge.lines) {
     group.classList.toggle('d-heat', glows)
     label?.group.classList.toggle('d-heat', glows)
-    if (glows) group.style.setProperty('--heat', `${width.toFixed(2)}px`)
+    if (glows) group.style.setProperty('--heat', `${Math.round(width * 4) / 4}px`)
   }
 }
 

@@ -1,74 +1,45 @@
-import { svgElement, translateElement } from '../ui/svg-element.ts'
+import { runAnimationFrom } from '../../view/motion.ts'
+import { svgElement } from '../ui/svg-element.ts'
 
-/** Evenly spaced points along an edge. */
-interface Track {
-  readonly xs: Float64Array
-  readonly ys: Float64Array
-  readonly length: number
-}
-
-const steps = 64
-/** Distance before the end of the last edge at which the animated dot stops, in drawing units. */
-const rest = 10
-
+/** Distance between the sampled points of an edge, in drawing units. */
+const SAMPLE_DISTANCE = 10
 /** Wall-clock time to travel one edge. A path of several edges takes twice as long. */
-export const DOT_TRAVEL_MS = 600
+const DOT_TRAVEL_MS = 600
 
-/** The dot that travels along the latest transition. */
-export interface TransitionDot {
-  /** Positions the token along consecutive edges. `progress` runs from 0 to 1. */
-  show(lines: readonly SVGPathElement[], progress: number): void
-  hide(): void
-}
+/** Moves the dot along consecutive edges, from `elapsed` wall-clock milliseconds after they were taken. */
+type MoveDot = (lines: readonly SVGPathElement[], elapsed: number) => void
 
-/** Adds the animated dot to a diagram's top layer. Each edge is measured on first use. */
-export function createTransitionDot(overlay: SVGGElement): TransitionDot {
-  const tracks = new WeakMap<SVGPathElement, Track>()
+/** Adds the dot that travels along the latest transition to a diagram's top layer. */
+export function createTransitionDot(overlay: SVGGElement): MoveDot {
+  const tracks = new WeakMap<SVGPathElement, Keyframe[]>()
   const disc = svgElement('circle', { class: 'd-token' })
   overlay.append(disc)
-  const trackOf = (line: SVGPathElement): Track => {
-    const cached = tracks.get(line)
-    if (cached) return cached
-    const track = measure(line)
-    tracks.set(line, track)
-    return track
+  const trackOf = (line: SVGPathElement): Keyframe[] => {
+    if (!tracks.has(line)) tracks.set(line, measure(line))
+    return tracks.get(line)!
   }
-  let shown = false
-  const turn = (on: boolean) => {
-    if (on !== shown) disc.classList.toggle('d-on', on)
-    shown = on
-  }
-  return {
-    show(lines, progress) {
-      const route = lines.map(trackOf)
-      const total = route.reduce((sum, { length }) => sum + length, 0)
-      let left = Math.min(Math.max(0, progress) * total, Math.max(total / 2, total - rest))
-      const track = route.find((each, index) => {
-        if (left <= each.length || index === route.length - 1) return true
-        left -= each.length
-        return false
-      })
-      turn(track !== undefined)
-      if (!track) return
-      const at = Math.min(steps, Math.max(0, Math.round((left / Math.max(1, track.length)) * steps)))
-      translateElement(disc, track.xs[at] ?? 0, track.ys[at] ?? 0)
-    },
-    hide: () => turn(false),
+  let route: readonly SVGPathElement[] = []
+  let animation: Animation | undefined
+  return (lines, elapsed) => {
+    const duration = DOT_TRAVEL_MS * Math.min(2, lines.length)
+    if (lines.length !== route.length || lines.some((line, index) => line !== route[index])) {
+      animation?.cancel()
+      animation = undefined
+      route = lines
+    }
+    if (elapsed >= duration) return
+    animation ??= disc.animate(lines.flatMap(trackOf), duration)
+    runAnimationFrom(animation, elapsed)
   }
 }
 
 /** Samples an edge in root coordinates. Dagre gives composite states their own coordinate system. */
-function measure(line: SVGPathElement): Track {
-  const length = line.getTotalLength()
-  const xs = new Float64Array(steps + 1)
-  const ys = new Float64Array(steps + 1)
+function measure(line: SVGPathElement): Keyframe[] {
   const [x, y] = originOf(line)
-  for (let step = 0; step <= steps; step += 1) {
-    const point = line.getPointAtLength((length * step) / steps)
-    xs[step] = point.x + x
-    ys[step] = point.y + y
-  }
-  return { xs, ys, length }
+  return Array.from({ length: Math.max(2, line.getTotalLength() / SAMPLE_DISTANCE) }, (_, step) => {
+    const point = line.getPointAtLength(step * SAMPLE_DISTANCE)
+    return { transform: `translate(${point.x + x}px, ${point.y + y}px)`, opacity: 1 }
+  })
 }
 
 /** Sums the translations of an element's ancestors. Reading attributes avoids forcing layout. */

@@ -1,4 +1,7 @@
-import { type LaneMarker, LaneMarkers } from './LaneMarkers.tsx'
+import { useRef } from 'react'
+import { useWidth } from '../use-width.ts'
+import { LaneMarkers, type Point } from './LaneMarkers.tsx'
+import type { LaneMarker } from './lane-animation.ts'
 import './lanes.css'
 
 interface LaneProps {
@@ -16,6 +19,9 @@ interface LaneProps {
 
 /** A labeled connection between two components, with markers for messages in transit. */
 export function Lane({ children, fresh = false, idle = false, markers = [], object, direction = 'there' }: LaneProps) {
+  const lane = useRef<HTMLDivElement>(null)
+  const left: Point = [0, 0]
+  const right: Point = [useWidth(lane), 0]
   return (
     <div
       className="line"
@@ -25,9 +31,13 @@ export function Lane({ children, fresh = false, idle = false, markers = [], obje
       data-object={object}
     >
       {children !== undefined && <span className="line-words">{children}</span>}
-      <div className="lane">
+      <div ref={lane} className="lane">
         <span className="wire" />
-        <LaneMarkers markers={markers} />
+        {direction === 'there' ? (
+          <LaneMarkers markers={markers} points={[left, right]} />
+        ) : (
+          <LaneMarkers markers={markers.map((marker) => ({ ...marker, at: 1 - marker.at }))} points={[right, left]} />
+        )}
       </div>
     </div>
   )

@@ -1,30 +1,71 @@
-import type { Tone } from '../../machine/part.ts'
+import { useContext, useLayoutEffect, useRef } from 'react'
+import { PlaybackSpeedContext, runAnimationFrom } from '../motion.ts'
 import { ToneShape } from '../ToneShape.tsx'
+import { type LaneMarker, MAX_ANIMATED_SPEED, STREAM_PERIOD } from './lane-animation.ts'
+import { useReducedMotion } from './use-reduced-motion.ts'
 import './lanes.css'
 
-/** An animated marker for a request or response in transit. */
-export interface LaneMarker {
-  readonly key: string | number
-  /** Position along the lane, from 0 (left) to 1 (right). */
-  readonly at: number
-  /** Status of a response. Undefined for a request. */
-  readonly tone?: Tone | undefined
-  /** Draws a request as a ring, which sets retries apart from first attempts. */
-  readonly retry?: boolean | undefined
+/** A position in pixels. */
+export type Point = readonly [x: number, y: number]
+
+interface LaneMarkersProps {
+  /** Here, `at` runs from the first point to the last. */
+  readonly markers: readonly LaneMarker[]
+  readonly points: readonly Point[]
 }
 
-/** Draws requests as plain dots and responses with their status shape. */
-export function LaneMarkers({ markers }: { readonly markers: readonly LaneMarker[] }) {
-  return markers.map(({ at, key, retry, tone }) => (
-    <i
-      key={key}
-      className="sign"
-      data-retry={retry || undefined}
-      style={{ insetInlineStart: `${(at * 100).toFixed(2)}%` }}
-    >
+/** Draws requests as plain dots and responses with their status shape. They move without layout or painting. */
+export function LaneMarkers({ markers, points }: LaneMarkersProps) {
+  const speed = useContext(PlaybackSpeedContext)
+  const isMoving = !useReducedMotion() && speed > 0 && speed <= MAX_ANIMATED_SPEED
+  return markers.map((marker) => (
+    <Marker key={marker.key} marker={marker} points={points} isMoving={isMoving && !marker.isHeld} />
+  ))
+}
+
+interface MarkerProps extends Pick<LaneMarkersProps, 'points'> {
+  readonly marker: LaneMarker
+  readonly isMoving: boolean
+}
+
+function Marker({ isMoving, marker: { at, duration, retry, tone }, points }: MarkerProps) {
+  const element = useRef<HTMLElement>(null)
+  const animation = useRef<Animation>(undefined)
+  const crossing = duration ?? STREAM_PERIOD
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the points are compared by value
+  useLayoutEffect(() => {
+    const timing = { duration: crossing, iterations: duration ? 1 : Infinity }
+    animation.current = element.current?.animate(toKeyframes(points), timing)
+    return () => animation.current?.cancel()
+  }, [points.join(), duration])
+  useLayoutEffect(() => {
+    if (!animation.current) return
+    if (isMoving) runAnimationFrom(animation.current, at * crossing, duration ? Infinity : crossing)
+    else {
+      animation.current.pause()
+      animation.current.currentTime = at * crossing
+    }
+  })
+  return (
+    <i ref={element} className="sign" data-retry={retry || undefined}>
       {tone && <ToneShape tone={tone} />}
     </i>
-  ))
+  )
+}
+
+/** Keyframes for a constant speed. A marker is transparent before and after them. */
+function toKeyframes(points: readonly Point[]): Keyframe[] {
+  let length = 0
+  const distances = points.map(([x, y], index) => {
+    const [fromX, fromY] = points[index - 1] ?? [x, y]
+    length += Math.hypot(x - fromX, y - fromY)
+    return length
+  })
+  return points.map(([x, y], index) => ({
+    translate: `${x}px ${y}px`,
+    opacity: 1,
+    offset: distances[index]! / (length || 1),
+  }))
 }
 
 /** A request marker inside a line of text, which serves as the lane's legend. */

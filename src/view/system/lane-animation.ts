@@ -1,9 +1,25 @@
 import type { Millis } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
-import type { LaneMarker } from './LaneMarkers.tsx'
+
+/** An animated marker for a request or response in transit. */
+export interface LaneMarker {
+  readonly key: string | number
+  /** Position along the lane, from 0 (left) to 1 (right). */
+  readonly at: number
+  /** Status of a response. Undefined for a request. */
+  readonly tone?: Tone | undefined
+  /** Draws a request as a ring, which sets retries apart from first attempts. */
+  readonly retry?: boolean | undefined
+  /** Wall-clock time that a single message takes to cross. Without it, the marker belongs to a stream and repeats. */
+  readonly duration?: Millis | undefined
+  /** Stays in place until the next frame, for a message whose speed is unknown. */
+  readonly isHeld?: boolean
+}
 
 /** Wall-clock milliseconds that a marker takes to cross the view. */
 const CROSSING_MS = 1100
+/** Wall-clock time after which a stream's markers repeat. */
+export const STREAM_PERIOD: Millis = 2 * CROSSING_MS
 /** Length of a lane between adjacent boxes, as a fraction of the view. */
 const SHORT_LANE_RATIO = 0.4
 /** Above this many requests per wall-clock second, each marker represents several requests. */
@@ -45,7 +61,7 @@ export interface MarkerStream {
 /** Positions markers for `rate` requests per second at virtual time `now`. Higher rates produce more markers. */
 export function computeMarkerStream(rate: number, now: Millis, speed: number): MarkerStream {
   const perMarker = RATES_PER_MARKER.find((step) => rate / step <= SLOTS.length) ?? 1_000_000
-  const progress = (now / (CROSSING_MS * 2 * speed)) % 1
+  const progress = (now / (STREAM_PERIOD * speed)) % 1
   const markers = SLOTS.slice(0, Math.round(rate / perMarker)).map((slot) => ({
     key: slot,
     at: (slot / SLOTS.length + progress) % 1,
@@ -61,7 +77,7 @@ export interface LaneTraffic extends Pick<LaneMarker, 'tone' | 'retry'> {
 
 /** Returns how far a stream has moved along its lane, from 0 to 1. It stands still if motion is off or too fast. */
 export const computeStreamPhase = (now: Millis, speed: number, reducedMotion: boolean): number =>
-  reducedMotion || speed > MAX_ANIMATED_SPEED ? 1 / (2 * SLOTS.length) : (now / (CROSSING_MS * 2 * speed)) % 1
+  reducedMotion || speed > MAX_ANIMATED_SPEED ? 1 / (2 * SLOTS.length) : (now / (STREAM_PERIOD * speed)) % 1
 
 /**
  * Positions one marker for each `perMarker` messages per second, and at least one for each kind that is present.
@@ -90,13 +106,14 @@ export interface LaneMessage {
 
 /** Positions the markers on the request and response lanes between two adjacent boxes at time `now`. */
 export function positionMarkers(messages: readonly LaneMessage[], now: Millis, { crossing, perMarker }: LaneAnimation) {
+  const duration = CROSSING_MS * SHORT_LANE_RATIO
   const there: LaneMarker[] = []
   const back: LaneMarker[] = []
   for (const { at, nth, tone } of messages) {
     const progress = (now - at) / (crossing * SHORT_LANE_RATIO)
     if (progress > 1 || nth % perMarker !== 0) continue
-    if (tone) back.push({ key: `${tone} ${nth}`, at: 1 - progress, tone })
-    else there.push({ key: nth, at: progress })
+    if (tone) back.push({ key: `${tone} ${nth}`, at: 1 - progress, tone, duration })
+    else there.push({ key: nth, at: progress, duration })
   }
   return { there, back }
 }

@@ -221,3 +221,17 @@ test('catches up by at most 100 ms of wall-clock time, and not after a pause', a
   await reach(60)
   expect(goals).toHaveLength(3)
 })
+
+test.each([
+  ['waits for the step interval and loses no time', false, [16, 100, 150]],
+  ['does not wait while the worker is behind', true, [16, 50, 50, 150]],
+])('playback %s', async (_, behind, steps) => {
+  // The budget carries the elapsed time to the assertion.
+  const playTo = (budget: number): Command => ({ kind: 'go', to: position, budget })
+  const { scheduler, sent, fireFrame } = bench({ playTo, stepInterval: () => 100 }, () => ({ behind }))
+  for (const wall of [0, 50, 100, 250]) {
+    scheduler.wake()
+    await fireFrame(wall)
+  }
+  expect(sent.map(({ command }) => command)).toEqual(steps.map(playTo))
+})

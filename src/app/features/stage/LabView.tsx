@@ -2,6 +2,7 @@ import { type ComponentType, useContext, useMemo } from 'react'
 import type { XYPlot } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { PlaybackSpeedContext } from '../../../view/motion.ts'
 import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../../../view/touch/controls.ts'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../state/lesson/baseline-run.ts'
@@ -71,21 +72,23 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   if (!Component) return waiting
   return (
     <PictureControlsContext value={controls ?? live ?? NO_CONTROLS}>
-      <Component
-        view={view}
-        data={frame.view.data}
-        compared={other?.key === view ? other.data : undefined}
-        params={frame.params}
-        compact={compact}
-        speed={speed}
-        playing={playing}
-        followed={followed}
-        onFollow={followNode}
-        onSet={onSet}
-        onAct={onAct}
-        onWhy={first && maps && !readOnly ? explain : undefined}
-        map={(name) => maps && <SweepMapView lab={lab} name={name} />}
-      />
+      <PlaybackSpeedContext value={playing ? speed : 0}>
+        <Component
+          view={view}
+          data={frame.view.data}
+          compared={other?.key === view ? other.data : undefined}
+          params={frame.params}
+          compact={compact}
+          speed={speed}
+          playing={playing}
+          followed={followed}
+          onFollow={followNode}
+          onSet={onSet}
+          onAct={onAct}
+          onWhy={first && maps && !readOnly ? explain : undefined}
+          map={(name) => maps && <SweepMapView lab={lab} name={name} />}
+        />
+      </PlaybackSpeedContext>
     </PictureControlsContext>
   )
 }

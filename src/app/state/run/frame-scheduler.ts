@@ -22,6 +22,8 @@ export interface SchedulerHost {
   readonly wall: () => Millis
   /** Returns the command that advances playback by `elapsed` wall-clock time, or undefined if paused. */
   readonly playTo: (elapsed: Millis) => Command | undefined
+  /** The least wall-clock time between playback steps. Without it, every animation frame has a step. */
+  readonly stepInterval?: (() => Millis) | undefined
   /** The time window to request chart data for. */
   readonly window: () => ChartWindow
   /** Key of the displayed lab view, if any. */
@@ -46,6 +48,7 @@ interface QueuedCommand {
  */
 export const MAX_FRAME_GAP: Millis = 100
 const DETAIL_INTERVAL = 125
+const ANIMATION_FRAME: Millis = 16
 
 /**
  * Sends commands one at a time, at most one per animation frame during playback. A long command is resumed until it
@@ -67,6 +70,9 @@ export class FrameScheduler {
   #reached: Millis = 0
   #detailed: Millis = -Infinity
   #detailDue = false
+  /** True if the last step ran out of its budget, so that the next one must not wait. */
+  #behind = false
+  #stepTimer: ReturnType<typeof setTimeout> | undefined
   /** True while the last command is incomplete. `#awaited` holds its completion callbacks. */
   #underway = false
   #awaited: ((frame: Frame) => void)[] = []
@@ -148,8 +154,23 @@ export class FrameScheduler {
       this.#send({ command: { kind: 'resume' } }, due ? this.#host.window() : undefined)
       return
     }
-    const elapsed = this.#played === undefined ? 16 : Math.min(Math.max(0, wall - this.#played), MAX_FRAME_GAP)
+    this.#play(wall, due)
+  }
+
+  #play(wall: Millis, due: boolean): void {
+    const interval = this.#host.stepInterval?.() ?? 0
+    const elapsed =
+      this.#played === undefined
+        ? ANIMATION_FRAME
+        : Math.min(Math.max(0, wall - this.#played), interval + MAX_FRAME_GAP)
     const command = this.#host.playTo(elapsed)
+    const early = interval - elapsed - ANIMATION_FRAME / 2
+    if (command && early > 0 && this.#played !== undefined && !this.#behind) {
+      // Waiting with animation frames would make the browser restyle every moving marker in each of them.
+      clearTimeout(this.#stepTimer)
+      this.#stepTimer = setTimeout(() => this.wake(), early - (this.#host.wall() - wall))
+      return
+    }
     this.#played = command ? wall : undefined
     if (command) this.#send({ command, elapsed }, due ? this.#host.window() : undefined)
     // After a failure there is no run to inspect until one is opened.
@@ -190,6 +211,7 @@ export class FrameScheduler {
       this.#played -= (elapsed * (command.to.time - position.time)) / (command.to.time - this.#reached)
     }
     this.#reached = position.time
+    this.#behind = behind
   }
 
   #recover(failure: unknown): void {

@@ -40,6 +40,7 @@ export const currentScenario = (): Scenario | undefined =>
 export function connectSimulation(
   connect: () => SimulationClient,
   nextFrame: (call: (wall: Millis) => void) => void,
+  stepInterval?: () => Millis,
 ): void {
   createClient = () => withWatchdog(connect(), nextFrame)
   scheduler = new FrameScheduler({
@@ -47,6 +48,7 @@ export function connectSimulation(
     nextFrame,
     wall: now,
     playTo,
+    stepInterval,
     onFrame: (frame) => handleFrame(useSession.getState().drill?.filter(frame) ?? frame),
     onDisconnect: handleDisconnect,
     view: () => useSession.getState().labView,

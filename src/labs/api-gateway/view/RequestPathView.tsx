@@ -2,6 +2,7 @@ import { type KeyboardEvent, useState } from 'react'
 import { formatCount, formatNumber } from '../../../base/units.ts'
 import { backendMachine } from '../../../engines/gateway/machine.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { Queue } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
@@ -60,6 +61,7 @@ function Gates({
   speed,
   choose,
 }: Props & { readonly choose: (request: GatewayRequest) => void }) {
+  useFrequentFrames()
   const still = useReducedMotion() || speed > 2
   const left = (count: number): number => leftAfter(traffic, count)
   const floodBand = outlineBand(traffic.gates.length, (count) => [

@@ -110,6 +110,7 @@ function Feedback({ still, view }: { readonly still: boolean; readonly view: Que
   const markers = inTransit.map(({ number: key, signal, progress }) => ({
     key,
     at: still ? 0.5 : 1 - progress,
+    isHeld: true,
     tone: signal === GREEN ? ('fine' as const) : ('caution' as const),
   }))
   return (

@@ -1,5 +1,6 @@
 import { formatQuantity } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { Plot } from '../../../view/Plot.tsx'
 import { computeMarkerStream } from '../../../view/system/lane-animation.ts'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
@@ -38,6 +39,7 @@ function ManualWeight({ onAct, value }: Pick<LabViewProps, 'onAct'> & { readonly
 
 /** Draws requests to each version in lanes proportional to their traffic, and the errors that the release causes. */
 export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, versions }: TrafficSplitProps) {
+  useFrequentFrames()
   // With reduced motion, the offset puts the markers in the middle of their lane.
   const time = (useReducedMotion() ? 0 : now) + 1200 * speed
   const lanes = (width: number, height: number) => {

@@ -1,0 +1,32 @@
+import { createContext, useEffect } from 'react'
+import type { Millis } from '../base/units.ts'
+
+/** The playback speed of the run that a picture shows, or 0 while it is paused. */
+export const PlaybackSpeedContext = createContext(0)
+
+/** Wall-clock time between two frames of a playing run. The browser's compositor moves the markers in between. */
+const STEP_INTERVAL: Millis = 100
+const SHORT_STEP_INTERVAL: Millis = 33
+/** Frames arrive unevenly, so correcting a smaller difference would make markers stutter. */
+const MAX_DRIFT: Millis = 80
+
+let redrawnViews = 0
+
+export const getStepInterval = (): Millis => (redrawnViews > 0 ? SHORT_STEP_INTERVAL : STEP_INTERVAL)
+
+/** Requests more frames for a view that can move only by being redrawn, such as a scrolling timeline. */
+export function useFrequentFrames(): void {
+  useEffect(() => {
+    redrawnViews += 1
+    return () => {
+      redrawnViews -= 1
+    }
+  }, [])
+}
+
+/** Keeps an animation running from `elapsed`, which may be negative. `period` is the duration of one that repeats. */
+export function runAnimationFrom(animation: Animation, elapsed: Millis, period = Infinity): void {
+  const start = Number(document.timeline.currentTime) - elapsed
+  const drift = Math.abs(start - Number(animation.startTime)) % period
+  if (animation.startTime === null || Math.min(drift, period - drift) > MAX_DRIFT) animation.startTime = start
+}
