@@ -119,6 +119,8 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly overviewDiagram: (params: Values<P>) => DiagramKey
   /** Minimum height of the system view in pixels. It collapses when the diagram needs the space. Defaults to 200. */
   readonly systemHeight?: number
+  /** The system view is a `Scene`, which scales itself. It gets half of the Overview if the diagram stays legible. */
+  readonly isScene?: true
   /** State machines that only report a status. They can colour the timeline but get no tab. */
   readonly statusOnly?: readonly DiagramKey[]
   /** Tabs that run only under some settings, by diagram or view key. */

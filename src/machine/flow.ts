@@ -21,6 +21,8 @@ export interface FlowEdge<Node extends string> extends PartText {
 export interface FlowDeclaration<N extends string, E extends string, G extends string = string> {
   readonly title: string
   readonly direction: 'TB' | 'LR'
+  /** Characters per line of a node when drawn from left to right, for a long chain that would not fit otherwise. */
+  readonly wideWrap?: number
   /** The name of what passes through the flow, such as "Call". The request path shows it as "Call 291". */
   readonly subject: string
   readonly groups?: Readonly<Record<G, { readonly label: string }>>
@@ -34,6 +36,7 @@ export interface FlowDeclaration<N extends string, E extends string, G extends s
 export interface Flow<N extends string = string, E extends string = string> extends Drawable {
   readonly kind: 'flow'
   readonly direction: 'TB' | 'LR'
+  readonly wideWrap?: number | undefined
   readonly subject: string
   readonly groups: Readonly<Record<string, { readonly label: string }>>
   readonly nodes: Readonly<Record<N, FlowNode>>
@@ -55,6 +58,7 @@ export function defineFlow<const N extends string, const E extends string, const
     kind: 'flow',
     title: declaration.title,
     direction: declaration.direction,
+    wideWrap: declaration.wideWrap,
     subject: declaration.subject,
     groups: declaration.groups ?? {},
     nodes: declaration.nodes,

@@ -208,7 +208,9 @@ const brackets: Readonly<Record<NodeShape, readonly [string, string]>> = {
 }
 
 function flowToMermaid(flow: Flow, options: MermaidOptions): MermaidSource {
-  const { direction, compact = false, omit = [], portable } = options
+  const { direction, compact = false, omit = [], portable, wrap } = options
+  const nodeOptions =
+    wrap && flow.wideWrap && direction === 'LR' ? { ...options, wrap: { ...wrap, node: flow.wideWrap } } : options
   const edges = Object.entries(flow.edges).filter(([key]) => !omit.includes(key))
   const touched = new Set(edges.flatMap(([, { from, to }]) => [from, to]))
   const connected = new Set(Object.values(flow.edges).flatMap(({ from, to }) => [from, to]))
@@ -223,7 +225,7 @@ function flowToMermaid(flow: Flow, options: MermaidOptions): MermaidSource {
     if (!node) return
     const [open, close] = brackets[node.shape]
     const sign = TONE_SYMBOLS[node.tone ?? 'plain']
-    text.push(`${indent}${nodeIds[key]?.id}${open}"${nodeLabel(key, node.label, sign, options)}"${close}`)
+    text.push(`${indent}${nodeIds[key]?.id}${open}"${nodeLabel(key, node.label, sign, nodeOptions)}"${close}`)
   }
   for (const [key, { group }] of nodes) {
     if (group === undefined) write('  ', key)

@@ -9,7 +9,7 @@ export async function onSite(use: (browser: Browser, site: string) => Promise<vo
   // Memory measurement requires cross-origin isolation.
   const headers = { 'Cross-Origin-Opener-Policy': 'same-origin', 'Cross-Origin-Embedder-Policy': 'require-corp' }
   const server = await preview({ logLevel: 'warn', preview: { port: 4391, host: '127.0.0.1', headers } })
-  const program = installedBrowser({ full: true })
+  const program = installedBrowser({ full: true }) ?? installedBrowser()
   const browser = await chromium.launch({
     ...(program ? { executablePath: program } : {}),
     args: ['--enable-blink-features=ForceEagerMeasureMemory'],

@@ -8,6 +8,7 @@ import { multiTierNodes } from './flow/multi-tier-nodes.ts'
 export const bucketFlow = defineFlow({
   title: 'Token bucket',
   direction: 'TB',
+  wideWrap: 8,
   subject: 'Request',
 
   nodes: bucketNodes,

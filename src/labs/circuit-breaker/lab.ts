@@ -45,6 +45,7 @@ const lab = defineLab({
     mainSettings: ['failuresToOpen', 'failureRateToOpen', 'openWait', 'probesToClose'],
     overviewDiagram: () => 'machine',
     systemHeight: 172,
+    isScene: true,
   },
   play,
   dials: ['arrivalRate', 'connectionErrors'],

@@ -50,7 +50,8 @@ const lab = defineLab({
       return isWindowLimiter(values) ? ['focus', 'limit', 'window'] : ['focus', 'capacity', 'refill']
     },
     overviewDiagram: ({ focus }) => (focus === 'gates' ? 'gates' : focus === 'tokenBucket' ? 'bucket' : 'algorithm'),
-    systemHeight: 132,
+    systemHeight: 140,
+    isScene: true,
     inactive: {
       gates: { when: ({ focus, showGates }) => !showGates && focus !== 'gates', preset: 'noisy' },
       algorithm: { when: (values) => !selectedBranch(values), preset: 'boundary' },

@@ -14,6 +14,8 @@ export const DEFAULT_SYSTEM_HEIGHT = 200
 /** On a wider stage, in pixels, the system view is enlarged instead of stretched. */
 const PICTURE_WIDTH = 840
 const MAX_PICTURE_SCALE = 1.5
+const SCENE_SHARE = 0.54
+const NATURAL_SCENE_HEIGHT = 220
 
 interface OverviewProps {
   readonly lab: AnyLab
@@ -38,7 +40,12 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const open = hasSystemView && (override ?? (natural || height >= systemHeight + needed.min))
   const spare = natural ? 0 : Math.max(0, height - systemHeight - needed.preferred)
-  const { pictureHeight, pictureStyle } = fitPicture(systemHeight, width, spare)
+  const sceneHeight = natural
+    ? NATURAL_SCENE_HEIGHT
+    : Math.max(systemHeight, Math.min(Math.round(height * SCENE_SHARE), height - needed.min))
+  const { pictureHeight, pictureStyle } = lab.layout.isScene
+    ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
+    : fitPicture(systemHeight, width, spare)
   const Chevron = open ? ChevronUp : ChevronRight
   return (
     <div ref={root} className="overview" style={{ '--diagram-height': `${needed.min}px` } as React.CSSProperties}>

@@ -26,41 +26,43 @@ function describeWork({ backend, busy, wasted, workers }: SystemViewData): strin
   return wasted >= workers ? 'all work is wasted' : `${formatNumber(busy)} busy, ${formatNumber(wasted)} wasted`
 }
 
-/** The backend's queue and its workers. */
+export function BackendQueue({ system: { expired, queueCapacity, queued } }: { readonly system: SystemViewData }) {
+  return (
+    <Queue
+      label={
+        <>
+          Queue: {formatNumber(queued)}
+          {expired > 0 && <span>{formatNumber(expired)} expired</span>}
+        </>
+      }
+      groups={[
+        ['expired', expired],
+        ['waiting', queued - expired],
+      ]}
+      capacity={queueCapacity}
+      tone={expired > 0 ? 'failed' : undefined}
+    />
+  )
+}
+
 export function Backend({ system }: { readonly system: SystemViewData }) {
-  const { backend, busy, expired, queueCapacity, queued, wasted, workers } = system
+  const { backend, busy, wasted, workers } = system
   const workersPerTile = Math.ceil(workers / MAX_TILES)
   return (
-    <>
-      <Queue
-        label={
-          <>
-            Queue: {formatNumber(queued)}
-            {expired > 0 && <span>{formatNumber(expired)} expired</span>}
-          </>
-        }
-        groups={[
-          ['expired', expired],
-          ['waiting', queued - expired],
-        ]}
-        capacity={queueCapacity}
-        tone={expired > 0 ? 'failed' : undefined}
+    <ServiceBox title="Backend" state={describeBackend(system)} note={describeWork(system)} object="backend">
+      <Workers
+        total={workers}
+        working={busy - wasted}
+        wasted={wasted}
+        down={backend === 'down'}
+        max={Math.ceil(workers / workersPerTile)}
       />
-      <ServiceBox title="Backend" state={describeBackend(system)} note={describeWork(system)} object="backend">
-        <Workers
-          total={workers}
-          working={busy - wasted}
-          wasted={wasted}
-          down={backend === 'down'}
-          max={Math.ceil(workers / workersPerTile)}
-        />
-        {workersPerTile > 1 && <span aria-hidden>{workersPerTile} per square</span>}
-        <Press
-          object="backend"
-          name="Backend"
-          {...(backend === 'up' ? { act: 'kill', label: 'Take down' } : { act: 'heal', label: 'Restore' })}
-        />
-      </ServiceBox>
-    </>
+      {workersPerTile > 1 && <span aria-hidden>{workersPerTile} per square</span>}
+      <Press
+        object="backend"
+        name="Backend"
+        {...(backend === 'up' ? { act: 'kill', label: 'Take down' } : { act: 'heal', label: 'Restore' })}
+      />
+    </ServiceBox>
   )
 }

@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatNumber, type Millis } from '../../..
 import type { View } from '../../../contract/lab.ts'
 import { requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress, openUntil } from '../../../engines/circuit-breaker/statistics.ts'
+import { type ActivityEntry, recentActivity } from '../../../kits/activity-log.ts'
 import { rateAt } from '../../../kits/load.ts'
 import { designDriver } from '../design/driver.ts'
 import { FAILED, recentResultSlots } from '../model/history.ts'
@@ -40,10 +41,13 @@ export interface SystemViewData extends WastedWork {
   /** Callers that are waiting for a response. */
   readonly callers: number
   readonly traffic: Traffic
+  readonly activity: readonly ActivityEntry[]
 }
 
 /** Maximum number of results shown. */
 const MAX = 10
+/** More calls and responses than this are never drawn one by one. */
+const MAX_ACTIVITY = 120
 
 /** Builds the System view data from the simulation state. */
 export function readSystem(world: BreakerWorld, params: BreakerParams, now: Millis): SystemViewData {
@@ -70,6 +74,7 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     callers: audit.inFlight,
     ...countWastedWork(world),
     traffic: measureTraffic(world, now),
+    activity: recentActivity(world.passing, now).slice(0, MAX_ACTIVITY),
   }
 }
 

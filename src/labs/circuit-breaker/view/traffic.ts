@@ -16,6 +16,9 @@ const kinds: Readonly<Record<number, keyof Traffic>> = {
   [REJECTED_BY_BREAKER]: 'rejected',
 }
 
+/** Classifies a code of the activity log. */
+export const kindOf = (code: number): keyof Traffic => kinds[code] ?? 'failed'
+
 /** Measures the current traffic. It omits admissions and rejections that the breaker's new state would not make. */
 export function measureTraffic({ audit, breaker, passing }: BreakerWorld, now: Millis): Traffic {
   const allows = audit.state === 'closed' || audit.state === 'disabled'
@@ -23,7 +26,7 @@ export function measureTraffic({ audit, breaker, passing }: BreakerWorld, now: M
     allows ? what === FALLBACK || what === REJECTED_BY_BREAKER : what === SENT
   const rates = measureActivityRates(passing, now, (what, at) => at >= breaker.since || !isOutdated(what))
   const traffic: Traffic = { sent: 0, retried: 0, succeeded: 0, timedOut: 0, failed: 0, fallback: 0, rejected: 0 }
-  for (const [what, rate] of rates.entries()) traffic[kinds[what] ?? 'failed'] += rate
+  for (const [what, rate] of rates.entries()) traffic[kindOf(what)] += rate
   return traffic
 }
 

@@ -28,7 +28,7 @@ function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Mill
     current: [],
     notes: {
       bucket: `${balance} at ${formatEventTime(stored.last)}${keysText(world, settings, lane)}`,
-      refill: `${balance} + refill = ${formatLevel(present)} now`,
+      refill: `${formatLevel(present)} now`,
     },
   }
 }

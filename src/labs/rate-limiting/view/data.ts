@@ -18,6 +18,7 @@ import { type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { showsOnlySelected, visibilityParamName } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
+import { readMechanism } from './mechanism.ts'
 import { getQuotaStatus, getTierStatuses } from './quota-status.ts'
 import { backendCapacity, isUnlimited, readDesignStats, readSenders } from './traffic.ts'
 
@@ -220,6 +221,7 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     refill: params.focus === 'tokenBucket' && !world.designSlot ? params.refill : NaN,
     rows: rows.slice(0, SYSTEM_ROWS),
     limits,
+    ...readMechanism(world, params, now),
     hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designSlot,
     senders: readSenders(world, params, now),
     capacity: backendCapacity(params),

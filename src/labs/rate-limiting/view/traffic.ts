@@ -1,11 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
-import { measureActivityRates } from '../../../kits/activity-log.ts'
+import { type ActivityEntry, measureActivityRates, recentActivity } from '../../../kits/activity-log.ts'
 import { nominalLimit } from '../model/bounds.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import { createLimiterStats } from '../model/metrics.ts'
 import { decisionCode } from '../model/outcomes.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { LimiterParams } from '../params/index.ts'
+
+/** More calls than this are never drawn one by one. */
+const MAX_CALLS = 60
 
 /** The calls of user 1 or of all other users, as decided by the charted limiter. */
 export interface Sender {
@@ -15,6 +18,9 @@ export interface Sender {
   /** Calls per second over the last second. */
   readonly allowedRate: number
   readonly rejectedRate: number
+  /** The latest decisions, newest first. */
+  readonly allowedCalls: readonly ActivityEntry[]
+  readonly rejectedCalls: readonly ActivityEntry[]
   /** Mean calls per second of one user. */
   readonly meanRate: number
   /** Whether that mean is below the sustained rate that the limiter is meant to allow. */
@@ -38,6 +44,7 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
   const { passing, stats, totals } = world
   const designStats = readDesignStats(world)
   const rates = measureActivityRates(passing, now)
+  const recent = designStats ? [] : recentActivity(passing, now).slice(0, MAX_CALLS)
   const sender = (isFirst: boolean, allowed: number, rejected: number, since: Millis): Sender => {
     const seconds = Math.max(1, (now - since) / 1000)
     const meanRate = (allowed + rejected) / seconds / (isFirst ? 1 : params.users - 1)
@@ -49,6 +56,8 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
       rejected,
       allowedRate,
       rejectedRate,
+      allowedCalls: recent.filter(([code]) => code === decisionCode(isFirst, true)),
+      rejectedCalls: recent.filter(([code]) => code === decisionCode(isFirst, false)),
       meanRate,
       isUnderLimit: meanRate < sustainedRate(params),
     }

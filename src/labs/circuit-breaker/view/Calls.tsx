@@ -1,0 +1,79 @@
+import { Route, turnBack } from '../../../view/scene/Route.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import { type Flow, useTraffic } from '../../../view/scene/traffic.ts'
+import type { SystemViewData } from './data.ts'
+import type { BreakerLayout } from './layout.ts'
+import { kindOf, type Traffic } from './traffic.ts'
+
+/** Markers that represent the users' own call rate, which leaves room on the road for twice as many retries. */
+const MARKERS_AT_USER_RATE = 4
+/** Wall-clock milliseconds from the users to the switch, and from there to the queue. */
+const LEG = 450
+
+interface CallsProps {
+  readonly system: SystemViewData
+  readonly layout: BreakerLayout
+  readonly speed: number
+}
+
+/** Calls cross the switch to the backend or turn back before it. Responses return below. */
+export function Calls({ layout, speed, system: { activity, now, rate, state, traffic } }: CallsProps) {
+  const { backend, breaker, calls, hinge, queue, responses, start } = layout
+  const attempts = traffic.sent + traffic.fallback + traffic.rejected
+  const place = useTraffic(now, speed, Math.max(rate, attempts), Math.max(1, rate / MARKERS_AT_USER_RATE))
+  const flow = (...kinds: readonly (keyof Traffic)[]): Flow => ({
+    rate: kinds.reduce((sum, kind) => sum + traffic[kind], 0),
+    events: activity.filter(([code]) => kinds.includes(kindOf(code))),
+  })
+  const retryShare = attempts > 0 ? Math.min(1, traffic.retried / attempts) : 0
+  // The log does not say which call is a retry, so they are drawn in proportion.
+  const withRetries = (all: Flow): readonly Flow[] =>
+    retryShare < 0.1 ? [all] : [{ rate: all.rate * (1 - retryShare) }, { rate: all.rate * retryShare, retry: true }]
+  const fromBackend = [
+    { ...flow('succeeded'), tone: 'fine', label: 'success' },
+    { ...flow('timedOut'), tone: 'failed', label: 'timed out' },
+    { ...flow('failed'), tone: 'failed', label: 'failed' },
+  ] as const
+  const fromBreaker = [
+    { ...flow('fallback'), tone: 'caution', label: 'fallback' },
+    { ...flow('rejected'), tone: 'refused', label: 'rejected' },
+  ] as const
+  const commonest = [...fromBackend, ...fromBreaker].reduce((most, next) => (next.rate > most.rate ? next : most))
+  const turned = place([LEG, 2 * LEG], ...fromBreaker)
+  const entry = state === 'disabled' ? hinge : breaker[0]
+  return (
+    <>
+      {turned.length > 0 && (
+        <Route look="return" points={turnBack([entry - 4, calls], [start, responses])} markers={turned} />
+      )}
+      <Route
+        points={[
+          [start, calls],
+          [entry, calls],
+        ]}
+        markers={place([0, LEG], ...withRetries(flow('sent', 'fallback', 'rejected')))}
+      />
+      <Route
+        points={[
+          [entry, calls],
+          [queue[0], calls],
+        ]}
+        markers={place([LEG, LEG], ...withRetries(flow('sent')))}
+      />
+      <Route
+        look="return"
+        points={[
+          [backend[0], responses],
+          [start, responses],
+        ]}
+        markers={place([2 * LEG, 2 * LEG], ...fromBackend)}
+      />
+      <Place box={[start - 10, calls - 44, entry - start + 10, 56]} className="breaker-calls" object="calls">
+        {retryShare >= 0.1 ? `${Math.round(retryShare * 100)}% retries` : 'calls'}
+      </Place>
+      <Place box={[start - 10, responses + 7, hinge - start, 16]} object="responses" tone={commonest.tone}>
+        {commonest.rate > 0 && <b>{commonest.label}</b>}
+      </Place>
+    </>
+  )
+}

@@ -1,0 +1,116 @@
+import { formatNumber } from '../../../base/units.ts'
+import { Route, turnBack } from '../../../view/scene/Route.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import { People } from '../../../view/scene/shapes.tsx'
+import type { Flow, PlaceMarkers } from '../../../view/scene/traffic.ts'
+import { Press } from '../../../view/touch/Press.tsx'
+import type { LimiterSystemData } from './data.ts'
+import { FROM_GATE, type LimiterLayout, TO_GATE } from './layout.ts'
+import type { Sender } from './traffic.ts'
+
+interface ClientsProps {
+  readonly sender: Sender
+  readonly layout: LimiterLayout
+  readonly y: number
+}
+
+/** A sender that loses calls although it stays under the rate limit is drawn as a victim. */
+export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsProps) {
+  const { allowedRate, isFirst, isUnderLimit, meanRate, rejected, rejectedRate } = sender
+  const tone = isUnderLimit && rejected > 0 ? 'failed' : undefined
+  const mean = `${formatNumber(Math.round(meanRate * 10) / 10)}/s`
+  const rate = `${formatNumber(Math.round(allowedRate + rejectedRate))}/s`
+  if (roads.length === 1)
+    return (
+      <Place box={[0, y - 44, start - 14, isLow ? 80 : 106]} object="clients" tone={tone}>
+        <h2>Clients</h2>
+        <People />
+        {tone ? `mean ${mean}` : rate}
+        <Press name="Clients" act="burst" label="Flood" quiet={isLow} />
+      </Place>
+    )
+  return (
+    <Place
+      box={[0, y - 20, start - 14, 42]}
+      className="limiter-user"
+      object={isFirst ? 'noisy-user' : 'other-users'}
+      tone={tone}
+    >
+      <People isAlone={isFirst} />
+      <b>{isFirst ? 'User 1' : 'Others'}</b>
+      {isFirst ? rate : `${mean} each`}
+      {isFirst && <Press name="User 1" act="burst" label="Flood" quiet />}
+    </Place>
+  )
+}
+
+interface RoadProps extends ClientsProps {
+  readonly system: LimiterSystemData
+  readonly place: PlaceMarkers
+  readonly hasGate: boolean
+}
+
+/** One sender's calls, which pass the gate or turn back at it. */
+export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
+  const {
+    backend: [end],
+    drop,
+    gate,
+    roads,
+    start,
+  } = layout
+  const { content, drainRate, rows } = system
+  const allowed: Flow = { rate: sender.allowedRate, events: sender.allowedCalls }
+  const rejected: Flow = { rate: sender.rejectedRate, events: sender.rejectedCalls }
+  // A queue releases calls at its own pace, not when it accepts them.
+  const released = content === 'queued' && rows[0]!.level > 0 ? { rate: drainRate } : allowed
+  const leaving = place(FROM_GATE, { ...released, tone: 'fine' })
+  const isPassing = leaving.some(({ at, duration }) => duration && at > -0.08 && at < 0.07)
+  const isAlone = roads.length === 1
+  const isLimited = rejected.rate > 0 || (isAlone && rows[0]!.wait > 0)
+  return (
+    <>
+      {hasGate && (
+        <Route
+          look="return"
+          points={turnBack([gate, y], [start, y + drop])}
+          markers={place(FROM_GATE, { ...rejected, tone: 'refused' })}
+        />
+      )}
+      <Route
+        points={[
+          [start, y],
+          [gate, y],
+        ]}
+        markers={place(TO_GATE, allowed, rejected)}
+      />
+      <Route
+        points={[
+          [gate, y],
+          [end, y],
+        ]}
+        markers={leaving}
+        hasTokens={hasGate && content === 'tokens'}
+      />
+      {hasGate && (
+        <>
+          <Place box={[gate + 12, y - 16, 6, 32]} className="limiter-gate" tone={isLimited ? 'refused' : 'fine'}>
+            <i data-open={!isLimited || isPassing} />
+            <i data-open={!isLimited || isPassing} />
+          </Place>
+          <Place box={[gate + 20, y + 14, end - gate - 20]} tone="fine">
+            <b>{formatNumber(sender.allowed)} allowed</b>
+          </Place>
+          <Place
+            box={[start, y + drop + (isAlone ? 6 : -8), gate - start]}
+            className="limiter-rejected"
+            tone="refused"
+            object={sender.isFirst ? 'rejected' : 'others-rejected'}
+          >
+            {sender.rejected > 0 && <b>{formatNumber(sender.rejected)} rejected</b>}
+          </Place>
+        </>
+      )}
+    </>
+  )
+}

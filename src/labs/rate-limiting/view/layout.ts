@@ -1,0 +1,41 @@
+import type { Box, SceneSize } from '../../../view/scene/Scene.tsx'
+import type { Leg } from '../../../view/scene/traffic.ts'
+
+/** A call is decided when it is sent. Its token falls meanwhile, and meets it at the gate. */
+export const TO_GATE: Leg = [0, 600]
+export const FROM_GATE: Leg = [600, 1000]
+
+/** Positions in the limiter's picture, in pixels. */
+export interface LimiterLayout extends SceneSize {
+  readonly isLow: boolean
+  /** Where the roads start, and where calls stop at the gate. */
+  readonly start: number
+  readonly gate: number
+  /** The height of each sender's road, and how far below it rejected calls return. */
+  readonly roads: readonly number[]
+  readonly drop: number
+  readonly backend: Box
+}
+
+export function arrangeLimiter(size: SceneSize, senders: number, hasLimiter: boolean): LimiterLayout {
+  const { height, isNarrow, width } = size
+  const isLow = height < 220
+  const drop = isLow || senders > 1 ? 21 : 44
+  const last = hasLimiter ? height - drop - (isLow ? 24 : 36) : height / 2
+  const roads = senders > 1 ? [height - (isLow ? 84 : 104), height - (isLow ? 36 : 44)] : [last]
+  const backendWidth = isNarrow ? 92 : 148
+  const headroom = hasLimiter && isNarrow ? 52 : 16
+  const backendHeight = senders > 1 ? height - roads[0]! + 10 : Math.min(hasLimiter ? 156 : 210, height - headroom)
+  const backendTop = Math.min(last - backendHeight / 2, height - backendHeight - (isLow ? 4 : 10))
+  const start = (isNarrow ? 76 : 112) + (senders > 1 ? 16 : 0)
+  const end = width - backendWidth
+  return {
+    ...size,
+    isLow,
+    start,
+    gate: Math.round((start + end) / 2),
+    roads,
+    drop,
+    backend: [end, backendTop, backendWidth, backendHeight],
+  }
+}

@@ -1,0 +1,35 @@
+import { LaneMarkers, type Point } from '../system/LaneMarkers.tsx'
+import type { LaneMarker } from '../system/lane-animation.ts'
+
+interface RouteProps {
+  readonly points: readonly Point[]
+  readonly markers: readonly LaneMarker[]
+  /** A road carries requests, and a dashed arrow returns to the left. Tokens fall without a line. */
+  readonly look?: 'road' | 'return' | 'tokens'
+  /** Rings each marker with the token that it has taken. */
+  readonly hasTokens?: boolean
+}
+
+/** A path through a scene, with the messages that travel along it. */
+export function Route({ hasTokens, look = 'road', markers, points }: RouteProps) {
+  return (
+    <div className="scene-route" data-look={look} data-tokens={hasTokens || undefined}>
+      <svg width="1" height="1" aria-hidden="true">
+        <polyline points={points.join(' ')} />
+        {look === 'return' && <path d={`M${points.at(-1)}m-6 0l9-5v10z`} />}
+      </svg>
+      <LaneMarkers markers={markers} points={points} />
+    </div>
+  )
+}
+
+/** The points of a path that drops from a road and curves back to the left. */
+export function turnBack([x, y]: Point, end: Point): readonly Point[] {
+  const drop = end[1] - y
+  const reach = Math.min(drop, x - end[0])
+  const arc = Array.from({ length: 9 }, (_, step): Point => {
+    const angle = (step * Math.PI) / 16
+    return [x - reach * (1 - Math.cos(angle)), y + drop * Math.sin(angle)]
+  })
+  return [...arc, end]
+}

@@ -1,0 +1,71 @@
+import { type ReactNode, useRef } from 'react'
+import type { Tone } from '../../machine/part.ts'
+import { SystemLayout } from '../system/Boxes.tsx'
+import { useSize } from '../use-width.ts'
+import './scene.css'
+
+/** The natural size of a scene in pixels. With more room, it is enlarged as a whole and centred. */
+const WIDTH = 760
+const HEIGHT = 300
+const MAX_SCALE = 1.5
+
+export interface SceneSize {
+  readonly width: number
+  readonly height: number
+  readonly isNarrow: boolean
+}
+
+interface SceneProps {
+  /** Text alternative for screen readers, with the current figures. */
+  readonly summary: string
+  readonly children: (size: SceneSize) => ReactNode
+}
+
+/** A picture whose objects have pixel positions, so that routes can join them and a new figure moves nothing. */
+export function Scene({ children, summary }: SceneProps) {
+  const root = useRef<HTMLElement>(null)
+  const [outerWidth, outerHeight] = useSize(root)
+  const scale = Math.max(1, Math.min(MAX_SCALE, outerWidth / WIDTH, outerHeight / HEIGHT))
+  const isNarrow = outerWidth <= 560
+  const width = Math.min(WIDTH, outerWidth) - (isNarrow ? 12 : 32)
+  const height = Math.min(HEIGHT, outerHeight)
+  return (
+    <SystemLayout ref={root} summary={summary} dense>
+      {width > 0 && (
+        <div
+          className="scene"
+          style={{ width, height, margin: `${-height / 2}px ${-width / 2}px`, scale: String(scale) }}
+        >
+          {children({ width, height, isNarrow })}
+        </div>
+      )}
+    </SystemLayout>
+  )
+}
+
+/** A rectangle in a scene. Without a height, it is as high as its content. */
+export type Box = readonly [left: number, top: number, width: number, height?: number]
+
+interface PlaceProps {
+  readonly box: Box
+  readonly className?: string
+  /** Colours the text. */
+  readonly tone?: Tone | undefined
+  /** The name by which lesson text points at the object. */
+  readonly object?: string | undefined
+  readonly children?: ReactNode
+}
+
+/** Positions an object or a label in a scene. */
+export function Place({ box: [left, top, width, height], children, className = '', object, tone }: PlaceProps) {
+  return (
+    <div
+      className={`scene-place ${className}`}
+      style={{ left, top, width, height }}
+      data-tone={tone}
+      data-object={object}
+    >
+      {children}
+    </div>
+  )
+}
