@@ -36,7 +36,8 @@ export function decorateDiagram(
   layout: DiagramLayout,
 ): DiagramGraphics {
   const { drawing, width, height } = layout
-  const { wrap } = LAYOUTS[layout.layout]
+  const { direction, wrap } = LAYOUTS[layout.layout]
+  const nodeWrap = (definition.kind === 'flow' && direction === 'LR' && definition.wideWrap) || wrap.node
   const found = removeHiddenParts(findSvgParts(svg, drawing), layout.visible)
   const start = definition.kind === 'machine' ? findStartEdge(svg, drawing) : undefined
   // Measure before changing anything, so that the browser lays the page out once.
@@ -49,7 +50,7 @@ export function decorateDiagram(
       node.kind === 'composite'
         ? decorateComposite(node, state, box)
         : decorateNode(node, state, box, {
-            lines: wrapLabel(state.label, wrap.node),
+            lines: wrapLabel(state.label, nodeWrap),
             marked: !node.key.includes('.'),
             pill: isPill(definition, node.key),
           })

@@ -27,7 +27,8 @@ export function createTransitionDot(overlay: SVGGElement): MoveDot {
       animation = undefined
       route = lines
     }
-    if (elapsed >= duration) return
+    // After a rewind, an edge that has not been taken yet has no finite time.
+    if (lines.length === 0 || !Number.isFinite(elapsed) || elapsed >= duration) return
     animation ??= disc.animate(lines.flatMap(trackOf), duration)
     runAnimationFrom(animation, elapsed)
   }

@@ -25,7 +25,7 @@ export default function View({ data, speed }: LabViewProps) {
   const isAdjustable =
     !controls.hasSliders && ['arrivalRate', 'failuresToOpen', 'openWait'].some((name) => controls.number(name))
   const hasBreaker = state !== 'disabled'
-  const harm = traffic.timedOut > 0 ? 'failed' : undefined
+  const harm = traffic.timedOut > 0 && callers > 0 ? 'failed' : undefined
   const summary =
     `Users make ${formatCount(rate, 'calls')} per second. ` +
     (hasBreaker ? `The breaker is ${breakerStates[state][0]}: ${waits}. ` : 'There is no breaker. ') +

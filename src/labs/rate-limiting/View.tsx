@@ -1,8 +1,65 @@
+import { formatNumber } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
-import { LimiterSystem } from './view/LimiterSystem.tsx'
-import { SideBySide } from './view/SideBySide.tsx'
+import { Place, Scene } from '../../view/scene/Scene.tsx'
+import { useTraffic } from '../../view/scene/traffic.ts'
+import { Gauge } from '../../view/touch/Gauge.tsx'
+import { Backend } from './view/Backend.tsx'
+import type { LimiterSystemData } from './view/data.ts'
+import { describeLimiter, Limiter } from './view/Limiter.tsx'
+import { arrangeLimiter } from './view/layout.ts'
+import { Clients, Road } from './view/Road.tsx'
+import type { Sender } from './view/traffic.ts'
+import './view/system.css'
 
-/** Renders the system view or the side-by-side comparison. */
-export default function View(props: LabViewProps) {
-  return props.view === 'side' ? <SideBySide {...props} /> : <LimiterSystem {...props} />
+/** Calls per second that one marker of a stream represents. */
+const RATE_PER_MARKER = 3
+/** Under a flood, each marker stands for more calls, so that the senders' streams still differ. */
+const MAX_MARKERS = 24
+
+/** Shows who sends calls, whose calls the charted limiter rejects, and the load that reaches the backend. */
+export default function View({ compact = false, compared, data, speed }: LabViewProps) {
+  const system = data as LimiterSystemData
+  const other = (compared as LimiterSystemData | undefined)?.rows[0]
+  const { isUnlimited, now, senders } = system
+  const sum = (count: (sender: Sender) => number): number => senders.reduce((all, sender) => all + count(sender), 0)
+  const allowed = sum((sender) => sender.allowed)
+  const rate = sum((sender) => sender.allowedRate + sender.rejectedRate)
+  const place = useTraffic(now, speed, rate, Math.max(RATE_PER_MARKER, rate / MAX_MARKERS))
+  const hasLimiter = !(compact && isUnlimited)
+  const counts = `${formatNumber(allowed)} allowed, ${formatNumber(sum((sender) => sender.rejected))} rejected`
+  return (
+    <Scene summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}. ${counts}.`}>
+      {(size) => {
+        const layout = arrangeLimiter(size, senders.length, hasLimiter)
+        return (
+          <>
+            {senders.map((sender, row) => (
+              <div key={Number(sender.isFirst)}>
+                <Clients sender={sender} layout={layout} y={layout.roads[row]!} />
+                <Road
+                  system={system}
+                  sender={sender}
+                  layout={layout}
+                  y={layout.roads[row]!}
+                  place={place}
+                  hasGate={hasLimiter}
+                />
+              </div>
+            ))}
+            {hasLimiter ? (
+              <Limiter system={system} layout={layout} place={place} compact={compact} />
+            ) : (
+              <Place box={[0, layout.roads[0]! + 56, 150]}>
+                <Gauge param="background" label="Send" />
+                <Gauge param="patternCalls" label="Send" />
+              </Place>
+            )}
+            <Place box={layout.backend} className="limiter-backend">
+              <Backend system={system} allowed={allowed} otherPeak={other?.peak ?? 0} />
+            </Place>
+          </>
+        )
+      }}
+    </Scene>
+  )
 }

@@ -1,6 +1,10 @@
 import { LaneMarkers, type Point } from '../system/LaneMarkers.tsx'
 import type { LaneMarker } from '../system/lane-animation.ts'
 
+/** A route of fewer pixels has room for only the first markers of a stream. */
+const SHORT_ROUTE = 130
+const SHORT_STREAM = 4
+
 interface RouteProps {
   readonly points: readonly Point[]
   readonly markers: readonly LaneMarker[]
@@ -12,13 +16,15 @@ interface RouteProps {
 
 /** A path through a scene, with the messages that travel along it. */
 export function Route({ hasTokens, look = 'road', markers, points }: RouteProps) {
+  const isShort = Math.abs(points[0]![0] - points.at(-1)![0]) < SHORT_ROUTE
+  const shown = isShort ? markers.filter(({ duration }, index) => duration || index < SHORT_STREAM) : markers
   return (
     <div className="scene-route" data-look={look} data-tokens={hasTokens || undefined}>
       <svg width="1" height="1" aria-hidden="true">
         <polyline points={points.join(' ')} />
         {look === 'return' && <path d={`M${points.at(-1)}m-6 0l9-5v10z`} />}
       </svg>
-      <LaneMarkers markers={markers} points={points} />
+      <LaneMarkers markers={shown} points={points} />
     </div>
   )
 }

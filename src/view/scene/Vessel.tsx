@@ -12,7 +12,7 @@ interface VesselProps {
   readonly content: 'tokens' | 'queued' | 'liquid' | 'counted'
 }
 
-/** A container with a place for each item. A fraction of an item is a smaller disc. Show the level as text too. */
+/** A container with a place for each item. A fraction of an item is a smaller, pale disc. Show the level as text too. */
 export function Vessel({ capacity, content, height, level, width }: VesselProps) {
   const taper = content === 'counted' ? 0 : width * 0.09
   const { columns, pitch } = fitPlaces(Math.ceil(capacity), width - 2 * taper - 8, height - 7)
@@ -32,7 +32,8 @@ export function Vessel({ capacity, content, height, level, width }: VesselProps)
     <svg className="scene-vessel" data-content={content} width={width} height={height} aria-hidden="true">
       <path d={liquid(0)} fill="var(--panel)" />
       {isCountable && <path d={discs(capacity)} stroke="var(--line-strong)" opacity="0.6" />}
-      <path d={isCountable ? discs(held) : liquid(1 - held / (capacity || 1))} fill="currentColor" />
+      {isCountable && <path d={discs(held)} fill="currentColor" opacity="0.3" />}
+      <path d={isCountable ? discs(Math.floor(held + 1e-9)) : liquid(1 - held / (capacity || 1))} fill="currentColor" />
       <path d={`M0 0H${width}`} stroke="var(--line-strong)" strokeDasharray="4 4" />
       <path d={`M0 0L${taper} ${height}${spout}H${width - taper}L${width} 0`} stroke="var(--ink-2)" strokeWidth="3" />
     </svg>
@@ -44,7 +45,7 @@ function fitPlaces(count: number, width: number, height: number): { columns: num
   let best = { columns: 1, pitch: 0, score: 0 }
   for (let columns = 1; columns <= count && count <= MAX_COUNTABLE; columns += 1) {
     const pitch = Math.min(MAX_PITCH, width / columns, height / Math.ceil(count / columns))
-    const score = pitch * (count % columns === 0 ? 1.15 : 1)
+    const score = pitch * (count % columns === 0 ? 1.25 : 1)
     if (score >= best.score) best = { columns, pitch, score }
   }
   return best

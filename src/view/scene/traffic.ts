@@ -12,8 +12,10 @@ import { useReducedMotion } from '../system/use-reduced-motion.ts'
 /** Messages per wall-clock second at which single markers become streams, and at which they return. */
 const STREAM_FROM = 24
 const SINGLE_FROM = 16
+/** Wall-clock time between the markers of simultaneous messages, which would otherwise look like one. */
+const MIN_HEADWAY: Millis = 30
 
-/** One kind of message. Without `events`, it is always drawn as a stream. */
+/** One kind of message. Without `events`, newest first, it is always drawn as a stream. */
 export interface Flow extends LaneTraffic {
   readonly events?: readonly (readonly [kind: number, nth: number, at: Millis])[]
 }
@@ -25,10 +27,12 @@ export type PlaceMarkers = (leg: Leg, ...flows: readonly Flow[]) => readonly Lan
 
 /** Places one marker per message by virtual time. One that has yet to enter the route has a negative position. */
 function placeMessages([delay, duration]: Leg, { events = [], tone }: Flow, now: Millis, speed: number): LaneMarker[] {
+  let start = -Infinity
   return events
-    .map(([kind, nth, at]) => ({ key: `${kind} ${nth}`, at: ((now - at) / speed - delay) / duration, tone, duration }))
+.toReversed().map(([kind, nth, at]) => {
+ start = Math.max(at / speed, start + MIN_HEADWAY)
+ return { key: `${kind} ${nth}`, at: (now / speed - start - delay) / duration, tone, duration }})
     .filter(({ at }) => at > -0.4 && at < 1)
-    .slice(0, STREAM_FROM)
 }
 
 /**
@@ -41,7 +45,8 @@ export function useTraffic(now: Millis, speed: number, rate: number, perMarker: 
   const isDense = rate * speed > (wasDense ? SINGLE_FROM : STREAM_FROM)
   if (isDense !== wasDense) setDense(isDense)
   const isStream = isDense || reducedMotion || speed > MAX_ANIMATED_SPEED
-  const phase = computeStreamPhase(now, speed, reducedMotion)
+  // The offset puts a lone marker that stands still in the middle of its route.
+  const phase = computeStreamPhase(now, speed, reducedMotion) + 0.5
   return (leg, ...flows) => {
     if (!isStream && flows.every(({ events }) => events))
       return flows.flatMap((flow) => placeMessages(leg, flow, now, speed))

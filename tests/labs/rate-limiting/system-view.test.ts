@@ -41,3 +41,15 @@ test('a user’s limiter is drawn in place of the built-in one before its first 
   const run = runnerOf(lab, lab.model).play(0, bucket)
   expect(readSystem(run.world, run.params, run.now)).toMatchObject({ hasBuckets: false, rows: [{ level: NaN }] })
 })
+
+test('a token falls whenever the refill completes one, until the bucket is full', () => {
+  const fallen = (capacity: number) => afterBurst({ capacity, refill: 10 }).refills.map(([, , at]) => at)
+  expect(fallen(10)).toEqual([5500, 5400, 5300, 5200, 5100])
+  expect(fallen(2)).toEqual([5200, 5100])
+})
+
+test('a sliding log shows the allowed calls of its window, and a fixed window the time to its reset', () => {
+  expect(afterBurst({ focus: 'slidingLog', limit: 3, window: 2000 }).ages).toEqual([500, 500, 500])
+  expect(afterBurst({ focus: 'slidingLog', limit: 3, window: 500 }).ages).toEqual([])
+  expect(afterBurst({ focus: 'fixedWindow', window: 4000 })).toMatchObject({ ages: undefined, untilBoundary: 2500 })
+})

@@ -18,12 +18,13 @@ import { SweepMapView } from './MapView.tsx'
 
 type Module = { readonly default: ComponentType<LabViewProps> }
 
-const modules = import.meta.glob<Module>('../../../labs/*/View.tsx')
+/** A view with the key `side` loads on its own if the lab has `view/SideTab.tsx`. */
+const modules = import.meta.glob<Module>(['../../../labs/*/View.tsx', '../../../labs/*/view/*Tab.tsx'])
 const waiting = <div className="diagram-wait picture-wait" />
 const PlanePlot = lazyComponent('This view', () => import('../../../view/PlanePlot.tsx'), { fallback: waiting })
 const components = Object.fromEntries(
   Object.entries(modules).map(([path, load]) => [
-    path.split('/').at(-2) ?? path,
+    path.replace(/.*\/labs\/|\/View\.tsx|view\/|Tab\.tsx/g, '').toLowerCase(),
     lazyComponent('This view', load, { fallback: waiting }),
   ]),
 )
@@ -66,7 +67,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
     () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly },
     [lab, values, onSet, readOnly],
   )
-  const Component = components[lab.id]
+  const Component = components[`${lab.id}/${view}`] ?? components[lab.id]
   if (frame?.view?.key !== view) return waiting
   if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
   if (!Component) return waiting

@@ -47,7 +47,8 @@ interface QueuedCommand {
  * suspended.
  */
 export const MAX_FRAME_GAP: Millis = 100
-const DETAIL_INTERVAL = 125
+/** Minimum wall-clock time between requests for chart data. Charts are not redrawn more often anyway. */
+export const DETAIL_INTERVAL: Millis = 250
 const ANIMATION_FRAME: Millis = 16
 
 /**
@@ -144,7 +145,8 @@ export class FrameScheduler {
     }
     const queued = this.#queue.shift()
     if (queued) {
-      this.#played = undefined
+      // An act between two steps must not discard the time since the first.
+      if (queued.command.kind !== 'act') this.#played = undefined
       this.#send(queued, this.#host.window())
       return
     }

@@ -4,13 +4,13 @@ import { findPreset } from '../session/scenario-edits.ts'
 import type { Session } from '../session/session.ts'
 
 /** Wall-clock window over which the actual playback speed is measured. */
-const MEASUREMENT_WINDOW: Millis = 1000
+const MEASUREMENT_WINDOW: Millis = 1500
 const MIN_SPEED_RATIO = 0.9
 
 /** Wall-clock and virtual time of the last measurement. */
 let lastSample = { wall: 0, time: 0 }
 
-/** Returns the actual playback speed over the last second if it is below the selected speed. */
+/** Returns the actual playback speed over the last window if it is below the selected speed. */
 export function measurePlaybackSpeed(
   { position, underway }: Frame,
   { playing, speed, actualSpeed: pace }: Session,

@@ -6,13 +6,11 @@ import type { Command, Frame } from '../../../worker/protocol.ts'
 import { readCaption, updateCaption } from '../session/displayed-caption.ts'
 import { initialRunState, type Session, showTextNotice, useSession } from '../session/session.ts'
 import { toChartWindow } from '../session/time-range.ts'
-import { isSameWindow } from './frame-scheduler.ts'
+import { DETAIL_INTERVAL, isSameWindow } from './frame-scheduler.ts'
 import { createSecondaryClient } from './simulation-connection.ts'
 
 /** Wall-clock budget of one step of the secondary run, in milliseconds. */
 const BUDGET = 8
-/** Minimum wall-clock interval between requests for chart data, in milliseconds. */
-const DETAIL_INTERVAL = 125
 
 /** How far the run may trail during playback before it says so, in wall-clock milliseconds. */
 const TOLERATED_LAG = 400

@@ -310,8 +310,7 @@ export const lesson: Lesson<P> = {
       key: 'tuning',
       title: 'Tune the trade-off',
       text:
-        'The backend is down from 10 s to 30 s. Every call sent to it then times out after {callTimeout} and is ' +
-        '**wasted**: those before the breaker opens, and each [failed probe](machine.reopens).',
+        'Calls and [probes](machine.reopens) sent during the outage (10 s to 30 s) time out and are **wasted**.',
       scenario: {
         set: { arrivalRate: 20, callTimeout: 800, failuresToOpen: 1, openWait: 5000 },
         keepActs: false,

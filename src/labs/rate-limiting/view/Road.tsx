@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatCount, formatNumber } from '../../../base/units.ts'
 import { Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { People } from '../../../view/scene/shapes.tsx'
@@ -25,7 +25,7 @@ export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsP
       <Place box={[0, y - 44, start - 14, isLow ? 80 : 106]} object="clients" tone={tone}>
         <h2>Clients</h2>
         <People />
-        {tone ? `mean ${mean}` : rate}
+        {tone ? `mean ${mean}` : formatCount(sender.allowed + rejected, 'calls')}
         <Press name="Clients" act="burst" label="Flood" quiet={isLow} />
       </Place>
     )
@@ -64,7 +64,7 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
   const rejected: Flow = { rate: sender.rejectedRate, events: sender.rejectedCalls }
   // A queue releases calls at its own pace, not when it accepts them.
   const released = content === 'queued' && rows[0]!.level > 0 ? { rate: drainRate } : allowed
-  const leaving = place(FROM_GATE, { ...released, tone: 'fine' })
+  const leaving = place(FROM_GATE, { ...released, tone: hasGate ? 'fine' : undefined })
   const isPassing = leaving.some(({ at, duration }) => duration && at > -0.08 && at < 0.07)
   const isAlone = roads.length === 1
   const isLimited = rejected.rate > 0 || (isAlone && rows[0]!.wait > 0)
@@ -94,7 +94,7 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
       />
       {hasGate && (
         <>
-          <Place box={[gate + 12, y - 16, 6, 32]} className="limiter-gate" tone={isLimited ? 'refused' : 'fine'}>
+          <Place box={[gate + 12, y - 18, 6, 36]} className="limiter-gate" tone={isLimited ? 'refused' : 'fine'}>
             <i data-open={!isLimited || isPassing} />
             <i data-open={!isLimited || isPassing} />
           </Place>

@@ -21,13 +21,13 @@ export function arrangeLimiter(size: SceneSize, senders: number, hasLimiter: boo
   const { height, isNarrow, width } = size
   const isLow = height < 220
   const drop = isLow || senders > 1 ? 21 : 44
-  const last = hasLimiter ? height - drop - (isLow ? 24 : 36) : height / 2
+  const last = hasLimiter ? height - drop - (isLow ? 24 : height < 280 ? 34 : 46) : height / 2
   const roads = senders > 1 ? [height - (isLow ? 84 : 104), height - (isLow ? 36 : 44)] : [last]
-  const backendWidth = isNarrow ? 92 : 148
-  const headroom = hasLimiter && isNarrow ? 52 : 16
-  const backendHeight = senders > 1 ? height - roads[0]! + 10 : Math.min(hasLimiter ? 156 : 210, height - headroom)
+  const backendWidth = isNarrow ? 100 : 148
+  const headroom = hasLimiter && isNarrow ? 42 : 16
+  const backendHeight = senders > 1 ? height - roads[0]! + 10 : Math.min(190, height - headroom)
   const backendTop = Math.min(last - backendHeight / 2, height - backendHeight - (isLow ? 4 : 10))
-  const start = (isNarrow ? 76 : 112) + (senders > 1 ? 16 : 0)
+  const start = (isNarrow ? 76 : 112) + (senders > 1 ? 20 : 0)
   const end = width - backendWidth
   return {
     ...size,

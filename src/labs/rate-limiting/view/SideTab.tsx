@@ -30,7 +30,7 @@ const LABEL_HEIGHT = 24
 /**
  * Compares limiters on identical traffic: their decisions, their level, and their peak per window against the limit.
  */
-export function SideBySide({ compact = false, data, params, onSet }: ViewProps) {
+export default function SideBySide({ compact = false, data, params, onSet }: ViewProps) {
   const side = data as SideBySideData
   const plot = useRef<HTMLDivElement>(null)
   const rows = useRef<HTMLDivElement>(null)

@@ -7,6 +7,7 @@ import { TimelineRow } from './Bars.tsx'
 import type { FencingTimeline } from './data/fencing.ts'
 import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
 import { Legend, WriteMarker, type WriteOutcome } from './Marks.tsx'
+import './view.css'
 
 const introductions: Readonly<Record<FencingTimeline['incident'], string>> = {
   none: 'Compares the same writes with and without fencing. Pause the holder for longer than the TTL to see the difference.',
@@ -22,7 +23,7 @@ const rules: Readonly<Record<FencingTimeline['rule'], string>> = {
 }
 
 /** Shows the same timeline twice, with unfenced and fenced storage. */
-export function Fencing({ data }: { readonly data: unknown }) {
+export default function Fencing({ data }: { readonly data: unknown }) {
   const container = useRef<HTMLDivElement>(null)
   const width = useWidth(container)
   const timeline = data as FencingTimeline

@@ -2,6 +2,7 @@ import { useRef } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ChartMessage, MessageChart } from './data/messages.ts'
+import './view.css'
 
 const TOP = 40
 const EDGE = 64
@@ -11,7 +12,7 @@ const MIN_GAP = 15
 const MAX_GAP = 30
 
 /** A message sequence chart for the traced client. Time runs downward. */
-export function Messages({ data }: { readonly data: unknown }) {
+export default function Messages({ data }: { readonly data: unknown }) {
   const container = useRef<HTMLDivElement>(null)
   const width = useWidth(container)
   const chart = data as MessageChart

@@ -1,0 +1,24 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { useTraffic } from '../../src/view/scene/traffic.ts'
+
+/** Returns the markers' positions on a route that takes a second to cross. `times` are newest first. */
+function positions(times: readonly number[], now: number, speed = 1, rate = 2): readonly number[] {
+  const events = times.map((at, nth) => [0, nth, at] as const)
+  const Markers = () => JSON.stringify(useTraffic(now, speed, rate, 25)([0, 1000], { rate, events }).map(({ at }) => at))
+  return JSON.parse(renderToStaticMarkup(<Markers />))
+}
+
+test('each message is placed by virtual time, until it arrives', () => {
+  expect(positions([500, 0], 750)).toEqual([0.75, 0.25])
+  expect(positions([500, 0], 1250)).toEqual([0.75])
+  expect(positions([500, 0], 1000, 2)).toEqual([0.5, 0.25])
+})
+
+test('simultaneous messages do not hide each other', () => {
+  expect(new Set(positions([0, 0, 0], 500)).size).toBe(3)
+})
+
+test('at a high rate, a marker stands for several messages', () => {
+  expect(positions([0], 500, 1, 100)).toHaveLength(4)
+})
