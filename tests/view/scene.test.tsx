@@ -1,12 +1,16 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { useTraffic } from '../../src/view/scene/traffic.ts'
+import { type Flow, useTraffic } from '../../src/view/scene/traffic.ts'
+
+function Markers({ flow, now, speed }: { flow: Flow; now: number; speed: number }) {
+  const place = useTraffic(now, speed, flow.rate, 25)
+  return JSON.stringify(place([0, 1000], flow).map(({ at }) => at))
+}
 
 /** Returns the markers' positions on a route that takes a second to cross. `times` are newest first. */
 function positions(times: readonly number[], now: number, speed = 1, rate = 2): readonly number[] {
   const events = times.map((at, nth) => [0, nth, at] as const)
-  const Markers = () => JSON.stringify(useTraffic(now, speed, rate, 25)([0, 1000], { rate, events }).map(({ at }) => at))
-  return JSON.parse(renderToStaticMarkup(<Markers />))
+  return JSON.parse(renderToStaticMarkup(<Markers flow={{ rate, events }} now={now} speed={speed} />))
 }
 
 test('each message is placed by virtual time, until it arrives', () => {

@@ -29,9 +29,11 @@ export type PlaceMarkers = (leg: Leg, ...flows: readonly Flow[]) => readonly Lan
 function placeMessages([delay, duration]: Leg, { events = [], tone }: Flow, now: Millis, speed: number): LaneMarker[] {
   let start = -Infinity
   return events
-.toReversed().map(([kind, nth, at]) => {
- start = Math.max(at / speed, start + MIN_HEADWAY)
- return { key: `${kind} ${nth}`, at: (now / speed - start - delay) / duration, tone, duration }})
+    .toReversed()
+    .map(([kind, nth, at]) => {
+      start = Math.max(at / speed, start + MIN_HEADWAY)
+      return { key: `${kind} ${nth}`, at: (now / speed - start - delay) / duration, tone, duration }
+    })
     .filter(({ at }) => at > -0.4 && at < 1)
 }
 

@@ -76,15 +76,14 @@ test('a newer seek replaces a queued one', async () => {
   expect(sent).toMatchObject([{ command: { to: { time: 300 } } }])
 })
 
-test('playback has at most one command in flight and fetches details about eight times per second', async () => {
+test('playback has at most one command in flight and fetches details four times per second', async () => {
   const go: Command = { kind: 'go', to: { time: 1, event: Infinity }, budget: 8 }
   const { scheduler, sent, fireFrame } = bench({ playTo: () => go })
   scheduler.wake()
   for (let wall = 16; wall <= 1016; wall += 16) await fireFrame(wall)
   expect(sent.length).toBeLessThanOrEqual(64)
   const detailed = sent.filter(({ detail }) => detail).length
-  expect(detailed).toBeGreaterThanOrEqual(7)
-  expect(detailed).toBeLessThanOrEqual(9)
+  expect(detailed).toBe(4)
 })
 
 test('does not play the time during which the tab was suspended', async () => {

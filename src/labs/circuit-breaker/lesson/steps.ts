@@ -309,8 +309,7 @@ export const lesson: Lesson<P> = {
     {
       key: 'tuning',
       title: 'Tune the trade-off',
-      text:
-        'Calls and [probes](machine.reopens) sent during the outage (10 s to 30 s) time out and are **wasted**.',
+      text: 'Calls and [probes](machine.reopens) sent during the outage (10 s to 30 s) time out and are **wasted**.',
       scenario: {
         set: { arrivalRate: 20, callTimeout: 800, failuresToOpen: 1, openWait: 5000 },
         keepActs: false,

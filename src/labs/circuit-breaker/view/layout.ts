@@ -21,7 +21,10 @@ export function arrangeBreaker({ height: available, isNarrow, width }: SceneSize
   const calls = top + Math.round(Math.max(48, height * 0.4))
   const responses = top + height - (height < 170 ? 22 : 32)
   const x = (wide: number, narrow: number): number => Math.round(width * (isNarrow ? narrow : wide))
-  const [left, right, queue, backend] = [x(0.31, 0.27), x(0.56, 0.58), x(0.63, 0.62), x(0.8, 0.77)]
+  const left = x(0.31, 0.29)
+  const right = x(0.56, 0.59)
+  const queue = x(0.63, 0.62)
+  const backend = x(0.8, 0.77)
   const queueRadius = Math.min(40, height * 0.17)
   const queueLabel = isNarrow ? 28 : 34
   const backendTop = Math.max(top, calls - 64)

@@ -82,7 +82,7 @@ function SingleLimit({ compact, layout, place, system }: LimiterProps) {
         param={refill > 0 || drainRate > 0 ? 'capacity' : ''}
         half={5}
       />
-<FallingTokens system={system} layout={layout} place={place} top={top} floor={floor} />
+      <FallingTokens system={system} layout={layout} place={place} top={top} floor={floor} />
       {content === 'counted' && <TimeWindow box={[left - 20, floor + 5, width + 40, 16]} system={system} />}
       <Place
         box={[
@@ -106,7 +106,13 @@ function SingleLimit({ compact, layout, place, system }: LimiterProps) {
 }
 
 /** Tokens drop into the bucket as it refills, and out of it onto each allowed call. */
-function FallingTokens({ floor, layout: { gate, roads }, place, system, top }: Omit<LimiterProps, 'compact'> & Record<'top' | 'floor', number>) {
+function FallingTokens({
+  floor,
+  layout: { gate, roads },
+  place,
+  system,
+  top,
+}: Omit<LimiterProps, 'compact'> & Record<'top' | 'floor', number>) {
   const { content, refill, refills, rows, senders } = system
   const charted = rows[0]!
   const taken = senders.map(({ allowedCalls, allowedRate }) => ({
@@ -114,7 +120,10 @@ function FallingTokens({ floor, layout: { gate, roads }, place, system, top }: O
     events: allowedCalls,
   }))
   const added = { rate: charted.level < charted.top ? Math.min(MAX_TOKEN_RATE, refill) : 0, events: refills }
-return (<>      {refill > 0 && (
+  return (
+    <>
+      {' '}
+      {refill > 0 && (
         <Route
           look="tokens"
           points={[
@@ -134,7 +143,8 @@ return (<>      {refill > 0 && (
           markers={place(TO_GATE, ...taken)}
         />
       )}
-</>)
+    </>
+  )
 }
 
 /** A counter has a timer until its window ends. A log has a tick for each call, which slides out to the left. */

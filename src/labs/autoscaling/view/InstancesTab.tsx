@@ -4,6 +4,7 @@ import { Legend } from '../../../view/Legend.tsx'
 import { computeTimeTicks, createTimeScale } from '../../../view/time-scale.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ActionMark, InstanceBar, InstanceTimelineData, TimelineStage } from './data/instances.ts'
+import './view.css'
 
 const LABEL = 56
 const RIGHT = 20
@@ -28,7 +29,7 @@ const labels: Readonly<Record<TimelineStage, string>> = {
 const stages = Object.keys(labels) as readonly TimelineStage[]
 
 /** Draws each instance's lifecycle as a bar over simulated time. */
-export function InstanceTimeline({ data }: { readonly data: unknown }) {
+export default function InstanceTimeline({ data }: { readonly data: unknown }) {
   const container = useRef<HTMLDivElement>(null)
   const width = useWidth(container)
   return (

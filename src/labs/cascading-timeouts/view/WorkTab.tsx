@@ -4,6 +4,7 @@ import { computeRowHeights } from '../../../view/time-scale.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { WorkerTimelineData } from './data.ts'
 import { TimeLanes } from './TimeLanes.tsx'
+import './view.css'
 
 const CHART_HEIGHT = 330
 const MAX = 30
@@ -11,7 +12,8 @@ const WASTED = { variant: 'failed', labels: ['wasted'] } as const
 const USED = { variant: 'fine', labels: ['in time'] } as const
 
 /** Shows each worker's recent calls at C, with abandoned calls in red. */
-export function WorkerTimeline({ work }: { readonly work: WorkerTimelineData }) {
+export default function WorkerTimeline({ data }: { readonly data: unknown }) {
+  const work = data as WorkerTimelineData
   const container = useRef<HTMLDivElement>(null)
   const width = useWidth(container)
   const { blocks, now, span, workers } = work

@@ -2,6 +2,7 @@ import { formatNumber, formatPercent, formatTimestamp } from '../../../base/unit
 import type { MatrixRow } from '../../../engines/autoscaling/matrix.ts'
 import type { ScalingOutcome } from '../../../engines/autoscaling/scaler.ts'
 import type { DecisionTable, PastDecision, TableRow } from './data/matrix.ts'
+import './view.css'
 
 const signed = (change: number): string => (change > 0 ? `+${change}` : change < 0 ? `−${-change}` : 'hold')
 
@@ -15,7 +16,7 @@ const verdicts: Readonly<Record<ScalingOutcome, string>> = {
 }
 
 /** Shows the decision matrix with the matching row highlighted, followed by recent evaluations. */
-export function MatrixTable({ data }: { readonly data: unknown }) {
+export default function MatrixTable({ data }: { readonly data: unknown }) {
   const { isActive, live, past, rows } = data as DecisionTable
   return (
     <div className="scaling-matrix">

@@ -8,6 +8,7 @@ import { useWidth } from '../../../view/use-width.ts'
 import type { TraceViewData } from './data.ts'
 import { buildWaterfallLanes, describeFirstDeadline, describeSegments } from './lanes.ts'
 import { Waterfall } from './Waterfall.tsx'
+import './view.css'
 
 /**
  * Caps the initial axis length, in service times, so that a long timeout does not make fast requests unreadably narrow.
@@ -19,7 +20,7 @@ const NARROW = 480
 type Props = LabViewProps & { readonly traced: TraceViewData }
 
 /** Shows the traced request as a waterfall, with C's workers and each service's worst case. */
-export function RequestTrace(props: Props) {
+function RequestTrace(props: Props) {
   const { compact, onWhy, params, traced } = props
   const container = useRef<HTMLElement>(null)
   const upright = useWidth(container) < NARROW
@@ -94,4 +95,8 @@ function WorstCases({ worst }: { readonly worst: TraceViewData['worst'] }) {
       </ul>
     </section>
   )
+}
+
+export default function TraceTab(props: LabViewProps) {
+  return <RequestTrace {...props} traced={props.data as TraceViewData} />
 }
