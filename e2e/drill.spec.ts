@@ -70,7 +70,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
 
   await page.reload()
   await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(`to ${value}`)
-  await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(/What it risks.*pool/)
+  await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(/What it risks.*overload/)
   await page.getByRole('link', { name: 'Course', exact: true }).click()
   await expect(page.getByRole('region', { name: 'On-call drills' })).toContainText(/1 of \d+ kinds of weakness solved/)
   expect(errors).toEqual([])

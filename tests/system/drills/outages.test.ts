@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { findAlert } from '../../../src/system/drills/briefing.ts'
 import { writeChain } from '../../../src/system/drills/chain.ts'
@@ -7,6 +8,7 @@ import { Dice } from '../../../src/system/drills/dice.ts'
 import { observe } from '../../../src/system/drills/evidence.ts'
 import { type DrillLevel, drillLevels, findLesson, outageKinds, topicIds } from '../../../src/system/drills/exercise.ts'
 import { judgeFix } from '../../../src/system/drills/judge-fix.ts'
+import { decodeDrill } from '../../../src/system/drills/link.ts'
 import { choosePatterns, patterns, plantOutages } from '../../../src/system/drills/outages/plant.ts'
 import { listOrigins } from '../../../src/system/drills/places.ts'
 import { createTrigger } from '../../../src/system/drills/triggers.ts'
@@ -95,6 +97,14 @@ describe('a fix', () => {
     expect(passed).toBe(false)
     expect(text).toMatch(/^This ends the incident, but/)
     expect(text).toContain(otherRun!.condition)
+  })
+
+  test('that is reckless also fails a drill from release 0.5.0', async () => {
+    const exercise = decodeDrill(readFileSync(new URL('released-drill.txt', import.meta.url), 'utf8')).exercise!
+    expect(await judgeFix(system, exercise, blindEdits['no protections and ten attempts'](exercise))).toMatchObject({
+      passed: false,
+      text: expect.stringMatching(/^This ends the incident, but/),
+    })
   })
 
   test('of a slow autoscaler by a higher minimum passes', async () => {

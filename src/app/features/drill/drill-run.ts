@@ -52,11 +52,11 @@ export function showDrillRun(
   clearExplanation()
   useSession.setState({ drill: { filter, condition: other?.condition }, study: {} })
   const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }), ...(other && { acts: other.acts }) }
-  const moment = other ? findPeak(other) : exercise.alert.at
-  const time = isWhole ? (other ?? exercise).until : moment
+  const pauseAt = other ? findPeak(other) : exercise.alert.at
+  const time = isWhole ? (other ?? exercise).until : pauseAt
   const opening = openSession({ lab, scenario, position: { time, event: LAST_EVENT }, play: false })
   const { opened } = useSession.getState()
-  void opening.then(() => isWhole && useSession.getState().opened === opened && seek(moment))
+  void opening.then(() => isWhole && useSession.getState().opened === opened && seek(pauseAt))
   setSpeed(
     PLAYBACK_SPEEDS.find((speed) => speed >= 1 && exercise.until / speed <= PLAYING_TIME) ?? PLAYBACK_SPEEDS.at(-1)!,
   )

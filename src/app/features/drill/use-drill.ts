@@ -54,6 +54,34 @@ function readRunningText(): string | undefined {
   return session.lab && toSystemText(session.lab, getCurrentRun(session))
 }
 
+function createCheck(
+  builder: AnyLab,
+  { answer, exercise, mechanism, step }: DrillState,
+  job: ReturnType<typeof useBackgroundJob>,
+  update: (change: Partial<DrillAnswer>, rest: Partial<DrillState>) => void,
+): Drill['check'] {
+  const checkPlace = (question: PlaceQuestion, scope: string): void =>
+    job.start({ kind: 'drill-place', lab: builder.id, exercise, question, scope, mechanism }, (result) => {
+      if (result.kind !== 'drill-place') return
+      const change = result.verdict.isRight
+        ? { [question]: scope, ...(mechanism && { mechanism }) }
+        : { wrongGuesses: answer.wrongGuesses + 1 }
+      update(change, { verdict: { ...result.verdict, subject: scope } })
+    })
+  const checkFix = (text: string): void =>
+    job.start({ kind: 'drill-fix', lab: builder.id, exercise, text }, (result) => {
+      const running = readRunningText()
+      if (result.kind !== 'drill-fix' || running === undefined) return
+      // An edit reaches the run a moment after it is made, so it can still be pending when the check starts.
+      if (running !== text) return checkFix(running)
+      const { otherRun, passed, run } = result.verdict
+      const verdict = { isRight: passed, text: result.verdict.text, subject: text }
+      update(passed ? { fix: text } : {}, { verdict, ...(passed && { isSolved: true }) })
+      if (run) showDrillRun(builder, exercise, { text, seed: run.seed, isWhole: true, other: otherRun })
+    })
+  return (subject) => (step === 'origin' || step === 'culprit' ? checkPlace(step, subject) : checkFix(subject))
+}
+
 /** Runs a drill from its alert to its debrief. `builder` is any lab of the builder. */
 export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
   const [state, setState] = useState<DrillState>({ ...opened, step: findStep(opened), hints: 0, verdict: undefined })
@@ -74,28 +102,6 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
   // biome-ignore lint/correctness/useExhaustiveDependencies: later changes to the fix edit the open run
   useEffect(() => show((!isDebrief && answer.fix) || exercise.spec), [isDebrief])
 
-  const checkPlace = (question: PlaceQuestion, scope: string): void =>
-    job.start(
-      { kind: 'drill-place', lab: builder.id, exercise, question, scope, mechanism: state.mechanism },
-      (result) => {
-        if (result.kind !== 'drill-place') return
-        const change = result.verdict.isRight
-          ? { [question]: scope, ...(state.mechanism && { mechanism: state.mechanism }) }
-          : { wrongGuesses: answer.wrongGuesses + 1 }
-        update(change, { verdict: { ...result.verdict, subject: scope } })
-      },
-    )
-  const checkFix = (text: string): void =>
-    job.start({ kind: 'drill-fix', lab: builder.id, exercise, text }, (result) => {
-      const running = readRunningText()
-      if (result.kind !== 'drill-fix' || running === undefined) return
-      // An edit reaches the run a moment after it is made, so it can still be pending when the check starts.
-      if (running !== text) return checkFix(running)
-      const { otherRun, passed, run } = result.verdict
-      const verdict = { isRight: passed, text: result.verdict.text, subject: text }
-      update(passed ? { fix: text } : {}, { verdict, ...(passed && { isSolved: true }) })
-      if (run) showDrillRun(builder, exercise, { text, seed: run.seed, isWhole: true, other: otherRun })
-    })
   const enter = (next: DrillStep, change: Partial<DrillAnswer> = {}): void => {
     job.cancel()
     update(change, { step: next, hints: 0, verdict: undefined })
@@ -106,7 +112,7 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
     job,
     show,
     keep,
-    check: (subject) => (step === 'origin' || step === 'culprit' ? checkPlace(step, subject) : checkFix(subject)),
+    check: createCheck(builder, state, job, update),
     chooseMechanism(chosen) {
       job.cancel()
       setState((before) => ({ ...before, mechanism: chosen, verdict: undefined }))
