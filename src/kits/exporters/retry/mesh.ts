@@ -131,7 +131,7 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
       methodNote(policy),
       jitterNote(policy),
       (match ?? except[0]) && 'A host has one VirtualService. Merge the routes of its other calls into this one.',
-      except[0] && 'The first matching route applies, so put the routes of exempt requests at the top.',
+      except[0] && 'The first matching route applies, so a call’s own route must precede one with the defaults.',
       match?.caller && 'sourceLabels must be labels of the calling pods.',
     ]),
     'apiVersion: networking.istio.io/v1',
