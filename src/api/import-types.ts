@@ -36,7 +36,7 @@ export interface TraceCheck {
 export interface ImportedSystem {
   /** The system as YAML. Pass `{ system }` as the input of another function. */
   readonly system: string
-  /** The same as a scenario, whose `params.spec` is the YAML. */
+  /** The system as a scenario, whose `params.spec` is the YAML. */
   readonly scenario: Input
   /** The parameters whose value is guessed. */
   readonly guessed: readonly string[]

@@ -4,7 +4,7 @@ import type { Millis } from '../base/units.ts'
 
 /** The time before the first update, so that quick commands show nothing, and between updates. */
 const UPDATE_INTERVAL: Millis = 250
-/** The same for the lines of a file or pipe. */
+/** The time between lines of progress in a file or pipe. */
 const LOG_INTERVAL: Millis = 10_000
 /** The first runs are slow, so the time left is estimated only after this long. */
 const ESTIMATE_FROM: Millis = 2000

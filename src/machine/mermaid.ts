@@ -2,7 +2,7 @@ import type { Flow, NodeShape } from './flow.ts'
 import { type Edge, isNestedTransition, type Machine, topLevelState } from './machine.ts'
 import { createIdAllocator, escapeLabel, placeholderFor, wrapLabel } from './mermaid-text.ts'
 import type { Tone } from './part.ts'
-import { messagesOf, type Sequence, type SequenceBranch, type SequenceItem } from './sequence.ts'
+import { messagesOf, type Sequence, type SequenceBranch, type SequenceStatement } from './sequence.ts'
 
 /** A declaration that can be converted to Mermaid. */
 export type DiagramDefinition = Machine | Flow | Sequence
@@ -270,7 +270,7 @@ function sequenceToMermaid(sequence: Sequence, options: MermaidOptions): Mermaid
   }
   const close = (indent: string, branches: readonly (SequenceBranch<string> | undefined)[]) =>
     frames.push({ id: write(indent, 'end'), branches: branches.map((branch) => messagesOf(branch?.pieces ?? [])) })
-  const writePiece = (indent: string, piece: SequenceItem<string>) => {
+  const writePiece = (indent: string, piece: SequenceStatement<string>) => {
     if (messagesOf([piece]).every((key) => omit.includes(key))) return
     if (typeof piece === 'string') {
       const message = sequence.messages[piece]

@@ -9,13 +9,13 @@ export interface SequenceMessage<P extends string> extends PartText {
 }
 
 /** A message key, or a frame that contains further items. */
-export type SequenceItem<M extends string> =
+export type SequenceStatement<M extends string> =
   | M
   | { readonly frame: 'alt' | 'opt' | 'loop' | 'par'; readonly branches: readonly SequenceBranch<M>[] }
 
 export interface SequenceBranch<M extends string> {
   readonly label: string
-  readonly pieces: readonly SequenceItem<M>[]
+  readonly pieces: readonly SequenceStatement<M>[]
 }
 
 export interface SequenceDeclaration<P extends string, M extends string> {
@@ -24,7 +24,7 @@ export interface SequenceDeclaration<P extends string, M extends string> {
   readonly messages: Readonly<Record<M, SequenceMessage<P>>>
   /** Defaults for every message. */
   readonly each?: Partial<PartText>
-  readonly order: readonly SequenceItem<M>[]
+  readonly order: readonly SequenceStatement<M>[]
 }
 
 /** A protocol as messages between participants, with alternatives and loops. */
@@ -32,12 +32,12 @@ export interface Sequence<P extends string = string, M extends string = string> 
   readonly kind: 'sequence'
   readonly participants: Readonly<Record<P, { readonly label: string; readonly description: string }>>
   readonly messages: Readonly<Record<M, SequenceMessage<P>>>
-  readonly order: readonly SequenceItem<M>[]
+  readonly order: readonly SequenceStatement<M>[]
   readonly partNames: readonly M[]
 }
 
 /** Message keys in order, including those inside frames. */
-export const messagesOf = <M extends string>(pieces: readonly SequenceItem<M>[]): M[] =>
+export const messagesOf = <M extends string>(pieces: readonly SequenceStatement<M>[]): M[] =>
   pieces.flatMap((piece) => (typeof piece === 'string' ? [piece] : piece.branches.flatMap((b) => messagesOf(b.pieces))))
 
 /** Builds a sequence. Throws unless every message appears exactly once in `order`. */

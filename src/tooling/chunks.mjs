@@ -47,7 +47,7 @@ export const BUILDER_ROOTS = ['system/lab.ts', 'app/features/system/SystemOvervi
 const MIN_KIT_LABS = 10
 /** Below this many characters of source, a request costs more than loading the code with every lab. */
 const MIN_CHUNK_LENGTH = 2200
-/** Its index imports every kind of chart, so only the bundler can tell which of its modules a tier uses. */
+/** The index of Recharts imports every kind of chart, so only the bundler can tell which of its modules a tier uses. */
 const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
 

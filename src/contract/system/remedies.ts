@@ -84,9 +84,9 @@ export interface Change {
 
 /** The change that a remedy makes. */
 export interface Edit extends Change {
-  /** Whether it declares a setting that the system did not have. */
+  /** Whether the edit declares a setting that the system did not have. */
   readonly addsMechanism: boolean
-  /** Whether it ends a warning by changing a setting that the warning names. */
+  /** Whether the edit resolves a warning by changing a setting that the warning names. */
   readonly followsWarning: boolean
   /** How it conflicts with other settings, as sentences. */
   readonly risks: readonly string[]

@@ -19,7 +19,7 @@ export interface TaskWork {
   readonly solution?: TaskAnswer | undefined
   /** Whether the reference had been shown when `answer` was last edited. Releases up to 0.4.0 did not record it. */
   readonly afterReference?: boolean | undefined
-  /** The same for `solution`. */
+  /** Whether the reference had been shown when `solution` was written. */
   readonly solutionAfterReference?: boolean | undefined
   /** Drills only: time of the last change, in milliseconds since the epoch. */
   readonly time?: number | undefined

@@ -10,7 +10,7 @@ import { findViolatedInvariant } from './challenge.ts'
 
 /** The first expectation of a script that a design did not meet. */
 export interface ScriptFailure {
-  /** It can still contain `{state}`. */
+  /** The failure message, in which the placeholder `{state}` is not yet replaced. */
   readonly text: string
   /** The run, at the event that shows the failure. */
   readonly run: AnyRun

@@ -39,7 +39,7 @@ const DEFAULT_RUNS = 3
 const MIN_AFTERMATH: Millis = 60_000
 
 /** The outcome of one test run. `cause` is set if it failed. A script that passed has no run worth showing. */
-interface Trial {
+interface TestOutcome {
   readonly run?: NonNullable<TaskVerdict['run']>
   readonly cause?: string
 }
@@ -69,7 +69,7 @@ function explainMiss(
   misses: readonly TaskMiss[],
   result: DemonstrationResult,
   otherwise: Millis,
-): Trial | undefined {
+): TestOutcome | undefined {
   const miss = misses.find(({ when }) => when.every((claim) => claimHolds(claim, result)))
   if (!miss) return undefined
   const found = miss.showAt && runToCondition(lab, scenario, miss.showAt, result.position.time)
@@ -126,7 +126,7 @@ function explainResult(lab: AnyLab, { misses = [], until }: DiagramRequirement, 
   return explainMiss(lab, scenario, misses, measure(lab, scenario, until), failsAt)
 }
 
-function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): Generator<Trial> {
+function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): Generator<TestOutcome> {
   const { runs = DEFAULT_RUNS, scripts = [], until } = requirement
   const lab = labOf(base, answer)
   const test = toDesignTask(requirement, answer)
@@ -158,12 +158,12 @@ function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: Task
   }
 }
 
-/** Runs the trials of each requirement up to the first that fails. */
-function judge(requirements: readonly Iterable<Trial>[]): TaskVerdict {
+/** Runs the tests of each requirement up to the first that fails. */
+function judge(requirements: readonly Iterable<TestOutcome>[]): TaskVerdict {
   let count = 0
   let shown: Pick<TaskVerdict, 'run' | 'shown'> = {}
-  for (const [index, trials] of requirements.entries()) {
-    for (const { cause, run } of trials) {
+  for (const [index, outcomes] of requirements.entries()) {
+    for (const { cause, run } of outcomes) {
       if (cause !== undefined) return { passed: false, text: cause, failed: index, ...(run && { run, shown: index }) }
       if (run) shown = { run, shown: index }
       count += 1

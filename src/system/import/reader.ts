@@ -6,7 +6,7 @@ export interface SourceFile extends Pick<SpecFile, 'isInFolder'> {
   /** Empty for pasted text. */
   readonly name: string
   readonly text: string
-  /** Its place in the order that the user gave. Readers get files sorted by name. */
+  /** The file's index in the order that the user gave, which is otherwise lost when files are sorted by name. */
   readonly position?: number
 }
 

@@ -87,7 +87,7 @@ export const isJob = (name: string, image: unknown, command: string): boolean =>
 export const isBackground = (name: string, command: string): boolean =>
   BACKGROUND_NAME.test(namesOf(name, '')[0]!) || BACKGROUND_COMMAND.test(lastStepOf(command))
 
-/** Whether it is a database, cache or message broker. Clients do not call these, and they call no application. */
+/** Whether a workload is a database, cache or message broker. Clients do not call these, and they call no application. */
 export const holdsData = (role: WorkloadRole): boolean => role === 'store' || role === 'broker'
 
 /** Whether a setting holds the address to which telemetry is sent, or at which a service registers. */

@@ -8,7 +8,7 @@ export interface FrameCaption extends Caption {
   readonly time: Millis
   /** Active top-level states of the lab's main machine. Undefined before the first event. */
   readonly state?: string | undefined
-  /** It summarises the last second, as a system's graph and tables do, so it is never held back for reading. */
+  /** Whether the caption must match a system's live graph and tables, so that it is never held back for reading. */
   readonly isLive?: boolean
 }
 

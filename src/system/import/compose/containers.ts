@@ -28,9 +28,9 @@ export interface Container extends Declared {
   readonly name: string
   readonly role: WorkloadRole
   readonly hasPorts: boolean
-  /** It runs once, before other services start. */
+  /** Whether the container runs once, like a migration, before other services start. */
   readonly isJob: boolean
-  /** It works on messages or on a schedule, and serves no requests. */
+  /** Whether the container works on messages or on a schedule, and serves no requests. */
   readonly isBackground: boolean
   /** Why it is left out, if it is. */
   readonly omission: string | undefined

@@ -9,6 +9,14 @@ import { mean, ratioText, rounded } from './statistics.ts'
 import type { Timing } from './timing.ts'
 import { callKey, type Visit } from './visits.ts'
 
+// Finds the simplest description of which calls an operation makes. A pattern is the number of times that one request
+// makes each call. With the calls [price, stock]:
+//
+//   Observed patterns                     Description
+//   70% [1, 0] and 30% [1, 1]             `probability: 30%` on stock, which is independent of price
+//   70% [1, 0] and 30% [0, 1]             a `route` with weights 70 and 30, because a request makes exactly one
+//   70% [0, 0] and 30% [1, 3]             `patterns` and `counts`, because the calls are linked
+
 /** Which requests make a call, and how often. */
 interface Frequency {
   readonly settings: Settings
@@ -29,6 +37,8 @@ export interface Frequencies {
 const MIN_TIME_SPREAD = 0.03
 /** Above this fraction, differing service times justify patterns even if the calls are independent. */
 const LARGE_TIME_SPREAD = 0.15
+/** From this share of the requests, a probability would be written as 100%. */
+const ALWAYS = 0.9995
 
 /** Returns the pattern of each request of a visit. A batch divides its calls evenly among its messages. */
 function patternsOf({ calls, consumed }: Visit, positions: ReadonlyMap<string, number>): readonly Pattern[] {
@@ -94,22 +104,22 @@ export function measureFrequencies(
   const positions = new Map(order.map((key, position) => [key, position]))
   const observed = observePatterns(visits, positions, overlap)
   const calls = [...order.keys()]
-  const values = calls.map((call) => [...new Set(observed.map(({ counts }) => counts[call]!))])
-  const isFixed = (call: number): boolean => values[call]!.filter(Boolean).length === 1
-  const varying = calls.filter((call) => values[call]!.length > 1)
+  const distinctCounts = calls.map((call) => [...new Set(observed.map(({ counts }) => counts[call]!))])
+  const hasFixedRepeat = (call: number): boolean => distinctCounts[call]!.filter(Boolean).length === 1
+  const varying = calls.filter((call) => distinctCounts[call]!.length > 1)
+  // A probability cannot describe a linked call: its count varies, or it depends on the other calls.
   const isLinked = (call: number): boolean =>
-    !isFixed(call) || !isIndependent(observed, call, varying.toSpliced(varying.indexOf(call), 1))
+    !hasFixedRepeat(call) || !isIndependent(observed, call, varying.toSpliced(varying.indexOf(call), 1))
   const findPatterns = createFitter(visits, timings, positions, observed)
-  const whole = findPatterns(varying)
+  const allVarying = findPatterns(varying)
   const { linked, patterns, spread, times } =
-    whole.spread > LARGE_TIME_SPREAD ? whole : findPatterns(varying.filter(isLinked))
-  // A route comes after all other calls.
+    allVarying.spread > LARGE_TIME_SPREAD ? allVarying : findPatterns(varying.filter(isLinked))
+  // A route starts once all other calls have ended.
+  const linkedComeLast = linked[0] === calls.length - linked.length && (!overlap.isParallel || linked[0] === 0)
+  const makesOneLinkedCall = ({ counts }: Pattern): boolean => sum(linked.map((call) => Math.sign(counts[call]!))) === 1
   const isRoute =
-    spread <= LARGE_TIME_SPREAD &&
-    linked[0] === calls.length - linked.length &&
-    (!overlap.isParallel || linked[0] === 0) &&
-    linked.every(isFixed) &&
-    observed.every(({ counts }) => sum(linked.map((call) => Math.sign(counts[call]!))) === 1)
+    spread <= LARGE_TIME_SPREAD && linkedComeLast && linked.every(hasFixedRepeat) && observed.every(makesOneLinkedCall)
+  /** Builds a mapping such as `{ p1: 70, p2: 30 }`, without the zeros. */
   const byPattern = (read: (pattern: Pattern, index: number) => number): Settings =>
     Object.fromEntries(patterns.map(read).flatMap((value, index) => (value ? [[`p${index + 1}`, value]] : [])))
   const frequencies = calls.map((call): Frequency => {
@@ -119,7 +129,7 @@ export function measureFrequencies(
     if (isRoute && linked.includes(call)) return { settings: repeated, weight: rounded(100 * share) }
     const counts = byPattern((pattern) => pattern.counts[linked.indexOf(call)] ?? 0)
     if (Object.keys(counts).length > 0) return { settings: { counts } }
-    return { settings: { ...(share < 0.9995 && { probability: ratioText(share) }), ...repeated } }
+    return { settings: { ...(share < ALWAYS && { probability: ratioText(share) }), ...repeated } }
   })
   if (linked.length === 0 || isRoute) return { calls: frequencies, settings: {} }
   const settings = { patterns: byPattern(({ weight }) => rounded((100 * weight) / totalWeight(patterns))) }
