@@ -42,7 +42,10 @@ test('502s from stopped pods are shown, and their settings come first', async ({
   const system = page.locator('.overview-system')
   await expect(system.getByRole('region', { name: 'Version 1' })).toContainText('502: 100%')
   await expect(system.getByRole('region', { name: 'Stable' })).toContainText('25% of requests get a 502')
-  await expect(page.locator('.settings [data-param]').first()).toHaveAttribute('data-param', 'preStop')
+  await expect(page.locator('.settings [aria-label="Deployment controller"] [data-param]').first()).toHaveAttribute(
+    'data-param',
+    'preStop',
+  )
 })
 
 test('the termination settings are adjacent, and the lag keeps the focus while it is raised', async ({ page }) => {

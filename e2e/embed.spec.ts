@@ -102,6 +102,7 @@ test('the embed code runs cross-site under strict security policies without affe
   expect(await play.evaluate(() => Reflect.get(window, 'storageAccesses'))).toEqual([])
   const [lab] = await Promise.all([page.context().waitForEvent('page'), figure.getByRole('link').click()])
   await expect(lab.getByTestId('clock')).toHaveText((await figure.getByTestId('clock').textContent()) ?? '')
+  await lab.getByRole('button', { name: 'All charts and metrics' }).click()
   await expect(lab.locator('.metric strong')).toHaveText(await figure.locator('.metric strong').allTextContents())
   expect(await host()).toMatchObject({ historyLength })
   expect(errors).toEqual([])
