@@ -8,7 +8,7 @@ export interface Challenge<P extends Params> {
   readonly key: string
   readonly title: string
   readonly text: string
-  /** Parameters that the user cannot change in this challenge. */
+  /** Parameters that the user cannot change. Other load and fault settings keep their defaults, unless they are controls. */
   readonly fixed: Partial<Values<P>>
   readonly acts: readonly PlannedAct[]
   readonly seeds: readonly number[]

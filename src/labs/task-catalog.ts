@@ -1,4 +1,5 @@
 import type { CodingTask } from '../course/model/coding-task.ts'
+import { addFurtherRuns } from '../course/model/further-requirements.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
 
 /** The labs of the course's exercises. Only they have `lesson/tasks.ts` and `lesson/coding.ts`. */
@@ -25,3 +26,12 @@ export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {
   const [tasks, coding] = await Promise.all([loadTasks(id), loadCodingTask(id)])
   return coding ? [...tasks, coding] : tasks
 }
+
+/** The labs that have `lesson/further-runs.ts`. */
+const WITH_FURTHER_RUNS: readonly string[] = [...EXERCISES, 'deployment-controller']
+
+/** Completes a challenge or a design challenge before it is shown or checked. Other tasks stay as they are. */
+export const withFurtherRuns = async <Task extends CourseTask>(id: string, task: Task): Promise<Task> =>
+  WITH_FURTHER_RUNS.includes(id)
+    ? addFurtherRuns(task, (await import(`./${id}/lesson/further-runs.ts`)).furtherRuns)
+    : task

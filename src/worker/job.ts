@@ -14,6 +14,7 @@ import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
+import { withFurtherRuns } from '../labs/task-catalog.ts'
 import type { DrillJob, Job, JobProgress } from './protocol.ts'
 
 /** Number of search runs between progress updates. */
@@ -35,7 +36,7 @@ export async function executeCheck(
 ): Promise<JobProgress> {
   const lab = findLab(labs, job.lab)
   const task = findChallengeTask(lab, job.task) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
-  return completed({ kind: 'check', verdict: await checkAnswer(lab, task, job.answer) })
+  return completed({ kind: 'check', verdict: await checkAnswer(lab, await withFurtherRuns(lab.id, task), job.answer) })
 }
 
 /** Executes a job and yields progress with partial results. `tasks` are those of its lab, if it names one. */

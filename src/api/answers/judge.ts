@@ -5,6 +5,7 @@ import type { LabTask } from '../../course/model/task-kinds.ts'
 import { toRunnable } from '../../course/model/task-run.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
+import { withFurtherRuns } from '../../labs/task-catalog.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
 import type { SharedWork } from '../worker-protocol.ts'
 import { loadLabTasks } from './course.ts'
@@ -41,7 +42,7 @@ async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<Ch
   const answer = toRunnable(task, given)
   await loadSandboxFor([lab], answer)
   try {
-    const { passed, text, failed = -1 } = await checkAnswer(lab, task, answer)
+    const { passed, text, failed = -1 } = await checkAnswer(lab, await withFurtherRuns(lab.id, task), answer)
     const missed = 'requirements' in task ? task.requirements[failed] : undefined
     return { verdict: passed ? 'solved' : 'failed', reason: missed ? `Missed “${missed.title}”. ${text}` : text }
   } catch (error) {

@@ -3,11 +3,11 @@ import { labOf, SPEC, specOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { type ParamValues, validValue } from '../../contract/param.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { canGrade, challengeParams } from '../model/challenge-params.ts'
+import { canGrade, challengeParams, factsOf } from '../model/challenge-params.ts'
 import type { ChallengeTask } from '../model/challenge-task.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
 
-/** Builds a challenge's scenario for one seed. The challenge's fixed parameters override the user's. */
+/** Builds a challenge's scenario for one seed. The challenge's facts override the user's settings. */
 export function challengeScenario(
   lab: AnyLab,
   challenge: Challenge<never>,
@@ -31,7 +31,9 @@ export function acceptsValue(
   if (name === SPEC) return isGraded
   if (Object.hasOwn(starter, name) && value === starter[name]) return true
   const { params } = isGraded ? edited : labOf(base, challenge.fixed as ParamValues)
-  return Object.hasOwn(params, name) && !(name in challenge.fixed) && validValue(params[name], value) !== undefined
+  return (
+    Object.hasOwn(params, name) && !(name in factsOf(base, challenge)) && validValue(params[name], value) !== undefined
+  )
 }
 
 /** Turns all settings of a run into an answer: those of the controls, and any other that differs from the challenge's. */

@@ -1,6 +1,8 @@
 import { formatTimestamp, type Millis } from '../../base/units.ts'
+import type { Challenge } from '../../contract/challenge.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
+import { describeViolatedInvariant } from '../../contract/design/design-slot.ts'
 import type { AnyLab, Caption } from '../../contract/lab.ts'
 import type { Goal } from '../../contract/lesson.ts'
 import { type AnyRun, isProbeUnfinished, isWithinGoal, readVerdictValue, startRun } from '../../experiment/condition.ts'
@@ -12,8 +14,8 @@ import type { ChallengeTask } from '../model/challenge-task.ts'
 import { fillResultText } from '../model/claim.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
 import type { TaskVerdict } from '../model/task-run.ts'
-import { runChallenge } from './challenge.ts'
-import { checkGoals, type Explanation, endOf } from './goal-check.ts'
+import { listFurtherRuns, runChallenge } from './challenge.ts'
+import { checkGoals, describeMiss, type Explanation, endOf, type TestOutcome } from './goal-check.ts'
 
 /** The number of captions that are compared to find the worst part of a run. */
 const CAPTION_SAMPLES = 60
@@ -67,7 +69,32 @@ function quoteCaption(lab: AnyLab, scenario: Scenario, from: Millis, until: Mill
   return { position: endOf(time), text: `At ${formatTimestamp(time)}: ${text.replaceAll('**', '')}` }
 }
 
-/** Judges an answer on all of a challenge's seeds. */
+function* tryFurtherRun(
+  base: AnyLab,
+  test: Challenge<never>,
+  miss: string,
+  answer: TaskAnswer,
+): Generator<TestOutcome> {
+  const { goals, seeds, until } = test
+  for (const seed of seeds) {
+    const { broken, goals: values, passed, scenario } = runChallenge(base, test, answer, seed)
+    const showAt = (time: Millis) => ({ scenario, position: endOf(time), end: until })
+    if (passed) yield {}
+    else if (broken !== undefined) yield { cause: describeViolatedInvariant(broken), run: showAt(until) }
+    else {
+      const lab = labOf(base, scenario.params)
+      const index = values.findIndex((value) => !value.passed)
+      const { run, time } = replay(lab, scenario, goals[index]!, values[index]!, until)
+      yield {
+        cause: fillResultText(lab, miss, { position: run.position, here: takeReadings(lab, run) }),
+        evidence: `${describeMiss(lab, goals[index]!, values[index]!)} That run is shown.`,
+        run: showAt(time),
+      }
+    }
+  }
+}
+
+/** Judges an answer on all of a challenge's seeds, and then in its further runs. */
 export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAnswer): TaskVerdict {
   const { goals, seeds, until } = task.challenge
   const results = seeds.map((seed) => runChallenge(base, task.challenge, answer, seed))
@@ -82,5 +109,6 @@ export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAn
     if (!text) return quoteCaption(lab, scenario, goal.for ? time : 0, time)
     return { position: endOf(time), text: fillResultText(lab, text, { position: run.position, here }) }
   }
-  return checkGoals(lab, { subject: 'settings', goals, until, results, explain })
+  const further = listFurtherRuns(task).map((test) => tryFurtherRun(base, test, test.miss, answer))
+  return checkGoals(lab, { subject: 'settings', goals, until, results, further, explain })
 }

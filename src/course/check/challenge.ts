@@ -9,6 +9,8 @@ import { type AnyRun, startRun, watchGoals } from '../../experiment/condition.ts
 import { advanceOrThrow } from '../../experiment/limit-diagnosis.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { challengeScenario } from '../answers/challenge-answer.ts'
+import type { ChallengeTask } from '../model/challenge-task.ts'
+import { FURTHER_SEEDS } from '../model/further-run.ts'
 
 /** The result of one test run of a challenge or a design. */
 export interface ChallengeResult {
@@ -23,6 +25,18 @@ export interface ChallengeResult {
   /** When `cause` first shows. Without one, the time from which a goal was missed, or the end of a passing run. */
   readonly failsAt?: Millis
 }
+
+/** Returns each further run as a challenge of its own. */
+export const listFurtherRuns = ({
+  challenge,
+  furtherRuns = [],
+}: ChallengeTask): readonly (Challenge<never> & { readonly miss: string })[] =>
+  furtherRuns.map((run) => ({
+    ...challenge,
+    ...run,
+    fixed: { ...(challenge.fixed as ParamValues), ...run.fixed } as never,
+    seeds: challenge.seeds.slice(0, FURTHER_SEEDS),
+  }))
 
 /** Returns the label of the first invariant that is violated at the current position. */
 export const findViolatedInvariant = (lab: AnyLab, { world, params, now }: AnyRun): string | undefined =>

@@ -17,12 +17,22 @@ export interface Explanation {
   readonly statesValue?: boolean
 }
 
+/** The outcome of one test run. `cause` is set if it failed. A script that passed has no run worth showing. */
+export interface TestOutcome {
+  readonly run?: NonNullable<TaskVerdict['run']>
+  readonly cause?: string
+  /** The value that missed a goal, unless `cause` has it. */
+  readonly evidence?: string
+}
+
 /** The test runs of an answer to a challenge or a design challenge. */
 interface GoalTest {
   readonly subject: 'settings' | 'design'
   readonly goals: readonly Goal[]
   readonly until: Millis
   readonly results: readonly ChallengeResult[]
+  /** The trials of each further requirement. They run only once the goals are met, up to the first that fails. */
+  readonly further: readonly Iterable<TestOutcome>[]
   readonly explain: (goal: Goal, runIndex: number, missed: Measurement) => Explanation
 }
 
@@ -30,7 +40,7 @@ interface GoalTest {
 export const endOf = (time: Millis): Position => ({ time, event: LAST_EVENT })
 
 /** States the value that missed a goal, and the goal's bounds. */
-function describeMiss(lab: AnyLab, goal: Goal, missed: Measurement): string {
+export function describeMiss(lab: AnyLab, goal: Goal, missed: Measurement): string {
   const label = lab.probes[goal.probe]?.label
   if (missed.unfinished || !Number.isFinite(missed.value)) return `${label}: not reached by the end of the run.`
   const bounds = goal.atMost === 0 ? 'zero' : describeBounds(lab, { ...goal, for: 0 })
@@ -38,7 +48,7 @@ function describeMiss(lab: AnyLab, goal: Goal, missed: Measurement): string {
 }
 
 /** Judges each goal on all test runs. A violated invariant decides, or else the first run that misses the deciding goal. */
-export function checkGoals(lab: AnyLab, { subject, goals, until, results, explain }: GoalTest): TaskVerdict {
+export function checkGoals(lab: AnyLab, { subject, goals, until, results, further, explain }: GoalTest): TaskVerdict {
   for (const { broken, cause, failsAt = until, scenario } of results) {
     const run = { scenario, position: endOf(failsAt), end: until }
     if (broken !== undefined) return { passed: false, text: cause ?? describeViolatedInvariant(broken), run }
@@ -48,9 +58,17 @@ export function checkGoals(lab: AnyLab, { subject, goals, until, results, explai
   const met = misses.map((count) => count === 0)
   const measured = goals.map((goal, index) => formatResultRange(lab, goal, values[index]!))
   if (!met.includes(false)) {
+    let runCount = results.length
+    for (const trials of further) {
+      for (const { cause, ...shown } of trials) {
+        if (cause !== undefined) return { passed: false, text: cause, met: [...met, false], measured, ...shown }
+        runCount += 1
+      }
+      met.push(true)
+    }
     const { scenario } = results[0]!
     const guesses = describeGuesses(lab, scenario.params)
-    const text = `Your ${subject} met every goal in all ${results.length} test runs.${guesses ? ` ${guesses}` : ''}`
+    const text = `Your ${subject} met every goal in all ${runCount} test runs.${guesses ? ` ${guesses}` : ''}`
     return { passed: true, text, met, measured, run: { scenario, position: endOf(until) } }
   }
   // A design meets other faults in each run, so its most frequent miss says the most.

@@ -28,7 +28,7 @@ import type { CourseTask } from '../model/task-kinds.ts'
 import { recipeWithAnswer, type TaskVerdict, toRunnableDiagram } from '../model/task-run.ts'
 import { checkChallenge } from './challenge-check.ts'
 import { checkCode } from './code-check.ts'
-import { checkGoals, type Explanation, endOf } from './goal-check.ts'
+import { checkGoals, type Explanation, endOf, type TestOutcome } from './goal-check.ts'
 import { checkScript } from './script-check.ts'
 import { checkTable } from './table-check.ts'
 import { type DesignTaskResult, runDesignTask, taskScenario } from './task.ts'
@@ -37,12 +37,6 @@ import { type DesignTaskResult, runDesignTask, taskScenario } from './task.ts'
 const DEFAULT_RUNS = 3
 /** The least time that a failed script's run shows after the failure, unless the script ends sooner. */
 const MIN_AFTERMATH: Millis = 60_000
-
-/** The outcome of one test run. `cause` is set if it failed. A script that passed has no run worth showing. */
-interface TestOutcome {
-  readonly run?: NonNullable<TaskVerdict['run']>
-  readonly cause?: string
-}
 
 function runUntil(lab: AnyLab, scenario: Scenario, time: Millis): AnyRun {
   const run = startRun(lab, scenario)
@@ -173,8 +167,9 @@ function judge(requirements: readonly Iterable<TestOutcome>[]): TaskVerdict {
   return { passed: true, text, ...shown }
 }
 
-/** Judges each goal of a design challenge on all test runs. */
-function checkDesignChallenge(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): TaskVerdict {
+/** Judges each goal of a design challenge on all test runs, and then its further requirements. */
+function checkDesignChallenge(base: AnyLab, { requirements }: DiagramTask, answer: TaskAnswer): TaskVerdict {
+  const requirement = requirements[0]!
   const { goals, runs = DEFAULT_RUNS, until } = requirement
   const lab = labOf(base, answer)
   const test = toDesignTask(requirement, answer)
@@ -185,7 +180,8 @@ function checkDesignChallenge(base: AnyLab, requirement: DiagramRequirement, ans
     const { cause = result.cause, run } = explainResult(lab, requirement, result) ?? {}
     return { text: cause, position: run?.position ?? endOf(result.failsAt), statesValue: run !== undefined }
   }
-  return checkGoals(lab, { subject: 'design', goals, until, results, explain })
+  const further = requirements.slice(1).map((each) => tryDiagram(base, each, answer))
+  return checkGoals(lab, { subject: 'design', goals, until, results, further, explain })
 }
 
 /** Leads a verdict with the first line that did not run. A cause would describe another diagram than the learner drew. */
@@ -207,7 +203,7 @@ function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskV
   if (runs) {
     const runnable = toRunnableDiagram(lab, answer)
     const verdict = task.goalTitles
-      ? checkDesignChallenge(lab, task.requirements[0]!, runnable)
+      ? checkDesignChallenge(lab, task, runnable)
       : judge(task.requirements.map((requirement) => tryDiagram(lab, requirement, runnable)))
     return leadWithIgnoredLine(verdict, diagnostics)
   }

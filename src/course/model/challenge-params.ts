@@ -1,9 +1,22 @@
 import { completeParams, labOf, SPEC } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Params, ParamValues } from '../../contract/param.ts'
+import { defaults, type Params, type ParamValues } from '../../contract/param.ts'
 
 interface HasFixed {
   readonly fixed: object
+}
+
+interface HasControls extends HasFixed {
+  readonly controls?: readonly string[]
+  readonly solution: object
+}
+
+/** Returns the facts of a challenge's problem: its fixed settings, and all load and fault settings that are not controls. */
+export function factsOf(lab: AnyLab, { fixed, solution, controls = Object.keys(solution) }: HasControls): ParamValues {
+  const facts = Object.entries(labOf(lab, fixed as ParamValues).params as Params).filter(
+    ([name, { group }]) => group !== 'mechanism' && !controls.includes(name),
+  )
+  return { ...defaults(Object.fromEntries(facts)), ...fixed }
 }
 
 const scopesOf = ({ params }: AnyLab): string =>
@@ -19,9 +32,9 @@ export function canGrade(lab: AnyLab, { fixed }: HasFixed): boolean {
   return scopesOf(lab) === scopesOf(original) && Object.keys(fixed).every((name) => Object.hasOwn(lab.params, name))
 }
 
-/** Returns the user's settings with the challenge's fixed ones on top. Settings of an unrelated system are ignored. */
-export function challengeParams(lab: AnyLab, challenge: HasFixed, settings: ParamValues): ParamValues {
-  const fixed = challenge.fixed as ParamValues
+/** Returns the user's settings with the challenge's facts on top. Settings of an unrelated system are ignored. */
+export function challengeParams(lab: AnyLab, challenge: HasControls, settings: ParamValues): ParamValues {
+  const fixed = factsOf(lab, challenge)
   const own = settings[SPEC]
   if (own === undefined) return completeParams(lab, { ...settings, ...fixed })
   return completeParams(lab, canGrade(labOf(lab, settings), challenge) ? { ...settings, ...fixed, [SPEC]: own } : fixed)

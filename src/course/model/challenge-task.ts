@@ -8,13 +8,16 @@ import type { StepControl } from '../../contract/lesson-step.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { challengeTaskKey } from './challenge-key.ts'
 import type { TaskBase } from './course-task.ts'
+import type { FurtherRun } from './further-run.ts'
 
 /** A challenge in the form of a task. Its answer may also have settings that were changed in the workbench. */
 export interface ChallengeTask extends TaskBase {
   readonly kind: 'challenge'
   readonly challenge: Challenge<never>
   readonly controls: readonly StepControl[]
-  /** One for each goal, and in the builder one for the runs beyond the incident. */
+  /** `withFurtherRuns` loads them. */
+  readonly furtherRuns?: readonly FurtherRun[]
+  /** One for each goal and further run, and in the builder one for the runs beyond the incident. */
   readonly requirements: readonly { readonly key: string; readonly title: string }[]
 }
 

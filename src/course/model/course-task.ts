@@ -71,7 +71,7 @@ export interface DiagramTask<P extends Params = Params> extends TaskBase<P> {
   readonly kind: 'diagram'
   /** Checked in order, up to the first that fails. */
   readonly requirements: readonly DiagramRequirement[]
-  /** Design challenges only: a title for each goal of the single requirement. Each goal then has its own status. */
+  /** Design challenges only: a title for each goal of the first requirement, and for each other requirement. */
   readonly goalTitles?: readonly string[]
   /** Settings that are part of the answer. */
   readonly controls?: readonly StepControl<P>[]

@@ -20,9 +20,7 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
   return {
     kind: 'diagram',
     key,
-    problem:
-      `${text} ${settings.length > 0 ? 'Meet' : 'Change the diagram until it meets'} ` +
-      `${goals.length > 1 ? 'these goals' : 'this goal'}:`,
+    problem: `${text} ${settings.length > 0 ? 'Meet' : 'Change the diagram until it meets'} every goal:`,
     starter: {
       [DESIGN]: slot.tasks[slot.tasks.indexOf(task) - 1]?.solution ?? withVersionMarker(slot.empty),
       ...Object.fromEntries(settings.map((name) => [name, initial[name]])),

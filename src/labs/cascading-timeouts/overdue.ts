@@ -12,6 +12,7 @@ export const overdue: Overdue<typeof params, ChainWorld> = {
   worstCases: {
     failed: asFailures,
     slowUsers: asFailureRate(({ requests: { served } }) => served.offered - served.waiting),
+    slowOrFailed: asFailureRate(({ requests: { served } }) => served.offered - served.waiting),
     p50: asLatency,
     p95: asLatency,
     p99: asLatency,

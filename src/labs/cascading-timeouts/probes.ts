@@ -84,6 +84,10 @@ export const probes = {
     const ended = served.offered - served.waiting
     return ended > 0 ? stats.slow / ended : NaN
   }),
+  slowOrFailed: gauge('Requests failed or slower than 230 ms', 'share', ({ requests: { served }, stats }) => {
+    const ended = served.offered - served.waiting
+    return ended > 0 ? (stats.slow + stats.failedFast) / ended : NaN
+  }),
   extraCalls: gauge('Extra calls at C from retries and hedging', 'share', ({ requests: { served, services } }) =>
     served.offered > 0 ? Math.max(0, services.reached.at(-1)! / served.offered - 1) : NaN,
   ),

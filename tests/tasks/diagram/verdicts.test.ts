@@ -56,6 +56,7 @@ describe.each(subjects)('task $task.key', (subject) => {
 
 test.each([
   ['1.1', 'failures in a row', 'failures', 'isolated', /adds up failures that lie far apart/],
+  ['1.1', 'failures in a row', 'failures / calls > 5% and failures in a row', 'stop', /^After 15 healthy minutes/],
   ['1.1', 'after 2 s', 'after 20 s', 'return', /^Open still rejects calls more than 12 s after/],
   ['1.1', 'Closed : success', 'Closed : after 3 s', 'probe', /only after a probe has succeeded/],
   ['1.1', '[*] --> Closed', '[*] --> Open', 'healthy', /^Open rejects calls although no call has failed/],
@@ -113,16 +114,6 @@ test.each([
 
 test.each([
   ['1.1', 'with a growing wait', changed('1.1', 'after 2 s', 'after min(2 s + wait, 10 s) / wait = 2 * wait + 1 s')],
-  [
-    '1.2',
-    'that counts requests instead of time',
-    flow(
-      'In --> Bad{failures in a row >= 5?}',
-      'Bad -->|Yes| Due{n >= 150?}',
-      'Due -->|Yes| Go[n = 0, allow]',
-      'Due -->|No| Stop[n += 1, reject]',
-    ),
-  ],
   ['4.1', 'with just enough headroom', changed('4.1', '> 45', '> 55')],
   ['5.1', 'from the textbook, whose cooldown follows its decisions', textbook('autoscaling-1')],
   ['7.2', 'that removes after two timeouts', changed('7.2', 'timeout [in a row >= 3', 'timeout [in a row >= 2')],
@@ -179,4 +170,17 @@ test.each([
 test('a verdict gives the value at the moment that it opens, and at the end of the run', () => {
   expect(check('1.1', states('[*] --> Closed')).text).toMatch(/: 0% at 00:4\d\.\d+, but 4\d\.\d% at the end of the run/)
   expect(check('7.2', states('[*] --> Healthy')).text).toMatch(/ s and still counting at the end of the run/)
+})
+
+test('a breaker that counts requests instead of time resumes too late under light traffic', () => {
+  const design = flow(
+    'In --> Bad{failures in a row >= 5?}',
+    'Bad -->|Yes| Due{n >= 150?}',
+    'Due -->|Yes| Go[n = 0, allow]',
+    'Due -->|No| Stop[n += 1, reject]',
+  )
+  expect(check('1.2', design)).toMatchObject({
+    missed: 'flow-return',
+    text: expect.stringMatching(/^At two calls per second/),
+  })
 })

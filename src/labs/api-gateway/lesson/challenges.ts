@@ -9,6 +9,8 @@ const goals = (hurt: number) => [
 const usual = {
   arrivalRate: 240,
   backends: 6,
+  workers: 4,
+  verifyCost: 0.2,
   serviceTime: 40,
   serviceDistribution: 'exponential',
   posts: 0.1,

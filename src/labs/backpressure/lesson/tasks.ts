@@ -55,7 +55,7 @@ const stoppedConsumer = (capacity: number): Script => ({
 })
 
 /** Light load is followed by a rogue producer from 10 s to 16 s, and then by light load again. */
-const staysGreen = (capacity: number): DiagramRequirement =>
+export const staysGreen = (capacity: number): DiagramRequirement =>
   requireScripts('green', 'Stay green under light load, also after an overload', {
     fixed: { capacity, offered: 20, serviceDistribution: 'constant' },
     acts: [

@@ -75,7 +75,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 30_000,
     goals: [
-      { probe: 'slowUsers', atMost: 0.01 },
+      { probe: 'slowOrFailed', atMost: 0.01 },
       { probe: 'extraCalls', atMost: 0.08 },
     ],
     controls: ['hedgeAfter', 'cancels'],

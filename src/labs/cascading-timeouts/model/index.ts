@@ -217,6 +217,7 @@ function recordUserOutcome(
   users.good[push(users)] = good ? 1 : 0
   if (!good) stats.failedAt = now
   if (took > SLOW_THRESHOLD) stats.slow += 1
+  else if (!good) stats.failedFast += 1
   if (stats.restoredAt < 0) return
   const judged = Math.min(users.capacity, Math.max(5, Math.round(params.arrivalRate)))
   let answered = 0

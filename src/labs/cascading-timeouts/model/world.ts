@@ -97,6 +97,8 @@ export function createWorld(params: ChainParams, now: Millis) {
     stats: {
       /** Number of requests slower than `SLOW_THRESHOLD`. */
       slow: 0,
+      /** Number of requests that failed or were rejected within `SLOW_THRESHOLD`. */
+      failedFast: 0,
       /** When a request last failed, or NaN if none has. */
       failedAt: NaN,
       /** When a deadline check last rejected a call, or NaN. */

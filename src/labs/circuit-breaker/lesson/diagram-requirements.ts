@@ -46,6 +46,23 @@ const secondOutage: Script = {
   ],
 }
 
+const lateOutage: Script = {
+  fixed: reliable,
+  acts: [{ at: 900_000, do: 'kill' }],
+  expects: [
+    {
+      from: 900_000,
+      until: 940_000,
+      probe: 'wasted',
+      measures: 'increase',
+      atMost: 192,
+      text:
+        'After 15 healthy minutes, {value} calls went to the dead backend, which is more than 12% of the calls in the last ' +
+        '80 s. Old successes must not outweigh new failures, so count only recent calls.',
+    },
+  ],
+}
+
 const healthy: Script = {
   fixed: reliable,
   acts: [0, 20_000].map((at) => ({ at, do: 'burst', with: { calls: 20 } })),
@@ -73,6 +90,19 @@ const recoveries: Script = {
         'the breaker must have tested the backend and allow every call again.',
     ),
   ),
+}
+
+const quietRecovery: Script = {
+  fixed: { ...reliable, arrivalRate: 2, arrivals: 'even' },
+  acts: toActs([10_000, 15_000]),
+  expects: [
+    rejectsNothing(
+      15_000 + RECOVERY_TIME,
+      60_000,
+      'At two calls per second, {state} still rejects calls more than 12 s after the outage has ended. The wait must ' +
+        'depend on time, not on the number of calls.',
+    ),
+  ],
 }
 
 /** Measures the probes in 30 s of a permanent outage, once the calls from before it have ended. */
@@ -125,14 +155,14 @@ export const requirements: readonly DiagramRequirement[] = [
     title: 'Stop calling a backend that is down: waste at most 12% of calls',
     goals: [{ probe: 'wastedShare', atMost: 0.12 }],
     runs: 2,
-    scripts: [secondOutage],
+    scripts: [secondOutage, lateOutage],
   }),
   requireScripts('healthy', 'Allow every call while none fails', healthy),
   requireDesignTask(designSlot, 'return', {
     title: 'Resume within 12 s of a recovery: reject at most 15% needlessly',
     goals: [{ probe: 'needlessShare', atMost: 0.15 }],
     runs: 2,
-    scripts: [recoveries],
+    scripts: [recoveries, quietRecovery],
   }),
   requireDesignTask(designSlot, 'probe', {
     title: 'At 200 calls per second, waste at most 1% on testing it',

@@ -11,7 +11,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Stable but responsive',
     text:
       'The load changes every 10 s, the noise is correlated, and the hysteresis is fixed at ±5 points. Allow ' +
-      'at most 16 state changes in four minutes, with an accumulated error of at most 190 points × seconds.',
+      'at most 16 state changes in four minutes, with an accumulated error of at most 270 points × seconds.',
     fixed: { keeps: 0.6, noise: 0.05, level: 0.7, threshold: 0.8, band: 0.05 },
     acts: utilizationSteps(
       10_000,
@@ -43,7 +43,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 240_000,
     goals: [
       { probe: 'changes', atMost: 16 },
-      { probe: 'cost', atMost: 190 },
+      { probe: 'cost', atMost: 270 },
     ],
     controls: ['averaged', 'inARow', 'hold'],
     screen: { picture: 'readings', pictureHeight: 200, diagram: 'own', chart: 'changes' },
@@ -67,15 +67,15 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'small',
     title: 'A change smaller than the noise',
     text:
-      'The noise is 8 points, and utilization alternates between 76% and 84%. Allow at most 12 state changes ' +
-      'in four minutes, with an accumulated error of at most 180 points × seconds.',
+      'The noise is 8 points, and utilization alternates between 76% and 84%. Allow at most 14 state changes ' +
+      'in four minutes, with an accumulated error of at most 260 points × seconds.',
     fixed: { noise: 0.08, keeps: 0, level: 0.76, threshold: 0.8 },
     acts: utilizationSteps(28_000, 0.84, 0.76, 0.84, 0.76, 0.84, 0.76, 0.84, 0.76),
     seeds,
     until: 240_000,
     goals: [
-      { probe: 'changes', atMost: 12 },
-      { probe: 'cost', atMost: 180 },
+      { probe: 'changes', atMost: 14 },
+      { probe: 'cost', atMost: 260 },
     ],
     controls: ['averaged', 'band', 'inARow'],
     screen: { picture: 'readings', pictureHeight: 200, diagram: 'own', chart: 'cost' },
@@ -93,6 +93,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
     hint:
       'Average the readings until the noise is smaller than the change. ' +
       'Then size the hysteresis for the remaining noise.',
-    solution: { averaged: 5, band: 0.06 },
+    solution: { averaged: 8, band: 0.04 },
   },
 ]

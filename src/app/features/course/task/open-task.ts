@@ -8,7 +8,7 @@ import { findChallengeTask } from '../../../../course/model/challenge-task.ts'
 import type { TaskAnswer } from '../../../../course/model/course-task.ts'
 import { listRevealedTasks, withDesignChallenges } from '../../../../course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../course/model/task-kinds.ts'
-import { loadAllTasks } from '../../../../labs/task-catalog.ts'
+import { loadAllTasks, withFurtherRuns } from '../../../../labs/task-catalog.ts'
 import { stopComparing } from '../../../state/run/compare.ts'
 import { clearExplanation } from '../../../state/run/inspection.ts'
 import { leaveLesson } from '../../../state/session/lesson.ts'
@@ -31,13 +31,18 @@ export interface OpenedTask {
   readonly checks: boolean
 }
 
-async function loadTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
+async function findTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
   const challenge = query.get('challenge')
   if (challenge !== null) return findChallengeTask(lab, challengeTaskKey(challenge))
   const tasks = withDesignChallenges(lab, await loadModule(() => loadAllTasks(lab.id)))
   const task = tasks.find(({ key }) => key === query.get('task'))
   if (task) recordShownReferences(lab.id, listRevealedTasks(lab, tasks, task))
   return task
+}
+
+async function loadTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
+  const task = await findTask(lab, query)
+  return task && loadModule(() => withFurtherRuns(lab.id, task))
 }
 
 /** Stops whatever the page ran before, and loads the task that a link's query names. */

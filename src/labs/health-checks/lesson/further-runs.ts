@@ -1,0 +1,45 @@
+import type { FurtherRuns } from '../../../course/model/further-run.ts'
+import { requirements } from './diagram-requirements.ts'
+
+export const furtherRuns: FurtherRuns = {
+  challenges: {
+    'keep-serving': [
+      {
+        title: 'A single lost probe removes no replica',
+        fixed: { arrivalRate: 1 },
+        acts: [10_000, 41_500, 73_000, 104_500, 136_000].flatMap((at) => [
+          { at, set: { probeLoss: 1 } },
+          { at: at + 450, set: { probeLoss: 0 } },
+        ]),
+        until: 150_000,
+        goals: [{ probe: 'falseRemovals', atMost: 0 }],
+        miss: 'The hung replica is removed in time, but now one lost probe removes a healthy replica too.',
+      },
+    ],
+    gray: [
+      {
+        title: 'Rare timeouts eject no healthy replica',
+        fixed: { patience: 200 },
+        acts: [],
+        until: 60_000,
+        goals: [{ probe: 'ejections', atMost: 0 }],
+        miss:
+          'Faulty replicas are ejected, but so are healthy ones: an occasional timeout reached the threshold of ' +
+          '{outlierErrors}.',
+      },
+      {
+        title: 'After a fault of 10 s, the replica is back within 2 min',
+        acts: [
+          { at: 5000, do: 'gray', with: { replica: 1 } },
+          { at: 15_000, do: 'heal' },
+        ],
+        until: 135_000,
+        goals: [{ probe: 'orders', atLeast: 3 }],
+        miss: 'The replica recovered two minutes ago and still gets no traffic. Its first ejection lasts {outlierEjection}.',
+      },
+    ],
+  },
+  designs: {
+    last: requirements,
+  },
+}

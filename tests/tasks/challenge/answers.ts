@@ -1,0 +1,56 @@
+import type { AnyLab } from '../../../src/contract/lab.ts'
+import { type Param, type ParamValue, roundToGrid } from '../../../src/contract/param.ts'
+import { listFurtherRuns, runChallenge } from '../../../src/course/check/challenge.ts'
+import type { ChallengeTask } from '../../../src/course/model/challenge-task.ts'
+import type { TaskAnswer } from '../../../src/course/model/course-task.ts'
+import type { Random } from '../../../src/sim/random.ts'
+import { createRandom } from '../mutant.ts'
+
+const RANDOM_ANSWERS = 5
+
+/** Lists both ends of a slider, or every option. */
+function listExtremes(param: Param): readonly ParamValue[] {
+  if (param.kind === 'number') return [param.min, param.max]
+  return param.kind === 'choice' ? Object.keys(param.options) : [false, true]
+}
+
+function drawValue(param: Param, random: Random): ParamValue {
+  if (param.kind !== 'number') return listExtremes(param)[random.below(listExtremes(param).length)]!
+  const { min, max, step, scale } = param
+  const share = random.below(1001) / 1000
+  const lowest = min || step
+  return roundToGrid(param, scale === 'log' ? lowest * (max / lowest) ** share : min + (max - min) * share)
+}
+
+/**
+ * Generates distinct answers other than the reference: the starter and the reference with each control at each extreme, the
+ * reference with one number scaled by ten, and random settings.
+ */
+export function generateAnswers(
+  lab: AnyLab,
+  { starter, reference }: ChallengeTask,
+  seed: number,
+): readonly TaskAnswer[] {
+  const controls = Object.keys(starter).map((name): [string, Param] => [name, lab.params[name]])
+  const random = createRandom(seed)
+  const extremes = [starter, reference].flatMap((base) =>
+    controls.flatMap(([name, param]) => listExtremes(param).map((value) => ({ ...base, [name]: value }))),
+  )
+  const scaled = controls.flatMap(([name, param]) =>
+    param.kind === 'number'
+      ? [0.1, 10].map((factor) => ({ ...reference, [name]: roundToGrid(param, Number(reference[name]) * factor) }))
+      : [],
+  )
+  const drawn = Array.from({ length: RANDOM_ANSWERS }, () =>
+    Object.fromEntries(controls.map(([name, param]) => [name, drawValue(param, random)])),
+  )
+  const answers = new Map([...extremes, ...scaled, ...drawn].map((answer) => [JSON.stringify(answer), answer]))
+  answers.delete(JSON.stringify(reference))
+  return [...answers.values()]
+}
+
+/** Whether an answer passes every run, on the challenge's seeds or on others. It skips the replays that explain a verdict. */
+export const passes = (lab: AnyLab, task: ChallengeTask, answer: TaskAnswer, seeds?: readonly number[]): boolean =>
+  [task.challenge, ...listFurtherRuns(task)].every((test) =>
+    (seeds ?? test.seeds).every((seed) => runChallenge(lab, test, answer, seed).passed),
+  )
