@@ -10,7 +10,7 @@ const params = { ...usual.params, jamsAfter: 1, rate: 50 }
 const reason = /^This run exceeds the limit of 262,144 pending events.* The cause is “Jams after” at 1 call/
 
 test('a challenge that exceeds a resource limit throws and names the responsible setting', () => {
-  const challenge = { fixed: {}, acts: [], until: 60_000, goals: [] } as unknown as Challenge<never>
+  const challenge = { fixed: {}, solution: params, acts: [], until: 60_000, goals: [] } as unknown as Challenge<never>
   expect(() => runChallenge(lab, challenge, params, 1)).toThrow(reason)
   expect(runChallenge(lab, challenge, usual.params, 1).passed).toBe(true)
 })

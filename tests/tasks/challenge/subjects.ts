@@ -22,7 +22,8 @@ export const challenges: Subject<ChallengeTask>[] = []
 export const designChallenges: Subject<DiagramTask>[] = []
 
 for (const lab of await loadLabs()) {
-  for (const each of lab.challenges) challenges.push(await toSubject(lab, each.key, toChallengeTask(lab, each as never)))
+  for (const each of lab.challenges)
+    challenges.push(await toSubject(lab, each.key, toChallengeTask(lab, each as never)))
   for (const task of withDesignChallenges(lab, await loadTasks(lab.id)))
     if (task.kind === 'diagram' && task.goalTitles) designChallenges.push(await toSubject(lab, task.key, task))
 }

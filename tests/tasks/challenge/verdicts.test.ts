@@ -35,7 +35,8 @@ const ejecting = { outliers: true, outlierShare: 1, outlierEjection: 3_600_000 }
 const ignoring = { countsClientErrors: false, countsConnectionErrors: false }
 
 test.each<[string, ParamValues, string]>([
-  ['distributed-lock/pauses', { ttl: 600_000 }, 'crashed client'],
+  ['distributed-lock/pauses', { ttl: 600_000 }, 'delayed in the network'],
+  ['distributed-lock/pauses', { fencing: 'published', ttl: 600_000 }, 'crashed client'],
   ['distributed-lock/pauses', { guard: 'ownClock' }, 'delayed in the network'],
   ['distributed-lock/pauses', { fencing: 'published', ttl: 100 }, 'even healthy clients'],
   ['autoscaling/noise', { lower: 0.01 }, 'a real fall in load'],
@@ -46,7 +47,10 @@ test.each<[string, ParamValues, string]>([
   ['health-checks/gray', ejecting, 'still gets no traffic'],
 ])('%s rejects %j in a further run', (name, changes, cause) => {
   const { lab, task } = open(name)
-  expect(checkTask(lab, task, { ...task.starter, ...changes })).toMatchObject({ passed: false, text: expect.stringContaining(cause) })
+  expect(checkTask(lab, task, { ...task.starter, ...changes })).toMatchObject({
+    passed: false,
+    text: expect.stringContaining(cause),
+  })
 })
 
 test('a check stops at the first further run that fails, and opens it where the harm shows', async () => {
@@ -55,7 +59,9 @@ test('a check stops at the first further run that fails, and opens it where the 
   const verdict = checkTask(lab, task, answer)
   const { position, scenario } = verdict.run!
   expect([task.requirements.length, verdict.met]).toEqual([5, [true, true, false]])
-  expect(readProbe(lab, runToCondition(lab, scenario, { at: position.time }, position.time)!, 'conflictsSoFar')).toBeGreaterThan(0)
+  expect(
+    readProbe(lab, runToCondition(lab, scenario, { at: position.time }, position.time)!, 'conflictsSoFar'),
+  ).toBeGreaterThan(0)
   const fromWorker = await executeCheck([lab], { kind: 'check', lab: lab.id, task: task.key, answer }, [])
   expect(JSON.stringify(fromWorker)).toContain(verdict.text)
 })
@@ -70,8 +76,18 @@ const WHOLE = /.*/s
 const SILENT = /.*: silent/
 
 test.each([
-  ['autoscaling/spike', WHOLE, states('[*] --> Stable', 'Stable --> Done : evaluation [CPU > 80%] / add 14'), 'doubled load'],
-  ['health-checks/last', WHOLE, states('[*] --> Healthy', 'Healthy --> Unhealthy : timeout [in a row >= 3]', 'Unhealthy : asked / out'), 'checks keep failing'],
+  [
+    'autoscaling/spike',
+    WHOLE,
+    states('[*] --> Stable', 'Stable --> Done : evaluation [CPU > 80%] / add 14'),
+    'doubled load',
+  ],
+  [
+    'health-checks/last',
+    WHOLE,
+    states('[*] --> Healthy', 'Healthy --> Unhealthy : timeout [in a row >= 3]', 'Unhealthy : asked / out'),
+    'checks keep failing',
+  ],
   ['autoscaling/noise', /.*remove/, '', 'second peak ended'],
   ['autoscaling/noise', /.*: ready/, '', 'second peak has needed'],
   ['gossip/suspect', /.*Dead.*/g, '', 'not declared it dead'],
