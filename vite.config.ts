@@ -104,6 +104,7 @@ const slow = [
   'tests/system/examples/incidents.test.ts',
   'tests/system/format/effects.test.ts',
   'tests/system/model/{random-concepts,random-controllers,random-systems,theory}.test.ts',
+  'tests/tasks/challenge/generated.test.ts',
   'tests/theory/*.test.ts',
 ]
 

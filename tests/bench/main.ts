@@ -18,6 +18,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --designs
        npm run bench -- --answers [jobs…]
        npm run bench -- --mutants [--mutant-seed number] [task…]
+       npm run bench -- --challenges [--mutant-seed number] [--rounds number] [lab or lab/key…]
        npm run bench -- --code [lab…]
        npm run bench -- --system
        npm run bench -- --jobs
@@ -39,6 +40,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs
   --designs the time to read a design, hostile texts included
+  --challenges the generated answers that pass each challenge, and its reference on --rounds other seeds (100)
   --mutants the verdict on every mutant of the tasks' correct answers; name a diagram task as 3.2 and a coding task by its lab
   --code    the frame rate of the built page with each coding task's solution against the built-in mechanism
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
@@ -95,6 +97,7 @@ const { values, positionals } = parseArgs({
     sweep: { type: 'boolean', default: false },
     symptoms: { type: 'boolean', default: false },
     code: { type: 'boolean', default: false },
+    challenges: { type: 'boolean', default: false },
     mutants: { type: 'boolean', default: false },
     'mutant-seed': { type: 'string', default: '1' },
     answers: { type: 'boolean', default: false },
@@ -133,6 +136,12 @@ if (values.measure !== undefined) {
 } else if (values.symptoms) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)
 } else if (values.ends) await (await import('./ends.ts')).reportEnds(values.quick, positionals)
+else if (values.challenges)
+  (await import('./challenges.ts')).reportChallenges(
+    Number(values['mutant-seed']),
+    Number(values.rounds ?? 100),
+    positionals,
+  )
 else if (values.mutants) await (await import('./mutants.ts')).reportMutants(Number(values['mutant-seed']), positionals)
 else if (values.answers) await (await import('./answers.ts')).reportAnswers(values.quick, positionals.map(Number))
 else if (values.designs) (await import('./designs.ts')).reportDesigns(Number(values.rounds ?? 5))

@@ -16,7 +16,7 @@ export type Mutation = (line: string) => readonly string[]
 export type SoundMutants = Readonly<Record<string, readonly RegExp[]>>
 
 /** Returns why a mutant is sound, if it is listed. */
-export const findReason = (sound: SoundMutants, { change }: Mutant): string | undefined =>
+export const findReason = (sound: SoundMutants, { change }: Pick<Mutant, 'change'>): string | undefined =>
   Object.keys(sound).find((reason) => sound[reason]!.some((pattern) => pattern.test(change)))
 
 /** Returns a mutation that replaces one match of a global pattern at a time. */

@@ -2,9 +2,11 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { type Param, type ParamValue, roundToGrid } from '../../../src/contract/param.ts'
 import { listFurtherRuns, runChallenge } from '../../../src/course/check/challenge.ts'
 import type { ChallengeTask } from '../../../src/course/model/challenge-task.ts'
-import type { TaskAnswer } from '../../../src/course/model/course-task.ts'
+import type { DiagramTask, TaskAnswer } from '../../../src/course/model/course-task.ts'
 import type { Random } from '../../../src/sim/random.ts'
-import { createRandom } from '../mutant.ts'
+import { createRandom, type Mutant } from '../mutant.ts'
+import { mutateDiagrams } from '../diagram/mutate.ts'
+import { designOf } from '../../../src/contract/design/design-slot.ts'
 
 const RANDOM_ANSWERS = 5
 
@@ -53,4 +55,16 @@ export function generateAnswers(
 export const passes = (lab: AnyLab, task: ChallengeTask, answer: TaskAnswer, seeds?: readonly number[]): boolean =>
   [task.challenge, ...listFurtherRuns(task)].every((test) =>
     (seeds ?? test.seeds).every((seed) => runChallenge(lab, test, answer, seed).passed),
+  )
+
+/** Names what an answer changes in the reference: "ttl=100 guard=service". */
+export const describeChange = ({ reference }: ChallengeTask, answer: TaskAnswer): string =>
+  Object.entries(answer)
+    .flatMap(([name, value]) => (value === reference[name] ? [] : `${name}=${value}`))
+    .join(' ')
+
+/** Lists a design challenge's reference with one part deleted or one number scaled by ten. */
+export const mutateDesign = (lab: AnyLab, task: DiagramTask): readonly Mutant[] =>
+  mutateDiagrams({ lab, task, answers: [designOf(task.reference)] }, 1).filter(({ kind }) =>
+    /^(delete|scale) /.test(kind),
   )

@@ -44,6 +44,13 @@ export const furtherRuns: FurtherRuns = {
           'Three instances can serve the doubled load, but your design ran more than six on average. Let the load ' +
           'decide how many to add.',
       },
+      {
+        title: 'Never reverse direction under a steady load',
+        acts: [],
+        until: 600_000,
+        goals: [{ probe: 'flaps', atMost: 0 }],
+        miss: 'The load never changed, but your design both added and removed instances.',
+      },
       scalesAgain,
     ],
   },

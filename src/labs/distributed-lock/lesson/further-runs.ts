@@ -18,8 +18,8 @@ export const furtherRuns: FurtherRuns = {
         until: 45_000,
         goals: [{ probe: 'conflictsSoFar', atMost: 0 }],
         miss:
-          'These settings survive the pauses, but a write that was delayed in the network arrived after its lock had passed on. ' +
-          'No TTL or check in the client can stop it: only the storage can.',
+          'These settings survive the pauses, but a write that was delayed in the network arrived after its lock had ' +
+          'passed on. No TTL or check in the client can stop it: only the storage can.',
       },
       {
         title: 'A crashed client’s lock is free within 10 s',

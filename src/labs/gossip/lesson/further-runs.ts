@@ -2,14 +2,22 @@ import type { FurtherRun, FurtherRuns } from '../../../course/model/further-run.
 
 const crash = { at: 15_000, do: 'crash', with: { node: 1 } }
 
-const detectsAlone: FurtherRun = {
-  title: 'React to a crash within 10 s when no other node can report it',
+const detectsAlone = (seconds: number): FurtherRun => ({
+  title: `React to a crash within ${seconds} s when no other node can report it`,
   acts: [...[2, 3, 4, 5, 6, 7].map((node) => ({ at: 100, do: 'leave', with: { node } })), crash],
   until: 35_000,
-  goals: [{ probe: 'trustedDead', atMost: 10_000 }],
+  goals: [{ probe: 'trustedDead', atMost: seconds * 1000 }],
   miss:
     'The other nodes have left, and node 1 stayed marked alive after its crash. The detector must act on its own ' +
     'failed probes too.',
+})
+
+const readmits: FurtherRun = {
+  title: 'Mark a restarted node alive within 12 s',
+  acts: [crash, { at: 35_000, do: 'restart', with: { node: 1 } }],
+  until: 60_000,
+  goals: [{ probe: 'doubtedAlive', atMost: 12_000 }],
+  miss: 'Node 1 restarted and announced that it is alive, but your detector did not mark it alive in time.',
 }
 
 const declaresDead: FurtherRun = {
@@ -22,9 +30,9 @@ const declaresDead: FurtherRun = {
 
 export const furtherRuns: FurtherRuns = {
   designs: {
-    notice: [detectsAlone],
-    suspect: [declaresDead, detectsAlone],
-    return: [detectsAlone],
-    group: [detectsAlone],
+    notice: [detectsAlone(10)],
+    suspect: [declaresDead, detectsAlone(10)],
+    return: [detectsAlone(4), readmits],
+    group: [detectsAlone(10), readmits],
   },
 }

@@ -40,6 +40,15 @@ export const furtherRuns: FurtherRuns = {
     ],
   },
   designs: {
-    last: requirements,
+    last: [
+      ...requirements,
+      {
+        title: 'If every probe is lost, at most 5% of requests fail',
+        acts: [{ at: 5000, set: { probeLoss: 1 } }],
+        until: 30_000,
+        goals: [{ probe: 'needlessShare', atMost: 0.05 }],
+        miss: 'The replicas were healthy and only their probes timed out, but your design emptied the rotation.',
+      },
+    ],
   },
 }
