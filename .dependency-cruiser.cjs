@@ -229,9 +229,9 @@ const rules = [
   },
   {
     name: 'no-system-in-course',
-    comment: 'The builder loads on demand, so only the readers of submissions may import it',
+    comment: 'The builder loads on demand, so only the readers of submissions may import it statically',
     from: { path: '^src/course/(?!submissions/)' },
-    to: { path: '^src/system/' },
+    to: { path: '^src/system/', dynamic: false },
   },
   {
     name: 'scenario-folders',
