@@ -30,7 +30,7 @@ export default function View({ compact = false, compared, data, speed }: LabView
   return (
     <Scene summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}. ${counts}.`}>
       {(size) => {
-        const layout = arrangeLimiter(size, senders.length, hasLimiter)
+        const layout = arrangeLimiter(size, senders.length, hasLimiter, system.limits.length > 0)
         return (
           <>
             {senders.map((sender, row) => (

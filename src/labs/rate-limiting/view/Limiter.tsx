@@ -61,7 +61,10 @@ function SingleLimit({ compact, layout, place, system }: LimiterProps) {
   const left = gate - width / 2
   const floor = road - (content === 'counted' ? 44 : isLow ? 24 : 34)
   const top = Math.max(12, floor - (content === 'counted' ? 100 : 150))
-  const labelTop = Math.max(4, isNarrow ? layout.backend[1] - 40 : floor - 116)
+  const labelTop = Math.max(
+    4,
+    isNarrow ? Math.min(floor - 60, layout.backend[1] - 40) : Math.max(top + 18, floor - 116) - (isLow ? 24 : 0),
+  )
   return (
     <>
       <Place box={[left - 8, top - 6, width + 16, road - top + 26]} object="limiter" />

@@ -17,15 +17,22 @@ export interface LimiterLayout extends SceneSize {
   readonly backend: Box
 }
 
-export function arrangeLimiter(size: SceneSize, senders: number, hasLimiter: boolean): LimiterLayout {
+export function arrangeLimiter(
+  size: SceneSize,
+  senders: number,
+  hasLimiter: boolean,
+  hasTiers: boolean,
+): LimiterLayout {
   const { height, isNarrow, width } = size
   const isLow = height < 220
   const drop = isLow || senders > 1 ? 21 : 44
   const last = hasLimiter ? height - drop - (isLow ? 24 : height < 280 ? 34 : 46) : height / 2
   const roads = senders > 1 ? [height - (isLow ? 84 : 104), height - (isLow ? 36 : 44)] : [last]
   const backendWidth = isNarrow ? 100 : 148
-  const headroom = hasLimiter && isNarrow ? 42 : 16
-  const backendHeight = senders > 1 ? height - roads[0]! + 10 : Math.min(190, height - headroom)
+  const headroom = hasLimiter && isNarrow ? 48 : 16
+  // The buckets of several tiers take the whole width above the backend.
+  const belowTiers = height - roads[0]! + (senders > 1 ? 10 : 32)
+  const backendHeight = hasTiers || senders > 1 ? belowTiers : Math.min(190, height - headroom)
   const backendTop = Math.min(last - backendHeight / 2, height - backendHeight - (isLow ? 4 : 10))
   const start = (isNarrow ? 76 : 112) + (senders > 1 ? 20 : 0)
   const end = width - backendWidth
