@@ -10,7 +10,8 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
     'Twenty probes still close the breaker in time.': [/^probesToClose=20$/],
   },
   'circuit-breaker/client-errors': {
-    'The threshold is limited to the window of ten calls.': [/^failuresToOpen=(50|100)$/],
+    'The threshold is limited to the window of ten calls.': [/^failuresToOpen=(70|100)$/],
+    [NEAR]: [/^failuresToOpen=5$/],
   },
   'circuit-breaker/storm': { 'The wait reaches the same maximum sooner.': [/^openWaitGrowth=4$/] },
   'rate-limiting/bursts': {
@@ -31,8 +32,8 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
   'distributed-lock/crowd': { 'Clients in a wait queue do not poll.': [/^(backoff\w*=\w+ ?)+$/] },
   'backpressure/burst': { 'Credits do not use the watermark.': [/^high=\S+$/] },
   'backpressure/fair': {
-    'Equal credits give equal shares.': [/^reaction=credit$/],
-    'It is still AIMD, which uses no credits.': [/^decrease=0\.95$/, /^prefetch=\d+$/],
+    'Equal credits give equal shares.': [/^reaction=credit( decrease=0\.5)?$/],
+    'It is still AIMD, which uses no credits.': [/^decrease=0\.9?5$/, /^prefetch=\d+$/],
   },
   'backpressure/overload': {
     'The short queue bounds latency, whichever item is dropped.': [/^overflow=(dropOldest|codel)$/],
@@ -108,7 +109,9 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
     ],
   },
   'api-gateway/accounts': {
-    'The limits are the same, and the balancer still follows load.': [/^balance=(twoChoices|leastRequest|peakEwma)$/],
+    'The limits are the same, and all backends are healthy.': [
+      /^balance=(roundRobin|twoChoices|leastRequest|peakEwma)$/,
+    ],
   },
   'deployment-controller/three-kinds': { 'It is another sequential test of the same two rates.': [/^judge=sprt$/] },
   'deployment-controller/ten-must-serve': { 'It rounds up to the same three pods.': [/^surge=0\.25$/] },

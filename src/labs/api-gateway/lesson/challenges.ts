@@ -127,6 +127,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
       return undefined
     },
     hint: 'You need two limits. Does a request rejected by the second limit still consume quota from the first?',
-    solution: { gateOrder: 'together', addressRate: 100, addressBurst: 100, userRate: 15, balance: 'leastConnections' },
+    solution: { gateOrder: 'together', addressRate: 100, addressBurst: 50, userRate: 15, balance: 'leastConnections' },
   },
 ]

@@ -70,7 +70,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     hint:
       'Pausing and resuming preserves each producer’s share. Additive increase with multiplicative decrease ' +
       'makes the rates converge (Chiu and Jain, 1989).',
-    solution: { reaction: 'aimd' },
+    solution: { reaction: 'aimd', decrease: 0.7 },
   },
   {
     key: 'overload',

@@ -82,7 +82,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       )
     },
     hint: 'A 4xx response shows that the backend is working. Check which errors count as failures.',
-    solution: { countsClientErrors: false },
+    solution: { countsClientErrors: false, failuresToOpen: 7 },
   },
   {
     key: 'storm',

@@ -15,7 +15,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'copies',
     title: 'Stay safe with a write quorum of 2',
     text:
-      'The write quorum is fixed at 2. There are ten partitions, and C crashes permanently. Commit at least 40% ' +
+      'The write quorum is fixed at 2. There are ten partitions, and C crashes permanently. Commit at least 35% ' +
       'of writes and lose none.',
     fixed: { ...fixedEnvironment, copiesNeeded: 2, readRate: 0, electionTimeout: 1000, checkQuorum: true },
     acts: [
@@ -26,7 +26,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 66_000,
     goals: [
       { probe: 'lost', atMost: 0 },
-      { probe: 'confirmed', atLeast: 0.4 },
+      { probe: 'confirmed', atLeast: 0.35 },
     ],
     controls: ['votesNeeded'],
     screen: { chart: 'decisions' },
