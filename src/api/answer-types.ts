@@ -28,8 +28,17 @@ export interface CheckOptions extends ExecutionOptions {
    * selects drills.
    */
   readonly lab?: string | undefined
-  /** Checks only these tasks, and reports each missing answer: `'3.2'`, `'code'` or `'rate-limiting/code'`. */
+  /**
+   * Checks only these tasks, and reports each missing answer: `'3.2'`, `'code'`, `'rate-limiting/code'`, or a drill's link
+   * or ID.
+   */
   readonly tasks?: readonly string[] | undefined
+  /** The same for challenges: `'pauses'` or `'distributed-lock/pauses'`. As a task, its key is `challenge-pauses`. */
+  readonly challenges?: readonly string[] | undefined
+  /** What identifies a learner: the headings of a table's columns, `'name'` or `'file'`. */
+  readonly learnerBy?: readonly string[] | undefined
+  /** Called for each line or link that gets no row. */
+  readonly onWarning?: ((message: string) => void) | undefined
 }
 
 /** The verdict on one answer, or the reason why there is none. A text that does not apply is empty. */
@@ -48,4 +57,6 @@ export interface CheckedAnswer {
   readonly referenceShownFirst: boolean | null
   /** For a diagram or code that is a copy: `reference`, or the first source with the same text. */
   readonly sameAs: string
+  /** The other cells of the learner's row, such as `Email: ada@example.org; Group: 2`. */
+  readonly details: string
 }

@@ -100,7 +100,16 @@ export const singleAnswer = fields({ task: text, answer: settings, ...optional({
 export const answerSources = list(v.union([v.string(), plainObject], 'a link or an object'))
 
 export const optionSchemas = {
-  checkAnswers: fields(optional({ lab: text, tasks: list(text), ...executionOptions })),
+  checkAnswers: fields(
+    optional({
+      lab: text,
+      tasks: list(text),
+      challenges: list(text),
+      learnerBy: list(text),
+      onWarning: callback<string>(),
+      ...executionOptions,
+    }),
+  ),
   run: fields(optional({ ...linkOptions, ...executionOptions })),
   sweep: fields({
     vary: record(list(number)),

@@ -71,11 +71,15 @@ Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
   --jobs number     Maximum number of threads. Default: one per core. Results do not depend on it.
 
 Checking answers to the course's tasks:
-  --check file...   Rerun every answer in backups, task links, text files of links and folders
-                    of these. Prints one row for each, also as --csv, --json or --jsonl.
+  --check file...   Rerun every answer in backups, links, class lists, CSV files, and folders or ZIP
+                    archives of these. Prints one row for each, also as --csv, --json or --jsonl.
   --task key        Check the answer in --design and --set: 3.2, or code with --lab.
                     With --check: only this task, and report who has no answer. Repeatable.
-                    Exit status: 0 all solved, 5 not all solved, 2 a file or link is unreadable.
+                    A drill's link or ID, here or after --drill, assigns that drill.
+  --challenge key   Like --task, for a challenge. Its answer is in --set, or in --system for the builder.
+  --learner-by what  With --check: what identifies a learner, if that is ambiguous: a column's
+                    heading (repeatable), name, file or folder.
+  Exit status: 0 all solved, 5 not all solved, 2 a file or link is unreadable.
 
 Output:
   --series          Print every sample of every probe. Counters are cumulative.
@@ -119,6 +123,8 @@ export interface CliArguments {
   readonly omit?: readonly string[]
   readonly design?: string
   readonly task?: readonly string[]
+  readonly challenge?: readonly string[]
+  readonly 'learner-by'?: readonly string[]
   /** The files and links of `--check`. */
   readonly checks?: readonly string[]
   readonly system?: string
@@ -161,6 +167,8 @@ const options = {
   preset: single,
   design: single,
   task: repeatable,
+  challenge: repeatable,
+  'learner-by': repeatable,
   check: flag,
   system: single,
   'versus-system': single,
@@ -225,7 +233,8 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     throw new UsageError('--fault-duration needs --weak-points.')
   if (input.has('--screen') && !input.has('--suggest-fixes') && !input.has('--weak-points'))
     throw new UsageError('--screen needs --weak-points or --suggest-fixes.')
-  if (input.has('--drill')) checkDrill(input, source)
+  if (input.has('--learner-by') && !input.has('--check')) throw new UsageError('--learner-by needs --check.')
+  if (input.has('--drill') && !input.has('--check')) checkDrill(input, source)
   else if (input.has('--level')) throw new UsageError('--level needs --drill.')
   const timeLimit = searches.some((option) => input.has(option)) ? SEARCH_TIME_LIMIT : DEFAULT_TIME_LIMIT
   return {
@@ -283,8 +292,9 @@ const inapplicableOptions = {
 }
 
 function rejectOtherThanCheckOptions(input: ReadonlySet<string>): void {
-  const own = input.has('--check') ? ['--check'] : ['--task', '--design', '--set']
-  const known = [...own, '--task', '--lab', '--jobs', '--json', '--csv', '--jsonl', '--help']
+  const forOneAnswer = input.has('--task') ? ['--task', '--design', '--set'] : ['--challenge', '--set', '--system']
+  const own = input.has('--check') ? ['--check', '--learner-by', '--drill'] : forOneAnswer
+  const known = [...own, '--task', '--challenge', '--lab', '--jobs', '--json', '--csv', '--jsonl', '--help']
   const idle = [...input].find((option) => !known.includes(option))
   if (idle) throw new UsageError(`${idle} has no effect on ${own[0]}; see --help.`)
 }
@@ -295,7 +305,7 @@ function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'sh
     if (second) throw new UsageError(`--${first} cannot be combined with --${second}.`)
     return first
   }
-  if (input.has('--check') || input.has('--task')) {
+  if (input.has('--check') || input.has('--task') || input.has('--challenge')) {
     rejectOtherThanCheckOptions(input)
     return { prints: undefined, shows: undefined, format: oneOf('json', 'csv', 'jsonl') }
   }

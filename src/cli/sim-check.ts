@@ -1,37 +1,31 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
-import { join, normalize } from 'node:path'
+import { existsSync } from 'node:fs'
 import type { Answer, AnswerSource, CheckedAnswer } from '../api/answer-types.ts'
-import { checkSources, type UnreadableFile } from '../api/answers/check.ts'
-import { loadCourse, requireTask } from '../api/answers/course.ts'
+import { namesDrill } from '../api/answers/assignment.ts'
+import { checkSources, type FoundFile } from '../api/answers/check.ts'
+import { loadCourse, requireChallenge, requireTask } from '../api/answers/course.ts'
 import { Execution } from '../api/execution.ts'
 import { suggestionSuffix } from '../api/notation.ts'
 import { readParamValue } from '../api/request.ts'
 import { formatCount } from '../base/units.ts'
+import { labOf, SPEC, specOfLab } from '../contract/derive.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
+import type { ParamValues } from '../contract/param.ts'
 import { getTaskParam, listTaskControls } from '../course/answers/task-link.ts'
 import type { Course, LabTask } from '../course/model/task-kinds.ts'
-import { isLink } from '../course/submissions/links.ts'
+import { isLink } from '../course/submissions/link-text.ts'
 import { formatCsv } from '../scenario/csv.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { type CliArguments, splitAssignment, UsageError } from './sim-arguments.ts'
-import { readTextFile } from './sim-files.ts'
+import { readSystemFile, readTextFile } from './sim-files.ts'
 import type { ProgressListener } from './sim-progress.ts'
 import type { CommandResult } from './sim-run.ts'
 import { notation } from './sim-scenario.ts'
-
-/** A browser stores about 5 million characters, and a backup indents them. */
-const MAX_FILE_LENGTH = 20_000_000
-
-const DESIGN_FILE = /\.(mmd|mermaid|m?[jt]s)$/i
-/** What operating systems and archivers leave in a folder. */
-const SYSTEM_FILE = /^(\.|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i
+import { MAX_FILE_LENGTH, readSubmissions } from './sim-submissions.ts'
 
 /** Reads the answer of `--task` from `--design` and `--set`. */
-function readAnswer({ lab, task }: LabTask, { design, set, source }: CliArguments): Answer {
+function readAnswer({ lab, task }: LabTask, { design, set }: CliArguments): Answer {
   const names = Object.keys(task.starter).filter((name) => name !== DESIGN)
   const hasDesign = DESIGN in task.starter
-  if (source !== undefined)
-    throw new UsageError(`To check ${quoteUntrusted(source)}, put --check or --design before it.`)
   if (hasDesign && design === undefined) throw new UsageError(`Task ${task.key} needs its answer as --design file.`)
   if (!hasDesign && (design !== undefined || set.length === 0))
     throw new UsageError(
@@ -50,46 +44,53 @@ function readAnswer({ lab, task }: LabTask, { design, set, source }: CliArgument
   return { name: design ?? '--set', lab: lab.id, task: task.key, answer }
 }
 
-/** Lists the files in a folder and its subfolders. Anything else, including a folder without files, stands for itself. */
-function listFiles(path: string): readonly string[] {
-  try {
-    const files = readdirSync(path, { withFileTypes: true })
-      .filter(({ name }) => !SYSTEM_FILE.test(name))
-      .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
-      .flatMap((entry) => (entry.isDirectory() ? listFiles(join(path, entry.name)) : join(path, entry.name)))
-    return files.length > 0 ? files : [normalize(path)]
-  } catch {
-    return [normalize(path)]
-  }
+/** Reads the answer of `--challenge`. As on the page, it may change settings that have no control there. */
+function readChallengeAnswer({ lab, task }: LabTask, { set, system }: CliArguments): Answer {
+  const controls = Object.keys(task.starter)
+  if (set.length === 0 && system === undefined)
+    throw new UsageError(
+      `This challenge needs its answer as --set name=value, with names such as ${controls.join(', ')}.`,
+    )
+  const edited = system === undefined ? undefined : readSystemFile(system, lab)
+  const { params } = edited ?? labOf(lab, task.kind === 'challenge' ? (task.challenge.fixed as ParamValues) : {})
+  const values = set.map(splitAssignment).map(([name, text]) => {
+    if (!Object.hasOwn(params, name))
+      throw new UsageError(`This challenge has no setting ${quoteUntrusted(name)}${suggestionSuffix(name, controls)}`)
+    return [name, readParamValue(name, params[name], text, notation)] as const
+  })
+  const answer = { ...Object.fromEntries(values), ...(edited && { [SPEC]: specOfLab(edited) }) }
+  return { name: system ?? '--set', lab: lab.id, task: task.key, answer }
 }
 
-function readFile(course: Course, name: string, lab: string | undefined, tasks: readonly string[]) {
-  try {
-    if (existsSync(name) && statSync(name).isDirectory()) return { name, problem: 'This folder has no files.' }
-    const text = readTextFile(name, MAX_FILE_LENGTH)
-    if (!DESIGN_FILE.test(name)) return { name, text }
-    if (tasks.length !== 1) return { name, problem: 'To check a diagram or code, name its one task with --task.' }
-    const about = requireTask(course, lab, tasks[0]!)
-    return { name, lab: about.lab.id, task: about.task.key, answer: { [DESIGN]: text } }
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error
-    return { name, problem: existsSync(name) ? error.message : 'There is no such file.' }
-  }
-}
+const fields = [
+  'source',
+  'name',
+  'lab',
+  'task',
+  'verdict',
+  'reason',
+  'referenceShownFirst',
+  'sameAs',
+  'details',
+] as const
 
-const fields = ['source', 'name', 'lab', 'task', 'verdict', 'reason', 'referenceShownFirst', 'sameAs'] as const
+/** The table shortens a row's details to this many characters. The other formats keep them whole. */
+const MAX_DETAILS_WIDTH = 60
 
 function formatText(rows: readonly CheckedAnswer[]): string {
   const table = [
-    ['Source', 'Name', 'Lab', 'Task', 'Verdict', 'Reference', 'Same as', 'Reason'],
-    ...rows.map(({ source, name, lab, task, verdict, referenceShownFirst: shown, sameAs, reason }) => {
+    ['Source', 'Name', 'Lab', 'Task', 'Verdict', 'Reference', 'Same as', 'Details', 'Reason'],
+    ...rows.map(({ source, name, lab, task, verdict, referenceShownFirst: shown, sameAs, details, reason }) => {
       const reference = shown === null ? '' : shown ? 'shown first' : 'not shown'
-      return [source, name, lab, task, verdict, reference, sameAs, reason]
+      const brief = details.length > MAX_DETAILS_WIDTH ? `${details.slice(0, MAX_DETAILS_WIDTH - 1)}…` : details
+      return [source, name, lab, task, verdict, reference, sameAs, brief, reason]
     }),
   ]
   const columns = table[0]!.flatMap((_, column) => {
     const cells = table.map((row) => row[column]!)
-    return cells.slice(1).some(Boolean) ? { column, width: Math.max(...cells.map(({ length }) => length)) } : []
+    return cells.slice(1).some(Boolean)
+      ? { column, width: cells.reduce((max, { length }) => Math.max(max, length), 0) }
+      : []
   })
   const lines = table.map((row) =>
     columns
@@ -112,36 +113,57 @@ function formatResults(rows: readonly CheckedAnswer[], format: CliArguments['for
   return formatText(rows)
 }
 
-function listSources(
-  course: Course,
-  args: CliArguments,
-  tasks: readonly string[],
-): readonly (AnswerSource | UnreadableFile)[] {
-  if (!args.checks) {
-    if (tasks.length !== 1) throw new UsageError('Without --check, --task takes one task.')
-    return [readAnswer(requireTask(course, args.lab, tasks[0]!), args)]
-  }
-  if (args.checks.length === 0) throw new UsageError('--check needs at least one file, folder or link.')
-  const isGivenLink = (input: string): boolean => isLink(input) && !existsSync(input)
-  const inputs = new Set(args.checks.flatMap((input) => (isGivenLink(input) ? input : listFiles(input))))
-  return [...inputs].map((input) => (isGivenLink(input) ? input : readFile(course, input, args.lab, tasks)))
+const splitKeys = (lists: readonly string[] = []): readonly string[] =>
+  lists.flatMap((list) => list.split(',')).map((name) => name.trim())
+
+async function readSingleAnswer(course: Course, args: CliArguments): Promise<Answer> {
+  const [key = '', ...others] = [...splitKeys(args.task), ...splitKeys(args.challenge)]
+  if (others.length > 0) throw new UsageError('Without --check, name one task or one challenge.')
+  if (args.source !== undefined)
+    throw new UsageError(
+      `To check ${quoteUntrusted(args.source)}, put --check${args.task ? ' or --design' : ''} before it.`,
+    )
+  if (namesDrill(key)) throw new UsageError('To check answers to a drill, add --check with their files or links.')
+  return args.task
+    ? readAnswer(requireTask(course, args.lab, key), args)
+    : readChallengeAnswer(await requireChallenge(args.lab, key), args)
 }
 
-/** Runs `--check` or `--task`. Throws `SetpointError` for invalid options, but reports an unreadable file in its row. */
+function listSources(inputs: readonly string[]): readonly (AnswerSource | FoundFile)[] {
+  if (inputs.length === 0) throw new UsageError('--check needs at least one file, folder or link.')
+  const found = inputs.flatMap<string | FoundFile>((input) =>
+    isLink(input) && !existsSync(input) ? input : readSubmissions(input),
+  )
+  return [...new Map(found.map((each) => [typeof each === 'string' ? each : each.name, each])).values()]
+}
+
+/** Runs `--check`, `--task` or `--challenge`. Throws `SetpointError` for invalid options, but not for an unreadable file. */
 export async function checkAnswerFiles(args: CliArguments, onProgress?: ProgressListener): Promise<CommandResult> {
   const course = await loadCourse()
-  const tasks = (args.task ?? []).flatMap((list) => list.split(',')).map((name) => name.trim())
+  if (args.drill !== undefined && !namesDrill(args.drill))
+    throw new UsageError('With --check, --drill takes the link or the ID of the assigned drill.')
+  const warnings: string[] = []
+  const options = {
+    lab: args.lab,
+    tasks: splitKeys(args.task).concat(args.drill ?? []),
+    challenges: splitKeys(args.challenge),
+    learnerBy: args['learner-by'],
+    onWarning: (message: string) => void warnings.push(message),
+  }
+  const sources = args.checks ? listSources(args.checks) : [await readSingleAnswer(course, args)]
   const execution = new Execution({
     jobs: args.jobs,
     onProgress: (progress) => onProgress?.(progress, 'Checking', 'distinct answers'),
   })
-  const rows = await checkSources(course, listSources(course, args, tasks), { lab: args.lab, tasks }, execution)
+  const rows = await checkSources(course, sources, options, execution)
   if (rows.length === 0) throw new UsageError('None of these links is for a task that --task or --lab selects.')
   const has = (verdict: CheckedAnswer['verdict']): boolean => rows.some((row) => row.verdict === verdict)
   const problems = rows.filter(({ verdict }) => verdict === 'unreadable' || verdict === 'error')
   return {
     stdout: formatResults(rows, args.format),
-    stderr: problems.map(({ source, reason }) => `${source}: ${reason}\n`).join(''),
+    stderr: [...warnings, ...problems.map(({ source, reason }) => `${source}: ${reason}`)]
+      .map((line) => `${line}\n`)
+      .join(''),
     status: has('unreadable') ? 2 : has('error') ? 3 : has('failed') || has('unanswered') ? 5 : 0,
   }
 }

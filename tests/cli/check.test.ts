@@ -61,19 +61,19 @@ test('the commands of the Teaching guide run', async () => {
     const [link] = /\S+#\/drill\S+/.exec(results.at(-1)!.stdout) ?? []
     if (link) save('guide/drill-answers.txt', `Alan Turing: ${link}\n`)
   }
-  expect(results.map(({ status, stderr }) => `${status}${stderr}`)).toEqual(['0', '0', '0', '5', '5', '0', '5'])
-  expect(results[3]?.stdout).toMatch(
+  expect(results.map(({ status, stderr }) => `${status}${stderr}`)).toEqual(['0', '0', '0', '5', '5', '5', '0', '5'])
+  expect(results[4]?.stdout).toMatch(
     /Ada +circuit-breaker +1\.3 +solved +not shown.*\n.*:1 +Grace Hopper .* failed .*\n\n1 solved, 1 failed/,
   )
-  expect(results[4]?.stdout.split('\r\n')).toEqual([
-    'source,name,lab,task,verdict,reason,referenceShownFirst,sameAs',
-    expect.stringMatching(/ada\.json,Ada,circuit-breaker,1\.3,solved,.*,false,$/),
+  expect(results[5]?.stdout.split('\r\n')).toEqual([
+    'source,name,lab,task,verdict,reason,referenceShownFirst,sameAs,details',
+    expect.stringMatching(/ada\.json,Ada,circuit-breaker,1\.3,solved,.*,false,,$/),
     expect.stringContaining('Ada,rate-limiting,code,unanswered,'),
     expect.stringContaining('Ada,distributed-lock,3.2,unanswered,'),
     '',
   ])
-  expect(results[5]?.stdout).toContain('Link for the class: https://example.org/setpoint/#/drill?d=1.')
-  expect(results[6]?.stdout).toMatch(/Alan Turing +drill +\w{8} +unanswered/)
+  expect(results[6]?.stdout).toContain('Link for the class: https://example.org/setpoint/#/drill?d=1.')
+  expect(results[7]?.stdout).toMatch(/Alan Turing +drill +\w{8} +unanswered/)
 }, 60_000)
 
 describe('one answer', () => {

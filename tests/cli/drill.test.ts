@@ -92,6 +92,24 @@ test('--level makes an exercise, whose answers --check judges again', async () =
   const verdicts = async (lab: string) => (await checkAnswers([backup], { lab, jobs: 1 })).map(({ verdict }) => verdict)
   expect(await verdicts('drill')).toEqual(['solved', 'failed'])
   expect(await verdicts('circuit-breaker')).not.toContain('solved')
+
+  const wrapped = `Ada ${address}?d=${links.Ada}`.replace(/.{76}/g, '$&\n')
+  const handedIn = [
+    file('class.txt', `${wrapped}\nBo\nEve ${address}?d=${forged}`),
+    file('gil.json', '{"setpointBackup":1,"name":"Gil"}'),
+  ]
+  for (const assigned of [
+    ['--task', id],
+    ['--drill', drillLink],
+  ])
+    expect(JSON.parse((await run('--check', ...handedIn, ...assigned, '--json', '--jobs', '1')).stdout)).toMatchObject([
+      { name: 'Ada', task: id, verdict: 'solved' },
+      { name: 'Bo', task: id, verdict: 'unanswered' },
+      { name: 'Eve', task: id, verdict: 'unanswered', reason: expect.stringContaining('Another drill') },
+      { name: 'Gil', task: id, verdict: 'unanswered' },
+    ])
+  const onlyTask = { name: 'list', text: 'Hal #/gossip?task=6.2' }
+  expect(await checkAnswers([onlyTask], { lab: 'drill' })).toMatchObject([{ name: 'Hal', verdict: 'unanswered' }])
 }, 60_000)
 
 test('a run of a system prints its status', async () => {

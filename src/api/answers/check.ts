@@ -2,48 +2,79 @@ import { setTimeout } from 'node:timers/promises'
 import { DRILL } from '../../course/answers/drill-work.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { Course } from '../../course/model/task-kinds.ts'
-import { type Assignment, applyAssignment } from '../../course/submissions/assignment.ts'
-import { readBackup } from '../../course/submissions/backup.ts'
-import { readLink, readLinks } from '../../course/submissions/links.ts'
+import { applyAssignment } from '../../course/submissions/assignment.ts'
+import { type FileContext, readFile } from '../../course/submissions/file.ts'
+import { assignOwners, findPlatformOwner } from '../../course/submissions/folders.ts'
+import { identifyLearners } from '../../course/submissions/learners.ts'
+import { readLink } from '../../course/submissions/links.ts'
 import {
   createCopyFinder,
+  normalizeName,
   readWrittenAnswer,
+  type Source,
   type Submission,
   unreadable,
 } from '../../course/submissions/submission.ts'
+import { quoteUntrusted } from '../../scenario/notice.ts'
 import type { AnswerFile, AnswerSource, CheckedAnswer, CheckOptions } from '../answer-types.ts'
 import { POLL_INTERVAL, WorkerTeam } from '../batch.ts'
+import { SetpointError } from '../error.ts'
 import type { Execution } from '../execution.ts'
 import { claimRun, shareWork } from '../worker-protocol.ts'
-import { requireTask, selectLab, selectTasks } from './course.ts'
+import { resolveAssignment } from './assignment.ts'
+import { requireTask } from './course.ts'
 import { type Check, type CheckOutcome, executeCheck } from './judge.ts'
 
-/** A file that its caller could not read. It keeps its place among the results. */
-export interface UnreadableFile extends Pick<AnswerFile, 'name'> {
-  readonly problem: string
+/** A file that the CLI found, perhaps in a `folder` of submissions. One with a `problem` keeps its place among the results. */
+export type FoundFile = (AnswerFile | { readonly name: string; readonly problem: string }) & {
+  readonly folder?: string
 }
 
-function resolveAssignment(course: Course, { lab, tasks = [] }: CheckOptions): Assignment {
-  if (lab === DRILL && tasks.length === 0) return { checked: [], required: [] }
-  const inLab = selectLab(course, lab)
-  const named = tasks.flatMap((name) => selectTasks(inLab, name))
-  const checked = named.length > 0 ? inLab.filter((about) => named.includes(about)) : inLab
-  if (named.length > 0) return { checked, required: checked }
-  return { checked, required: lab === undefined ? [] : inLab.filter(({ task }) => /^\d/.test(task.key)) }
+type Input = AnswerSource | FoundFile
+
+/** The values of `learnerBy` that are not the heading of a column. */
+const UNITS = ['file', 'folder']
+
+function readSource(context: Omit<FileContext, 'isOneLearner'>, input: Input, index: number, unit?: string): Source {
+  const { course } = context
+  const source = typeof input === 'string' ? `link ${index + 1}` : (input.name ?? `answer ${index + 1}`)
+  const origin = { source, name: '' }
+  if (typeof input === 'string') return { source, isFile: false, submissions: [readLink(course, origin, input)] }
+  if ('task' in input) {
+    const about = requireTask(course, input.lab, input.task)
+    return { source, isFile: false, submissions: [readWrittenAnswer(about, source, input.answer)] }
+  }
+  const folder = 'folder' in input ? input.folder : undefined
+  const isOneLearner = unit || findPlatformOwner(source) ? 'yes' : folder === undefined ? 'unknown' : 'probably'
+  const submissions =
+    'problem' in input
+      ? [unreadable(origin, input.problem)]
+      : readFile({ ...context, isOneLearner }, source, input.text)
+  return { source, isFile: true, folder, submissions }
 }
 
-const nameSource = (source: AnswerSource | UnreadableFile, index: number): string =>
-  typeof source === 'string' ? `link ${index + 1}` : (source.name ?? `answer ${index + 1}`)
-
-function readSource(course: Course, source: AnswerSource | UnreadableFile, label: string): readonly Submission[] {
-  const origin = { source: label, name: '' }
-  if (typeof source === 'string') return [readLink(course, origin, source)]
-  if ('problem' in source) return [unreadable(origin, source.problem)]
-  if ('task' in source) return [readWrittenAnswer(requireTask(course, source.lab, source.task), label, source.answer)]
-  // A rich-text file also starts with a brace.
-  return /^\s*\{(?!\\)/.test(source.text)
-    ? readBackup(course, label, source.text)
-    : readLinks(course, label, source.text)
+/** Returns one submission for each row of the result, and reports what it skips. */
+async function readClass(tasks: Course, inputs: readonly Input[], options: CheckOptions) {
+  const assignment = await resolveAssignment(tasks, options)
+  const by = (options.learnerBy ?? []).map(normalizeName)
+  const unit = by.find((word) => UNITS.includes(word))
+  const columns = by.filter((word) => word !== unit)
+  const context = { course: [...new Set([...tasks, ...assignment.checked])], assigned: assignment.required, columns }
+  const sources = assignOwners(
+    inputs.map((input, index) => readSource(context, input, index, unit)),
+    unit,
+  )
+  const heading = columns.find((word) => word !== 'name')
+  if (heading !== undefined && !sources.some(({ submissions }) => submissions.some(({ key }) => key)))
+    throw new SetpointError(
+      `No table has values under ${columns.map((each) => quoteUntrusted(each)).join(' and ')} to identify learners by.`,
+    )
+  const learners = identifyLearners(sources, columns.length > 0 && heading === undefined)
+  const all = applyAssignment(sources, learners, assignment)
+  for (const { source, warning } of sources) if (warning) options.onWarning?.(toPlainText(`${source}: ${warning}`))
+  for (const { source, note, isSkipped } of all)
+    if (isSkipped) options.onWarning?.(toPlainText(`${source}: Skipped. ${note}`))
+  return { learners, submissions: all.filter(({ isSkipped }) => !isSkipped) }
 }
 
 /** Executes checks on the calling thread and, if they turn out to be long, on worker threads too. */
@@ -83,17 +114,11 @@ function describeMark({ candidates }: Submission, { verdict, answer }: CheckOutc
 /** Reruns every answer in the sources. Identical answers are checked once. Throws `SetpointError` for an unknown task or lab. */
 export async function checkSources(
   course: Course,
-  sources: readonly (AnswerSource | UnreadableFile)[],
+  sources: readonly Input[],
   options: CheckOptions,
   execution: Execution,
 ): Promise<CheckedAnswer[]> {
-  const assignment = resolveAssignment(course, options)
-  const read = sources.map((source, index) => {
-    const label = nameSource(source, index)
-    const isFile = typeof source !== 'string' && 'text' in source
-    return { source: label, isFile, submissions: readSource(course, source, label) }
-  })
-  const submissions = applyAssignment(read, assignment)
+  const { learners, submissions } = await readClass(course, sources, options)
   const keys = submissions.map(({ about, candidates, drill }) =>
     drill?.packed
       ? JSON.stringify({ drill: drill.packed })
@@ -108,7 +133,7 @@ export async function checkSources(
   )
   const findCopy = createCopyFinder()
   return submissions.map((submission, index) => {
-    const { source, name, about, candidates, drill, note = '', isUnreadable } = submission
+    const { source, name, about, candidates, drill, details = '', note = '', isUnreadable } = submission
     const key = keys[index]
     const outcome = key ? outcomes.get(runs.get(key)!) : undefined
     const judged = outcome && candidates[outcome.answer]
@@ -120,7 +145,8 @@ export async function checkSources(
       verdict: outcome?.verdict ?? (isUnreadable ? 'unreadable' : 'unanswered'),
       reason: toPlainText(outcome ? `${note} ${describeMark(submission, outcome)} ${outcome.reason}` : note),
       referenceShownFirst: judged?.afterReference ?? drill?.gaveUp ?? null,
-      sameAs: judged ? toPlainText(findCopy(submission, judged)) : '',
+      sameAs: judged ? toPlainText(findCopy(submission, judged, learners.get(submission))) : '',
+      details: toPlainText(details),
     }
   })
 }

@@ -1,10 +1,13 @@
 import type { AnyLab } from '../../contract/lab.ts'
+import { challengeTaskKey } from '../../course/model/challenge-key.ts'
+import { findChallengeTask } from '../../course/model/challenge-task.ts'
 import { withDesignChallenges } from '../../course/model/design-challenge.ts'
 import type { Course, LabTask } from '../../course/model/task-kinds.ts'
-import { loadLabs } from '../../labs/catalog.ts'
+import { loadAllLabs, loadLabs } from '../../labs/catalog.ts'
 import { loadAllTasks } from '../../labs/task-catalog.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import { SetpointError } from '../error.ts'
+import { requireLab } from '../load.ts'
 import { suggestionSuffix } from '../notation.ts'
 
 export const loadLabTasks = async (lab: AnyLab): Promise<Course> =>
@@ -28,6 +31,23 @@ export function selectTasks(course: Course, name: string): Course {
   const isOneLab = course.every(({ lab }) => lab === course[0]?.lab)
   const where = isOneLab ? ` in the lab ${course[0]?.lab.id}` : ''
   throw new SetpointError(`There is no task ${quoteUntrusted(name)}${where}${suggestionSuffix(name, [...keys])}`)
+}
+
+/** Returns the one challenge that `key` or `lab/key` names. Throws `SetpointError` if there is none, or several. */
+export async function requireChallenge(id: string | undefined, name: string): Promise<LabTask> {
+  const labs = await loadAllLabs()
+  const all = (id === undefined ? labs : [requireLab(id, labs)]).flatMap((lab) =>
+    lab.challenges.map(({ key }) => ({ lab, key, written: name.includes('/') ? `${lab.id}/${key}` : key })),
+  )
+  const found = all.filter(({ written }) => written === name)
+  if (found.length > 1) {
+    const names = found.map(({ lab, key }) => `${lab.id}/${key}`).join(', ')
+    throw new SetpointError(`Several labs have the challenge ${quoteUntrusted(name)}, so name one of these: ${names}.`)
+  }
+  const [first] = found
+  if (first) return { lab: first.lab, task: findChallengeTask(first.lab, challengeTaskKey(first.key))! }
+  const suffix = suggestionSuffix(name, [...new Set(all.map(({ written }) => written))])
+  throw new SetpointError(`There is no challenge ${quoteUntrusted(name)}${id ? ` in the lab ${id}` : ''}${suffix}`)
 }
 
 /** Returns the one task that a key names. Throws `SetpointError` if there is none, or one in each of several labs. */

@@ -1,5 +1,6 @@
 import { loadSandboxFor } from '../../contract/design/code-slot.ts'
 import { checkAnswer } from '../../course/check/answer-check.ts'
+import { findChallengeTask } from '../../course/model/challenge-task.ts'
 import type { TaskAnswer } from '../../course/model/course-task.ts'
 import type { LabTask } from '../../course/model/task-kinds.ts'
 import { toRunnable } from '../../course/model/task-run.ts'
@@ -69,8 +70,10 @@ async function judgeDrill(packed: string): Promise<Pick<CheckOutcome, 'verdict' 
 export async function executeCheck({ checks }: SharedChecks, run: number): Promise<CheckOutcome> {
   const check = checks[run]!
   if ('drill' in check) return { ...(await judgeDrill(check.drill)), run, answer: 0 }
-  const { lab, task: key, answers } = check
-  const about = (await loadLabTasks((await loadLab(lab))!)).find(({ task }) => task.key === key)!
+  const { task: key, answers } = check
+  const lab = (await loadLab(check.lab))!
+  const challenge = findChallengeTask(lab, key)
+  const about = challenge ? { lab, task: challenge } : (await loadLabTasks(lab)).find(({ task }) => task.key === key)!
   for (let answer = 0; ; answer += 1) {
     const outcome = await judge(about, answers[answer]!)
     if (outcome.verdict === 'solved' || answer === answers.length - 1) return { ...outcome, run, answer }

@@ -1,47 +1,91 @@
+import { groupBy } from '../../base/group-by.ts'
 import type { Course } from '../model/task-kinds.ts'
-import type { Submission } from './submission.ts'
+import type { Learner } from './learners.ts'
+import { type DrillIdentity, isBlank, type Source, type Submission, skipped } from './submission.ts'
 
 /** The tasks to check, and those of them that every learner must answer. */
 export interface Assignment {
   readonly checked: Course
   readonly required: Course
+  /** The drills that every learner must answer. An empty ID stands for any drill. */
+  readonly drills: readonly DrillIdentity[]
 }
 
-/** The submissions of one file, link or written answer. */
-interface Source {
-  readonly source: string
-  readonly isFile: boolean
-  readonly submissions: readonly Submission[]
+type Item = Pick<Submission, 'about' | 'drill'>
+
+/** An ID is a short hash, so a drill that was assigned by its link is compared in full. */
+function answers({ about, drill }: Submission, item: Item): boolean {
+  if (!item.drill) return about !== undefined && about === item.about
+  const { id, exercise } = item.drill
+  return drill !== undefined && (exercise ? exercise === drill.exercise : id === '' || id === drill.id)
+}
+
+const NAMESAKE =
+  'Another row or file has the same name. If both are one learner’s, use --learner-by with “name” or a column’s heading.'
+
+/** Returns a learner's row for an item without an answer. */
+function reportMissing({ submissions, last }: Learner, item: Item): Submission {
+  const blank = submissions.findLast(isBlank)
+  const { name, details = '', source } = blank ?? submissions.at(-1)!
+  const other =
+    item.drill && submissions.some(({ drill }) => drill) ? ' Another drill, or an edited one, was handed in.' : ''
+  const kind = item.drill ? 'drill' : item.about?.task.kind === 'challenge' ? 'challenge' : 'task'
+  const note =
+    item.drill || item.about ? `There is no answer to this ${kind}.${other}` : 'There is no answer in this lab.'
+  return { ...item, source: blank || name === '' ? source : last.source, name, details, candidates: [], note }
 }
 
 /**
- * Drops the answers to other tasks, and adds one without candidates for each task that a learner left out of all sources.
- * A name is the same learner in every source. Answers without a name belong together only within their source.
+ * Adds a submission without candidates for each item that a learner left out of all sources, and marks what is not
+ * assigned as skipped. Every learner in a file keeps at least one row.
  */
-export function applyAssignment(sources: readonly Source[], { checked, required }: Assignment): readonly Submission[] {
-  const identify = (name: string, index: number): string | number => name.trim().toLowerCase() || index
-  const learners = new Map<string | number, { name: string; last: number; own: Submission[] }>()
-  for (const [last, { submissions }] of sources.entries()) {
-    for (const each of submissions.filter(({ about, isUnreadable }) => about || !isUnreadable)) {
-      const own = learners.get(identify(each.name, last))?.own ?? []
-      own.push(each)
-      learners.set(identify(each.name, last), { name: each.name, last, own })
+export function applyAssignment(
+  sources: readonly Source[],
+  learners: ReadonlyMap<Submission, Learner>,
+  { checked, required, drills }: Assignment,
+): readonly Submission[] {
+  const items: readonly Item[] = [...required.map((about) => ({ about })), ...drills.map((drill) => ({ drill }))]
+  const isAssigned = (each: Submission): boolean =>
+    each.about ? checked.includes(each.about) : items.length === 0 || items.some((item) => answers(each, item))
+  const explain = (each: Submission, { hasNamesake }: Learner): Submission =>
+    hasNamesake ? { ...each, note: `${each.note} ${NAMESAKE}` } : each
+
+  function select(each: Submission): Submission | [] {
+    const learner = learners.get(each)
+    if (!learner) return each
+    const own = learner.submissions
+    if (each.isUnassignedChallenge)
+      return items.length > 0 || own.some((other) => other.about ?? other.drill) ? skipped(each, each.note!) : each
+    if (each.isUnreadable && !each.about) return each
+    if (isBlank(each)) {
+      if (each !== own.at(-1) || !own.every(isBlank))
+        return skipped(each, `${each.note} ${each.name} has another entry.`)
+      return items.length === 0 ? explain(each, learner) : []
     }
+    const isEmpty = each.candidates.length === 0 && !each.drill?.packed && !each.isUnreadable
+    const isReplaced =
+      isEmpty && own.some((other) => answers(other, each) && (other.candidates[0] ?? other.drill?.packed))
+    if (isAssigned(each) && !isReplaced) return each
+    const item = each.about ? `Task ${each.about.task.key}` : `Drill ${each.drill!.id}`
+    // A backup holds all of a learner's work, so its other tasks are no surprise.
+    return each.isFromBackup
+      ? []
+      : skipped(each, `${item} ${isReplaced ? 'has its answer in another link' : 'is not assigned'}.`)
   }
-  return sources.flatMap(({ source, isFile, submissions }, index) => {
-    const kept = submissions.filter(({ name, about, candidates, isUnreadable }) => {
-      if (!about) return isUnreadable || required.length === 0
-      const isBlank = name !== '' && candidates.length === 0 && !isUnreadable
-      const others = isBlank ? learners.get(identify(name, index))!.own : []
-      return checked.includes(about) && !others.some((each) => each.about === about && each.candidates.length > 0)
-    })
+
+  function listMissing(learner: Learner): readonly Submission[] {
+    const { submissions: own, last } = learner
+    if (own.every((each) => each.isUnreadable && !each.about && !each.isUnassignedChallenge)) return []
     // A link or a written answer is about one task, so it leaves out no other.
-    const expected = isFile || required.length === 1 ? required : []
-    const missing = [...learners.values()].flatMap(({ name, last, own }) =>
-      expected
-        .filter((about) => last === index && !own.some((each) => each.about === about))
-        .map((about) => ({ source, name, about, candidates: [], note: 'There is no answer to this task.' })),
-    )
-    return [...kept, ...missing]
-  })
+    if (!last.isFile && items.length !== 1) return []
+    const missing = items.filter((item) => !own.some((each) => answers(each, item)))
+    const hasNoRow = items.length === 0 && own.flatMap(select).every(({ isSkipped }) => isSkipped)
+    return (hasNoRow ? [{}] : missing).map((item) => explain(reportMissing(learner, item), learner))
+  }
+
+  const byLastSource = groupBy([...new Set(learners.values())], ({ last }) => last)
+  return sources.flatMap((source) => [
+    ...source.submissions.flatMap(select),
+    ...(byLastSource.get(source) ?? []).flatMap(listMissing),
+  ])
 }

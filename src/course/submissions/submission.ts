@@ -1,11 +1,49 @@
 import { DESIGN, declaredVersionOf, designOf, VERSION_MARKER } from '../../contract/design/design-slot.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import { readSavedValues } from '../answers/saved-answer.ts'
+import { validateAnswer } from '../answers/task-link.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
 import type { LabTask } from '../model/task-kinds.ts'
 
-/** Where an answer came from, and whose it is. */
-export type Origin = Readonly<Record<'source' | 'name', string>>
+/** Where an answer was found, and what is known about its learner. */
+export interface Origin {
+  readonly source: string
+  readonly name: string
+  /** The other cells of a table's row, or the rest of a list's line. */
+  readonly details?: string
+  /** The cells that the teacher chose to identify a learner by, whatever the name. */
+  readonly key?: string
+  /** An email address or a student number. */
+  readonly id?: string
+  /** Tells namesakes apart within a scope, which is the source unless it is set. */
+  readonly variant?: string
+  readonly scope?: string
+  readonly isFromBackup?: boolean
+}
+
+/** A row of a table or a line of a list. Line 0 stands for the whole file. */
+export interface Entry extends Omit<Origin, 'source'> {
+  readonly line: number
+  readonly links: readonly string[]
+  /** The text of a line that is no learner. */
+  readonly skipped?: string
+}
+
+/** The submissions of one file, link or written answer. */
+export interface Source {
+  readonly source: string
+  readonly isFile: boolean
+  /** The folder or archive of submissions in which the file was found. */
+  readonly folder?: string | undefined
+  readonly submissions: readonly Submission[]
+  readonly warning?: string
+}
+
+export interface DrillIdentity {
+  readonly id: string
+  /** The packed drill without an answer. */
+  readonly exercise?: string | undefined
+}
 
 export interface Candidate {
   readonly answer: TaskAnswer
@@ -21,10 +59,39 @@ export interface Submission extends Origin {
   /** The answers to check, up to the first that passes. */
   readonly candidates: readonly Candidate[]
   /** Present for a drill, which is no task and has no candidates. `packed` is the `d` of its link, if it has an answer. */
-  readonly drill?: { readonly id: string; readonly packed?: string; readonly gaveUp?: boolean }
+  readonly drill?: DrillIdentity & { readonly packed?: string; readonly gaveUp?: boolean }
   /** Why there are no candidates. With candidates, a remark that precedes the verdict's text. */
   readonly note?: string
   readonly isUnreadable?: boolean
+  readonly isUnassignedChallenge?: boolean
+  /** Whether it is reported as a warning instead of a row. */
+  readonly isSkipped?: boolean
+}
+
+export const skipped = ({ source }: Origin, note: string): Submission => ({
+  source,
+  name: '',
+  candidates: [],
+  note,
+  isSkipped: true,
+})
+
+/** Whether a submission shows only that its learner exists. */
+export const isBlank = ({ about, drill, isUnreadable, isSkipped }: Submission): boolean =>
+  !about && !drill && !isUnreadable && !isSkipped
+
+export const normalizeName = (name: string): string => name.normalize('NFKC').replace(/\s+/g, ' ').trim().toLowerCase()
+
+/** Returns the first fenced block of a Markdown text that matches a pattern. Empty lines before it keep its line numbers. */
+export function findFencedBlock(text: string, pattern: RegExp): string | undefined {
+  const parts = text.split(/^ {0,3}(?:```|~~~).*$/m)
+  const index = parts.findIndex((part, at) => at % 2 === 1 && pattern.test(part))
+  return index < 0
+    ? undefined
+    : parts
+        .slice(0, index)
+        .join('')
+        .replace(/[^\n]+/g, '') + parts[index]
 }
 
 export const unreadable = (origin: Origin, note: string, about?: LabTask): Submission => ({
@@ -40,7 +107,9 @@ export const describeUnknownTask = (lab: string, task: string): string =>
 
 /** Reads a source as the page's editor does when it is pasted. The marker comes last, so that line numbers stay. */
 function asPasted({ task }: LabTask, source: string): string {
-  const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
+  const whole = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
+  const text =
+    findFencedBlock(whole, task.kind === 'code' ? /\bclass / : /^[ \t]*(stateDiagram|flowchart|graph)\b/m) ?? whole
   return task.kind === 'diagram' && declaredVersionOf(text) === undefined ? `${text}\n${VERSION_MARKER}` : text
 }
 
@@ -48,22 +117,24 @@ function asPasted({ task }: LabTask, source: string): string {
 export function readWrittenAnswer(about: LabTask, source: string, values: TaskAnswer): Submission {
   const design = values[DESIGN]
   const pasted = typeof design === 'string' ? { ...values, [DESIGN]: asPasted(about, design) } : values
-  const { answer, problems } = readSavedValues(about.lab, about.task, pasted)
+  const { answer, problems: unread } = readSavedValues(about.lab, about.task, pasted)
+  // Saved work may hold settings that a challenge fixes, but a written answer must not seem to change them.
+  const problems = about.task.kind === 'challenge' ? validateAnswer(about.lab, about.task, pasted).problems : unread
   if (!answer || problems.length > 0) return unreadable({ source, name: '' }, problems.join(' '), about)
   return { source, name: '', about, candidates: [{ answer, afterReference: undefined }] }
 }
 
-/** Returns a function that names an earlier source of the same diagram or code. Only spacing may differ. */
-export function createCopyFinder(): (submission: Submission, candidate: Candidate) => string {
-  const firsts = new Map<string, string>()
+/** Returns a function that names another learner's earlier source of the same diagram or code. Only spacing may differ. */
+export function createCopyFinder(): (submission: Submission, candidate: Candidate, learner: unknown) => string {
+  const firsts = new Map<string, { source: string; learner: unknown }>()
   const compact = (design: string): string => design.replace(/%% setpoint: \d|\s+/g, '')
-  return ({ about, source }, { answer }) => {
+  return ({ about, source }, { answer }, learner) => {
     if (!about || answer[DESIGN] === undefined) return ''
     const text = compact(designOf(answer))
     if (text === compact(designOf(about.task.reference))) return 'reference'
     const key = `${about.lab.id} ${about.task.key} ${text}`
     const first = firsts.get(key)
-    if (first === undefined) firsts.set(key, source)
-    return first ?? ''
+    if (first === undefined) firsts.set(key, { source, learner })
+    return first && first.learner !== learner ? first.source : ''
   }
 }

@@ -4,9 +4,13 @@ export interface Row {
   readonly location: string
 }
 
+export interface NumberedRow extends Row {
+  readonly line: number
+}
+
 /** Parsed rows and the detected delimiter. */
 export interface DelimitedText {
-  readonly rows: readonly Row[]
+  readonly rows: readonly NumberedRow[]
   readonly separator: string
 }
 
@@ -15,27 +19,28 @@ const separators = ['\t', ';', ',', '|'] as const
 /** Number of lines sampled to detect the delimiter. */
 const SAMPLE_LINES = 40
 /** Maximum lines in a quoted cell. A quote that is not closed by then is a literal character. */
-const MAX_QUOTED = 20
+const MAX_QUOTED = 50
 
 const isOpen = (line: string): boolean => (line.match(/"/g)?.length ?? 0) % 2 === 1
 
 /** Yields records with their starting line numbers, keeping quoted line breaks inside a record. */
-function* wholeLines(text: string): Generator<readonly [line: string, number: number]> {
+function* wholeLines(text: string, hasFreeText: boolean): Generator<readonly [line: string, number: number]> {
   const lines = text.split(/\r\n|\n|\r/)
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] as string
-    if (!isOpen(line)) {
+    if (!isOpen(line) || (hasFreeText && !/(^|[,;\t|]) *"/.test(line))) {
       yield [line, at + 1]
       continue
     }
-    const more = lines.slice(at + 1, at + 1 + MAX_QUOTED).findIndex(isOpen)
+    const closing = lines.slice(at + 1, at + 1 + MAX_QUOTED).findIndex(isOpen)
+    const more = hasFreeText && !/" *([,;\t|]|$)/.test(lines[at + 1 + closing]!) ? -1 : closing
     yield [[line, ...lines.slice(at + 1, at + 2 + more)].join('\n'), at + 1]
     at += more + 1
   }
 }
 
 /** Splits a record into cells. Delimiters inside quotes or braces, as in `{job="a", pod="b"}`, do not split. */
-function cellsOf(line: string, separator: string): readonly string[] {
+function cellsOf(line: string, separator: string, hasFreeText = false): readonly string[] {
   if (!/["{]/.test(line)) return line.split(separator).map((cell) => cell.trim())
   const cells = ['']
   let held = ''
@@ -47,7 +52,7 @@ function cellsOf(line: string, separator: string): readonly string[] {
     else if (held === '"' && sign === '"' && line[at + 1] !== '"') held = ''
     else {
       if (held === '"' && sign === '"') at += 1
-      if (held !== '"' && '{}'.includes(sign)) held = sign === '{' ? '{' : ''
+      if (!hasFreeText && held !== '"' && '{}'.includes(sign)) held = sign === '{' ? '{' : ''
       cells[cells.length - 1] = cell + sign
     }
   }
@@ -71,14 +76,16 @@ function separatorOf(lines: readonly string[]): string {
 
 /**
  * Parses text delimited by commas, semicolons, tabs or pipes. Without a delimiter, each line's last word is a separate
- * cell. Skips blank lines and `#` comments, and honours `sep=;`.
+ * cell. Skips blank lines and `#` comments, and honours `sep=;`. In a table that `hasFreeText`, such as a form's
+ * responses, `#`, braces and stray quotes are ordinary characters.
  */
-export function parseDelimited(text: string): DelimitedText {
+export function parseDelimited(text: string, { hasFreeText = false } = {}): DelimitedText {
   const declared = /^sep=(.)\r?$/im.exec(text.slice(0, 10))?.[1]
-  const lines = [...wholeLines(text)].filter(([line]) => !/^\s*(#|$)|^sep=.$/i.test(line))
+  const ignored = hasFreeText ? /^\s*$|^sep=.$/i : /^\s*(#|$)|^sep=.$/i
+  const lines = [...wholeLines(text, hasFreeText)].filter(([line]) => !ignored.test(line))
   const separator = declared ?? separatorOf(lines.slice(0, SAMPLE_LINES).map(([line]) => line))
   const cells = (line: string): readonly string[] =>
-    separator === ' ' ? splitLastWord(line.trim()) : cellsOf(line, separator)
-  const rows = lines.map(([line, number]) => ({ cells: cells(line), location: `line ${number}` }))
+    separator === ' ' ? splitLastWord(line.trim()) : cellsOf(line, separator, hasFreeText)
+  const rows = lines.map(([line, number]) => ({ cells: cells(line), location: `line ${number}`, line: number }))
   return { rows: rows.filter((row) => row.cells.some((cell) => cell !== '')), separator }
 }

@@ -1,5 +1,6 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { formatCount, type Millis } from '../../../base/units.ts'
-import { groupBy, median } from './statistics.ts'
+import { median } from './statistics.ts'
 import { isEntry, targetKey, type Visit } from './visits.ts'
 
 // Tells users' requests from probes, scrapes, streams and a service's own periodic work.

@@ -1,9 +1,10 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
 import { formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import { MAX_REPEAT } from '../../format/limits.ts'
 import type { Settings } from '../topology.ts'
 import { hasFailed } from './failures.ts'
-import { durationText, groupBy, mean, percentile, variation } from './statistics.ts'
+import { durationText, mean, percentile, variation } from './statistics.ts'
 import { attemptsOf, type Call, callKey, type Use, type Visit } from './visits.ts'
 
 /** Receives the end of a sentence that starts with the name of a call. */

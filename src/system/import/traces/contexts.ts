@@ -1,7 +1,8 @@
 import { searchBreadthFirst } from '../../../base/graph.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
 import { MAX_EDGES } from '../../format/limits.ts'
-import { groupBy, mean } from './statistics.ts'
+import { mean } from './statistics.ts'
 import { attemptsOf, callKey, targetKey, type Visit } from './visits.ts'
 
 // Spans with the same name can behave differently depending on their caller. This module splits them into separate

@@ -1,4 +1,5 @@
-import { groupBy, median } from './statistics.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { median } from './statistics.ts'
 import { attemptsOf, type Call, groupUses, targetKey, type Use, type Visit } from './visits.ts'
 
 // What callers do about failures: timeouts, retries and optional calls.

@@ -1,6 +1,7 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
 import { namePeer } from './naming.ts'
-import { groupBy, mean } from './statistics.ts'
+import { mean } from './statistics.ts'
 import type { Visit } from './visits.ts'
 
 /** The operation that stands for a service's rare ones. */

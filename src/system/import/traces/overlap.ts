@@ -1,7 +1,7 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import { MAX_REPEAT } from '../../format/limits.ts'
-import { groupBy } from './statistics.ts'
 import { type Period, placeCall, type Timing, timePeriods } from './timing.ts'
 import { callKey, type Visit } from './visits.ts'
 

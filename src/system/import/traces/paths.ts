@@ -1,5 +1,5 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { ID_PLACEHOLDER } from './naming.ts'
-import { groupBy } from './statistics.ts'
 import type { Visit } from './visits.ts'
 
 // Replaces identifiers in URL paths with a placeholder. User names and slugs look like fixed segments, so a segment is

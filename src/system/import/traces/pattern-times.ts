@@ -1,7 +1,8 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Pattern } from './patterns.ts'
-import { groupBy, mean } from './statistics.ts'
+import { mean } from './statistics.ts'
 
 /** How an operation's own time depends on its pattern of calls. */
 export interface PatternTimes {

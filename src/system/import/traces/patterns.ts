@@ -1,5 +1,5 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
-import { groupBy } from './statistics.ts'
 
 /** How often some requests of an operation make each of its calls, in the order of the calls. */
 export interface Pattern {

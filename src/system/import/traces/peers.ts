@@ -1,6 +1,7 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { addressOf, namePeerHost } from './naming.ts'
 import type { Span } from './span.ts'
-import { groupBy, median } from './statistics.ts'
+import { median } from './statistics.ts'
 import type { Visit } from './visits.ts'
 
 // Decides which spans mean the same service.

@@ -1,8 +1,8 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { Caller, ImportedQueue } from '../graph.ts'
 import { countRequests } from './calls.ts'
 import { labelFor, type Places } from './services.ts'
-import { groupBy } from './statistics.ts'
 import type { RateOf } from './traffic.ts'
 import type { Message, Visit } from './visits.ts'
 

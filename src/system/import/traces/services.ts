@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { formatPercent } from '../../../base/units.ts'
 import { MAX_LABEL_LENGTH } from '../../format/limits.ts'
 import type { GuessKey, ImportedCall, ImportedOperation, ImportedService } from '../graph.ts'
@@ -6,7 +7,7 @@ import { measureCall, orderCalls } from './calls.ts'
 import { isAborted } from './failures.ts'
 import { type Frequencies, measureFrequencies } from './frequency.ts'
 import { measureOverlap, type Overlap } from './overlap.ts'
-import { groupBy, ratioText } from './statistics.ts'
+import { ratioText } from './statistics.ts'
 import { fitServiceTime, type Timing, timeVisit } from './timing.ts'
 import { callKey, isEntry, listUses, type Visit } from './visits.ts'
 

@@ -25,14 +25,3 @@ export const durationText = (time: Millis): string => `${Math.max(0.001, Number(
 
 export const ratioText = (ratio: number): string => `${Number(rounded(ratio * 100).toFixed(4))}%`
 
-/** Groups in the order of first occurrence. */
-export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    const group = groups.get(key)
-    if (group) group.push(item)
-    else groups.set(key, [item])
-  }
-  return groups
-}

@@ -1,8 +1,9 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { formatCount, formatDuration, formatPercent, formatSignificant } from '../../../base/units.ts'
 import type { ImportedTraffic } from '../graph.ts'
 import { durationAt, type RequestRecord, summarizeRequests } from '../trace-evidence.ts'
 import type { Places } from './services.ts'
-import { groupBy, mean, rounded } from './statistics.ts'
+import { mean, rounded } from './statistics.ts'
 import type { Forest } from './tree.ts'
 import { attemptsOf, targetKey, type Visit } from './visits.ts'
 

@@ -1,7 +1,7 @@
+import { groupBy } from '../../../base/group-by.ts'
 import type { Millis } from '../../../base/units.ts'
 import { createOperationNamer, nameDestination, namePeer, nameRequest } from './naming.ts'
 import type { Span, SpanKind } from './span.ts'
-import { groupBy } from './statistics.ts'
 import type { Forest, SpanNode } from './tree.ts'
 
 /** One request or message in one service, with the internal spans folded into it. */

@@ -1,0 +1,102 @@
+// Reads a list of names and links. A line is a learner unless it is clearly something else, and is then reported as skipped.
+import { hasMark, type MarkedText, splitAtMarks } from './link-text.ts'
+import type { Entry } from './submission.ts'
+
+const SUBJECTS = 'link|url|answer|solution|submission|task|challenge|drill|exercise|week|homework|assignment'
+/** Text that introduces a link or a list, such as “My answer” or “Week 1”. */
+const LABEL = new RegExp(String.raw`^((here is|here's|this is) )?((my|the) )?(${SUBJECTS})s?(?!\p{L})|^\d\.\d$`, 'iu')
+const SENTENCE = /^(The|These|This|Those|Here|Please) \p{Ll}/u
+/** Capitalised words, with the particles of surnames between them. */
+const NAME =
+  /^[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*(,? ((v[ao]n|d[aeiu]|de[lnr]|la|bin|al) )*[\p{Lu}\p{Lo}\d][\p{L}\p{M}\d'’.-]*)*/u
+/** The fields that start one learner's record in a receipt, or else in a mail. */
+const NAME_FIELDS = [/^\s*(?:(?:student |full )?name|student|learner) ?:(.*)/i, /^From:(.*)/]
+
+const MAX_TEXT_LENGTH = 400
+
+/** Removes a list marker and the punctuation around a name. */
+const tidy = (text: string): string =>
+  text
+    .slice(0, MAX_TEXT_LENGTH)
+    .replace(/^[\s>]*([-*•]|\d+[.)])\s+|\*\*|(?<=\S +)\[[^\]]*\]\($/g, '')
+    .replace(/^[\s"[|>).,:;\]–—-]+|[\s"'“:,;|(<[\]=–—-]+$/g, '')
+    .replace(/"?[;\t|]"?|","/g, ' ')
+    .replace(/^\((.*)\)$/, '$1')
+
+const isLabel = (text: string): boolean => LABEL.test(text) && !/^(?!My |The )\p{L}+,? (?!Link)\p{Lu}\p{Ll}/u.test(text)
+const isName = (text: string): boolean => NAME.exec(text)?.[0] === text
+
+/** Returns the name before a line's links, or else after them. */
+function nameBeside(line: string): string {
+  const parts = splitAtMarks(line).map(tidy)
+  const name = parts[0] || (isName(parts.at(-1)!) ? parts.at(-1)! : '')
+  return isLabel(name) ? '' : name.replace(/[ ,:(-]+(task )?\d\.\d\)?$/i, '')
+}
+
+/** Divides a line such as “Ada Lovelace sorry, I was ill” into a name and a remark. */
+function splitRemark(text: string): Pick<Entry, 'name' | 'details'> {
+  const head = text.split(/: | [–—-] | https?:/)[0]!
+  const leading = NAME.exec(head)?.[0] ?? head
+  const name = /^,? \p{Ll}/u.test(head.slice(leading.length)) ? leading : head
+  return { name, details: tidy(text.slice(name.length)) }
+}
+
+/** Lists the distinct texts beside the links. `areNames` is true if most of them are written like names. */
+export function listLinkNames({ text }: MarkedText): { readonly count: number; readonly areNames: boolean } {
+  const names = [...new Set(text.split('\n').filter(hasMark).map(nameBeside))].filter(Boolean)
+  return { count: names.length, areNames: 2 * names.filter(isName).length > names.length }
+}
+
+/** Reads receipts or mails: each `Name:` or `From:` starts one learner's record. Returns undefined if there are none. */
+export function readRecords({ text, linksIn }: MarkedText): readonly Entry[] | undefined {
+  const lines = text.split('\n')
+  const field = NAME_FIELDS.find((pattern) => lines.some((line) => pattern.test(line)))
+  if (!field) return undefined
+  const starts = [...lines.keys()].filter((index) => field.test(lines[index]!))
+  return starts.map((start, index) => {
+    const value = splitAtMarks(field.exec(lines[start]!)![1]!)[0]!.slice(0, MAX_TEXT_LENGTH)
+    const [address = '', id = ''] = /<(\S+@\S+)>/.exec(value) ?? []
+    const links = linksIn(lines.slice(index === 0 ? 0 : start, starts[index + 1]).join(' '))
+    const name = tidy(value.replace(address, '').replace(/=\?.*\?=/, '')) || id
+    return { line: start + 1, name, links, id, details: id, variant: name ? id : `line ${start + 1}` }
+  })
+}
+
+const itemOf = (link: string): string => link.split(/&|\?d=/)[0]!
+
+/** Whether two of these links answer the same task, which suggests two learners. */
+export const repeatsTask = (links: readonly string[]): boolean => new Set(links.map(itemOf)).size < links.length
+
+/** Reads a list in which each name is beside its links, or on a line of its own. */
+export function readClassList({ text, linksIn }: MarkedText): readonly Entry[] {
+  const lines = text.split('\n').flatMap((content, index): Entry | [] => {
+    const entry = { line: index + 1, name: '', links: linksIn(content) }
+    if (entry.links.length > 0) return { ...entry, name: nameBeside(content) }
+    if (!/[\p{L}\d]/u.test(content)) return []
+    const words = tidy(content)
+    const isHeading = /^(#(?!\d)|```|name\s+link$)/i.test(words) || isLabel(words) || SENTENCE.test(words)
+    return isHeading ? { ...entry, skipped: words } : { ...entry, ...splitRemark(words) }
+  })
+  const listed = lines.filter(({ skipped }) => skipped === undefined)
+  const areNamesBelow = listed[0]?.name === '' && listed.at(-1)!.links.length === 0
+  const entries: Entry[] = []
+  let owned: readonly string[] = []
+  for (const entry of areNamesBelow ? listed.toReversed() : listed) {
+    const previous = entries.at(-1)
+    const fresh = entry.links.filter((link) => !owned.includes(link))
+    if (entry.name !== '' || !previous?.name || (owned.length > 0 && repeatsTask([...owned, ...fresh]))) {
+      entries.push(entry)
+      owned = entry.links
+    } else if (fresh.length === 0) lines.push({ ...entry, links: [], skipped: `The link of ${previous.name} again` })
+    else {
+      if (owned.length === 0) entries.pop()
+      entries.push({ ...previous, line: entry.line, links: fresh })
+      owned = [...owned, ...fresh]
+    }
+  }
+  const areSeveral = repeatsTask(entries.flatMap(({ name, links }) => (name === '' ? links : [])))
+  return [
+    ...entries.map((entry) => (areSeveral && entry.name === '' ? { ...entry, variant: `line ${entry.line}` } : entry)),
+    ...lines.filter(({ skipped }) => skipped !== undefined),
+  ].sort((a, b) => a.line - b.line)
+}

@@ -1,0 +1,93 @@
+// Decides what a file holds: a backup, a diagram or code, one learner's links, or those of a class.
+import { formatNumber } from '../../base/units.ts'
+import { DESIGN } from '../../contract/design/design-slot.ts'
+import { quoteUntrusted } from '../../scenario/notice.ts'
+import type { Course } from '../model/task-kinds.ts'
+import { readBackup } from './backup.ts'
+import { listLinkNames, readClassList, readRecords, repeatsTask } from './class-list.ts'
+import { readClassTable } from './class-table.ts'
+import { hasMark, type MarkedText, markLinks } from './link-text.ts'
+import { readLink } from './links.ts'
+import { type Entry, findFencedBlock, readWrittenAnswer, type Submission, skipped, unreadable } from './submission.ts'
+
+/** Enough for a thousand learners with twenty lines each. */
+const MAX_LINES = 20_000
+
+const DESIGN_FILE = /\.(mmd|mermaid|m?[jt]s)$/i
+const DESIGN_TEXT = /^[ \t]*(stateDiagram|(flowchart|graph) +(T[DB]|BT|LR|RL)\b|export +(default +)?class )/m
+
+export interface FileContext {
+  readonly course: Course
+  /** The tasks that every learner must answer. */
+  readonly assigned: Course
+  /** The headings of the columns that identify a learner. */
+  readonly columns: readonly string[]
+  /** Whether the file is one learner's, as far as its place shows. */
+  readonly isOneLearner: 'yes' | 'probably' | 'unknown'
+}
+
+function describeBinary(text: string): string | undefined {
+  if (text.startsWith('PK\u0003\u0004'))
+    return 'This is a ZIP archive or an office document. Extract it, or save it as plain text or CSV.'
+  const start = text.slice(0, 2000)
+  const controls = start.replace(/[\P{Cc}\s]/gu, '').length
+  const isBinary = start.startsWith('%PDF') || (controls > 1 && controls > start.length / 100)
+  return isBinary ? 'This is a binary file, such as an image or a PDF. Ask for a link or a backup.' : undefined
+}
+
+function readDesign({ assigned }: FileContext, source: string, text: string): Submission {
+  const isCode = /\bclass +\w+[^\n{]{0,100}\{/.test(text) && !/^[ \t]*(stateDiagram|flowchart)/m.test(text)
+  const fitting =
+    assigned.length === 1 ? assigned : assigned.filter(({ task }) => task.kind === (isCode ? 'code' : 'diagram'))
+  return fitting.length === 1
+    ? readWrittenAnswer(fitting[0]!, source, { [DESIGN]: text })
+    : unreadable({ source, name: '' }, 'To check a diagram or code, name its one task with --task.')
+}
+
+function listEntries(marked: MarkedText, { columns, isOneLearner }: FileContext): readonly Entry[] {
+  const lines = marked.text.split('\n')
+  const records = readRecords(marked)
+  const whole = {
+    line: lines.findIndex(hasMark) + 1,
+    name: records?.[0]?.name ?? '',
+    links: marked.linksIn(marked.text),
+  }
+  if (isOneLearner === 'yes') return [whole]
+  const table = readClassTable(marked, columns)
+  if (table) return table
+  const { count, areNames } = listLinkNames(marked)
+  if (records && !(areNames && count > 1)) return records
+  if (whole.links.length === 0) return isOneLearner === 'probably' ? [whole] : []
+  const list = readClassList(marked)
+  const named = list.flatMap(({ name, links }) => (name === '' ? [] : links))
+  if (isOneLearner === 'unknown' || areNames || repeatsTask(named) || repeatsTask(whole.links)) return list
+  const rest = list.filter(({ name, links }) => name !== '' && links.length === 0)
+  return [whole, ...rest.map((entry) => ({ ...entry, skipped: lines[entry.line - 1]! }))]
+}
+
+/** Returns at least one submission, which says why if the file cannot be read. */
+export function readFile(context: FileContext, file: string, text: string): readonly Submission[] {
+  const fail = (note: string): readonly Submission[] => [unreadable({ source: file, name: '' }, note)]
+  const binary = describeBinary(text)
+  if (binary) return fail(binary)
+  if (DESIGN_FILE.test(file)) return [readDesign(context, file, text)]
+  // A rich-text file also starts with a brace.
+  const backup = /^\s*\{(?!\\)/.test(text) ? text : findFencedBlock(text, /"setpointBackup"/)
+  if (backup !== undefined) return readBackup(context.course, file, backup)
+  if (text.split(/[\r\n]+/, MAX_LINES + 2).filter(Boolean).length > MAX_LINES)
+    return fail(`This file has more than ${formatNumber(MAX_LINES)} lines. If it is a class list, divide it.`)
+  const marked = markLinks(text)
+  const hasAnswer = marked.linksIn(marked.text).some((link) => /[?&](answer|d)=/.test(link))
+  if (!hasAnswer && DESIGN_TEXT.test(marked.text)) return [readDesign(context, file, text)]
+  const isRedirect = /<meta http-equiv="?refresh/i.test(text)
+  const entries = listEntries(marked, isRedirect ? { ...context, isOneLearner: 'yes' } : context)
+  if (entries.every((entry) => entry.skipped !== undefined))
+    return fail(`This file is ${text.trim() === '' ? 'empty' : 'not a backup, and has no task links'}.`)
+  return entries.flatMap(({ line, links, skipped: words, ...learner }) => {
+    const origin = { ...learner, source: line > 0 ? `${file}:${line}` : file }
+    if (words !== undefined) return skipped(origin, `${quoteUntrusted(words)} is not read as a learner.`)
+    if (links.length === 0)
+      return { ...origin, candidates: [], note: `This ${line > 0 ? 'line' : 'file'} has no link.` }
+    return links.map((link) => readLink(context.course, origin, link))
+  })
+}

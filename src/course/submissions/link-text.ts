@@ -1,0 +1,123 @@
+// Finds the links in a text that has passed through a mail program, a course platform or a word processor.
+import { decodeText } from '../../scenario/encoding.ts'
+import { decompressText } from '../../scenario/sharing/packing.ts'
+
+/** A link ends at a space, or at the punctuation of a sentence, a spreadsheet, Markdown or HTML. */
+const WORD = /[^\s"'“”<>()[\],;|]+/g
+const LINK = /#\/[\w-]|^\/[\w-]+\?|[?&](?:task|challenge)=[\w.-]+&(?:reference|answer)=/
+/** Stands for a link, by its index. These characters are for private use, so no name has them. */
+const MARK = /\uE000(\d+)\uE001/g
+
+/** Undoes the escaping of HTML, and of mail filters that wrap each link in one of their own. */
+export const unwrap = (text: string): string =>
+  text
+    .replaceAll('&amp;', '&')
+    .replace(/%(?:25){0,3}(23|26|2F|3D|3F)/gi, (_, code) => decodeURIComponent(`%${code}`))
+    .replace(/\*(?=\/[\w-]+\?)/, '#')
+
+export const isLink = (text: string): boolean => LINK.test(unwrap(text.trim()))
+
+/** Proofpoint's URL Defense has an encoding of its own in each of its versions. */
+const undoUrlDefense = (text: string): string =>
+  text
+    .replace(/__;[\w-]*!![\w!-]*\$?/g, '')
+    .replace(/\/v2\/url\?u=([\w.-]+)[\w&=-]*/g, (_, address: string) =>
+      address
+        .replaceAll('_', '/')
+        .replace(/-([\dA-F]{2})/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16))),
+    )
+
+function decodeQuotedPrintable(text: string): string {
+  const joined = text.replaceAll('=\n', '')
+  if (!/\?(task|challenge|d|url)=3D/.test(joined)) return text
+  return joined.replace(/(?:=[\dA-F]{2}){1,600}/g, (codes) =>
+    decodeText(Uint8Array.from(codes.slice(1).split('='), (code) => Number.parseInt(code, 16))),
+  )
+}
+
+const entities = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ' }))
+
+const decodeEntities = (text: string): string =>
+  text.replace(/&(?:#(\d{1,5}|x[\da-f]{1,4})|([a-z]{2,4}));/gi, (entity, code, name) =>
+    code ? String.fromCodePoint(Number(`0${code}`)) : (entities.get(name) ?? entity),
+  )
+
+/** Reduces HTML or rich text to its lines and the targets of its links. Table cells are separated by tabs. */
+function removeMarkup(text: string): string {
+  if (text.startsWith('{\\rtf'))
+    return text.replace(/\\par\b\n?/g, '\n').replace(/\{\\[^{}]*;\}|HYPERLINK|\\[a-z]+-?\d* ?|\\\*|[{}"]|\\$/gm, '')
+  if (!/<(a|p|br|li|td|div|meta|html)[\s/>]/i.test(text)) return text
+  return text
+    .replace(/<(style|script|title)\b[^<]*<\/\1>/gi, '')
+    .replace(/<\/t[dh]>\s*/gi, '\t')
+    .replace(/<h\d\b[^<>]*>/gi, '# ')
+    .replace(/(?:<br ?\/?>|<\/(?:p|li|tr|div|h\d)>)(?!\t)\n?/gi, '\n')
+    .replace(/<[/!]?[a-z][a-z\d]*(?:\s[^<>]*)?>/gi, (tag) => {
+      const link = decodeEntities(tag).match(WORD)?.find(isLink)
+      return link ? ` ${link.replace(/^url=/i, '')} ` : ''
+    })
+}
+
+/** Mail is wrapped at 60 columns or more, and no name is one word of this length. */
+const MIN_WRAPPED_LENGTH = 40
+
+const isWholeDrill = (link: string): boolean => {
+  const packed = /\?d=\d+\.([\w-]+)/.exec(link)?.[1]
+  return packed !== undefined && decompressText(packed).whole
+}
+
+/** Joins the pieces of each wrapped link on its first line. The other lines stay, empty, so that line numbers do too. */
+function joinWrappedLinks(text: string): string {
+  const lines = text.split('\n')
+  const hasEnd = (link: string): boolean => /(&|%26)end/.test(link)
+  for (const [first, line] of lines.entries()) {
+    let link = line
+      .trimEnd()
+      .split(/[\s,;"|]/)
+      .at(-1)!
+    if (!/https?:|#\//.test(link)) continue
+    let isEnded = hasEnd(link)
+    for (let next = first + 1; next < lines.length; next += 1) {
+      const rest = lines[next]!.replace(/^[>\s]+/, '').trimEnd()
+      const [piece] = /^[\w.&=%#/?*;!$-]*/.exec(rest)!
+      if (piece === '' || /^https?:/.test(rest) || (piece.includes('?') && link.includes('?'))) break
+      const isMiddle = piece === rest && piece.length >= MIN_WRAPPED_LENGTH
+      // A mail filter appends fields of its own.
+      const isTail = isEnded && piece === rest && (/[=%$]/.test(piece) || link.endsWith('='))
+      const reachesEnd: boolean = !isEnded && hasEnd(link.slice(-5) + piece)
+      if (!isMiddle && !isTail && !reachesEnd && (isWholeDrill(link) || !isWholeDrill(link + piece))) break
+      isEnded ||= reachesEnd
+      link += piece
+      lines[first] = lines[first]!.trimEnd() + rest
+      lines[next] = ''
+      if (piece !== rest) break
+    }
+  }
+  return lines.join('\n')
+}
+
+/** Plain text with a short mark in place of each link, so that no reader splits a link or takes it for a name. */
+export interface MarkedText {
+  readonly text: string
+  /** Lists the distinct links in a part of the text. */
+  linksIn(part: string): readonly string[]
+}
+
+export function markLinks(raw: string): MarkedText {
+  const links: string[] = []
+  const lines = raw.replace(/\r\n?/g, '\n').replace(/[\uE000\uFEFF\u200B]/g, '')
+  const plain = undoUrlDefense(joinWrappedLinks(decodeEntities(removeMarkup(decodeQuotedPrintable(lines)))))
+  const text = plain.replace(WORD, (word) => {
+    if (!isLink(word)) return word
+    const link = unwrap(word)
+    // Without its site and a filter's additions, a link equals its other spellings.
+    const fragment = link.slice(Math.max(0, link.indexOf('#/'))).replace(/&(end|data=).*/, '')
+    return `${word.slice(0, Math.max(0, word.search(/https?:/)))}\uE000${links.push(fragment) - 1}\uE001`
+  })
+  return { text, linksIn: (part) => [...new Set([...part.matchAll(MARK)].map(([, index]) => links[Number(index)]!))] }
+}
+
+export const hasMark = (text: string): boolean => text.includes('\uE000')
+
+/** Returns the text before, between and after the marks. */
+export const splitAtMarks = (text: string): readonly string[] => text.split(/\uE000\d+\uE001/)
