@@ -164,7 +164,7 @@ const libraryImporters = {
   '@codemirror': '^src/app/(ui|features/code|features/design|features/system/yaml)/code-mirror[.]ts$',
   elkjs: '^src/app/diagram/prerender/',
   '@xyflow': '^src/app/features/system/graph/',
-  '@lezer': '^src/(app/features/code/syntax|formats/syntax/javascript)[.]ts$',
+  '@lezer': '^src/(app/features/code/syntax|course/model/code-outline|formats/syntax/javascript)[.]ts$',
   '@jitl': '^src/design/code/engine[.]ts$',
   sucrase: '^src/(design/code/transpile[.]ts|tooling/source-hook[.]mjs)$',
   'dot-properties': '^src/formats/syntax/properties[.]ts$',

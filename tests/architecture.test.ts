@@ -190,6 +190,7 @@ const runtimeModules = [
   '/contract/range.ts',
   '/contract/derive.ts',
   '/contract/design/design-slot.ts',
+  '/contract/design/task-marker.ts',
   '/contract/design/design-wording.ts',
   '/contract/system/spec-import.ts',
   '/contract/structure-changes.ts',

@@ -53,7 +53,8 @@ async function execute(
   onProgress?: ProgressListener,
 ): Promise<CommandResult> {
   if (args.help) return success(usage)
-  if (args.checks ?? args.task ?? args.challenge) return await (await import('./sim-check.ts')).checkAnswerFiles(args, onProgress)
+  if (args.checks ?? args.task ?? args.challenge)
+    return await (await import('./sim-check.ts')).checkAnswerFiles(args, onProgress)
   if (args.shows === 'version') return success(`${manifest.version}\n`)
   const labs = given ?? (await loadLabsOfCommand(args))
   if (args.drill !== undefined) return await simulate(argv, labs, undefined, {}, onProgress)

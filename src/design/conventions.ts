@@ -29,6 +29,14 @@ export interface FlowCondition {
   readonly implies?: readonly [ifTrue: string, ifFalse: string]
 }
 
+/** The assignments of an informal step, and the one that initializes their variable. */
+export interface FlowStep {
+  readonly actions: string
+  readonly setup: string
+  /** True if it only catches up with the clock, so that it may run at any time, and more than once. */
+  readonly isContinuous?: boolean
+}
+
 /** How people usually draw one lab's mechanism. Language version 2 uses this to interpret informal diagrams. */
 export interface Conventions {
   /** Conventional states in matching order. `rule` applies if the design gives the state no decision. */
@@ -48,6 +56,13 @@ export interface Conventions {
   findLease?(arrow: InformalArrow): string | undefined
   /** Words for behavior that interpreted rules do not reproduce. */
   readonly unsupported?: RegExp
+  /** Interprets a flowchart's step. `written` has the actions that the design already takes. */
+  step?(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined
+  /** What differs in a task, where a convention must not supply what the learner is asked for. */
+  readonly inTask?: Partial<Conventions> & {
+    /** The rules whose phrases leave out their condition. Those phrases are read by their words. */
+    readonly withoutPhrases?: readonly string[]
+  }
 }
 
 /** Returns the key of the conventional state that the first matching name refers to. */

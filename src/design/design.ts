@@ -81,6 +81,8 @@ export interface DesignVocabulary<World = unknown, Values = unknown> {
   readonly phrases: Readonly<Record<string, readonly string[]>>
   readonly wording: DesignWording
   readonly conventions: Conventions
+  /** Set while a task's answer is read. An informal label then gets no condition that it does not state. */
+  readonly isTask?: boolean
   /** Initial variable values for flowcharts, which have no syntax for them. */
   readonly initialValues?: Readonly<Record<string, string>>
 }

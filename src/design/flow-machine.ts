@@ -221,12 +221,16 @@ class MachineBuilder {
 
   /** Adds the conventional transitions that are missing from a state. One with a single way out may take any. */
   complete(from: string, paths: readonly Path[]): void {
-    const { conventions } = this.#context.vocabulary
+    const { conventions, isTask } = this.#context.vocabulary
     const usual = conventions.lifecycle!.filter(([state]) => state === from)
     const drawn = paths.filter(({ state }) => state === from).map(({ to }) => to)
     if (drawn.length >= usual.length) return
     const { line } = this.machine.boxes.get(from)!
     for (const [, to] of usual.filter(([, target]) => !drawn.includes(target))) {
+      if (isTask) {
+        this.#diagnostics.add('note', line, `The flowchart has no path from ${from} to ${to}.`)
+        continue
+      }
       const rules = conventions.transition({ words: readWords(''), from, to, isLoop: false, resetsOnSuccess: false })!
       const added = rules.join('” or “')
       const message = `The flowchart has no path from ${from} to ${to}, so it gets the conventional transition “${added}”.`

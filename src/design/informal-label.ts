@@ -1,8 +1,8 @@
-import type { InformalArrow } from './conventions.ts'
+import { AT_ONCE, type InformalArrow } from './conventions.ts'
 import { type DiagnosticCollector, RuleError } from './diagnostics.ts'
 import type { OutlineLabel } from './outline.ts'
 import { type CompileContext, compileRule, parseAssignment, splitActions, splitRule } from './rule.ts'
-import { listQuantities, readWords, splitAlternatives, toPlainWords } from './words.ts'
+import { affirmDenied, dropDenied, listQuantities, readWords, splitAlternatives, toPlainWords } from './words.ts'
 
 /** Returns the error that a rule has when it is read literally, if any. */
 export function findRuleError(text: string, context: CompileContext): RuleError | undefined {
@@ -36,6 +36,14 @@ function interpretAlternative(
   const words = readWords(text, isNegated)
   const rules = vocabulary.conventions.transition({ ...ends, words })
   if (rules === undefined || rules.length === 0) return rules
+  const readsAlike = (other: string): boolean =>
+    other !== '' &&
+    `${vocabulary.conventions.transition({ ...ends, words: readWords(other, isNegated) })}` === `${rules}`
+  if (vocabulary.isTask && rules[0] !== AT_ONCE) {
+    // In “lease never expires”, the rule would come from the very words that the label denies.
+    const plain = toPlainWords(text)
+    if (plain === '' || (readsAlike(affirmDenied(plain)) && !readsAlike(dropDenied(plain)))) return undefined
+  }
   const kept = ['1', ...listQuantities(rules.join(' ')), ...repeated]
   return words.quantities.every((quantity) => kept.includes(quantity)) ? rules : undefined
 }

@@ -1,12 +1,13 @@
 import type { DesignParts } from '../contract/design/design-parts.ts'
 import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design/design-slot.ts'
+import { withoutTaskMarker } from '../contract/design/task-marker.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
 import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
-import { interpretOutline } from './informal.ts'
+import { interpretOutline, toTaskVocabulary } from './informal.ts'
 import { lintFlowchart, lintStateDiagram } from './lint.ts'
 import {
   type DiagramOutline,
@@ -36,7 +37,9 @@ function getPriority({ fix, question, runsAs, severity }: Diagnostic): number {
  * Parses a Mermaid state diagram or flowchart with a lab's vocabulary. Never throws. A design without a version marker
  * is read literally if that finds no fault, so that saved designs keep their results.
  */
-export function parseDesign(text: string, vocabulary: DesignVocabulary, scope: ValueScope): ParsedDesign {
+export function parseDesign(source: string, usual: DesignVocabulary, scope: ValueScope): ParsedDesign {
+  const text = withoutTaskMarker(source)
+  const vocabulary = text === source ? usual : toTaskVocabulary(usual)
   const version = declaredVersionOf(text)
   const parsed = parseAs(version === 2, text, vocabulary, scope)
   if (version !== undefined || parsed.diagnostics.length === 0) return parsed

@@ -63,6 +63,15 @@ const SUCCESS = anyOf(
   /\b(?:good\b|restored|is back|recovery (?:confirmed|verified|detected))/,
 )
 const NEGATION = /\b(?:no|not|without|never) (?:\w+ )?$/
+/** What a label denies: the rest of a clause after “without”, or the word after “no”. */
+const DENIAL = /\b(?:without|never|regardless of|ignoring|skip(?:ping)?) ([^,/()]*)|\b(?:no|not) (\w+)/g
+
+/** Removes from plain words whatever they deny. */
+export const dropDenied = (text: string): string => text.replace(DENIAL, '').trim()
+
+/** Turns the denials in plain words into statements. */
+export const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2')
+
 const THRESHOLD = anyOf(
   /thresh|\blimit\b|\bmax|too (?:many|high)|enough|sufficient|repeated|multiple|several/,
   /exceed|reach(?:ed|es)?\b|\bcount|\btrip|sustained|persist|accumulat|excessive/,

@@ -43,9 +43,11 @@ async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<Ch
   const answer = toRunnable(task, given)
   await loadSandboxFor([lab], answer)
   try {
-    const { passed, text, failed = -1 } = await checkAnswer(lab, await withFurtherRuns(lab.id, task), answer)
+    const verdict = await checkAnswer(lab, await withFurtherRuns(lab.id, task), answer)
+    const { passed, text, failed = -1, readings = [] } = verdict
     const missed = 'requirements' in task ? task.requirements[failed] : undefined
-    return { verdict: passed ? 'solved' : 'failed', reason: missed ? `Missed “${missed.title}”. ${text}` : text }
+    const reason = [missed ? `Missed “${missed.title}”. ${text}` : text, ...readings].join(' ')
+    return { verdict: passed ? 'solved' : 'failed', reason }
   } catch (error) {
     return toFailure(error)
   }

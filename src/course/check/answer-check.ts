@@ -1,4 +1,5 @@
 import { specOf } from '../../contract/derive.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { challengeScenario } from '../answers/challenge-answer.ts'
@@ -22,9 +23,21 @@ async function findFailure(lab: AnyLab, { challenge, reference }: ChallengeTask,
   return judgeBeyondIncident(lab, { ...texts, seeds, until })
 }
 
+/** A misspelt setting is undefined, which breaks a rule in a way that hides the cause. The parser loads only for this. */
+async function leadWithUnknownSetting(
+  failure: TaskVerdict,
+  task: CourseTask,
+  answer: TaskAnswer,
+): Promise<TaskVerdict> {
+  const { findUnknownSetting } = await import('../model/code-outline.ts')
+  const unknown = findUnknownSetting(designOf(answer), designOf(task.starter))
+  return unknown ? { ...failure, text: `${unknown.message} ${failure.text}`, line: unknown.line } : failure
+}
+
 /** Checks an answer to any task. One that meets the goals of a builder's challenge then faces the judge of systems. */
 export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
   const verdict = checkTask(lab, task, answer)
+  if (task.kind === 'code' && !verdict.passed && verdict.run) return leadWithUnknownSetting(verdict, task, answer)
   if (task.kind !== 'challenge' || !lab.derive || !verdict.passed) return verdict
   const failure = await findFailure(lab, task, answer)
   const met = [...verdict.met!, !failure]

@@ -6,7 +6,6 @@ import { type AnyRun, startRun } from '../../experiment/condition.ts'
 import { explainExceededLimitSync, ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../scenario/valid-values.ts'
-import { findUnknownSetting } from '../model/code-outline.ts'
 import type { CodeCall, CodeRule, CodingTask, RuleViolation } from '../model/coding-task.ts'
 import type { ShownCall, TaskAnswer } from '../model/course-task.ts'
 import { codeScenario, type TaskVerdict } from '../model/task-run.ts'
@@ -96,10 +95,7 @@ export function checkCode(lab: AnyLab, task: CodingTask, answer: TaskAnswer): Ta
     return { passed: false, text: `The code cannot run: it has more than ${formatNumber(MAX_CODE_LENGTH)} characters.` }
   for (const [index, rule] of requirements.entries()) {
     const failure = checkRule(lab, rule, index, answer)
-    if (!failure) continue
-    // A misspelt setting is undefined, which breaks a rule in a way that hides the cause.
-    const unknown = findUnknownSetting(designOf(answer), designOf(task.starter))
-    return unknown ? { ...failure, text: `${unknown.message} ${failure.text}`, line: unknown.line } : failure
+    if (failure) return failure
   }
   return {
     passed: true,

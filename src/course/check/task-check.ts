@@ -25,6 +25,7 @@ import type {
 } from '../model/course-task.ts'
 import { buildScenario } from '../model/recipe.ts'
 import type { CourseTask } from '../model/task-kinds.ts'
+import { asTaskDesign } from '../model/task-reading.ts'
 import { recipeWithAnswer, type TaskVerdict, toRunnableDiagram } from '../model/task-run.ts'
 import { checkChallenge } from './challenge-check.ts'
 import { checkCode } from './code-check.ts'
@@ -199,13 +200,14 @@ function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskV
   const slot = lab.designSlot!.selectedBy(designOf(task.reference))
   if (slot.selectedBy(text) !== slot)
     return { passed: false, text: `This diagram is for another component. The task is about “${slot.title}”.` }
-  const { runs, diagnostics } = slot.review(text)
+  const { runs, diagnostics } = slot.review(asTaskDesign(slot, text))
   if (runs) {
     const runnable = toRunnableDiagram(lab, answer)
     const verdict = task.goalTitles
       ? checkDesignChallenge(lab, task, runnable)
       : judge(task.requirements.map((requirement) => tryDiagram(lab, requirement, runnable)))
-    return leadWithIgnoredLine(verdict, diagnostics)
+    const readings = diagnostics.flatMap(({ line, message, runsAs }) => (runsAs ? `Line ${line}: ${message}` : []))
+    return { ...leadWithIgnoredLine(verdict, diagnostics), ...(readings.length > 0 && { readings }) }
   }
   const error = diagnostics.find(({ severity }) => severity === 'stops')
   return { passed: false, text: `The diagram cannot run.${error ? ` Line ${error.line}: ${error.message}` : ''}` }

@@ -1,64 +1,152 @@
-// Reads the declarations of a learner's class from its text. It must cope with unfinished code, so it parses nothing.
-import { blankCommentsAndStrings, lineAt } from '../../base/source-text.ts'
+// Reads the declarations of a learner's class, which may be unfinished. The parser is large, so load this on demand.
+import { parser } from '@lezer/javascript'
+import { lineAt } from '../../base/source-text.ts'
 import { MAX_CODE_LENGTH } from '../../contract/param.ts'
 import { editDistance, similarNames } from '../../contract/similar-names.ts'
 
-const NAME = '[A-Za-z_$][\\w$]*'
-const MODIFIERS = '(?:(?:public|private|protected|readonly|static|override|get|set) +)*'
-const MEMBER = new RegExp(`^${MODIFIERS}(#?${NAME})[?!]? *(?:[:=(<]|$)`)
-const PARAMETER_PROPERTY = new RegExp(`\\b(?:public|private|protected|readonly) +(${NAME}) *[:,)=]`, 'g')
+type Node = ReturnType<typeof parser.parse>['topNode']
+
+const typescript = parser.configure({ dialect: 'ts' })
+
 /** The interface in which every skeleton declares its settings. */
 const SETTINGS = 'Config'
+const SCOPE =
+  /^(Script|Block|ForStatement|CatchClause|Function(Declaration|Expression)|ArrowFunction|Method(Declaration|Type))$/
+const IDENTIFIER = /^(Variable|(Private)?Property|Type)(Name|Definition)$/
+const KEYWORD = /^([a-z]+|BooleanLiteral|Privacy)$/
+const MEMBER = /^(Private)?PropertyDefinition$/
 
-const toCode = (source: string): string => blankCommentsAndStrings(source.slice(0, MAX_CODE_LENGTH))
-const escapeName = (name: string): string => name.replace(/[$.]/g, '\\$&')
-const captures = (code: string, pattern: RegExp): string[] => [...code.matchAll(pattern)].map(([, name]) => name!)
+function findAncestor(node: Node, names: RegExp): Node | null {
+  let outer = node.parent
+  while (outer && !names.test(outer.name)) outer = outer.parent
+  return outer
+}
 
-/** Lists the members that are declared directly in the block that opens at or after an offset. */
-function listBlockMembers(code: string, from: number): string[] {
-  let depth = 0
-  let direct = ''
-  for (const character of code.slice(code.indexOf('{', from) + 1)) {
-    if ('})]'.includes(character)) depth -= 1
-    if (depth < 0) break
-    if (depth === 0) direct += character
-    if ('{(['.includes(character)) depth += 1
+const classOf = (node: Node): number | undefined => findAncestor(node, /^ClassBody$/)?.from
+const isParameterProperty = ({ name, prevSibling }: Node): boolean =>
+  name === 'VariableDefinition' && /^(Privacy|readonly)$/.test(prevSibling?.name ?? '')
+const isAssigned = ({ parent, prevSibling }: Node): boolean => parent?.name === 'AssignmentExpression' && !prevSibling
+
+/** A name that code reads from its settings. */
+interface SettingRead {
+  readonly node: Node
+  readonly hasFallback: boolean
+}
+
+class Outline {
+  readonly #source: string
+  readonly #nodes: Node[] = []
+  /** The keys of all variables. */
+  readonly #variables: ReadonlySet<string>
+
+  constructor(source: string) {
+    this.#source = source.slice(0, MAX_CODE_LENGTH)
+    typescript.parse(this.#source).iterate({ enter: ({ node }) => void this.#nodes.push(node) })
+    const definitions = this.select(/^VariableDefinition$/)
+    this.#variables = new Set(definitions.map((node) => `${findAncestor(node, SCOPE)?.from} ${this.text(node)}`))
   }
-  return direct.split(/[;,\n}]/).flatMap((line) => MEMBER.exec(line.trim())?.[1] ?? [])
-}
 
-function listTypeMembers(code: string, type: string): string[] {
-  const at = code.search(new RegExp(`\\b(interface +${escapeName(type)} *|type +${escapeName(type)} *= *)\\{`))
-  return at < 0 ? [] : listBlockMembers(code, at)
-}
+  text(node: Node | null | undefined): string {
+    return node ? this.#source.slice(node.from, node.to) : ''
+  }
 
-/** Lists the fields and methods of the last class that starts before an offset. */
-function listClassMembers(code: string, offset: number): string[] {
-  const starts = [...code.matchAll(/\bclass +[\w$]/g)].map(({ index }) => index)
-  const start = starts.findLast((index) => index < offset)
-  if (start === undefined) return []
-  const text = code.slice(
-    start,
-    starts.find((index) => index > start),
-  )
-  return [
-    ...listBlockMembers(text, 0).filter((name) => name !== 'constructor'),
-    ...captures(text, PARAMETER_PROPERTY),
-    ...captures(text, new RegExp(`\\bthis\\.(${NAME}) *=(?!=)`, 'g')),
-  ]
-}
+  select(names: RegExp): readonly Node[] {
+    return this.#nodes.filter(({ name }) => names.test(name))
+  }
 
-/** Lists the expressions that hold the settings: the exported class's argument, and whatever is assigned from it. */
-function listSettingsHolders(code: string): readonly string[] {
-  const own = code.slice(Math.max(0, code.search(/\bexport +(default +)?class\b/)))
-  const [, modifiers, name] = new RegExp(`\\bconstructor *\\(\\s*(${MODIFIERS})(${NAME})`).exec(own) ?? []
-  const holders = new Set(name === undefined ? [] : modifiers ? [name, `this.${name}`] : [name])
-  const path = `(?:this\\.)?#?${NAME}`
-  const assignments = code.matchAll(
-    new RegExp(`(?<![\\w$.#])(${path}) *(?:: *${SETTINGS} *)?= *(${path}) *(?=[;\\n}])`, 'g'),
-  )
-  for (const [, target, value] of assignments) if (holders.has(value!)) holders.add(target!)
-  return [...holders]
+  /** Identifies a variable by its scope, a field by its class, and anything else by its position. */
+  keyOf(node: Node): string {
+    if (MEMBER.test(node.name) && node.parent?.name === 'PropertyDeclaration') return this.#fieldKey(node)
+    if (node.name === 'MemberExpression' && node.firstChild?.name === 'this') return this.#fieldKey(node.lastChild!)
+    let scope = node.name.startsWith('Variable') ? findAncestor(node, SCOPE) : null
+    while (scope && !this.#variables.has(`${scope.from} ${this.text(node)}`)) scope = findAncestor(scope, SCOPE)
+    return scope ? `${scope.from} ${this.text(node)}` : `${node.from}-${node.to}`
+  }
+
+  #fieldKey(name: Node): string {
+    return `${classOf(name)} this.${this.text(name)}`
+  }
+
+  #declaredKeys(node: Node): readonly string[] {
+    return isParameterProperty(node) ? [this.keyOf(node), this.#fieldKey(node)] : [this.keyOf(node)]
+  }
+
+  /** Returns the annotated type of a variable or field. */
+  typeOf(node: Node): string {
+    const key = this.keyOf(node)
+    const annotations = this.select(/^TypeAnnotation$/)
+    return this.text(
+      annotations.find(({ prevSibling }) => prevSibling && this.#declaredKeys(prevSibling).includes(key))?.lastChild,
+    )
+  }
+
+  listTypeMembers(type: string): string[] {
+    const body = this.select(/^TypeDefinition$/)
+      .find((node) => this.text(node) === type)
+      ?.parent?.getChild('ObjectType')
+    return this.select(MEMBER).flatMap((node) =>
+      body && node.parent?.parent?.from === body.from ? this.text(node) : [],
+    )
+  }
+
+  /** Lists the fields and methods of the class around a node. */
+  listClassMembers(inside: Node): string[] {
+    const assigned = this.select(/^MemberExpression$/).filter(
+      (node) => node.firstChild?.name === 'this' && isAssigned(node),
+    )
+    return [
+      ...this.select(MEMBER).filter(({ parent }) => parent?.parent?.name === 'ClassBody'),
+      ...this.#nodes.filter(isParameterProperty),
+      ...assigned.map(({ lastChild }) => lastChild!),
+    ].flatMap((node) => (classOf(node) === classOf(inside) && this.text(node) !== 'constructor' ? this.text(node) : []))
+  }
+
+  /** Returns the class with this name, or else the first that is exported, or the only one. */
+  findClass(name?: string): Node | undefined {
+    const classes = this.select(/^ClassDeclaration$/)
+    return (
+      classes.find((node) => this.text(node.getChild('VariableDefinition')) === name) ??
+      classes.find(({ parent }) => parent?.name === 'ExportDeclaration' || classes.length === 1)
+    )
+  }
+
+  /** Lists the keys of what holds the settings: the argument of the skeleton's class, and whatever is assigned from it. */
+  listSettingsHolders(skeleton: Outline): ReadonlySet<string> {
+    const main = this.findClass(skeleton.text(skeleton.findClass()?.getChild('VariableDefinition')))
+    const methods = main?.getChild('ClassBody')?.getChildren('MethodDeclaration')
+    let argument = methods
+      ?.find((node) => this.text(node.getChild('PropertyDefinition')) === 'constructor')
+      ?.getChild('ParamList')?.firstChild
+    while (argument && !/^(VariableDefinition|ObjectPattern)$/.test(argument.name)) argument = argument.nextSibling
+    const holders = new Set(argument ? this.#declaredKeys(argument) : [])
+    for (const { prevSibling: left, nextSibling: value } of this.select(/^Equals$/)) {
+      const target = left?.name === 'TypeAnnotation' ? left.prevSibling : left
+      if (target && value && holders.has(this.keyOf(value))) holders.add(this.keyOf(target))
+    }
+    return holders
+  }
+
+  listSettingReads(skeleton: Outline): readonly SettingRead[] {
+    const holders = this.listSettingsHolders(skeleton)
+    return this.select(/^(MemberExpression|PatternProperty)$/).flatMap((node): SettingRead | [] => {
+      const isPattern = node.name === 'PatternProperty'
+      const [holder, name] = isPattern ? [node.parent, node.firstChild] : [node.firstChild, node.lastChild]
+      if (!holder || !name || !IDENTIFIER.test(name.name) || !holders.has(this.keyOf(holder))) return []
+      if (isAssigned(node) || node.nextSibling?.name === 'ArgList') return []
+      return {
+        node: name,
+        hasFallback: isPattern ? node.getChild('Equals') !== null : ['??', '||'].includes(this.text(node.nextSibling)),
+      }
+    })
+  }
+
+  /** Lists the properties that the code assigns, or declares in a type. */
+  listOwnProperties(): readonly string[] {
+    return [
+      ...this.select(/^MemberExpression$/).flatMap((node) => (isAssigned(node) ? this.text(node.lastChild) : [])),
+      ...this.select(/^PropertyType$/).map((node) => this.text(node.getChild('PropertyDefinition'))),
+    ]
+  }
 }
 
 /** What to offer at the caret. */
@@ -72,56 +160,25 @@ export interface Completions {
 
 /** Returns the names that can complete the text at an offset. There are none in a comment or a string. */
 export function listCompletions(source: string, offset: number, skeleton: string): Completions {
-  const code = toCode(source)
-  const before = code.slice(Math.max(0, offset - 200), offset)
-  const [, receiver, period, typed = ''] = /(?:((?:this\.)?#?[\w$]+)\??)?(\.)?(?<![\w$#])(#?[\w$]*)$/.exec(before) ?? []
-  const from = offset - typed.length
-  const isCode = toCode(`${source.slice(0, offset)}x${source.slice(offset)}`)[offset] === 'x'
-  const declared = toCode(skeleton)
+  // A letter at the caret turns `this.` into a whole expression.
+  const code = new Outline(`${source.slice(0, offset)}x${source.slice(offset)}`)
+  const identifiers = code.select(IDENTIFIER)
+  const typed = identifiers.find(({ from, to }) => from <= offset && offset < to)
+  if (!typed) return { from: offset, names: [], isMember: false }
+  const isMember = source[typed.from - 1] === '.' && source[typed.from - 2] !== '.'
   const listMembers = (): readonly string[] => {
-    if (receiver === undefined) return []
-    if (receiver === 'this') return listClassMembers(code, offset)
-    const annotation = new RegExp(`(?<![\\w$])${escapeName(receiver.replace('this.', ''))}: *(${NAME})`)
-    const type = listSettingsHolders(code).includes(receiver) ? SETTINGS : annotation.exec(code)?.[1]
-    if (type === undefined) return []
+    const receiver = typed.parent?.name === 'MemberExpression' && typed.parent.firstChild
+    if (!receiver) return []
+    if (receiver.name === 'this') return code.listClassMembers(typed).filter((name) => name !== code.text(typed))
+    const declared = new Outline(skeleton)
+    const type = code.listSettingsHolders(declared).has(code.keyOf(receiver)) ? SETTINGS : code.typeOf(receiver)
     // The skeleton has the members that the simulation really provides.
-    const provided = listTypeMembers(declared, type)
-    return provided.length > 0 ? provided : listTypeMembers(code, type)
+    const provided = declared.listTypeMembers(type)
+    return provided.length > 0 ? provided : code.listTypeMembers(type)
   }
-  const words = (): string[] => `${code.slice(0, from)} ${code.slice(offset)}`.match(new RegExp(NAME, 'g')) ?? []
-  const names = !isCode ? [] : period ? listMembers() : words()
-  return { from, names: [...new Set(names)], isMember: period !== undefined }
-}
-
-/** Lists each name that the code reads from its settings. `isCertain` is false if a local variable may hide the holder. */
-function listReadSettings(code: string): readonly { name: string; offset: number; isCertain: boolean }[] {
-  const holders = listSettingsHolders(code)
-  const reads = holders.flatMap((holder) => {
-    const pattern = new RegExp(
-      `(?<![\\w$.#])${escapeName(holder)}\\??\\.(${NAME})(?![\\w$]| *(?:=(?!=)|\\())( *(?:\\?\\?|\\|\\|))?`,
-      'g',
-    )
-    const isOwnName = /^this\.|conf|cfg|opt|setting/i.test(holder)
-    return [...code.matchAll(pattern)].map(({ 1: name, 2: fallback, index }) => ({
-      name: name!,
-      offset: index,
-      isCertain: isOwnName && !fallback,
-    }))
-  })
-  const patterns = [
-    ...holders.map((holder) => `\\{([^{}]*)\\} *= *${escapeName(holder)}(?![\\w$.])`),
-    '\\bconstructor *\\( *\\{([^{}]*)\\}',
-  ]
-  const destructured = patterns.flatMap((pattern) =>
-    [...code.matchAll(new RegExp(pattern, 'g'))].flatMap(({ 0: text, index }) =>
-      [...text.slice(0, text.indexOf('}')).matchAll(new RegExp(`([{,]\\s*)(${NAME})( *=)?`, 'g'))].map((field) => ({
-        name: field[2]!,
-        offset: index + field.index + field[1]!.length,
-        isCertain: !field[3],
-      })),
-    ),
-  )
-  return [...reads, ...destructured].sort((a, b) => a.offset - b.offset)
+  const words = [...identifiers, ...code.select(KEYWORD)].filter((node) => node !== typed)
+  const names = isMember ? listMembers() : words.map((node) => code.text(node))
+  return { from: typed.from, names: [...new Set(names)], isMember }
 }
 
 /** A name within this many edits of a setting is taken for a typing error, even if it has a fallback or a declaration. */
@@ -132,22 +189,23 @@ const MAX_TYPING_ERRORS = 2
  * A class may declare further settings for methods that the task never calls.
  */
 export function findUnknownSetting(source: string, skeleton: string): { message: string; line: number } | undefined {
-  const code = toCode(source)
-  const settings = listTypeMembers(toCode(skeleton), SETTINGS)
+  const code = new Outline(source)
+  const declared = new Outline(skeleton)
+  const settings = declared.listTypeMembers(SETTINGS)
   const findTypo = (name: string): string | undefined =>
     similarNames(name, settings).find(
       (near) => editDistance(name.toLowerCase(), near.toLowerCase()) <= MAX_TYPING_ERRORS,
     )
-  const isAssigned = (name: string): boolean => new RegExp(`\\.${escapeName(name)} *(\\?\\?|\\|\\|)?=(?!=)`).test(code)
-  const isDeclared = (name: string): boolean =>
-    new RegExp(`(?<![\\w$])${escapeName(name)}\\??: *(number|string|boolean)\\b`).test(code)
-  const unknown = listReadSettings(code).find(
-    ({ name, isCertain }) =>
-      !settings.includes(name) &&
-      (findTypo(name) !== undefined || (isCertain && !isDeclared(name) && !isAssigned(name))),
-  )
+  const own = code.listOwnProperties()
+  const unknown = code
+    .listSettingReads(declared)
+    .map((read) => ({ ...read, name: code.text(read.node) }))
+    .find(
+      ({ name, hasFallback }) =>
+        !settings.includes(name) && (findTypo(name) !== undefined || (!hasFallback && !own.includes(name))),
+    )
   if (!unknown) return undefined
-  const line = lineAt(code, unknown.offset)
+  const line = lineAt(source, unknown.node.from)
   const [near] = similarNames(unknown.name, settings)
   const advice = near ? `Did you mean “${near}”?` : `The settings are ${settings.join(', ')}.`
   return { message: `Line ${line}: There is no setting “${unknown.name.slice(0, 40)}”. ${advice}`, line }

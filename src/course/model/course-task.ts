@@ -129,6 +129,8 @@ export interface Verdict<Run> {
   readonly run?: { readonly scenario: Run; readonly position: Position; readonly end?: Millis }
   /** Diagram and settings tasks only: index of the requirement that `run` tests. */
   readonly shown?: number
+  /** Diagrams only: a sentence for each informal label, with the rule that it ran as. */
+  readonly readings?: readonly string[]
   /** Coding tasks only: the latest calls into the learner's class, ending with the one that broke a rule. */
   readonly calls?: readonly ShownCall[]
   /** Coding tasks only: the one-based line at which the code was stopped. */

@@ -8,6 +8,7 @@ import type { DiagramTask, SettingsRequirement, SettingsTask, TaskAnswer, Verdic
 import { buildScenario } from './recipe.ts'
 import { recipeAfterMove } from './step-move.ts'
 import type { CourseTask } from './task-kinds.ts'
+import { asTaskDesign } from './task-reading.ts'
 
 /** The verdict on one answer to a task. */
 export type TaskVerdict = Verdict<Scenario>
@@ -23,7 +24,10 @@ export const recipeWithAnswer = (
 /** Returns a diagram task's answer in the form in which it runs, so that the order of its lines does not choose its start. */
 export const toRunnableDiagram = (lab: AnyLab, answer: TaskAnswer): TaskAnswer => ({
   ...answer,
-  [DESIGN]: startAsDrawn(designOf(answer), lab.designSlot?.review(designOf(answer)).parts),
+  [DESIGN]: asTaskDesign(
+    lab.designSlot!,
+    startAsDrawn(designOf(answer), lab.designSlot!.review(designOf(answer)).parts),
+  ),
 })
 
 /** Returns a typical run of a diagram task's first requirement, with every random time in the middle of its range. */

@@ -105,7 +105,9 @@ export function assignOwners(sources: readonly Source[], unit: string | undefine
     const name = owner.name ?? listNames(own)[0] ?? fallback
     const submissions = file.submissions.map((each) => ({
       ...each,
-      name, scope, variant,
+      name,
+      scope,
+      variant,
       ...(each.name !== '' && each.name !== name && { details: `Name in the file: ${each.name}` }),
       // It may be all that another learner handed in.
       ...(isGuess && isBlank(each) && { isUnreadable: true, note: `${each.note} ${GUESS}` }),

@@ -64,6 +64,21 @@ describe('an unknown setting', () => {
     )
   })
 
+  test.each([
+    'class Bucket { constructor({ initial, at }) { this.tokens = initial; this.at = at } }',
+    'export class Bucket { constructor(private config: Size) {} size() { return this.config.initial } }',
+    'const sizeOf = (config) => config.initial',
+  ])('is not reported in the helper %j', (helper) => {
+    for (const source of [`${helper}\n${bucket}`, `${bucket}\n${helper}`])
+      expect(findUnknownSetting(source, bucket)).toBeUndefined()
+  })
+
+  test('is found in the pattern of an unfinished constructor', () => {
+    expect(findUnknownSetting('export class TokenBucket { constructor({ burst }) { if (', bucket)?.message).toContain(
+      '“burst”',
+    )
+  })
+
   test('that resembles none gets the list', () => {
     expect(findUnknownSetting(withBody('this.config.burst'), bucket)?.message).toContain('are capacity, refillRate.')
   })

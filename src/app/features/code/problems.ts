@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react'
 import { formatNumber, type Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { asCode, MAX_CODE_LENGTH } from '../../../contract/param.ts'
-import { findUnknownSetting } from '../../../course/model/code-outline.ts'
 import { useSession } from '../../state/session/session.ts'
 
 /** The pause in typing after which the text is parsed. */
@@ -24,8 +23,8 @@ function useTypingError(lab: AnyLab, text: string, skeleton: string): CodeProble
     if (isTooLong(text)) return undefined
     // If the parser cannot be loaded, Run still reports the error.
     const parse = (): void =>
-      void slot?.findSyntaxError(text).then(
-        (error) => setFound({ text, error: error ?? findUnknownSetting(text, skeleton) }),
+      void Promise.all([slot?.findSyntaxError(text), import('../../../course/model/code-outline.ts')]).then(
+        ([error, { findUnknownSetting }]) => setFound({ text, error: error ?? findUnknownSetting(text, skeleton) }),
         () => undefined,
       )
     const timer = setTimeout(parse, PARSE_DELAY)

@@ -1,7 +1,9 @@
 import { CircleHelp, Code, Plus, Redo2, Undo2 } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { DESIGN, type DesignSlot, type Diagnostic } from '../../../contract/design/design-slot.ts'
+import { withoutTaskMarker } from '../../../contract/design/task-marker.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { withTaskReading } from '../../../course/model/task-reading.ts'
 import { explainTransition } from '../../state/run/inspection.ts'
 import { useSession } from '../../state/session/session.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
@@ -25,6 +27,8 @@ interface Props {
   readonly onRun: (text: string) => void
   /** Whether the source is shown at first. */
   readonly opensSource?: boolean
+  /** Whether the text is the answer to a task, which reads informal labels more strictly. */
+  readonly isTask?: boolean
 }
 
 /** Returns `text` once it has stopped changing, or at once if it did not come from typing. */
@@ -43,14 +47,15 @@ const needsAction = ({ severity, fix, question, runsAs, variable }: Diagnostic):
   severity !== 'note' || question !== undefined || variable !== undefined || (fix !== undefined && runsAs === undefined)
 
 /** Edits a design on its diagram or as Mermaid source. The diagram is live while this text runs. */
-export function DesignWorkspace({ lab, text, onChange, onRun, opensSource = false }: Props) {
+export function DesignWorkspace({ lab: plain, text, onChange, onRun, opensSource = false, isTask = false }: Props) {
+  const lab = useMemo(() => (isTask ? withTaskReading(plain) : plain), [isTask, plain])
   const designSlot = lab.designSlot!.selectedBy(text)
   const [showsSource, setShowsSource] = useState(opensSource)
   const editor = useEditor(designSlot, text, onChange)
   const { design } = editor
   const settled = useSettled(text, !showsSource || editor.focus !== undefined || editor.draft !== undefined)
   const review = designSlot.review(settled)
-  const isRunning = useSession((state) => state.design === settled)
+  const isRunning = useSession((state) => withoutTaskMarker(state.design) === withoutTaskMarker(settled))
   const marked = useSession(({ pinned = '' }) => (isRunning ? review.lines[pinned] : undefined))
   const markArrow = (line: number): void => {
     const part = Object.keys(review.lines).find((name) => review.lines[name] === line)

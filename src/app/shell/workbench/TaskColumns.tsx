@@ -132,6 +132,7 @@ function Work({ attempt, running, stacked, onSelect }: WorkProps) {
     <section className="task-work" aria-label="Your answer">
       {task.kind === 'diagram' ? (
         <DesignWorkspace
+          isTask
           key={source}
           lab={running ?? lab}
           text={designOf(answer)}

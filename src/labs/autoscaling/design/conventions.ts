@@ -38,6 +38,17 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
   return duration || isTimer || from === 'Cooldown' ? [`after ${duration ?? 'cooldownUp'}`] : undefined
 }
 
+/** In a task, an arrow waits for the instances or for a cooldown only if its label says so. */
+function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
+  const { isTimer, outcome, text } = arrow.words
+  const rules = transition(arrow)
+  if (rules?.[0] !== 'ready' && rules?.[0] !== 'after cooldownUp') return rules
+  if (/immediate|at once|right away|instantly|always/.test(text)) return [AT_ONCE]
+  const hasEnded =
+    /ready|done|complet|finish|\b(?:add|remov|start|launch|scal|terminat|provision|end)ed|running|\bover\b/.test(text)
+  return hasEnded || isTimer || outcome ? rules : undefined
+}
+
 /** Interprets “In cooldown?”. Its duration is in the question or in a step such as “Start cooldown, 3 minutes”. */
 function testCooldown(question: Words, steps: readonly Words[]): FlowCondition {
   const { duration = 'cooldownUp' } =
@@ -65,6 +76,7 @@ export const conventions: Conventions = {
     Evaluating: { names: /^(?:evaluat|check|analy[sz])/ },
   },
   transition,
+  inTask: { transition: taskTransition },
   condition(words, _, steps) {
     if (/cool/.test(words.text) && !words.comparison && !/cpu|mem|\bnow\b/.test(words.text))
       return testCooldown(words, steps)

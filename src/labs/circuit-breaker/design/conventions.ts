@@ -80,6 +80,13 @@ function transition(arrow: InformalArrow): readonly string[] | undefined {
   return words.measured === 'failure' && from === 'HalfOpen' && !words.count ? [rateRule(arrow, 'failure')] : undefined
 }
 
+/** In a task, a label such as “try again” does not imply the wait before it. */
+function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
+  const { isTimer, text } = arrow.words
+  const rules = transition(arrow)
+  return rules?.[0] === 'after openWait' && !isTimer && !/^$|window/.test(text) ? undefined : rules
+}
+
 /** How people draw circuit breakers. */
 export const conventions: Conventions = {
   states: {
@@ -92,6 +99,7 @@ export const conventions: Conventions = {
     Closed: { names: /\bclose[sd]?\b|^(?:normal|healthy)$|^reset (?:the )?(?:circuit|breaker)/ },
   },
   transition,
+  inTask: { transition: taskTransition },
   lifecycle: [
     ['Closed', 'Open'],
     ['Open', 'HalfOpen'],

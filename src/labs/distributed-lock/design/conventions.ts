@@ -1,4 +1,5 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
+import { anyOf, dropDenied } from '../../../design/words.ts'
 
 const EXPIRY = /expir|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|no (?:heartbeat|renew)/
 
@@ -27,14 +28,41 @@ function lockTransition({ from, isLoop, lease, to, words }: InformalArrow): read
   return acquires && from !== 'Held' ? ['acquire'] : undefined
 }
 
+const OWNER = anyOf(
+  /\b(?:own(?:s|er|ership|ing)?|hold(?:s|er|ing)|valid|same client|compare and)\b/,
+  /\b(?:token|id|value) ?(?:match|=|is (?:correct|current))/,
+  /\b(?:matching|correct|current|right|same|checks?|checking|verify) (?:the )?(?:fencing )?(?:token|id|value)/,
+)
+const ANYONE = anyOf(
+  /\b(?:any\w*|every(?:one|body)|whoever|even if|whether|unchecked|unverified|unconditional\w*)\b/,
+  /\b(?:non|not the|not by|other|another|former|previous|old|stale|wrong|invalid|mismatch)\b/,
+  /\b(?:not|never) (?:check|verif|compar|match|requir|need)|\b(?:ignor|skip)|\b(?:no|without) (?:\w+ )?(?:check|verif)/,
+)
+
+/** Whether the lock checks the sender is what the task tests, so a rule has that check only if its label does. */
+function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
+  const { from, to, words } = arrow
+  const checksOwner = OWNER.test(dropDenied(words.text)) && !ANYONE.test(words.text)
+  if (from === 'Passing') {
+    if (/\b(?:owner|holder|token|(?:in)?valid)\b/.test(words.text) && !/grant|acquir|obtain|issue/.test(words.text))
+      return [checksOwner ? '[valid]' : '[not valid]']
+    // A free lock grants every request, so an attempt that starts there never finds it taken.
+    if (to === 'Free' && /taken|in use|\blocked|reject|refus|\bnot? /.test(words.text)) return []
+    if (to === 'Held' && /held/.test(words.text)) return [AT_ONCE]
+  }
+  return lockTransition(arrow)?.map((rule) => (checksOwner ? rule : rule.replace(' [valid]', '')))
+}
+
+const states = {
+  Free: { names: /^(?:lock )?(?:free|available|unlocked|idle|no lock|unheld|unowned|vacant)$/ },
+  Ended: { names: /^(?:lock )?(?:expired|released|stale)$/ },
+  Passing: { names: /^(?:acquiring|renewing|refreshing|extending|releasing|requesting)$/ },
+  Held: { names: /\b(?:held|locked|acquired|owned|leased|extended|renewed|holding)\b/ },
+}
+
 /** How people draw locks. `Passing` states, such as Acquiring, take no time in this lab. */
 export const conventions: Conventions = {
-  states: {
-    Free: { names: /^(?:lock )?(?:free|available|unlocked|idle|no lock|unheld|unowned|vacant)$/ },
-    Ended: { names: /^(?:lock )?(?:expired|released|stale)$/ },
-    Passing: { names: /^(?:acquiring|renewing|refreshing|extending|releasing|requesting)$/ },
-    Held: { names: /\b(?:held|locked|acquired|owned|leased|extended|renewed|holding)\b/ },
-  },
+  states,
   transition: lockTransition,
   // In "acquire, waiting up to 5 s", the duration is the client's timeout.
   findLease: (arrow) =>
@@ -42,6 +70,14 @@ export const conventions: Conventions = {
       ? arrow.words.duration
       : undefined,
   lifecycle: [['Free', 'Held']],
+  inTask: {
+    states: {
+      ...states,
+      Passing: { names: anyOf(states.Passing.names, /^(?:trying|attempting|locking|unlocking|checking)\b/) },
+    },
+    transition: taskTransition,
+    withoutPhrases: ['extend [valid]', 'release [valid]'],
+  },
 }
 
 function clientTransition({

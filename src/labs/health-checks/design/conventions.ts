@@ -19,6 +19,13 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
   return events.map((event) => event + guard)
 }
 
+/** The task tests whether timeouts count, so there every word for a failure means what `fail` does. */
+function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
+  const { measured, text } = arrow.words
+  const isFailOnly = measured === 'failure' && !/time(?:s|d)? ?out|no response|unsuccessful|missed|\bbad\b/.test(text)
+  return transition(arrow)?.filter((rule) => !isFailOnly || !rule.startsWith('timeout'))
+}
+
 /** How people draw health checks. */
 export const conventions: Conventions = {
   states: {
@@ -38,6 +45,7 @@ export const conventions: Conventions = {
     Healthy: { names: /\bhealthy|^(?:up|ready|alive|online|available|passing|active|in (?:service|rotation))$/ },
   },
   transition,
+  inTask: { transition: taskTransition },
   lifecycle: [
     ['Healthy', 'Unhealthy'],
     ['Unhealthy', 'Healthy'],

@@ -1,5 +1,5 @@
-import type { Conventions, FlowCondition, InformalArrow } from '../../../design/conventions.ts'
-import { anyOf, type Words } from '../../../design/words.ts'
+import type { Conventions, FlowCondition, FlowStep, InformalArrow } from '../../../design/conventions.ts'
+import { anyOf, dropDenied, readWords, type Words } from '../../../design/words.ts'
 
 const EXHAUSTED = anyOf(
   /exceed|\bover\b|more than|reached|\bhit\b|empty|exhaust|deplet|\bfull\b|too many/,
@@ -10,7 +10,7 @@ const EXHAUSTED = anyOf(
 const AVAILABLE = /availab|enough|\bhas\b|\bhave\b|within|under|below|allow|\bok\b|\bleft\b|remaining|\bpass|[<>]/
 
 /** Returns a token bucket with the capacity and refill rate that the flowchart's nodes give, or else the sliders'. */
-function bucketOf(steps: readonly Words[]): Pick<FlowCondition, 'before' | 'setup'> {
+function bucketOf(steps: readonly Words[]): Record<'before' | 'setup', string> {
   const size = steps.find(
     ({ count, duration, text }) => count && !duration && /(?:capacity|max|burst|size)\D*\d/.test(text),
   )
@@ -55,6 +55,50 @@ function condition(words: Words, question: Words, steps: readonly Words[]): Flow
   }
 }
 
+/** In a task, a question only tests the bucket. The learner's own steps must refill it and take from it. */
+function taskCondition(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined {
+  const found = condition(words, question, steps)
+  return found?.guard.startsWith('tokens')
+    ? { guard: found.guard, setup: found.setup!, implies: found.implies! }
+    : found
+}
+
+const REFILL = /\b(?:refill|replenish|regain|top up)|\b(?:add|update|accrue)\b.*\btokens?\b/
+const TAKE = anyOf(
+  /\b(?:take|consume|deduct|decrement|decrease|subtract|remove|spend|use)s?\b.*\b(?:tokens?|cost|bucket|1)\b/,
+  /^consume$|tokens? (?:taken|consumed|removed|- ?1)/,
+)
+const ELAPSED = String.raw`(?:\w*elapsed\w*|dt|δt|delta\w*|time\w*)`
+const RATE = String.raw`(\w*rate|refill|r|[\d.]+)`
+const EARNED = `(?:${ELAPSED}[*×]${RATE}|${RATE}[*×]${ELAPSED})`
+/** Such as `tokens += elapsed * rate`, without its spaces and in lower case. The rate and the capacity may be numbers. */
+const GAIN = new RegExp(String.raw`^tokens(?:\+=|=(?:min\((?:(\w+),)?)?tokens\+)\(?${EARNED}\)?(?:,(\w+))?\)?(?:$|<br)`)
+
+function step(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined {
+  const { count, period, text } = readWords(label)
+  const stated = dropDenied(text)
+  const has = (pattern: RegExp): boolean => written.some((action) => pattern.test(action))
+  const formula = GAIN.exec(label.toLowerCase().replace(/[\s"]|math\./g, ''))
+  if (formula) {
+    const [, sizeFirst, rateLast, rateFirst, sizeLast] = formula
+    const numbers = [`capacity ${sizeFirst ?? sizeLast}`, `refill ${rateLast ?? rateFirst} per second`]
+    const { before, setup } = bucketOf([...numbers.map((each) => readWords(each)), ...steps])
+    // A fraction is no count of tokens, and must not run as the slider's rate.
+    return /\./.test(numbers.join()) ? undefined : { actions: before, setup, isContinuous: true }
+  }
+  if (/=|reject|\bden[iy]|\bwait/.test(stated)) return undefined
+  const { before, setup } = bucketOf(steps)
+  if (TAKE.test(stated))
+    return has(/^tokens ?(?:-|= ?tokens ?-)/) ? undefined : { actions: `tokens -= ${count ?? 'cost'}`, setup }
+  const isOtherAmount =
+    stated !== text ||
+    /\bfull\b|(?<!up )to capacity|unlimited|uncapped/.test(text) ||
+    (count && !period && !/cap|max/.test(text))
+  return REFILL.test(text) && !isOtherAmount && !has(/^tokens.*\+/)
+    ? { actions: before, setup, isContinuous: true }
+    : undefined
+}
+
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
   const { count, duration, isTimer, text } = words
   const isRenewal = isTimer || /window|reset|refill|replenish/.test(text)
@@ -79,6 +123,7 @@ export const conventions: Conventions = {
   },
   transition,
   condition,
+  inTask: { condition: taskCondition, step },
   decisions: {
     reject:
       /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded|discard|\bwait|delay|retry after/,

@@ -24,4 +24,3 @@ export const rounded = (value: number): number => Number(value.toPrecision(3))
 export const durationText = (time: Millis): string => `${Math.max(0.001, Number(rounded(time).toFixed(3)))}ms`
 
 export const ratioText = (ratio: number): string => `${Number(rounded(ratio * 100).toFixed(4))}%`
-

@@ -105,7 +105,7 @@ function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, 
 
 function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
-  const { passed, text, evidence, run, failed = -1, shown = -1 } = verdict
+  const { passed, text, evidence, readings, run, failed = -1, shown = -1 } = verdict
   const requirements = 'requirements' in task ? task.requirements : []
   const missed = requirements[failed]
   const tested = requirements.length > 1 ? requirements[shown] : undefined
@@ -123,6 +123,14 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario">The run shown tests only “{tested.title}”.</p>}
+      {readings && (
+        <details className="task-scenario" open={!passed}>
+          <summary>How your labels were read</summary>
+          {readings.map((reading) => (
+            <p key={reading}>{reading}</p>
+          ))}
+        </details>
+      )}
       {!passed && run && <ShowRunButton time={run.position.time} onClick={showFailure} />}
     </div>
   )

@@ -1,4 +1,5 @@
 import { DESIGN, designOf } from '../../../../contract/design/design-slot.ts'
+import { withoutTaskMarker } from '../../../../contract/design/task-marker.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { defaults } from '../../../../contract/param.ts'
 import type { DiagramFrame } from '../../../diagram/diagram-frame.ts'
@@ -32,7 +33,7 @@ export function createDesignFrames(lab: AnyLab, text: string): DiagramProps['sub
   return (listener) => {
     const show = (): void => {
       const { frame } = useSession.getState()
-      listener(frame && designOf(frame.scenario.params) === text ? frame : still)
+      listener(frame && withoutTaskMarker(designOf(frame.scenario.params)) === withoutTaskMarker(text) ? frame : still)
     }
     show()
     return useSession.subscribe((state, before) => state.frame !== before.frame && show())

@@ -1,0 +1,35 @@
+import { searchBreadthFirst } from '../base/graph.ts'
+import type { DiagnosticCollector } from './diagnostics.ts'
+import { findRuleError } from './informal-label.ts'
+import type { DiagramOutline } from './outline.ts'
+import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
+import { readWords } from './words.ts'
+
+/** Gives a flowchart's steps, such as “Refill tokens”, the assignments that they describe. Rules with known names stay. */
+export function interpretSteps(flow: DiagramOutline, context: CompileContext, diagnostics: DiagnosticCollector): void {
+  const { conventions } = context.vocabulary
+  const first = flow.start!.from
+  const formal = flow.labels.filter(({ to, text }) => !to && findRuleError(text, context)?.code !== 'unknownValue')
+  const written = formal.flatMap(({ text }) => splitActions(text))
+  const steps = [...flow.boxes.values()].filter(({ shape }) => shape !== 'question')
+  const allWords = steps.map(({ label }) => readWords(label))
+  const reached = searchBreadthFirst([first], (name) =>
+    flow.labels.flatMap(({ from, to }) => (from === name && to) || []),
+  )
+  for (const { label, line, name } of steps) {
+    if (formal.some(({ from, text }) => from === name && splitActions(text).some(parseAssignment))) continue
+    const step = conventions.step?.(label, allWords, written)
+    if (!step) continue
+    // A step that only points into the flow runs in the background.
+    const isBeside = name === first || !reached.has(name)
+    if (isBeside && !step.isContinuous) continue
+    if (!step.isContinuous) written.push(step.actions)
+    const rule = { line, from: isBeside ? first : name, text: `${isBeside ? 'exit' : 'entry'} / ${step.actions}` }
+    flow.labels = [rule, ...flow.labels.filter((other) => other.from !== name || other.to || formal.includes(other))]
+    flow.start = {
+      ...flow.start!,
+      text: `/ ${[...new Set([...splitActions(flow.start!.text), step.setup])].join(', ')}`,
+    }
+    diagnostics.addReading(line, `“${label}” is interpreted as “${step.actions}”.`, step.actions, label)
+  }
+}

@@ -1,0 +1,88 @@
+import { describe, expect, test } from 'vitest'
+import { loadCourse, requireTask } from '../../../src/api/answers/course.ts'
+import { type CheckedAnswer, checkAnswers } from '../../../src/api/index.ts'
+import type { AnyLab } from '../../../src/contract/lab.ts'
+import { withTaskReading } from '../../../src/course/model/task-reading.ts'
+
+const course = await loadCourse()
+const labNamed = (id: string): AnyLab => requireTask(course, id, 'code').lab
+
+const check = async (task: string, design: string): Promise<CheckedAnswer> =>
+  (await checkAnswers([{ task, answer: { design } }], { jobs: 1 }))[0]!
+
+function readArrow({ designSlot }: AnyLab, arrow: string): string | undefined {
+  const { diagnostics } = designSlot!.review(
+    `stateDiagram-v2\n%% setpoint: 2\n[*] --> ${arrow.split(' ')[0]}\n${arrow}`,
+  )
+  return diagnostics.some(({ question }) => question) ? 'unclear' : diagnostics.find(({ runsAs }) => runsAs)?.runsAs
+}
+
+test.each([
+  ['distributed-lock', 'Held --> Free: unlock', 'release', 'release [valid]'],
+  ['distributed-lock', 'Held --> Free: release, the owner is not checked', 'release', 'release [valid]'],
+  ['distributed-lock', 'Held --> Free: unlock if the token matches', 'release [valid]', 'release [valid]'],
+  ['distributed-lock', 'Held --> Held: heartbeat', 'extend', 'extend [valid]'],
+  ['distributed-lock', 'Held --> Free: lease never expires', 'unclear', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: lease expires without renewal', 'after ttl', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: no heartbeat', 'after ttl', 'after ttl'],
+  ['circuit-breaker', 'Open --> HalfOpen', 'unclear', 'after openWait'],
+  ['circuit-breaker', 'Open --> HalfOpen: retry without waiting', 'unclear', 'after openWait'],
+  ['circuit-breaker', 'Open --> HalfOpen: cooldown is over', 'after openWait', 'after openWait'],
+  ['health-checks', 'Healthy --> Unhealthy: the probe failed', 'fail', 'fail or timeout'],
+  ['health-checks', 'Healthy --> Unhealthy: probe fails or times out', 'fail or timeout', 'fail or timeout'],
+  ['autoscaling', 'Cooldown --> Stable: immediately', '[else]', 'after cooldownUp'],
+])('%s reads “%s” as “%s” in a task, and as “%s” elsewhere', (id, arrow, inTask, elsewhere) => {
+  expect([withTaskReading(labNamed(id)), labNamed(id)].map((lab) => readArrow(lab, arrow))).toEqual([inTask, elsewhere])
+})
+
+describe('a lock', { timeout: 30_000 }, () => {
+  const lock = (release: string, acquire = 'Free --> Held: acquire'): string =>
+    `stateDiagram-v2\n[*] --> Free\nHeld --> Free: ${release}\nHeld --> Held: heartbeat from the owner\n` +
+    `Held --> Free: lease expires\n${acquire}`
+
+  test('fails alike under every word for a release by anyone, and says how it was read', async () => {
+    const plain = await check('3.2', lock('release'))
+    for (const label of [
+      'release without checking the owner',
+      'anyone releases',
+      'release()',
+      'unlock',
+      'Client releases',
+    ]) {
+      const { verdict, reason } = await check('3.2', lock(label))
+      expect([verdict, reason.split('”')[0]]).toEqual(['failed', plain.reason.split('”')[0]])
+      expect(reason).toContain(`Line 3: “${label}” is interpreted as “release”.`)
+    }
+  })
+
+  test.each([
+    'Free --> Held: acquire',
+    'Free --> Trying: acquire\nTrying --> Held: lock obtained\nTrying --> Free: lock is taken',
+  ])('that its owner releases is solved with %j', async (acquire) => {
+    const { verdict, reason } = await check('3.2', lock('owner releases', acquire))
+    expect(verdict, reason).toBe('solved')
+  })
+})
+
+test.each([
+  ['tokens += elapsed * rate', 'Take a token', 'solved'],
+  ['"tokens = min(10, tokens + 2 * dt)"', 'tokens -= 1', 'solved'],
+  ['Refill tokens', 'Take a token', 'solved'],
+  ['tokens += elapsed * 50', 'Take a token', 'failed'],
+  ['Do not refill', 'Take a token', 'failed'],
+  ['Find the bucket', 'Take a token', 'failed'],
+  ['Refill tokens', 'Forward the request', 'failed'],
+])(
+  'a bucket with the steps “%s” and “%s” is %s',
+  async (refill, take, expected) => {
+    const design = `flowchart TD\nA[Request] --> B[${refill}] --> C{tokens >= 1?}\nC -->|Yes| D[${take}]\nC -->|No| E[Reject]`
+    const { verdict, reason } = await check('2.2', design)
+    expect(verdict, reason).toBe(expected)
+  },
+  30_000,
+)
+
+test('a flowchart does not get the transitions that it omits', async () => {
+  const design = 'flowchart TD\nClosed -->|5 failures in a row| Open\nOpen -->|cooldown is over| HalfOpen'
+  expect(await check('1.1', design)).toMatchObject({ verdict: 'failed' })
+})
