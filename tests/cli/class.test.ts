@@ -98,6 +98,7 @@ describe('no learner is invented', () => {
       'Timestamp,Name,"Link; use Share"',
     ].map((header) => `${header}\n2026-01-05 9:00,Learner A,${LINK}`),
     `Learner A ${defend(LINK)}`,
+    `\`\`\`csv\nName,Points,Link\nLearner A,2,${LINK}\nTotal,2,\n\`\`\``,
     `Name;Link\nLearner A;${defend(LINK)}`,
     `Name: Learner A\nAssignment: Week 1\nMy link: ${LINK}\nComments:`,
     {

@@ -27,6 +27,12 @@ const isNameHeading = (heading: string): boolean =>
 const headingsOf = (row: Row | undefined): readonly string[] => row?.cells.map(normalizeName) ?? []
 const isLinked = ({ cells }: Row): boolean => cells.some(hasMark)
 
+/** Whether a row is a comment or a spreadsheet's total. */
+function isAside(row: Row): boolean {
+  const [first = '', ...others] = row.cells.filter(Boolean)
+  return !isLinked(row) && (/^totals?:?$/i.test(first) || (/^#(?!\d)/.test(first) && others.length === 0))
+}
+
 /** A header follows at most a few titles. */
 const MAX_TITLE_ROWS = 20
 /** Further cells are still searched for links. */
@@ -96,7 +102,7 @@ function classifyColumns(data: readonly Row[], headings: readonly string[], chos
 export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly string[]): readonly Entry[] | undefined {
   const { rows: all, separator } = parseDelimited(text, { hasFreeText: true })
   if (separator === ' ') return undefined
-  const rows = all.filter(({ cells }) => !/^[-:]+$/.test(cells.join('')))
+  const rows = all.filter(({ cells }) => !/^([-:]+|```\w*)$/.test(cells.join('')))
   const header = findHeader(rows, chosen)
   const headings = headingsOf(header)
   const linked = rows.filter(isLinked)
@@ -106,9 +112,7 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
   const start = header ? rows.indexOf(header) + 1 : 0
   const hasColumns = (linked.length > 0 ? linked : rows.slice(start)).some(({ cells }) => cells.length > 1)
   if (!hasColumns || (!header && (linked.length === 0 || !linked.every(hasLinkCell)))) return undefined
-  const isComment = (row: Row): boolean =>
-    /^#(?!\d)/.test(row.cells[0]!) && !row.cells.slice(1).some(Boolean) && !isLinked(row)
-  const data = new Set(rows.slice(start).filter((row) => !isComment(row) && `${headingsOf(row)}` !== `${headings}`))
+  const data = new Set(rows.slice(start).filter((row) => !isAside(row) && `${headingsOf(row)}` !== `${headings}`))
   const { names, keys, ids, others } = classifyColumns([...data], headings, chosen)
   return rows.flatMap((row): Entry | [] => {
     const { cells, line } = row
