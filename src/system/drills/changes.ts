@@ -10,7 +10,6 @@ import { listSettings, type SpecSetting } from '../format/settings.ts'
 import type { SystemSpec } from '../format/types.ts'
 import type { FieldValue } from '../format/values.ts'
 import { toYamlValue } from '../format/write.ts'
-import { topicIds, type WeaknessTopic } from './exercise.ts'
 import { titleOfScope } from './places.ts'
 
 // Static checks of a fix: which settings it changes, whether those changes are allowed, and their capacity cost.
@@ -35,26 +34,6 @@ export function isFixable(key: string): boolean {
   const kind = rest.join('.')
   // The clients' own settings define what counts as harm.
   return address.kind !== 'traffic' && !isFact(kind) && !APPLICATION.includes(kind)
-}
-
-/** The settings and mechanisms of each topic. All others count as capacity. */
-const TOPIC_KEYS: Readonly<Partial<Record<WeaknessTopic, readonly string[]>>> = {
-  timeouts: ['timeout', 'cancelOnTimeout', 'propagateDeadline'],
-  retries: ['retry', 'rateLimitResponse'],
-  breakers: ['breaker', 'outlierDetection', 'balancer', 'balancePer'],
-  rateLimits: ['rateLimit', 'loadShedding', 'queue'],
-  pools: ['maxConnections', 'idleTimeout'],
-  healthChecks: ['startupProbe', 'readinessProbe', 'livenessProbe'],
-  releases: ['rollingUpdate', 'preStop', 'terminationGracePeriod'],
-  queues: ['visibilityTimeout', 'maxDeliveries', 'partitions', 'capacity'],
-  caches: ['cache'],
-}
-
-export function topicOf(key: string): WeaknessTopic {
-  const { address, rest } = parseKey(key)
-  return address.kind === 'pool'
-    ? 'pools'
-    : (topicIds.find((topic) => TOPIC_KEYS[topic]?.includes(rest[0]!)) ?? 'capacity')
 }
 
 export function formatValue(field: Field, value: FieldValue): string {

@@ -7,21 +7,14 @@ import { readFaults } from '../format/edit.ts'
 import { normalizeSystem } from '../format/normalize.ts'
 import { parseSystem } from '../format/parse.ts'
 import { writeValues } from '../format/write.ts'
-import {
-  CAPACITY_BUDGET,
-  capacityOf,
-  describeChanges,
-  findChanges,
-  findObjection,
-  isFixable,
-  topicOf,
-} from './changes.ts'
+import { CAPACITY_BUDGET, capacityOf, describeChanges, findChanges, findObjection, isFixable } from './changes.ts'
 import { CONTROL_SEEDS, confirmIncident, expect, isOutage, type Search } from './controls.ts'
 import { joinWith } from './evidence.ts'
 import { type DrillLevel, type Planted, topicIds, type WeaknessTopic, weaknessTopics } from './exercise.ts'
 import { BUDGETS, examineOwn, findSurvived, kindOf, lengthOf, timingOf } from './index.ts'
 import { findPaths, listHops, TRAFFIC } from './places.ts'
 import { listPairs, recipes } from './recipes.ts'
+import { topicOf } from './topics.ts'
 import { createTrigger, listTriggers, type Trigger, withTrigger } from './triggers.ts'
 
 // Finds incidents for an exercise in a user's system: with a weakness that it has, or else with a planted one.
