@@ -183,7 +183,7 @@ test('a diagram is read from Markdown and from a text file', async () => {
 
 describe('a challenge', () => {
   test.each([
-    ['--lab distributed-lock --challenge pauses --set ttl=1s', 5, ''],
+    ['--lab distributed-lock --challenge pauses --set ttl=10m', 5, ''],
     ['--challenge distributed-lock/pauses', 2, 'needs its answer as --set'],
     ['--lab distributed-lock --challenge pause --set ttl=1s', 2, 'did you mean pauses?'],
     ['--challenge distributed-lock/pauses --set tll=1s', 2, 'has no setting “tll”'],

@@ -103,6 +103,9 @@ function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, 
   )
 }
 
+/** More would crowd out the problem on a laptop. */
+const MAX_OPEN_READINGS = 4
+
 function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
   const { passed, text, evidence, readings, run, failed = -1, shown = -1 } = verdict
@@ -124,7 +127,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario">The run shown tests only “{tested.title}”.</p>}
       {readings && (
-        <details className="task-scenario" open={!passed}>
+        <details className="task-scenario" open={!passed && readings.length <= MAX_OPEN_READINGS}>
           <summary>How your labels were read</summary>
           {readings.map((reading) => (
             <p key={reading}>{reading}</p>
