@@ -51,7 +51,6 @@ export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAns
     passed: false,
     text,
     met,
-    evidence: 'That run is shown.',
     run: { scenario, position, end: until },
   }
 }
