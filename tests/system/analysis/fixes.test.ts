@@ -148,7 +148,7 @@ test('with `screen`, a fix is checked only under the opposite faults of its mech
 services: { web: { calls: [db, mail] }, db: { errorRate: 20% }, mail: {} }`
   const { fixes } = await search(text, { screen: true, until: 20_000 })
   expect(Object.keys(fixes[0]!.set)).toEqual(['web.calls.db.retry'])
-  expect(fixes[0]).toMatchObject({ checkedFaults: 2, tradeOffs: [expect.stringMatching(/^Retries hide/)] })
+  expect(fixes[0]).toMatchObject({ checkedFaults: 3, tradeOffs: [expect.stringMatching(/^Retries hide/)] })
 })
 
 const shop = `traffic:

@@ -3,7 +3,7 @@ import { combineRemedies, type Remedy } from '../../../contract/system/remedies.
 import type { EdgePlan } from '../../model/plan.ts'
 import { edgeSpec } from '../../model/topology.ts'
 import { linkName } from '../names.ts'
-import { hang, occasionalErrors, overload, slowdown } from '../opposite-faults.ts'
+import { crash, hang, occasionalErrors, overload, slowdown } from '../opposite-faults.ts'
 import {
   adjustable,
   duration,
@@ -131,7 +131,7 @@ export const retryRemedies: Remedies = {
       name: 'retries',
       settings: ['retry', 'rateLimitResponse'],
       text: 'Retries hide occasional errors, but multiply the load on a service that is overloaded.',
-      faults: [overload, occasionalErrors],
+      faults: [overload, occasionalErrors, crash],
     },
     {
       name: 'timeout',
