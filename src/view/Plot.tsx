@@ -1,4 +1,5 @@
 import { type ReactNode, useRef } from 'react'
+import { useFrequentFrames } from './motion.ts'
 import { useSize } from './use-width.ts'
 import './plot.css'
 
@@ -15,6 +16,7 @@ interface PlotProps {
 
 /** An SVG that fills its container. It is hidden from screen readers, so callers must provide a text alternative. */
 export function Plot({ children, height: min, overlay }: PlotProps) {
+  useFrequentFrames()
   const container = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(container)
   return (

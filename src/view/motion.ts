@@ -6,22 +6,22 @@ export const PlaybackSpeedContext = createContext(0)
 
 /** Wall-clock time between two frames of a playing run. The browser's compositor moves the markers in between. */
 const STEP_INTERVAL: Millis = 100
-const SHORT_STEP_INTERVAL: Millis = 33
 /** Frames arrive unevenly, so correcting a smaller difference would make markers stutter. */
 const MAX_DRIFT: Millis = 80
 
 let redrawnViews = 0
 
-export const getStepInterval = (): Millis => (redrawnViews > 0 ? SHORT_STEP_INTERVAL : STEP_INTERVAL)
+export const getStepInterval = (): Millis => (redrawnViews > 0 ? 0 : STEP_INTERVAL)
 
-/** Requests more frames for a view that can move only by being redrawn, such as a scrolling timeline. */
-export function useFrequentFrames(): void {
+/** Requests a frame in every animation frame, for a view that can move only by being redrawn, such as a scrolling timeline. */
+export function useFrequentFrames(isMoving = true): void {
   useEffect(() => {
+    if (!isMoving) return undefined
     redrawnViews += 1
     return () => {
       redrawnViews -= 1
     }
-  }, [])
+  }, [isMoving])
 }
 
 /** Keeps an animation running from `elapsed`, which may be negative. `period` is the duration of one that repeats. */

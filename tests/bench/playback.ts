@@ -84,5 +84,5 @@ export async function reportPlayback(root: string, rounds: number, routes: reado
       })
       printTable(route, [['Main thread', 'Other', 'This', 'Ratio'], ...rows])
     }
-  }).finally(() => other.close())
+  }).finally(() => void other.close())
 }

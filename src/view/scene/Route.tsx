@@ -34,8 +34,8 @@ export function turnBack([x, y]: Point, end: Point): readonly Point[] {
   const drop = end[1] - y
   const reach = Math.min(drop, x - end[0])
   const arc = Array.from({ length: 9 }, (_, step): Point => {
-    const angle = (step * Math.PI) / 16
-    return [x - reach * (1 - Math.cos(angle)), y + drop * Math.sin(angle)]
+    const t = step / 8
+    return [x - reach * t * t, y + drop * t * (2 - t)]
   })
   return [...arc, end]
 }

@@ -58,7 +58,7 @@ function toKeyframes(points: readonly Point[]): Keyframe[] {
   let length = 0
   const distances = points.map(([x, y], index) => {
     const [fromX, fromY] = points[index - 1] ?? [x, y]
-    length += Math.hypot(x - fromX, y - fromY)
+    length += Math.sqrt((x - fromX) * (x - fromX) + (y - fromY) * (y - fromY))
     return length
   })
   return points.map(([x, y], index) => ({
@@ -67,11 +67,6 @@ function toKeyframes(points: readonly Point[]): Keyframe[] {
     offset: distances[index]! / (length || 1),
   }))
 }
-
-/** A request marker inside a line of text, which serves as the lane's legend. */
-export const RequestSign = ({ retry = false }: { readonly retry?: boolean }) => (
-  <i className="sign" data-inline data-retry={retry || undefined} />
-)
 
 /** Decorative icon shown next to a leader's label. */
 export const LeaderIcon = () => (

@@ -2,6 +2,7 @@ import { formatDuration, formatNumber, formatPercent } from '../../../base/units
 import type { Signal } from '../../../engines/backpressure/queue.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
@@ -107,6 +108,7 @@ function describeFeedback({ reaction, signal, signalsInTransit, system, windowCl
 
 function Feedback({ still, view }: { readonly still: boolean; readonly view: QueueViewData }) {
   const inTransit = view.reaction === 'credit' ? [] : view.signalsInTransit
+  useFrequentFrames(inTransit.length > 0)
   const markers = inTransit.map(({ number: key, signal, progress }) => ({
     key,
     at: still ? 0.5 : 1 - progress,

@@ -1,4 +1,5 @@
 import { formatDuration, formatNumber } from '../../../base/units.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import type { QueueViewData } from './data.ts'
 import { SignalIndicator } from './SignalIndicator.tsx'
 
@@ -18,6 +19,7 @@ function state({ signalsInTransit, producers, signal, system, windowClosed }: Qu
 
 /** Shows signals in transit to the producers. */
 export function SignalPath({ view }: { readonly view: QueueViewData }) {
+  useFrequentFrames()
   const { signalsInTransit, signal, system, windowClosed } = view
   const sentSignal = system !== 'inbound' ? signal : windowClosed ? 'red' : 'green'
   const name = system !== 'inbound' ? signal : windowClosed ? 'window closed' : 'window open'

@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ChartMessage, MessageChart } from './data/messages.ts'
 import './view.css'
@@ -13,6 +14,7 @@ const MAX_GAP = 30
 
 /** A message sequence chart for the traced client. Time runs downward. */
 export default function Messages({ data }: { readonly data: unknown }) {
+  useFrequentFrames()
   const container = useRef<HTMLDivElement>(null)
   const width = useWidth(container)
   const chart = data as MessageChart

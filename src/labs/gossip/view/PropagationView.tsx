@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { formatCount } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import { getPointerPosition } from '../../../view/use-width.ts'
@@ -110,6 +111,7 @@ function nearest({ radius, x, y }: NodeLayout, left: number, top: number): numbe
 
 /** Shows rumors and membership messages spreading through the cluster. */
 export function PropagationView({ compact = false, data, params }: LabViewProps) {
+  useFrequentFrames()
   return (
     <ViewFrame className="gossip-spreading">
       <Nodes frame={data as PropagationFrame}>

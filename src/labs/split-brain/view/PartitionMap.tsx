@@ -2,6 +2,7 @@ import { type CSSProperties, type KeyboardEvent, type PointerEvent, type ReactNo
 import { nodeLetter } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { getElementScale, useWidth } from '../../../view/use-width.ts'
 import './partition.css'
 
@@ -124,6 +125,7 @@ function layOut(regions: readonly MapSide[]) {
 
 /** An interactive map of the partition. Nodes move by dragging or arrow keys, and clicking a link cuts it. */
 export function PartitionMap(props: PartitionMapProps) {
+  useFrequentFrames()
   const { regions, nodes } = props
   const [focused, setFocused] = useState(0)
   const [selected, select] = useState<number>()

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { useFrequentFrames } from '../../../view/motion.ts'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 
 /**
@@ -11,6 +12,7 @@ export function useThrottledData<Data extends { readonly now: number }>({
   playing = false,
   speed,
 }: LabViewProps): Data {
+  useFrequentFrames(speed <= 0.1)
   const latest = data as Data
   const [shown, setShown] = useState(latest)
   const still = useReducedMotion()
