@@ -36,7 +36,11 @@ function Marker({ isMoving, marker: { at, duration, retry, tone }, points }: Mar
   useLayoutEffect(() => {
     const timing = { duration: crossing, iterations: duration ? 1 : Infinity }
     animation.current = element.current?.animate(toKeyframes(points), timing)
-    return () => animation.current?.cancel()
+    return () => {
+      // Cancelling rejects this promise.
+      animation.current?.finished.catch(() => undefined)
+      animation.current?.cancel()
+    }
   }, [points.join(), duration])
   useLayoutEffect(() => {
     if (!animation.current) return
