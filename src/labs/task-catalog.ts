@@ -28,7 +28,7 @@ export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {
 }
 
 /** The labs that have `lesson/further-runs.ts`. */
-const WITH_FURTHER_RUNS: readonly string[] = [...EXERCISES, 'deployment-controller']
+const WITH_FURTHER_RUNS: readonly string[] = [...EXERCISES, 'split-brain', 'api-gateway', 'deployment-controller']
 
 /** Completes a challenge or a design challenge before it is shown or checked. Other tasks stay as they are. */
 export const withFurtherRuns = async <Task extends CourseTask>(id: string, task: Task): Promise<Task> =>

@@ -1,12 +1,12 @@
+import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { type Param, type ParamValue, roundToGrid } from '../../../src/contract/param.ts'
 import { listFurtherRuns, runChallenge } from '../../../src/course/check/challenge.ts'
 import type { ChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import type { DiagramTask, TaskAnswer } from '../../../src/course/model/course-task.ts'
 import type { Random } from '../../../src/sim/random.ts'
-import { createRandom, type Mutant } from '../mutant.ts'
 import { mutateDiagrams } from '../diagram/mutate.ts'
-import { designOf } from '../../../src/contract/design/design-slot.ts'
+import { createRandom, type Mutant } from '../mutant.ts'
 
 const RANDOM_ANSWERS = 5
 

@@ -1,5 +1,5 @@
-import { checkTask } from '../../../src/course/check/task-check.ts'
 import { runDesignTask } from '../../../src/course/check/task.ts'
+import { checkTask } from '../../../src/course/check/task-check.ts'
 import { findReason } from '../mutant.ts'
 import { describeChange, generateAnswers, mutateDesign, passes } from './answers.ts'
 import { soundAnswers, soundDesigns } from './sound.ts'

@@ -44,6 +44,11 @@ test.each<[string, ParamValues, string]>([
   ['circuit-breaker/client-errors', ignoring, 'every connection failed'],
   ['circuit-breaker/storm', { openWait: 14_000 }, 'a brief outage'],
   ['health-checks/gray', { ...ejecting, outlierErrors: 1 }, 'so are healthy ones'],
+  ['circuit-breaker/outage', { failuresToOpen: 2, openWait: 3500, countsServerErrors: false }, 'got a 5xx'],
+  ['health-checks/detect', { readyPeriod: 2000, readyFall: 4, readyRise: 1000 }, 'crashed a minute ago'],
+  ['health-checks/gray', { outliers: true, outlierShare: 0.7, liveReads: 'none' }, 'was not restarted'],
+  ['api-gateway/three', { balance: 'peakEwma', tries: 12, budget: 'none' }, 'multiply the load'],
+  ['split-brain/timeouts', { electionTimeout: 400, copiesNeeded: 1 }, 'partitioned leader'],
   ['health-checks/gray', ejecting, 'still gets no traffic'],
 ])('%s rejects %j in a further run', (name, changes, cause) => {
   const { lab, task } = open(name)

@@ -3,6 +3,16 @@ import { requirements } from './diagram-requirements.ts'
 
 export const furtherRuns: FurtherRuns = {
   challenges: {
+    detect: [
+      {
+        title: 'A crashed replica is back in rotation within 1 min',
+        fixed: { arrivalRate: 1, probeLoss: 0 },
+        acts: [{ at: 5000, do: 'kill', with: { replica: 1 } }],
+        until: 65_000,
+        goals: [{ probe: 'orders', atLeast: 3 }],
+        miss: 'Hung replicas are removed in time, but a replica that crashed a minute ago still gets no traffic.',
+      },
+    ],
     'keep-serving': [
       {
         title: 'A single lost probe removes no replica',
@@ -36,6 +46,14 @@ export const furtherRuns: FurtherRuns = {
         until: 135_000,
         goals: [{ probe: 'orders', atLeast: 3 }],
         miss: 'The replica recovered two minutes ago and still gets no traffic. Its first ejection lasts {outlierEjection}.',
+      },
+      {
+        title: 'A hung process is restarted within 1 min',
+        fixed: { arrivalRate: 1 },
+        acts: [{ at: 5000, do: 'hang', with: { replica: 1 } }],
+        until: 65_000,
+        goals: [{ probe: 'restarts', atLeast: 1 }],
+        miss: 'A process hung and was not restarted. Ejection only diverts its traffic, so it needs a liveness probe too.',
       },
     ],
   },
