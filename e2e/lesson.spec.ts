@@ -265,7 +265,7 @@ test.describe('on a phone', () => {
     const touch = await page.context().newCDPSession(page)
     const at = (dx: number) => [{ x: before.x + before.width / 2 + dx, y: before.y + before.height / 2 }]
     await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) })
-    for (const dx of [20, 40, 60])
+    for (const dx of [60, 120, 180])
       await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(dx) })
     await expect(verdict(page)).toContainText('120/s')
     expect((await handle.boundingBox())!.y).toBe(before.y)

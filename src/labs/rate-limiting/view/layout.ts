@@ -31,9 +31,9 @@ export function arrangeLimiter(
   const backendWidth = isNarrow ? 100 : 148
   const headroom = hasLimiter && isNarrow ? 48 : 16
   // The buckets of several tiers take the whole width above the backend.
-  const belowTiers = height - roads[0]! + (senders > 1 ? 10 : 32)
+  const belowTiers = height - roads[0]! + (senders > 1 ? 10 : 28)
   const backendHeight = hasTiers || senders > 1 ? belowTiers : Math.min(190, height - headroom)
-  const backendTop = Math.min(last - backendHeight / 2, height - backendHeight - (isLow ? 4 : 10))
+  const backendTop = Math.min(hasTiers ? height : last - backendHeight / 2, height - backendHeight - (isLow ? 4 : 10))
   const start = (isNarrow ? 76 : 112) + (senders > 1 ? 20 : 0)
   const end = width - backendWidth
   return {
