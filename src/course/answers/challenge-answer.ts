@@ -32,7 +32,7 @@ export function acceptsValue(
   if (Object.hasOwn(starter, name) && value === starter[name]) return true
   const { params } = isGraded ? edited : labOf(base, challenge.fixed as ParamValues)
   return (
-    Object.hasOwn(params, name) && !(name in factsOf(base, challenge)) && validValue(params[name], value) !== undefined
+    Object.hasOwn(params, name) && !(name in challenge.fixed) && validValue(params[name], value) !== undefined
   )
 }
 
@@ -46,6 +46,16 @@ export function toChallengeAnswer(base: AnyLab, task: ChallengeTask, settings: P
       : name in task.starter || (values[name] !== params[name]?.default && !params[name]?.replays)
   const own = Object.entries(values).filter(([name]) => isPart(name) && acceptsValue(base, task, values, name))
   return { ...task.starter, ...Object.fromEntries(own) }
+}
+
+/** The facts of the problem that an answer changes. Saved answers and links keep them, but no run uses them. */
+export function pickChangedFacts(base: AnyLab, task: ChallengeTask, answer: TaskAnswer): TaskAnswer {
+  const facts = factsOf(base, task.challenge)
+  const isChanged = (name: string): boolean =>
+    name !== SPEC && Object.hasOwn(facts, name) && answer[name] !== facts[name] && !base.params[name]?.replays
+  return Object.fromEntries(
+    Object.entries(answer).filter(([name]) => isChanged(name) && acceptsValue(base, task, answer, name)),
+  )
 }
 
 /** Lists the settings of an answer that have no control on the challenge's page. */

@@ -2,7 +2,7 @@ import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
 import type { CourseTask } from '../model/task-kinds.ts'
-import { toChallengeAnswer } from './challenge-answer.ts'
+import { pickChangedFacts, toChallengeAnswer } from './challenge-answer.ts'
 import type { LabProgress } from './progress.ts'
 import { type ReadAnswer, validateAnswer } from './task-link.ts'
 import { TASK_WORK_VERSION } from './task-work.ts'
@@ -10,7 +10,7 @@ import { TASK_WORK_VERSION } from './task-work.ts'
 /** Reads stored values as an answer. Code of any length is kept, so that the editor can say if it is too long to run. */
 export function readSavedValues(lab: AnyLab, task: CourseTask, values: TaskAnswer): ReadAnswer {
   // Early releases stored all settings of the run that solved a challenge.
-  if (task.kind === 'challenge') return { answer: toChallengeAnswer(lab, task, values), problems: [] }
+  if (task.kind === 'challenge') return { answer: { ...toChallengeAnswer(lab, task, values), ...pickChangedFacts(lab, task, values) }, problems: [] }
   const code = task.kind === 'code' ? values[DESIGN] : undefined
   return typeof code === 'string' ? { answer: { [DESIGN]: code }, problems: [] } : validateAnswer(lab, task, values)
 }

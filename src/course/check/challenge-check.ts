@@ -9,7 +9,7 @@ import { type AnyRun, isProbeUnfinished, isWithinGoal, readVerdictValue, startRu
 import { takeReadings } from '../../experiment/demonstration.ts'
 import { createRunState } from '../../experiment/run-state.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { listOtherSettings } from '../answers/challenge-answer.ts'
+import { listOtherSettings, pickChangedFacts } from '../answers/challenge-answer.ts'
 import type { ChallengeTask } from '../model/challenge-task.ts'
 import { fillResultText } from '../model/claim.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
@@ -110,5 +110,9 @@ export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAn
     return { position: endOf(time), text: fillResultText(lab, text, { position: run.position, here }) }
   }
   const further = listFurtherRuns(task).map((test) => tryFurtherRun(base, test, test.miss, answer))
-  return checkGoals(lab, { subject: 'settings', goals, until, results, further, explain })
+  const verdict = checkGoals(lab, { subject: 'settings', goals, until, results, further, explain })
+  const unused = Object.keys(pickChangedFacts(base, task, answer)).map(
+    (name) => ` “${lab.params[name]?.label ?? name}” is part of the problem, so your value was not used.`,
+  )
+  return { ...verdict, text: verdict.text + unused.join('') }
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { toChallengeAnswer } from '../../../src/course/answers/challenge-answer.ts'
+import { readSavedValues } from '../../../src/course/answers/saved-answer.ts'
 import { validateAnswer } from '../../../src/course/answers/task-link.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
 import { readProbe, runToCondition } from '../../../src/experiment/condition.ts'
@@ -20,9 +21,16 @@ test.each<[string, ParamValues]>([
   ['api-gateway/accounts', { workers: 40 }],
 ])('an answer to %s cannot change the fact %j', (name, fact) => {
   const { lab, task } = open(name)
-  expect(validateAnswer(lab, task, fact).problems).toHaveLength(1)
   expect(toChallengeAnswer(lab, task, fact)).toEqual(task.starter)
   expect(passes(lab, task, fact)).toBe(false)
+})
+
+test('a released answer that changed a fact opens whole, and its verdict says that the value was not used', () => {
+  const { lab, task } = open('autoscaling/spike')
+  const answer = { ...task.starter, burstCpu: 4 }
+  expect(validateAnswer(lab, task, answer)).toEqual({ answer, problems: [] })
+  expect(readSavedValues(lab, task, answer).answer).toEqual(answer)
+  expect(checkTask(lab, task, answer).text).toContain('“CPU limit” is part of the problem')
 })
 
 test('a request that fails quickly misses a latency goal', () => {
