@@ -16,6 +16,7 @@ import type { Observer } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import type { CausalChainEntry, WhyExplanation } from './protocol.ts'
+import { isUnlogged } from './unlogged.ts'
 
 /** Number of preceding events that are replayed to find an event's causes. */
 const LOOKBACK_EVENTS = 50_000
@@ -179,12 +180,13 @@ function describeCause(
   entry: JournalEntry,
   params: Parameters<typeof markerLabel>[2],
 ): CausalChainEntry[] {
-  const logged = entry.parts.findLast(
+  const parts = entry.parts.filter(({ part }) => !isUnlogged(lab, part, params))
+  const logged = parts.findLast(
     ({ part }) => !(lab.partRegistry.texts[part] as PartText).quiet && lab.partRegistry.texts[part]?.message,
   )
   const note =
     logged && partMessage(partTextFor(lab, logged.part, params), logged.numbers, formatParams(lab.params, params))
-  const toned = entry.parts.findLast(({ part }) => lab.partRegistry.texts[part]?.tone)
+  const toned = parts.findLast(({ part }) => lab.partRegistry.texts[part]?.tone)
   const tone: Tone = (toned && lab.partRegistry.texts[toned.part]?.tone) ?? 'plain'
   const text = lab.describeEvent(entry.event as never) ?? note
   if (text === undefined) return []

@@ -11,6 +11,7 @@ import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
 import { SampleHistory } from './history.ts'
 import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
+import { isUnlogged } from './unlogged.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
 const MAX_LINES = 20_000
@@ -137,7 +138,8 @@ export class Recorder implements Observer<unknown> {
     if (this.#texts[part]?.quiet) return
     if (event <= this.#known) return
     const { now: time, params } = this.#simulation
-    this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
+    if (!isUnlogged(this.#lab, part, params))
+      this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
     const state = this.outer[part]
     if (state !== undefined) this.#enter(this.#spans, state)
   }

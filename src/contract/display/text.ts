@@ -211,7 +211,7 @@ export function summaryValues(
 
 /**
  * Formats a part's guard with the values of one occurrence, and a formula also with the names of its operands. A guard
- * in words, such as "{failed} of {total} requests failed", already says what its values are.
+ * in words, such as "{failed} of {total} requests failed" or "token {token} > {highest}", already says what its values are.
  */
 export function formatGuard(
   lab: AnyLab,
@@ -224,7 +224,8 @@ export function formatGuard(
     ...formatParams(mentionedIn(part.rule, lab.params), params),
     ...formatPartValues(part, values, 0),
   })
-  if (!/[<>=≤≥≠]/.test(part.rule) && /[a-z]{4}/i.test(part.rule.replace(PLACEHOLDER, ''))) return { numbers }
+  const isFormula = /[<>=≤≥≠]/.test(part.rule) && !/^[a-z]+ /.test(part.rule)
+  if (!isFormula && /[a-z]{4}/i.test(part.rule.replace(PLACEHOLDER, ''))) return { numbers }
   const labels = Object.entries(lab.params as Params).map(([name, { label }]) => [name, label.toLowerCase()])
   const operands = (part.numbers ?? [])
     .map(parseValueDeclaration)

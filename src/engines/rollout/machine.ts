@@ -111,7 +111,7 @@ export const rolloutMachine = defineMachine({
       from: 'promoting',
       to: 'stable',
       label: 'all available',
-      description: 'The new version becomes the stable version, and the analysis ends.',
+      description: 'The new version becomes the stable version, and the release ends.',
       message: 'Version {version} is the stable version',
       tone: 'fine',
     },

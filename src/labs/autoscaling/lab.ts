@@ -26,7 +26,7 @@ import { views } from './view/data/index.ts'
 /** The decision flowchart's edges carry the selected policy's conditions. */
 const policyDiagrams = {
   thresholds: 'machine',
-  predictive: 'machine',
+  predictive: 'decision',
   matrix: 'decision',
   steps: 'decision',
   tracking: 'decision',

@@ -194,6 +194,7 @@ export const presets: readonly Preset<typeof params>[] = [
       minInstances: 2,
       evaluatePeriod: 5000,
       metricPeriod: 5000,
+      metricNoise: 0,
       startUp: 15_000,
       termination: 10_000,
       cooldownFrom: 'completion',

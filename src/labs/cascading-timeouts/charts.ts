@@ -4,11 +4,13 @@ import { bars, lines, metric, referenceLine, series } from '../../contract/decla
 import { latencyChart, outcomesChart } from '../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
 import { computeWorstCaseDurations } from '../../kits/requests/worst-case.ts'
+import { SLOW_CALL_FACTOR } from './model/world.ts'
 import type { deadlineParams, downstreamTimeoutParams, retryPolicyParams } from './params/groups.ts'
 import type { ChainParams, params } from './params/index.ts'
 
-/** Returns service C's maximum throughput in calls per second. */
-export const serviceCapacity = ({ serviceTime, workers }: ChainParams): number => (workers * 1000) / serviceTime
+/** Returns how many calls per second service C can run to completion under the current faults. */
+export const serviceCapacity = (values: ChainParams): number =>
+  (values.workers * 1000) / withSlowdown(values).serviceTime
 
 /** Returns the shortest timeout between the user and service C. */
 const shortestTimeout = (values: ChainParams): Millis =>
@@ -18,9 +20,12 @@ const shortestTimeout = (values: ChainParams): Millis =>
 export const maxUsefulQueueDepth = (values: ChainParams): number =>
   Math.max(0, (values.workers * (shortestTimeout(values) - values.serviceTime)) / values.serviceTime)
 
-/** Applies the slowdown factor to the service time while C is slow. */
-const withSlowdown = (values: ChainParams): ChainParams =>
-  values.service === 'slow' ? { ...values, serviceTime: values.serviceTime * values.slowFactor } : values
+/** Replaces the service time with its mean, given C's slowdown and its share of slow calls. */
+function withSlowdown(values: ChainParams): ChainParams {
+  const { service, serviceTime, slowFactor, slowShare } = values
+  const factor = (service === 'slow' ? slowFactor : 1) * (1 + (SLOW_CALL_FACTOR - 1) * slowShare)
+  return { ...values, serviceTime: serviceTime * factor }
+}
 
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Succeeded', 'answered', '({inFlight} in flight)', { tone: 'fine' }),
@@ -59,7 +64,7 @@ export const charts: readonly Chart<typeof params>[] = [
     floor: 5,
     marks: [referenceLine('max useful depth', (values) => maxUsefulQueueDepth(withSlowdown(values)))],
   }),
-  outcomesChart([referenceLine('capacity of C', (values) => serviceCapacity(withSlowdown(values)))]),
+  outcomesChart([referenceLine('capacity of C', serviceCapacity)]),
   lines(
     'load',
     'Load',

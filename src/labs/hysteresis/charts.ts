@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import type { params } from './params.ts'
+import { type params, userSwitchRules } from './params.ts'
 
 /** Headline metrics for the user's switch. */
 export const metrics: readonly Metric<typeof params>[] = [
@@ -20,7 +20,11 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       tall: true,
       floor: 1,
-      marks: [referenceLine('threshold', ({ threshold }) => threshold)],
+      marks: [
+        referenceLine('threshold', ({ band, threshold }) => (band > 0 ? undefined : threshold)),
+        referenceLine('on above', (values) => (values.band > 0 ? userSwitchRules(values).high : undefined)),
+        referenceLine('off below', (values) => (values.band > 0 ? userSwitchRules(values).low : undefined)),
+      ],
     },
   ),
   lines(

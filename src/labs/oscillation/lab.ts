@@ -37,7 +37,8 @@ export const oscillation = defineLab({
   metrics,
   layout: {
     mainSettings: ['rule', 'gain', 'step', 'band', 'cure'],
-    overviewDiagram: () => 'balance',
+    // The capacity states would give a hidden instance count away.
+    overviewDiagram: ({ blind }) => (blind ? 'loop' : 'balance'),
     systemHeight: 205,
     inactive: { map: { when: ({ rule }) => rule === 'hand', preset: 'late' } },
   },

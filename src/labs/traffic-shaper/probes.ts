@@ -46,7 +46,7 @@ export function routerDelay({ flows, transmissions, modem }: ShaperWorld, values
 }
 
 /** Returns the time needed to send the router's backlog through the shaper. `routerDelay` assumes link speed. */
-const drainTime = (world: ShaperWorld, values: ShaperParams): Millis =>
+export const drainTime = (world: ShaperWorld, values: ShaperParams): Millis =>
   (routerDelay(world, values) * linkSpeed(values)) / drainSpeed(values)
 
 export const totalThroughput = (world: ShaperWorld, values: ShaperParams, now: Millis): number =>

@@ -9,6 +9,7 @@ import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { shopName } from './lesson/captions.ts'
 import type { ShopParams } from './params.ts'
 import type { ShopsViewData, StrategyColumn } from './view/data.ts'
+import { encodeResults, MAX_CELLS } from './view/result-grid.ts'
 import { Shops } from './view/Shops.tsx'
 import './view/view.css'
 
@@ -24,21 +25,19 @@ const labels: Readonly<Record<StrategyColumn['way'], readonly [title: string, ru
 
 /** Per data type, the name of its anomaly and the legend labels for correct, incorrect and rejected operations. */
 const kinds: Readonly<Record<ShopParams['shared'], readonly [bad: string, signs: readonly string[]]>> = {
-  tickets: ['oversold', ['ticket sold', 'oversold']],
+  tickets: ['oversold', ['sold', 'oversold']],
   likes: ['lost', ['like counted', 'lost', 'rejected']],
   basket: ['incorrect', ['correct item', 'missing or resurrected']],
   price: ['stale reads', ['fresh read', 'stale read', 'rejected']],
 }
 
 const localValueLabels: Readonly<Record<ShopParams['shared'], string>> = {
-  tickets: 'tickets left as each shop sees it (negative: oversold)',
+  tickets: 'stock as each shop sees it',
   likes: 'likes known to each shop',
   basket: 'items in each shop’s basket',
   price: 'price version at each shop',
 }
 
-/** The maximum number of cells in a result grid. */
-const MAX_CELLS = 60
 const ROW = 15
 
 /** Compares the replication strategies, showing each shop's local value and the overall result. A lesson shows only one. */
@@ -51,6 +50,7 @@ export default function View({ compact, data, onSet, params, view }: LabViewProp
   if (compact && (tickets || shared === 'likes')) return <Shops shops={shops} settings={params as ShopParams} />
   // Oversold tickets follow the stock, and all strategies share one scale.
   const scale = Math.max(...shops.columns.map(({ all, incorrect }) => all + incorrect))
+  const unit = tickets && scale > MAX_CELLS ? `Square: ${(scale / MAX_CELLS).toFixed(1)} tickets. ` : ''
   const tones = ['fine', 'failed', 'idle'] as const
   return (
     <ViewFrame className="shops-view">
@@ -67,14 +67,18 @@ export default function View({ compact, data, onSet, params, view }: LabViewProp
               note={rejected > 0 ? `${formatNumber(rejected)} rejected` : undefined}
             >
               <LocalValues column={column} shops={shops} />
-              <StatusGrid cells={signsOf(column, tickets ? scale : column.all)} row={ROW} rows={MAX_CELLS / ROW} />
+              <StatusGrid
+                cells={encodeResults(column, tickets ? scale : column.all)}
+                row={ROW}
+                rows={MAX_CELLS / ROW}
+              />
             </StrategyCard>
           )
         })}
       </StrategyGroup>
 
       <Legend
-        note={`Boxes: ${localValueLabels[shared]}`}
+        note={`${unit}Boxes: ${localValueLabels[shared]}`}
         items={signs.map((sign, i) => [<ToneShape key={sign} tone={tones[i] ?? 'idle'} />, sign])}
       />
     </ViewFrame>
@@ -98,14 +102,6 @@ function LocalValues({ column, shops }: { readonly column: StrategyColumn; reado
       ))}
     </ol>
   )
-}
-
-/** Encodes the results as one character per grid cell. With large counts, a cell represents several operations. */
-function signsOf({ all, incorrect, correct }: StrategyColumn, scale: number): string {
-  const cellsFor = (count: number): number => (scale > MAX_CELLS ? Math.ceil((count * MAX_CELLS) / scale) : count)
-  const wrong = cellsFor(incorrect)
-  const right = Math.min(cellsFor(correct), MAX_CELLS - wrong)
-  return ('o'.repeat(right) + 'x'.repeat(wrong)).padEnd(cellsFor(all), '.')
 }
 
 /** Shows how the G-Counters of all shops merge by taking the maximum of each entry. */

@@ -50,6 +50,7 @@ export const healthClaims: readonly CaptionClaim[] = [
       return [down.length, 3 * run.setting('replicas')]
     },
   ],
+  [/with (\S+) restarts? so far/, (run) => [run.probe('restarts')]],
   [
     /probes have killed (\S+) process(?:es)?(?:, (\S+) of them healthy)?/,
     (run) => [run.times('flow.kills'), run.probe('falseRestarts')],
@@ -161,6 +162,7 @@ export const gossipClaims: readonly CaptionClaim[] = [
   ],
   [/(\S+) nodes? (?:sent the rumor to|contacted)/, (run) => [(run.world as GossipWorld).round.callers]],
   [/(\S+) nodes? (?:has|have) not received/, (run) => [up(run) - informed(run)]],
+  [/Rumor (\S+) is spreading/, (run) => [run.times('rumor.begins')]],
   [/(?:and|So far,) (\S+) of (\S+) (?:is|are) informed\./, (run) => [informed(run), up(run)]],
   [
     /has been down for (.*?)[.;](?!\d)/,

@@ -88,7 +88,9 @@ const windowStart = (run: RunRecorder): Millis => {
   return Math.max(retained, run.now - Math.max(4000, run.setting('serviceTime')))
 }
 const serviceTime = (run: RunRecorder): Millis =>
-  run.setting('serviceTime') * (run.params['service'] === 'slow' ? run.setting('slowFactor') : 1)
+  run.setting('serviceTime') *
+  (run.params['service'] === 'slow' ? run.setting('slowFactor') : 1) *
+  (1 + 9 * run.setting('slowShare'))
 const finished = ['call.answers', 'call.forNobody']
 /** Counts in C's own log, for runs whose diagram records the calls of another service. */
 function countLogged(run: RunRecorder, onlyWasted: boolean, from: Millis): number {

@@ -111,7 +111,12 @@ function describeBackends(state: GatewayRunState): string {
 /** Explains why legitimate requests failed at a stage. */
 function causeAt(gate: GatewayStage, state: GatewayRunState): string {
   if (gate === 'backend') return describeBackends(state) || 'Attempts failed or timed out.'
-  if (gate === 'balancer') return `No backend is available${describeEjectionCause(state.world)}.`
+  if (gate === 'balancer') {
+    const cause = describeEjectionCause(state.world)
+    return cause && state.params.guard === 'breaker'
+      ? `Circuit breakers opened${cause}, which left no backend available.`
+      : `No backend was available${cause}.`
+  }
   if (gate !== 'token') return `The ${gate} limit is rejecting legitimate users.`
   if (state.now - state.last(partRegistry.parts.gates.overloaded) <= 1000 + TICK_INTERVAL)
     return state.world.recent.failed.some(({ steps }) => steps.at(-1)?.result === 'crowded')

@@ -235,7 +235,7 @@ export function RequestPathView(props: Props) {
       <p className="gateway-columns" aria-hidden>
         {!compact && (
           <i>
-            press to break or heal · <u>charted</u>
+            press to break or heal · <u>in charts</u>
           </i>
         )}{' '}
         <span>share of traffic</span>

@@ -101,7 +101,8 @@ export function readRequestPath(world: GatewayWorld, values: GatewayParams, now:
         state,
         tone,
         status,
-        percent: upTo(row + 1) - upTo(row),
+        // The last second can include attempts from before an ejection.
+        percent: state === 'passedOver' ? 0 : upTo(row + 1) - upTo(row),
         busy: busy[index]!,
         connections: values.longLived ? world.connectionPeers[index]!.inFlight : undefined,
         queued: waiting[index]!,

@@ -75,7 +75,7 @@ function decisionOmits(params: ScalingParams, taken: Taken): readonly string[] {
 }
 
 /** Adds the cooldown durations to the edge labels. */
-function machineLabels(params: ScalingParams): Labels {
+function cooldownLabels(params: ScalingParams): Labels {
   if (!hasSharedCooldown(params)) return {}
   const { cooldownDown, cooldownUp } = params
   if (cooldownUp === cooldownDown)
@@ -84,6 +84,12 @@ function machineLabels(params: ScalingParams): Labels {
   const wait = (cooldown: Millis): string => `wait ${formatNumber(cooldown / 1000)} s`
   return { added: wait(cooldownUp), removed: wait(cooldownDown), expires: 'wait<br/>ends' }
 }
+
+/** Only the threshold policy scales because of a threshold alone. */
+const machineLabels = (params: ScalingParams): Labels => ({
+  ...cooldownLabels(params),
+  ...(params.policy !== 'thresholds' && { exceeds: 'more<br/>needed', underuses: 'fewer<br/>needed' }),
+})
 
 /** Hides the cooldown from policies that have none. Its duration hides nothing, so the layout stays while it changes. */
 const machineOmits = (params: ScalingParams): readonly string[] =>

@@ -62,8 +62,10 @@ export function explainBlockedScaling(
 ): string | undefined {
   const verb = last.wanted === 1 ? 'is' : 'are'
   const recommendation = `${describeDecisionInput(last)}: ${formatCount(last.wanted, 'instances')} ${verb} recommended`
-  if (last.outcome === 'skipped' && !isHpa(last.why))
-    return `${recommendation}, but scaling was **skipped**: ${describeCooldown(world, now)}`
+  const isSkipped = last.outcome === 'skipped' && !isHpa(last.why)
+  if ((isSkipped || last.outcome === 'ignored') && world.autoscaler.scaler.state === 'stable')
+    return 'The **cooldown has ended**, so the next evaluation may scale'
+  if (isSkipped) return `${recommendation}, but scaling was **skipped**: ${describeCooldown(world, now)}`
   if (last.outcome === 'ignored') return `Metrics were **ignored**: ${describeCooldown(world, now)}`
   if (last.outcome === 'bounded' && !isHpa(last.why))
     return `${recommendation}, but ${last.desired} is the **${last.wanted > last.desired ? 'maximum' : 'minimum'}**`
@@ -80,7 +82,6 @@ export function describeCorrection(params: ScalingParams, { current, desired }: 
 
 /** Describes the state of the shared cooldown. */
 function describeCooldown({ autoscaler: { scaler }, marks }: ScalingWorld, now: Millis): string {
-  if (scaler.state === 'stable') return 'the cooldown has since expired, so the next evaluation may scale'
   if (scaler.state !== 'cooldown.waiting') return 'the last action is still in progress'
   const left = wholeSeconds(scaler.since + scaler.cooldown - now)
   return `the cooldown after scaling from ${marks.from} to ${marks.to} has ${left} left`

@@ -233,6 +233,7 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with thresholds', set: { policy: 'thresholds', ...slowStartup } },
       screen: {
         compare: 'With a forecast',
+        diagram: 'machine',
         pictureHeight: 170,
         metrics: ['slowShare', 'instanceHours'],
         ...loadAndCapacity,
@@ -256,7 +257,7 @@ export const lesson: Lesson<P> = {
       scenario: ramp({ ...predictive, perInstance: 100 }),
       speed: 50,
       pauseAt: { at: 300_000 },
-      screen: { pictureHeight: 220, metrics: ['instanceHours', 'slowShare'], ...loadAndCapacity },
+      screen: { pictureHeight: 220, diagram: 'machine', metrics: ['instanceHours', 'slowShare'], ...loadAndCapacity },
       controls: [{ param: 'perInstance', min: 80, max: 300, step: 10 }],
       turn: {
         goal:

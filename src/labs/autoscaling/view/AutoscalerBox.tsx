@@ -29,7 +29,7 @@ export function AutoscalerBox({ compact, system }: { readonly compact: boolean; 
     <MechanismBox title={`Autoscaler: ${status}`} tone={tone} note={note} object="autoscaler">
       <div className="scaling-history" aria-hidden>
         <small>
-          {least === most ? formatCount(most, 'instances') : `${formatNumber(least)}–${formatCount(most, 'instances')}`}
+          {least === most ? formatCount(most, 'instances') : `ran ${formatNumber(least)} to ${formatNumber(most)}`}
         </small>
         <svg viewBox={`0 -0.5 ${history.length} ${most - least + 1}`} preserveAspectRatio="none" aria-hidden="true">
           <path d={line} />

@@ -44,10 +44,12 @@ export function caption(state: PressureRunState): Caption {
   return cause ? { tone: tone === 'fine' ? 'caution' : tone, text: `${text} ${cause}` } : { tone, text }
 }
 
-function describeOverload({ params }: PressureRunState): string | undefined {
+function describeOverload({ params, world }: PressureRunState): string | undefined {
   const consumers = pluralize(params.consumers, 'consumer', 'consumers')
   if (params.consumerState === 'stopped') return `The ${consumers} stopped.`
   if (totalBaseRate(params) <= serviceRateOf(params)) return undefined
+  if (world.queue.fifo.size === 0)
+    return `The full load is more than the ${totalSlowdown(params) > 1 ? 'slow ' : ''}${consumers} can sustain.`
   return totalSlowdown(params) > 1
     ? `The slow ${consumers} cannot keep up.`
     : `The load is too high for the ${consumers}.`
@@ -122,7 +124,10 @@ function pressuring(state: PressureRunState): Caption {
   if (params.reaction === 'credit')
     return { tone: 'caution', text: `${wait(queue.fifo.size)}. Producers send only while they have **credit**.` }
   if (queue.state === 'pressuring.signaling') {
-    return { tone: 'caution', text: '**Backpressure** started, but the signal has not reached the producers yet.' }
+    return {
+      tone: 'caution',
+      text: '**Backpressure** started, but its signal reaches the producers only after a delay.',
+    }
   }
   const effect = sum(state) > 0 ? `now send ${rounded(sum(state))} items per second` : 'wait for the queue to drain'
   return { tone: 'caution', text: `The backpressure signal has **arrived**, so the producers ${effect}.` }

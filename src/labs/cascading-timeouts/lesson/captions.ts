@@ -13,7 +13,7 @@ import { describeRequestEvent } from '../../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import { serviceCapacity } from '../charts.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE } from '../model/world.ts'
+import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE, SLOW_CALL_FACTOR } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { probes } from '../probes.ts'
 import { findRecentlyFinishedCalls } from '../view/data.ts'
@@ -53,8 +53,17 @@ export function caption(state: ChainRunState): Caption {
   )
 }
 
+/** Explains what happens to slow calls that outlast the timeout, or returns an empty string. */
+function describeSlowCalls({ params }: ChainRunState): string {
+  const { begins, callTimeout, cancels } = resolveCallSettings(params)
+  if (params.slowShare === 0 || SLOW_CALL_FACTOR * params.serviceTime <= callTimeout) return ''
+  if (!cancels) return ' Without cancellation, a slow call keeps its worker after the timeout.'
+  return ` Slow calls time out${begins === 'canFinish' ? ', and the deadline check cannot foresee them' : ''}.`
+}
+
 /** Describes service C's recent throughput and wasted work. */
-function describeService({ now, params, world }: ChainRunState): Caption {
+function describeService(state: ChainRunState): Caption {
+  const { now, params, world } = state
   const { busy, waiting } = world.requests.services
   const line = waiting.at(-1)!
   if (params.service === 'stopped')
@@ -71,7 +80,6 @@ function describeService({ now, params, world }: ChainRunState): Caption {
         `**${calls(Math.round(perUser))}** to C (${formatCount(world.arrivals.total, 'users')} so far).`,
     }
   const { rows: recent, span } = findRecentlyFinishedCalls(world, now, Math.max(4000, params.serviceTime))
-  const slow = params.service === 'slow' ? params.slowFactor : 1
   const wasted = recent.filter((at) => world.done.orphan[at] === 1)
   const last = span < 1000 ? formatDuration(Math.round(span)) : formatRoundedDuration(span)
   if (wasted.length > 0 && wasted.length >= recent.length / 2) {
@@ -81,9 +89,7 @@ function describeService({ now, params, world }: ChainRunState): Caption {
       text:
         `C ${verb} ${calls(recent.length)} in the last ${last}, ` +
         `**${formatNumber(wasted.length)} of them wasted** because the caller had given up.` +
-        (params.slowShare > 0 && 10 * params.serviceTime > world.rules.callTimeout
-          ? ' A slow call takes longer than the timeout.'
-          : ''),
+        describeSlowCalls(state),
     }
   }
   if (isRecentFailure(now - world.stats.deadlineRejectedAt))
@@ -101,7 +107,9 @@ function describeService({ now, params, world }: ChainRunState): Caption {
   if (recent.length === 0)
     return {
       tone: isRecentFailure(now - world.stats.failedAt) ? 'failed' : 'idle',
-      text: `C is processing **${calls(busy.at(-1)!)}** and finished none in the last ${last}.`,
+      text:
+        `C is processing **${calls(busy.at(-1)!)}** and finished none in the last ${last}.` +
+        (busy.at(-1)! > 0 ? describeSlowCalls(state) : ''),
     }
   const freed = wasted.length > 0 && world.rules.cancels ? ' Cancellation frees the workers of abandoned calls.' : ''
   return {
@@ -109,7 +117,7 @@ function describeService({ now, params, world }: ChainRunState): Caption {
     text:
       `C finished **${calls(recent.length)}** in the last ${last}, ` +
       `${wasted.length === 0 ? 'none' : wasted.length} of them wasted. Its capacity is ` +
-      `${formatNumber(serviceCapacity(params) / slow)} per second.${freed}`,
+      `${formatNumber(serviceCapacity(params))} per second.${freed}`,
   }
 }
 

@@ -31,6 +31,7 @@ import {
   type ChainWorld,
   createWorld,
   FAILING_ERROR_RATE,
+  SLOW_CALL_FACTOR,
   SLOW_THRESHOLD,
   streams,
 } from './world.ts'
@@ -141,7 +142,7 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
   const worker = world.workerCalls.indexOf(0)
   calls.worker[row] = worker
   if (worker >= 0) world.workerCalls[worker] = number
-  const long = random.faults.bernoulli(params.slowShare) ? 10 : 1
+  const long = random.faults.bernoulli(params.slowShare) ? SLOW_CALL_FACTOR : 1
   const slow = params.service === 'slow' ? params.slowFactor : 1
   return drawServiceTime(params, random.service) * long * slow
 }

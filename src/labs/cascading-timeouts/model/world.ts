@@ -50,6 +50,9 @@ export const SLOW_THRESHOLD: Millis = 230
 /** Error rate from which the state strip and the caption describe C as failing. */
 export const FAILING_ERROR_RATE = 0.5
 
+/** A slow call takes this many times as long as usual. */
+export const SLOW_CALL_FACTOR = 10
+
 /** Number of recent calls used to estimate the processing time. */
 const ESTIMATE_WINDOW = 100
 /** Maximum number of C's workers shown in the views. */

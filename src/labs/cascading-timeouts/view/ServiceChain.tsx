@@ -145,7 +145,7 @@ function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [
 
 function describeWork(chain: ChainViewData, load: ServiceLoad): string {
   const busy = formatNumber(countBusy(load))
-  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? 'all work is wasted' : 'all will time out'
+  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? `${busy} busy, all wasted` : 'all will time out'
   if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)} wasted`
   return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
 }

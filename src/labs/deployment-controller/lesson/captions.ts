@@ -36,7 +36,7 @@ function explainHarm(summary: Caption, { now, params: set, world }: RunState<typ
   if ((world.inheritedErrors ?? 0) > set.oldErrors)
     return {
       tone: 'failed',
-      text: `${summary.text} A faulty release got through, and only a healthy one can replace it.`,
+      text: `${summary.text} A faulty release got through, so errors last until a healthy one follows.`,
     }
   return summary
 }

@@ -48,6 +48,9 @@ export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, ve
       computeMarkerStream(rate > 0 ? Math.ceil((isNarrow ? 4 : 12) * share) : 0, time, speed).markers
     const band = Math.min(40, height / 6)
     const bottom = height * (isNarrow ? 0.66 : 0.75)
+    // Errors come from version 1 while it has all the traffic.
+    const failing = versions.some(({ share, version }) => version === 1 && share === 1) ? 1 : 2
+    const errorsAt = failing === 1 ? height * 0.27 + band / 2 + 10 : height - 6
     return versions.map(({ badGateway, share, version }) => {
       // The lanes start side by side as a single band.
       const top = height * 0.27 + (version - 1.5) * band * (1 - share)
@@ -64,9 +67,9 @@ export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, ve
             {formatQuantity(Math.round(share * 1000) / 1000, 'share')}
             {!isNarrow && ' of traffic'}
           </text>
-          {version === 2 && excessErrors > 0 && <path className="release-errors" d={`M0 ${height - 6}H${width}`} />}
-          {markers(version === 2 ? Math.min(1, 2 * excessErrors) : 0).map(({ at, key }) => (
-            <g key={key} transform={`translate(${(1 - at) * width} ${height - 12})`}>
+          {version === failing && excessErrors > 0 && <path className="release-errors" d={`M0 ${errorsAt}H${width}`} />}
+          {markers(version === failing ? Math.min(1, 2 * excessErrors) : 0).map(({ at, key }) => (
+            <g key={key} transform={`translate(${(1 - at) * width} ${errorsAt - 6})`}>
               <ToneShape tone="failed" />
             </g>
           ))}

@@ -80,10 +80,12 @@ function rejection(run: LockRunState): Caption | undefined {
 }
 
 function expiry(run: LockRunState): Caption | undefined {
-  if (!isRecent(run, life.expires)) return undefined
+  const isLater = (part: Part): boolean => run.last(part) > run.last(life.expires)
+  if (!isRecent(run, life.expires) || isLater(life.releases)) return undefined
   const { client } = run.numbers(life.expires)
   const text = `The lease of client ${formatOptional(client)} **expired** because it was not renewed in time.`
-  return { tone: 'caution', text }
+  const wroteLate = run.params.resources === 1 && isLater(storage.harmless) && !isLater(life.acquires)
+  return { tone: 'caution', text: wroteLate ? `${text} Its late write was safe: no other client had the lock.` : text }
 }
 
 function currentState(run: LockRunState): Caption {

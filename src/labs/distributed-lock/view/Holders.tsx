@@ -6,9 +6,10 @@ import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Options } from '../../../view/touch/Options.tsx'
-import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, STALE, STORED, WAITING } from '../model/spans.ts'
+import { ASSUMED_HELD, DOWN, GRANTED, HELD, STALE, STORED } from '../model/spans.ts'
 import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
-import { BLOCKED, ORPHANED, STALE_VALUE, type StaleWrite } from './data/harm.ts'
+import { clientLabels, lockLabels } from './bar-labels.ts'
+import { ORPHANED, STALE_VALUE, type StaleWrite } from './data/harm.ts'
 import type { HoldersTimeline } from './data/timeline.ts'
 import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
 import { ClientButtons, TtlRuler } from './HolderControls.tsx'
@@ -98,28 +99,6 @@ export function Holders({ compact = false, data, params, playing }: LabViewProps
 
 const verdictOf = ({ flags }: TimelineWrite): WriteOutcome =>
   (flags & STORED) === 0 ? 'rejected' : (flags & STALE) !== 0 ? 'conflict' : 'accepted'
-
-function lockLabels({ client, kind }: TimelineSpan): readonly string[] {
-  if (kind === ORPHANED) return [`still held by crashed client ${client}`, 'holder crashed', 'stuck']
-  return [`held by client ${client}`, `client ${client}`, `${client}`]
-}
-
-function clientLabels(span: TimelineSpan, { resources, spans, tokens }: HoldersTimeline): readonly string[] {
-  const { client, from, kind, resource, to, token } = span
-  if (kind === WAITING) return ['waiting', 'wait']
-  if (kind === BLOCKED) return ['blocked by the crashed holder', 'blocked']
-  if (kind === DOWN) return ['crashed']
-  if (kind === PAUSED) {
-    const lost = spans.some(
-      (other) =>
-        other.kind === GRANTED && other.client === client && other.from <= from && other.to > from && other.to < to,
-    )
-    return lost ? ['paused, thinks it still holds the lock', 'paused, lock lost', 'paused'] : ['paused']
-  }
-  if (kind !== ASSUMED_HELD) return []
-  if (resources > 1) return [`lock ${resource + 1}`, `${resource + 1}`]
-  return tokens && token > 0 ? [`token ${token}`, `${token}`] : ['working', 'work']
-}
 
 const valueLabels = ({ client, kind }: TimelineSpan): readonly string[] =>
   kind === STALE_VALUE

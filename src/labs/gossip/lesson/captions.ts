@@ -87,7 +87,8 @@ function roundCaption(run: GossipRunState): Caption {
     `**${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}** ` +
     `${pluralize(rumor.informed, 'is', 'are')} informed`
   const obstacle = describeObstacle(run)
-  if (obstacle) return { tone: 'caution', text: `So far, ${share}. ${obstacle}` }
+  const subject = world.number > 1 ? `Rumor ${formatNumber(world.number)} is spreading, and` : 'So far,'
+  if (obstacle) return { tone: 'caution', text: `${subject} ${share}. ${obstacle}` }
   if (round.number === 0) return { tone: 'idle', text: `A rumor begins at ${name(source)}: ${share}.` }
   const peers = fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`
   const each = round.callers === 1 ? '' : ' each'
@@ -106,14 +107,16 @@ function convergedCaption({ world }: GossipRunState): Caption {
 }
 
 function residueCaption(run: GossipRunState): Caption {
-  const { replicas, rumor } = run.world
-  const { up } = replicas
-  const missed = up - rumor.informed
+  const { detector, replicas, rumor } = run.world
+  const missed = replicas.up - rumor.informed
+  const obstacle = describeObstacle(run)
+  const traffic = detector === 'off' ? '' : ' Failure detection keeps sending its own messages.'
   return {
     tone: 'caution',
     text:
       'No node is spreading the rumor any more, ' +
-      `and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it. ${describeObstacle(run) ?? ''}`.trimEnd(),
+      `and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it.` +
+      (obstacle ? ` ${obstacle}${traffic}` : ''),
   }
 }
 

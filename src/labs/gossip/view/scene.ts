@@ -242,7 +242,15 @@ function drawName(
   const wide = context.measureText(text).width
   const start = left ? a - shift - wide : a + shift
   context.fillStyle = color('--ink')
-  if (isTight && Math.abs(a - middle) < radius)
-    context.fillText(text, a - wide / 2, b + (b < layout.height / 2 ? 1 : -1) * (shift + 2))
-  else context.fillText(text, start, b)
+  const isInside = isTight && Math.abs(a - middle) < radius
+  const textX = isInside ? a - wide / 2 : start
+  const textY = isInside ? b + (b < layout.height / 2 ? 1 : -1) * (shift + 2) : b
+  // An outline keeps the name legible where messages cross it.
+  context.save()
+  context.strokeStyle = color('--panel')
+  context.lineWidth = 3
+  context.lineJoin = 'round'
+  context.strokeText(text, textX, textY)
+  context.restore()
+  context.fillText(text, textX, textY)
 }

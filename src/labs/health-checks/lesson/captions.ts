@@ -60,7 +60,10 @@ export function caption(run: HealthRunState): Caption {
 /** Starts with the lasting fault behind the latest event. */
 function explainCause(summary: Caption, { now, params: values, world }: HealthRunState): Caption {
   const tone = summary.tone === 'fine' ? 'caution' : summary.tone
-  if (values.hungShare > 0) return { tone, text: `Pods keep hanging, even if restarted. ${summary.text}` }
+  if (values.hungShare > 0) {
+    const cause = world.totals.restarts > 0 ? 'Pods keep hanging, even if restarted.' : 'Pods are hanging.'
+    return { tone, text: `${cause} ${summary.text}` }
+  }
   if (values.sharedThreads && world.replicas.some(({ overloadedAt }) => isRecentFailure(now - overloadedAt)))
     return { tone, text: `Overloaded pods have no thread free for probes. ${summary.text}` }
   return summary
@@ -90,18 +93,19 @@ function explainProbeTimeouts(summary: Caption, { params: values, world }: Healt
 function restartStormCaption({ world, params: { startTime } }: HealthRunState): Caption | undefined {
   const down = world.replicas.filter(({ container: { state } }) => state === 'waiting' || state === 'stopping').length
   if (down * 2 < world.replicas.length || down < 2) return undefined
-  const { falseRestarts, kills, killsDuringStartup } = world.totals
+  const { falseRestarts, kills, killsDuringStartup, restarts } = world.totals
   const young =
     `, ${formatNumber(killsDuringStartup)} of which had not finished starting (startup takes ` +
     `${formatDuration(startTime)})`
   const healthy = falseRestarts > 0 ? `, ${formatNumber(falseRestarts)} of them healthy` : ''
+  const pending = restarts > 0 && restarts < kills ? `, with ${formatCount(restarts, 'restarts')} so far` : ''
 
   return {
     tone: 'failed',
     text:
       `**${formatNumber(down)} of ${replicas(world.replicas.length)}** are down or terminating. Failed probes ` +
       `have killed ${formatNumber(kills)} ${pluralize(kills, 'process', 'processes')}` +
-      `${killsDuringStartup > 0 ? young : healthy}.`,
+      `${killsDuringStartup > 0 ? young : healthy || pending}.`,
   }
 }
 

@@ -122,7 +122,7 @@ const report = defineFlow({
       shape: 'question',
     },
     all: {
-      label: 'Full grant',
+      label: 'Fair share',
       description: 'The fair share becomes the cell’s limit for the lease duration.',
       shape: 'end',
       tone: 'fine',

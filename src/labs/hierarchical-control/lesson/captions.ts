@@ -13,11 +13,19 @@ export function caption(state: RunState<typeof params, BudgetWorld>): Caption {
   const summary = describeCells(state)
   if (state.params.way === 'central')
     return addFailureNotice(summary, now - last(parentNo), 'It rejects those above the budget.')
-  const rejecting = 'Requests above a cell’s quota are being rejected.'
-  if (state.params.way === 'own') return addFailureNotice(summary, now - last(quarterNo), rejecting)
+  if (state.params.way === 'own')
+    return addFailureNotice(summary, now - last(quarterNo), 'Some requests were just rejected.')
   if (isRecentFailure(now - last(exceeds)))
     return { tone: 'failed', text: `${summary.text} Together, the cells overload the database.` }
-  return addFailureNotice(summary, now - last(limitNo), rejecting)
+  const { hotspotCell, leases } = state.world
+  const short = leases.findIndex(({ limit }, cell) => limit < cellArrivalRate(cell, hotspotCell, state.params))
+  const which = state.params.crowd === 1 ? 'A' : short === hotspotCell ? 'The busiest' : 'A quieter'
+  const notice =
+    short < 0
+      ? 'Some requests were just rejected, but every quota now covers its load.'
+      : `${which} cell rejects the requests above its quota.`
+  const needsNotice = summary.tone !== 'failed' && isRecentFailure(now - last(limitNo))
+  return needsNotice ? { tone: 'caution', text: `${summary.text} ${notice}` } : summary
 }
 
 /** Reports the busiest cell's load and limit, and any expired leases. */

@@ -73,6 +73,7 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
           </>
         )}
       </Plot>
+      <small className="switch-strips">Spare pool in the last minute</small>
       <Strips reads={planes.reads} which={which} />
       <p className="unseen">
         Now {last?.[which] ? 'on' : 'off'}. The last reading was {formatPercent(last?.value ?? NaN)}.

@@ -32,16 +32,16 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
   {
     key: 'reconcile',
     tab: 'Reconcile',
-    highlight: (_, { pullEvery, resyncEvery, way }) => ({
+    highlight: (_, { pullEvery, resyncEvery }) => ({
       current: [],
       notes: {
-        event: way === 'watch' ? 'on each change' : `poll every ${formatDuration(pullEvery)}`,
+        event: 'on each change',
+        poll: `every ${formatDuration(pullEvery)}`,
         timer: resyncEvery > 0 ? `every ${formatDuration(resyncEvery)}` : 'off',
       },
     }),
-    // Only a watching agent has a resync timer.
-    unselected: ({ way }) => (way === 'watch' ? [] : ['passed']),
-    reserves: ['passed'],
+    unselected: ({ way }) =>
+      way === 'watch' ? ['polled', 'pollLost', 'pollSame', 'pollDiffers'] : ['heard', 'passed', 'same', 'differs'],
   },
   { key: 'watch', tab: 'Watch', highlight: (world) => countByState(states, statesOf(world)) },
   { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }) },

@@ -21,6 +21,13 @@ const reconcile = defineFlow({
       description: 'The resync interval elapses. The agent sends no request.',
       shape: 'start',
     },
+    poll: { label: 'Agent polls', description: 'The agent requests the desired state.', shape: 'start' },
+    missed: {
+      label: 'No response',
+      description: 'The agent keeps its workers until the next poll.',
+      shape: 'end',
+      tone: 'failed',
+    },
     equal: {
       label: 'In sync?',
       description: 'The agent compares its running workers with its cached desired state.',
@@ -61,6 +68,20 @@ const reconcile = defineFlow({
       to: 'repair',
       label: 'no',
       description: 'The agent corrects the difference regardless of its cause.',
+    },
+    // The edges above count polling and watching agents together. These count only polls.
+    polled: { from: 'poll', to: 'equal', description: 'The response delivers the desired state.' },
+    pollLost: {
+      from: 'poll',
+      to: 'missed',
+      description: 'The request or its response was lost, or the controller is down.',
+    },
+    pollSame: { from: 'equal', to: 'leave', label: 'yes', description: 'The running workers match the response.' },
+    pollDiffers: {
+      from: 'equal',
+      to: 'repair',
+      label: 'no',
+      description: 'The agent adjusts its workers to match the response.',
     },
   },
   each: { quiet: true, numbers: ['agent'] },

@@ -1,7 +1,7 @@
 import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
-import { ACK, type FleetEvent, type FleetWorld, PULL, WATCH } from '../model/world.ts'
+import { ACK, type FleetEvent, type FleetWorld, PULL, PUSH, WATCH } from '../model/world.ts'
 import type { params } from '../params.ts'
 import { selectedStrategy } from '../probes.ts'
 
@@ -12,6 +12,9 @@ const captionPrefixes = {
   pull: 'With pull',
   watch: 'With watch',
 } as const
+
+/** From this rate on, at most a quarter of all round trips succeed. */
+const HEAVY_LOSS = 0.5
 
 /** Summarizes how many agents are in sync under the selected strategy. */
 export function caption({ now, params: values, world }: RunState<typeof params, FleetWorld>): Caption {
@@ -37,6 +40,11 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
     return {
       tone: 'failed',
       text: `${text}. Without a resync, an agent reconciles only when the stream delivers an event.`,
+    }
+  if (way >= PULL && values.loss >= HEAVY_LOSS && fleets[PUSH]!.outOfSync < count)
+    return {
+      tone: 'caution',
+      text: `${text}. Most round trips are lost. Push needs none, and its stale agents can match by chance.`,
     }
   if (disconnected) {
     const cause = world.partitioned

@@ -166,7 +166,8 @@ function sendWithRetry(world: FleetWorld, change: Change, ctx: FleetContext): vo
 
 function sendPoll(world: FleetWorld, agent: number, ctx: FleetContext): void {
   ctx.recordPart(messages.asks)
-  transmit(world, PULL, agent, true, { type: 'pollRequest', agent }, ctx)
+  if (!transmit(world, PULL, agent, true, { type: 'pollRequest', agent }, ctx))
+    ctx.recordPart(reconcile.pollLost, agent)
 }
 
 /** Restarts the poll or resync timers of all agents, each with a random phase. */
@@ -215,16 +216,21 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
     },
     pollRequest(world, { agent }, ctx) {
       countRequest(world, PULL, ctx.now)
-      if (world.controllerDown) return
+      if (world.controllerDown) {
+        ctx.recordPart(reconcile.pollLost, agent)
+        return
+      }
       ctx.recordPart(messages.answer)
       const { revision, workers } = world.desired
-      transmit(world, PULL, agent, false, { type: 'pollResponse', agent, revision, desiredWorkers: workers }, ctx)
+      if (!transmit(world, PULL, agent, false, { type: 'pollResponse', agent, revision, desiredWorkers: workers }, ctx))
+        ctx.recordPart(reconcile.pollLost, agent)
     },
     pollResponse(world, { agent, desiredWorkers, revision }, ctx) {
-      if (isTracked(world, PULL, agent, revision, ctx)) {
-        const result = world.fleets[PULL]!.workers[agent] === desiredWorkers ? reconcile.same : reconcile.differs
-        trackDelivery(world, [reconcile.heard, result], 'reached the last agent when it polled', ctx)
-      }
+      const result = world.fleets[PULL]!.workers[agent] === desiredWorkers ? reconcile.pollSame : reconcile.pollDiffers
+      ctx.recordPart(reconcile.polled, agent)
+      ctx.recordPart(result, agent)
+      if (isTracked(world, PULL, agent, revision, ctx))
+        trackDelivery(world, [reconcile.polled, result], 'reached the last agent when it polled', ctx)
       reconcileAgent(world, PULL, agent, desiredWorkers, true, ctx)
     },
     resync(world, event, ctx) {

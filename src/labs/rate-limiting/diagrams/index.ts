@@ -113,7 +113,19 @@ function listOtherBranches(settings: LimiterParams): readonly string[] {
 }
 
 export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
-  { key: 'bucket', tab: 'Token bucket', highlight: bucketHighlight, omits: bucketOmits },
-  { key: 'gates', tab: 'Multi-tier limits', highlight: gatesHighlight, omits: gatesOmits },
+  {
+    key: 'bucket',
+    tab: 'Token bucket',
+    highlight: bucketHighlight,
+    omits: bucketOmits,
+    isUnlogged: ({ focus }) => focus !== 'tokenBucket',
+  },
+  {
+    key: 'gates',
+    tab: 'Multi-tier limits',
+    highlight: gatesHighlight,
+    omits: gatesOmits,
+    isUnlogged: ({ focus }) => focus !== 'gates',
+  },
   { key: 'algorithm', tab: 'Selected limiter', highlight: algorithmHighlight, unselected: listOtherBranches },
 ]

@@ -6,7 +6,7 @@ import { flattenQueues } from '../../../engines/scheduling/queue.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
 import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig, totalDropped } from '../model/world.ts'
 import { classLabels, type params, type ShaperParams, usesFqCodel } from '../params.ts'
-import { modemDelay, routerDelay } from '../probes.ts'
+import { drainTime, modemDelay } from '../probes.ts'
 import { partRegistry } from './parts.ts'
 
 function population(machine: 'htb' | 'fq' | 'codel', members: readonly string[]): Highlight {
@@ -29,7 +29,7 @@ function packetHighlight(world: ShaperWorld, values: ShaperParams, now: Millis):
     line: rate(linkBytes),
     drop: formatCount(totalDropped(world), 'packets'),
   }
-  const queues = { queue: formatDuration(routerDelay(world, values)), modem: formatDuration(modemDelay(world, values)) }
+  const queues = { queue: formatDuration(drainTime(world, values)), modem: formatDuration(modemDelay(world, values)) }
   const tokens = router.shaper && { bucket: `${formatNumber(Math.round(tokensOf(router.shaper, now)))} bytes` }
   return { current: [], notes: { ...rates, ...queues, ...tokens } }
 }

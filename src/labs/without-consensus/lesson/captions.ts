@@ -32,6 +32,8 @@ const HEAVY_LOSS = 0.25
 /** Summarizes the results, and says why the replicas of a sale are stale. */
 export function caption(run: ShopRunState): Caption {
   const { tone, text } = describeResults(run)
+  if (run.params.loss > 0 && (run.params.shared === 'price' || selectedStrategy(run.params) === 'majority'))
+    return { tone, text: `${text} Message loss is not modelled for quorums, but a partition is.` }
   const cause = describeStaleness(run)
   return cause ? { tone: tone === 'fine' ? 'caution' : tone, text: `${text} ${cause}` } : { tone, text }
 }
