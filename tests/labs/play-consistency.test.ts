@@ -29,7 +29,7 @@ async function watch(id: string, set: ParamValues, seconds = 20) {
     expect(text.length, text).toBeLessThanOrEqual(MAX_CAPTION_LENGTH)
     return {
       text: text.replaceAll('**', ''),
-      picture: lab.views[0]!.read(...state),
+      picture: lab.views![0]!.read(...state),
       notes: diagram.highlight(...state).notes ?? {},
       probes: Object.fromEntries(Object.entries(lab.probes).map(([key, { read }]) => [key, read(...state)])),
       count: (part: string) => counts[lab.partRegistry.names.indexOf(part)]!,
@@ -56,7 +56,7 @@ const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp
   ['without-consensus', { way: 'majority', loss: 0.5 }, /loss is not modelled for quorums/],
 ]
 
-test.each(captions)('%s with %o explains %s', async (id, set, shown, never = undefined) => {
+test.each(captions)('%s with %o explains %s', async (id, set, shown, never?: RegExp) => {
   const texts = [...new Set((await watch(id, set)).map(({ text }) => text))].join('\n')
   expect(texts).toMatch(shown)
   if (never) expect(texts).not.toMatch(never)
