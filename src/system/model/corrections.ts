@@ -66,4 +66,10 @@ export const corrections: readonly Correction<Params>[] = [
       'The max-wait policy now rejects a request as soon as it has waited too long, even if no worker is free.',
     affects: (run) => uses(run, /\.loadShedding\.target$/),
   },
+  {
+    semantics: 4,
+    description: 'Fixes are now also judged in a longer incident, on a normal day and under opposite faults.',
+    // Only verdicts on changes differ. Every run replays as before.
+    affects: () => false,
+  },
 ]
