@@ -20,7 +20,7 @@ export function TrackedMarker({ noun }: { readonly noun: string }) {
         <p className="tracked-marker" data-at={stop.object} data-outcome={stop.outcome}>
           {stop.outcome ? <ToneShape tone={stop.outcome} /> : <i className="tracked-dot" />}
           <span>
-            <b>Your {noun}:</b> {stop.text}
+            <b>Your {noun}</b> {stop.text}
           </span>
         </p>
       )}
