@@ -53,9 +53,10 @@ export function FittedCharts({ lab, charts }: { readonly lab: AnyLab; readonly c
   const [width, height] = useSize(area)
   const keys = charts.map(({ key }) => key).join()
   const only = useMemo(() => keys.split(','), [keys])
+  const gauges = useDisplayedRun(({ frame }) => frame?.readings.levels)
   return (
     <section ref={area} className="chart-area chart-fitted" aria-label={charts.length > 1 ? 'Charts' : 'Main chart'}>
-      {width > 0 && <LiveCharts lab={lab} only={only} width={width} height={height} />}
+      {width > 0 && <LiveCharts lab={lab} only={only} width={width} height={height} gauges={gauges} />}
     </section>
   )
 }
