@@ -2,6 +2,7 @@ import { ChevronRight, ChevronUp } from 'lucide-react'
 import { useContext, useRef, useState } from 'react'
 import { findTabDiagram, type ViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { PLAY } from '../../../contract/play.ts'
 import { useSize } from '../../../view/use-width.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/session/displayed-run.ts'
@@ -16,6 +17,16 @@ const PICTURE_WIDTH = 840
 const MAX_PICTURE_SCALE = 1.5
 const SCENE_SHARE = 0.54
 const NATURAL_SCENE_HEIGHT = 220
+
+/** The least height at which a picture is complete in the compact form that lessons use. */
+const COMPACT_HEIGHT = 140
+
+/** Prefers the compact picture to none where a tall diagram leaves only `room` pixels. */
+function choosePicture({ layout }: AnyLab, room: number): { systemHeight: number; isCompact: boolean } {
+  const usual = layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
+  const isCompact = room < usual && room >= COMPACT_HEIGHT
+  return { systemHeight: isCompact ? Math.floor(room) : usual, isCompact }
+}
 
 interface OverviewProps {
   readonly lab: AnyLab
@@ -36,7 +47,8 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const [override, setOverride] = useState<boolean>()
   const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params))
   const isRunB = useContext(DisplayedRunContext) !== useSession
-  const { systemHeight = DEFAULT_SYSTEM_HEIGHT } = lab.layout
+  const isPlay = useSession(({ preset }) => preset === PLAY)
+  const { systemHeight, isCompact } = choosePicture(lab, isPlay && !natural ? height - needed.min : Infinity)
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const open = hasSystemView && (override ?? (natural || height >= systemHeight + needed.min))
   const spare = natural ? 0 : Math.max(0, height - systemHeight - needed.preferred)
@@ -60,7 +72,7 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
           {open && (
             // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
             <div className="view-pane" tabIndex={0} style={pictureStyle}>
-              <LabView lab={lab} view={tab.key} maps={maps} />
+              <LabView lab={lab} view={tab.key} maps={maps} compact={isCompact} />
             </div>
           )}
           {!isRunB && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
