@@ -5,17 +5,20 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 import { setSecondRunParam, useComparison } from '../../state/run/compare.ts'
 import { play } from '../../state/run/playback.ts'
 import { restartWithSettings, setParams, triggerAction } from '../../state/run/run.ts'
+import { useSelectedTab } from '../../state/run/use-view-tab.ts'
 import { useSession } from '../../state/session/session.ts'
 import { useSettings } from './use-settings.ts'
 
 /** Says that the lab's mechanism is off, with a button that turns it on. */
 export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
+  const tab = useSelectedTab(lab)
   const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
   const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
   // A user's design takes the place of the mechanism.
   const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
-  if (!off) return null
+  // Other views need their whole height, and have their own notice when they are inactive.
+  if (!off || tab.kind !== 'overview') return null
   const set = off.set as ParamValues
   const turnOn = (): void => {
     if (off.act) void triggerAction(off.act).then(play)
