@@ -59,7 +59,11 @@ export async function createUser({ send }: WebDriverSession): Promise<BrowserUse
 async function centreOf(name: string): Promise<readonly [number, number]> {
   for (let attempt = 0; attempt < 300; attempt += 1) {
     for (const element of document.querySelectorAll<HTMLElement>('button, a, [role="tab"], [role="switch"]')) {
-      if (element.matches(':disabled, a[aria-current]') || !(element.ariaLabel ?? element.textContent).trim().startsWith(name)) continue
+      if (
+        element.matches(':disabled, a[aria-current]') ||
+        !(element.ariaLabel ?? element.textContent).trim().startsWith(name)
+      )
+        continue
       element.scrollIntoView({ block: 'nearest' })
       const { left, top, width, height } = element.getBoundingClientRect()
       const x = left + width / 2

@@ -31,9 +31,7 @@ export function acceptsValue(
   if (name === SPEC) return isGraded
   if (Object.hasOwn(starter, name) && value === starter[name]) return true
   const { params } = isGraded ? edited : labOf(base, challenge.fixed as ParamValues)
-  return (
-    Object.hasOwn(params, name) && !(name in challenge.fixed) && validValue(params[name], value) !== undefined
-  )
+  return Object.hasOwn(params, name) && !(name in challenge.fixed) && validValue(params[name], value) !== undefined
 }
 
 /** Turns all settings of a run into an answer: those of the controls, and any other that differs from the challenge's. */

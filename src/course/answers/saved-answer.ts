@@ -10,7 +10,8 @@ import { TASK_WORK_VERSION } from './task-work.ts'
 /** Reads stored values as an answer. Code of any length is kept, so that the editor can say if it is too long to run. */
 export function readSavedValues(lab: AnyLab, task: CourseTask, values: TaskAnswer): ReadAnswer {
   // Early releases stored all settings of the run that solved a challenge.
-  if (task.kind === 'challenge') return { answer: { ...toChallengeAnswer(lab, task, values), ...pickChangedFacts(lab, task, values) }, problems: [] }
+  if (task.kind === 'challenge')
+    return { answer: { ...toChallengeAnswer(lab, task, values), ...pickChangedFacts(lab, task, values) }, problems: [] }
   const code = task.kind === 'code' ? values[DESIGN] : undefined
   return typeof code === 'string' ? { answer: { [DESIGN]: code }, problems: [] } : validateAnswer(lab, task, values)
 }

@@ -10,5 +10,7 @@ test('a tracked request is followed through its own retries', () => {
 
 test('the caption tells errors from a retry storm', () => {
   expect(watchPlay(lab, { errors: 0.9, late: 'none' })(4).caption.text).toContain('returns errors')
-  expect(watchPlay(lab, { arrivalRate: 140, room: 600 }, { at: 0, do: 'pause' })(8).caption.text).toContain('Only the retries')
+  expect(watchPlay(lab, { arrivalRate: 140, room: 600 }, { at: 0, do: 'pause' })(8).caption.text).toContain(
+    'Only the retries',
+  )
 })
