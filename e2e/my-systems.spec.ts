@@ -27,6 +27,10 @@ test('a system survives examples, Reload and Back, and can be renamed, duplicate
   await expect(editor(page)).toContainText('rate: 38')
   await editor(page).press('ControlOrMeta+End')
   await page.keyboard.type('oops')
+  // The address follows the edit after a delay, which can end during the reload.
+  await page.evaluate(() =>
+    addEventListener('beforeunload', () => setTimeout(() => history.replaceState(history.state, '', '#/system'))),
+  )
   await page.reload()
   await expect(editor(page)).toContainText(/rate: 38.*oops/)
 

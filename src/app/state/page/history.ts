@@ -66,6 +66,15 @@ export function getHistoryEntryId(): string {
   return named
 }
 
+/** Chromium drops the entry's state if the URL is replaced while a reload is under way. Call this once, at the start. */
+export function keepEntryAcrossReloads(): void {
+  const key = toScopedKey('setpoint.entry')
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  if (visit?.type === 'reload' && history.state === null)
+    history.replaceState(tryParseJson(readStoredText(key, tab) ?? 'null'), '')
+  addEventListener('pagehide', () => storeText(key, JSON.stringify(history.state), tab))
+}
+
 /** Returns the run saved for a history entry. */
 export const getSavedRun = (entryId: string): SavedRun | undefined => loadSavedRuns()[entryId]
 

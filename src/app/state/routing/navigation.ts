@@ -16,6 +16,7 @@ import {
   getHistoryEntryId,
   getSavedRun,
   getUndoHistory,
+  keepEntryAcrossReloads,
   parseSavedRun,
   persistCurrentRun,
   type SavedRun,
@@ -64,6 +65,7 @@ let shownEntryId: string | undefined
 
 /** Shows the page for the URL now and on every change. Going back restores that history entry's run. */
 export function startRouter(): void {
+  keepEntryAcrossReloads()
   shownEntryId = getHistoryEntryId()
   void showCurrentRoute()
   persistCurrentRun()
