@@ -20,6 +20,7 @@ const losses: Readonly<Record<string, readonly [lines: RegExp, notice: RegExp]>>
   'distributed-lock kubernetes': [/RenewDeadline|RetryPeriod/, /rounded/],
   'distributed-lock leaderElection': [/renewDeadline|retryPeriod/, /rounded/],
   'backpressure envoyOverload': [/^value/, /overload_manager/],
+  'backpressure envoyAdaptive': [/interval:/, /concurrencyLimitParams, minRttCalcParams/],
   'autoscaling hpa': [/tolerance/, /rounded/],
   'autoscaling keda': [/tolerance/, /rounded/],
   'autoscaling steps': [/warmup/, /estimated_instance_warmup/],
