@@ -97,6 +97,7 @@ test.describe('on a phone', () => {
       await page.getByLabel('Selection', { exact: true }).selectOption(scope)
       if (scope === exercise.culprits[0]) await page.getByLabel('Kind of setting').selectOption(exercise.topic)
       await answer('Right')
+      if (scope === exercise.culprits[0]) await button(page, 'Charts').tap()
       await button(page, /^Next: /).tap()
     }
     await page.locator(`[data-param="${key}"]`).getByRole('textbox').fill(value)

@@ -45,8 +45,11 @@ export function compare(incident: Incident, scope: string): Comparison {
   return { before: evidence.figures(scope, incoming, 0, start), during: evidence.figures(scope, incoming, start, end) }
 }
 
+const calleeOf = (spec: SystemSpec, scope: string): string | undefined =>
+  spec.services.flatMap(outgoingOf).find(({ key }) => key === scope)?.call.to
+
 export const symptomsAt = (incident: Incident, scope: string): readonly string[] =>
-  listSymptoms(compare(incident, scope), queueNames(incident.spec).includes(scope))
+  listSymptoms(compare(incident, scope), queueNames(incident.spec).includes(scope), calleeOf(incident.spec, scope))
 
 /**
  * Whether the trigger is visible in its target's metrics. Only slowdowns and errors need checking: releases appear on

@@ -121,15 +121,17 @@ export const roundRate = (rate: number): string => `${formatNumber(Number(rate.t
 export const isSlower = ({ before, during }: Comparison): boolean =>
   during.latency >= NOTICEABLE.latency * before.latency
 
-/** Lists what went wrong at a place, as clauses about "it". */
-export function listSymptoms(comparison: Comparison, isQueue: boolean): readonly string[] {
+/** Lists what went wrong at a place, as clauses about "it". For a call, `callee` names where its requests went. */
+export function listSymptoms(comparison: Comparison, isQueue: boolean, callee = 'it'): readonly string[] {
   const { before, during } = comparison
-  const errors = `${formatPercent(during.errors)} of ${isQueue ? 'its work was lost' : 'the requests to it failed'}`
+  const failures = isQueue ? 'its deliveries were repeated, late or unsuccessful' : `the requests to ${callee} failed`
+  const errors = `${formatPercent(during.errors)} of ${failures}`
+  const latency = during.errors >= NOTICEABLE.errors ? 'the latency of successful requests' : 'its latency'
   return [
     during.errors >= before.errors + NOTICEABLE.errors && errors,
     during.ready < before.ready && `its ready replicas fell from ${before.ready} to ${during.ready}`,
     during.restarts > 0 && `its replicas were restarted ${during.restarts === 1 ? 'once' : `${during.restarts} times`}`,
-    isSlower(comparison) && `its latency rose from ${roundTime(before.latency)} to ${roundTime(during.latency)}`,
+    isSlower(comparison) && `${latency} rose from ${roundTime(before.latency)} to ${roundTime(during.latency)}`,
     during.queue >= 2 * before.queue + NOTICEABLE.queue &&
       `its ${isQueue ? 'backlog' : 'queue'} grew to ${during.queue}`,
   ].filter((clause) => clause !== false)

@@ -126,6 +126,7 @@ describe('a place', () => {
       false,
       /^web was affected\. .*From 5 s to 25 s, \d+% of the requests to it failed.*waiting for calls/,
     ],
+    ['origin', 'web.calls.orders', false, /25 s, its latency rose/],
     ['origin', 'traffic', false, /request rate was/],
     ['origin', 'nowhere', false, /no part named “nowhere”/],
     ['culprit', 'orders', true, /setting of orders/],
@@ -134,6 +135,16 @@ describe('a place', () => {
     ['culprit', 'web', false, /continues/],
   ] as const)('as the %s, %s is right: %s', async (question, scope, isRight, text) => {
     expect(await judgePlace(system, drill, question, scope)).toEqual({ isRight, text: expect.stringMatching(text) })
+  })
+
+  test('that is a failing call names its callee, and says that its latency counts only successes', async () => {
+    const spec = `traffic: { to: web, rate: 20 }
+services:
+  web: { workers: 100, calls: { db: { timeout: 300ms } } }
+  db: { workers: 100, serviceTime: 60ms }
+faults: [{ at: 5s, for: 20s, service: db, slow: 5 }]`
+    const { text } = await judgePlace(system, { ...drill, spec }, 'origin', 'web.calls.db')
+    expect(text).toMatch(/requests to db failed and the latency of successful requests rose/)
   })
 
   test('needs the right kind of setting too', async () => {

@@ -13,7 +13,7 @@ export interface DrillProps {
 const steps: Readonly<Record<DrillStep, { readonly title: string; readonly text: string }>> = {
   origin: {
     title: 'Where did the trouble start?',
-    text: 'Compare the alert with the time before it. Select the service, call or clients that changed first.',
+    text: 'Compare the alert with the time before it. Select the service, queue, call or clients that changed first.',
   },
   culprit: {
     title: 'What made it an outage?',

@@ -94,7 +94,8 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
   const { keep, isEdit } = useSavedDrill(state, readRunningText, (saved) => {
     const next = findStep(saved)
     const text = (next !== 'debrief' && saved.answer.fix) || exercise.spec
-    job.cancel()
+    // A check of the fix continues, because it restarts by itself if the text has changed.
+    if (step !== 'fix' || next !== 'fix') job.cancel()
     setState({ ...saved, step: next, hints: next === step ? hints : 0, verdict: undefined })
     if (next !== 'debrief' && text !== readRunningText()) show(text)
   })

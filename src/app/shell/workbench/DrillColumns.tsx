@@ -69,7 +69,7 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
             {actions}
           </>
         ) : (
-          <DrillSheet settings={work} charts={<DrillCharts lab={lab} />} actions={actions} />
+          <DrillSheet isFixing={isFixing} settings={work} charts={<DrillCharts lab={lab} />} actions={actions} />
         )}
       </div>
     )

@@ -40,10 +40,7 @@ const section: SectionOf<CacheSettings> = {
     coalesce: flag(
       'Coalesce misses',
       'Each calling replica makes one call per key at a time. Other misses share its result.',
-      {
-        advanced: true,
-        realKey: 'singleflight',
-      },
+      { realKey: 'singleflight' },
     ),
     timeout: duration(
       'Lookup timeout',
