@@ -174,7 +174,7 @@ const libraryImporters = {
   minisearch: '^src/app/features/search/',
   diff: '^src/app/ui/diff-lines[.]ts$',
   fflate: '^src/(scenario/sharing/packing[.]ts|cli/sim-submissions[.]ts|tooling/site[.]mjs)$',
-  'lucide-react': '^src/app/',
+  'lucide-react': '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',
   valibot: '^src/((api|app|base|course/(answers|submissions)|scenario)/|system/drills/link[.]ts$)',

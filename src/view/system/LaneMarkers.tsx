@@ -28,7 +28,7 @@ interface MarkerProps extends Pick<LaneMarkersProps, 'points'> {
   readonly isMoving: boolean
 }
 
-function Marker({ isMoving, marker: { at, duration, retry, tone }, points }: MarkerProps) {
+function Marker({ isMoving, marker: { at, content, duration, retry, tone }, points }: MarkerProps) {
   const element = useRef<HTMLElement>(null)
   const animation = useRef<Animation>(undefined)
   const crossing = duration ?? STREAM_PERIOD
@@ -52,7 +52,7 @@ function Marker({ isMoving, marker: { at, duration, retry, tone }, points }: Mar
   })
   return (
     <i ref={element} className="sign" data-retry={retry || undefined}>
-      {tone && <ToneShape tone={tone} />}
+      {content ?? (tone && <ToneShape tone={tone} />)}
     </i>
   )
 }

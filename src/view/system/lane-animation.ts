@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { Millis } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
 
@@ -14,6 +15,8 @@ export interface LaneMarker {
   readonly duration?: Millis | undefined
   /** Stays in place until the next frame, for a message whose speed is unknown. */
   readonly isHeld?: boolean
+  /** A `Chip` that replaces the dot. */
+  readonly content?: ReactNode
 }
 
 /** Wall-clock milliseconds that a marker takes to cross the view. */

@@ -1,0 +1,54 @@
+import type { Millis } from '../../base/units.ts'
+import { LaneMarkers, type Point } from '../system/LaneMarkers.tsx'
+import type { LaneMarker } from '../system/lane-animation.ts'
+import { useReducedMotion } from '../system/use-reduced-motion.ts'
+import { between } from './geometry.ts'
+import './network.css'
+
+/** The shortest wall-clock time in which the eye can follow a message. */
+const MIN_CROSSING: Millis = 400
+const MAX_MESSAGES = 60
+
+/** A simulated message between two points. Times are virtual. */
+export interface Message extends Pick<LaneMarker, 'key' | 'tone' | 'retry' | 'content'> {
+  readonly from: Point
+  readonly to: Point
+  readonly sentAt: Millis
+  readonly arrivesAt?: Millis | undefined
+  /** The number of messages that led to this one: 1 for a response. It waits for any that are drawn slower than they were. */
+  readonly hop?: number | undefined
+  /** Stops halfway and turns into a cross. */
+  readonly isLost?: boolean | undefined
+}
+
+interface MessagesProps {
+  /** Include those of the last second of playback, because a fast message is drawn for longer than it took. */
+  readonly messages: readonly Message[]
+  readonly now: Millis
+  readonly speed: number
+}
+
+/** Draws messages in flight, placed by virtual time. With reduced motion, each rests near its receiver. */
+export function Messages({ messages, now, speed }: MessagesProps) {
+  const isStill = useReducedMotion()
+  const flights = messages.flatMap(({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, ...look }) => {
+    const actual = (arrivesAt - sentAt) / speed
+    const duration = Math.max(MIN_CROSSING, actual)
+    const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
+    if (at < (isStill ? 0 : -0.4) || at >= (isLost ? 1.5 : 1)) return []
+    const end = isLost ? between(from, to) : to
+    const share = isLost ? 0.5 : 1
+    const marker: LaneMarker =
+      at >= share
+        ? { key: look.key, at: 0.99, duration, tone: 'failed', isHeld: true }
+        : { ...look, at: isStill ? 0.7 : at / share, duration: duration * share }
+    return [{ marker, points: [from, end] }]
+  })
+  return (
+    <div className="scene-messages" aria-hidden>
+      {flights.slice(0, MAX_MESSAGES).map(({ marker, points }) => (
+        <LaneMarkers key={marker.key} markers={[marker]} points={points} />
+      ))}
+    </div>
+  )
+}
