@@ -5,6 +5,9 @@ import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { ACK, type FleetWorld, PUSH } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
 
+const POLL_EDGES = ['polled', 'pollLost', 'pollSame', 'pollDiffers']
+const WATCH_EDGES = ['heard', 'passed', 'same', 'differs']
+
 const states = ['listing', 'watching', 'disconnected']
 const statesOf = ({ stream }: FleetWorld) => Array.from(stream, (state) => states[state]!)
 
@@ -40,8 +43,8 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
         timer: resyncEvery > 0 ? `every ${formatDuration(resyncEvery)}` : 'off',
       },
     }),
-    unselected: ({ way }) =>
-      way === 'watch' ? ['polled', 'pollLost', 'pollSame', 'pollDiffers'] : ['heard', 'passed', 'same', 'differs'],
+    unselected: ({ way }) => (way === 'watch' ? POLL_EDGES : WATCH_EDGES),
+    reserves: [...POLL_EDGES, ...WATCH_EDGES],
   },
   { key: 'watch', tab: 'Watch', highlight: (world) => countByState(states, statesOf(world)) },
   { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }) },
