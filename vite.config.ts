@@ -151,6 +151,8 @@ export default defineConfig({
   build: {
     target: 'es2023',
     sourcemap: true,
+    // An inlined font would be downloaded with the first stylesheet, also where no text needs it.
+    assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
     // Mermaid is large and lazy-loaded; `src/tooling/size.mjs` enforces the budget of the first picture.
     chunkSizeWarningLimit: 2500,
   },

@@ -9,24 +9,33 @@ try {
 const dark = theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
 document.documentElement.dataset.theme = dark ? 'dark' : 'light'
 
-// Request everything that this address needs for its first picture at once. The build writes the list.
 const { files = [], pages = {} } = JSON.parse(document.getElementById('first-files')?.textContent ?? '{}')
-const [, lab, rest] = /^#?\/?([^/?]*)(.*)/.exec(location.hash)
-const isPlay = /^\/play(\?|$)/.test(rest) && !/[?&]lesson=/.test(rest)
-const page = isPlay ? `${lab}/play` : lab
-if (Object.hasOwn(pages, page)) {
+const requested = new Set()
+
+/** Requests everything that the address needs for its first picture at once. The build writes the list. */
+function requestFirstFiles(extension = '') {
+  const [, lab, rest] = /^#?\/?([^/?]*)(.*)/.exec(location.hash)
+  const isLesson = rest === '' || /[?&]lesson=/.test(rest)
+  const isPlay = /^\/play(\?|$)/.test(rest) && !isLesson
+  const page = isPlay ? `${lab}/play` : lab
+  if (!Object.hasOwn(pages, page)) return undefined
   const needed = pages[page].map((index) => files[index])
-  for (const href of needed) {
+  for (const href of needed.filter((file) => file.endsWith(extension) && !requested.has(file))) {
+    requested.add(href)
     const kind = href.endsWith('.js')
       ? { rel: 'modulepreload' }
       : { rel: 'preload', as: href.endsWith('.css') ? 'style' : 'fetch' }
     document.head.append(Object.assign(document.createElement('link'), kind, { href, crossOrigin: '' }))
   }
-  if (lab) document.documentElement.dataset.frame = 'columns'
-  // Other downloads wait for the picture of Play, a lesson or the home page, unless they come from the offline cache.
-  if ((isPlay || rest === '' || /[?&]lesson=/.test(rest)) && !navigator.serviceWorker?.controller)
-    document.documentElement.dataset.pictureFirst = needed.find((href) => href.endsWith('.json')) ?? ''
+  return { lab, needed, hasPicture: isPlay || isLesson }
 }
+
+const first = requestFirstFiles()
+if (first?.lab) document.documentElement.dataset.frame = 'columns'
+// Other downloads wait for the picture of Play, a lesson or the home page, unless they come from the offline cache.
+if (first?.hasPicture && !navigator.serviceWorker?.controller)
+  document.documentElement.dataset.pictureFirst = first.needed.find((href) => href.endsWith('.json')) ?? ''
+addEventListener('hashchange', () => requestFirstFiles('.js'))
 
 // A cached page may refer to scripts that no longer exist. Show an error instead of waiting forever.
 addEventListener(

@@ -4,6 +4,8 @@ import { BUILDER_ROOTS, LAB_ROOT } from './chunks.mjs'
 /** The ID of the element in `index.html` that holds the list. */
 const ELEMENT_ID = 'first-files'
 const ELEMENT = new RegExp(`(?<=id="${ELEMENT_ID}">)[^<]*`)
+/** The list covers the imports of a lab's chunks, so the scripts that load them need no copy of it. */
+const LAB_CHUNK = /\/(lab|View)-/
 const STAGE_ROOTS = ['app/shell/workbench/Workbench.tsx', 'worker/entry.ts']
 const LESSON_ROOTS = [...STAGE_ROOTS, 'app/shell/workbench/StepColumns.tsx', 'app/state/lesson/lesson-route.ts']
 const PLAY_ROOTS = [...STAGE_ROOTS, 'app/diagram/Diagram.tsx']
@@ -30,6 +32,9 @@ export function firstFiles() {
   return {
     name: 'setpoint:first-files',
     apply: 'build',
+    config: () => ({
+      build: { modulePreload: { resolveDependencies: (file, scripts) => (LAB_CHUNK.test(file) ? [] : scripts) } },
+    }),
     buildStart() {
       const args = ['--import', './src/tooling/source-hook.mjs', 'src/tooling/diagrams-first.ts']
       const drawings = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8', maxBuffer: Infinity }))
