@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { parseGoal } from '../contract/condition.ts'
-import { labOf, specDifferences } from '../contract/derive.ts'
+import { labOf, needsOf, specDifferences } from '../contract/derive.ts'
 import { DESIGN, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
@@ -87,7 +87,7 @@ export function* resolveRequest(
   const { imported = {}, design: written, acts = [], goals = [], endsAtStart } = overrides
   const { scenario } = shared
   const named = listed.derive ? labOf(listed, scenario.params) : listed
-  const design = written === undefined ? {} : { ...named.designSlot?.selectedBy(written).needs, [DESIGN]: written }
+  const design = written === undefined ? {} : { ...needsOf(named, written), [DESIGN]: written }
   const settings = { ...imported, ...readSettings(overrides.set, named, { ...scenario.params, ...imported }, notation) }
   const params = { ...scenario.params, ...design, ...settings }
   const lab = resolveLab(named, params, settings)
@@ -167,8 +167,8 @@ function resolveVersus(
 }
 
 /** Returns the warnings and notes that explain how a design runs. */
-const describeDesign = ({ designSlot }: AnyLab, text: string): readonly string[] =>
-  (text === '' ? [] : (designSlot?.review(text).diagnostics ?? [])).map(
+const describeDesign = ({ designSlot, project }: AnyLab, text: string): readonly string[] =>
+  (text === '' || project?.isRunning ? [] : (designSlot?.review(text).diagnostics ?? [])).map(
     ({ line, message, severity }) =>
       `Line ${line} of the design${severity === 'note' ? ':' : ' is ignored.'} ${message}`,
   )

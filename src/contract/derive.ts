@@ -1,7 +1,7 @@
 import { withLazy } from '../base/lazy.ts'
-import { designOf } from './design/design-slot.ts'
+import { DESIGN, designOf } from './design/design-slot.ts'
 import type { AnyLab, Derivation, SpecDiagnostic } from './lab.ts'
-import { defaults, MAX_SPEC_LENGTH, type ParamValues, type SpecParam } from './param.ts'
+import { defaults, isCode, MAX_SPEC_LENGTH, type ParamValues, type SpecParam } from './param.ts'
 
 /** The name of the parameter that holds the text from which a lab is derived. */
 export const SPEC = 'spec'
@@ -116,12 +116,21 @@ export function completeParams(lab: AnyLab, params: ParamValues): ParamValues {
   return { ...declared, ...Object.fromEntries(known) }
 }
 
+/** Whether a user's diagram or class is installed in this lab. */
+export const runsDesign = (lab: AnyLab): boolean => lab.main === DESIGN || lab.project?.isRunning === true
+
+/** Returns the settings that are fixed while this diagram or class runs. */
+export const needsOf = (lab: AnyLab, design: string): ParamValues =>
+  (lab.project && isCode(design) ? lab.project : lab.designSlot?.selectedBy(design))?.needs ?? {}
+
 /**
  * Returns the lab that runs these parameters: the one derived from their specification, or the one with their design
  * installed. `lab` may itself be such a variant. Without a valid specification, the result is `lab`.
  */
 export function labOf(lab: AnyLab, params: ParamValues): AnyLab {
-  if (!lab.derive) return lab.designSlot?.install(designOf(params)) ?? lab
+  const design = designOf(params)
+  if (lab.project && isCode(design)) return lab.project.install(design)
+  if (!lab.derive) return lab.designSlot?.install(design) ?? lab.project?.install('') ?? lab
   const text = params[SPEC]
   return typeof text !== 'string' || text === specOfLab(lab) ? lab : (lab.derive(text).lab ?? lab)
 }

@@ -4,6 +4,7 @@ import type { Model } from '../sim/model.ts'
 import type { Challenge } from './challenge.ts'
 import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
+import type { ProjectSlot } from './design/code-slot.ts'
 import type { DesignSlot } from './design/design-slot.ts'
 import type { Exporter, Importer, Invariant, PlannedAct, Preset, Search, Warning } from './lesson.ts'
 import type { OutcomeCurve, SweepMap } from './map.ts'
@@ -251,6 +252,8 @@ export interface Lab<
   readonly curves?: readonly OutcomeCurve<P>[]
   /** Lets a user's state machine replace the lab's mechanism. */
   readonly designSlot?: DesignSlot<AnyLab>
+  /** Lets a user's class make the lab's decisions. */
+  readonly project?: ProjectSlot<AnyLab>
   /** Returns the lab that a specification describes. Never throws. `defineDerivedLab` provides it. */
   readonly derive?: (text: string) => Derivation
   /** Derived labs only: the acts that the specification schedules, sorted by time. */

@@ -14,9 +14,9 @@ import { isCode, type Params, type ParamValues } from '../contract/param.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
 import { type CauseDeclaration, findMainCause } from './causes.ts'
+import { CODE_STREAM, restoreProgram, saveProgram } from './code/instance.ts'
 import { createCodeSlot } from './code/loader.ts'
 import type { ProgramImage } from './code/program.ts'
-import { CODE_STREAM, restoreProgram, saveProgram } from './code/run.ts'
 import { DECISION_EVENT, type Design } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
 import {
@@ -27,7 +27,9 @@ import {
   referenceComparison,
   toPortableMermaid,
 } from './drawing.ts'
-import { type DesignDriver, type DesignTimer, type HasDesignSlot, memoizeByText } from './driver.ts'
+import type { DesignDriver, DesignTimer, HasDesignSlot } from './driver.ts'
+import { withoutControls } from './hidden-controls.ts'
+import { memoizeByText } from './memoize.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
 import { createPresenters } from './presenters.ts'
 
@@ -219,11 +221,6 @@ function invariantsOf({ invariants }: AnyLab, { unchecked }: AnyDesignSlot): Any
     ...invariants.map((invariant) => (unchecked.includes(invariant.key) ? { ...invariant, ...off } : invariant)),
   ]
 }
-
-const withoutControls = (params: Params, names: readonly string[]): Params => ({
-  ...params,
-  ...Object.fromEntries(names.map((name) => [name, { ...params[name]!, shownWhen: () => false }])),
-})
 
 function labelReference(
   { keepsReference, replaces }: AnyDesignSlot,

@@ -5,7 +5,8 @@ import type { SimContext } from '../sim/model.ts'
 import { type Blame, describeLoop } from './causes.ts'
 import type { CodeBinding, EventDetail } from './code/binding.ts'
 import { readCode } from './code/diagram.ts'
-import { CODE_STREAM, CodeDispatch, type CodeRunState } from './code/run.ts'
+import { type CodeRunState, createCodeRun } from './code/instance.ts'
+import { CodeDispatch } from './code/run.ts'
 import {
   DECISION_EVENT,
   DESIGN_LIMITS,
@@ -26,6 +27,7 @@ import {
   getNextTimeout,
   startInstance,
 } from './interpreter.ts'
+import { memoizeByText } from './memoize.ts'
 import { type ParsedDesign, parseDesign } from './parser.ts'
 import { createScope } from './scope.ts'
 
@@ -75,19 +77,6 @@ export interface DesignAdapter<World, Values> extends DesignVocabulary<World, Va
   entered?(context: EvalContext<World, Values>, state: DesignState): void
   /** Set if a TypeScript class can take the place of a diagram. */
   readonly code?: CodeBinding<World, Values>
-}
-
-/** Memoizes a function for the last 32 source texts, because a run looks up its design on every event. */
-export function memoizeByText<T>(make: (text: string) => T): (text: string) => T {
-  const cache = new Map<string, T>()
-  return (text) => {
-    const found = cache.get(text)
-    if (found !== undefined) return found
-    if (cache.size >= 32) cache.delete(cache.keys().next().value!)
-    const result = make(text)
-    cache.set(text, result)
-    return result
-  }
 }
 
 /** Increments a design counter. Does nothing if no design is running. */
@@ -274,10 +263,7 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       latest: { decision: this.#defaultDecision, state: this.read(text).design!.initial, arrow: -1, branch: -1 },
       blamed: [],
     }
-    if (isCode(text)) {
-      const seed = (ctx as SimContext<Values, unknown>).random[CODE_STREAM]!.bits() | 0
-      world.designSlot.code = { source: text, seed, configs: {}, memory: {}, failure: '' }
-    }
+    if (isCode(text)) world.designSlot.code = createCodeRun(text, ctx)
     for (let member = 0; member < (this.adapter.members?.(ctx.params) ?? 1); member += 1) {
       world.designSlot.instances.push(createInstance(this.getDesign(world), ctx.now))
       const execution = new LabExecution(this, world, ctx, member)

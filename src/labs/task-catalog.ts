@@ -2,7 +2,7 @@ import type { CodingTask } from '../course/model/coding-task.ts'
 import { addFurtherRuns } from '../course/model/further-requirements.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
 
-/** The labs of the course's exercises. Only they have `lesson/tasks.ts` and `lesson/coding.ts`. */
+/** The labs of the course's exercises. Only they have `lesson/tasks.ts`. */
 const EXERCISES: readonly string[] = [
   'circuit-breaker',
   'rate-limiting',
@@ -13,13 +13,16 @@ const EXERCISES: readonly string[] = [
   'health-checks',
 ]
 
+/** The labs that end with a project. Like the exercises, they have `lesson/coding.ts`. */
+const PROJECTS: readonly string[] = []
+
 /** Loads a lab's numbered tasks. */
 export const loadTasks = async (id: string): Promise<readonly CourseTask[]> =>
   EXERCISES.includes(id) ? (await import(`./${id}/lesson/tasks.ts`)).tasks : []
 
-/** Loads the task in which the learner writes an exercise's mechanism. */
+/** Loads the task in which the learner writes a lab's mechanism. */
 export const loadCodingTask = async (id: string): Promise<CodingTask | undefined> =>
-  EXERCISES.includes(id) ? (await import(`./${id}/lesson/coding.ts`)).codingTask : undefined
+  [...EXERCISES, ...PROJECTS].includes(id) ? (await import(`./${id}/lesson/coding.ts`)).codingTask : undefined
 
 /** Loads a lab's numbered tasks and its coding task. */
 export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {

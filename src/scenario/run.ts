@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
-import { labOf } from '../contract/derive.ts'
-import { DESIGN } from '../contract/design/design-slot.ts'
+import { labOf, needsOf, runsDesign } from '../contract/derive.ts'
+import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
@@ -43,14 +43,15 @@ export function simulationSetup(
   lab: AnyLab,
   scenario: Scenario,
 ): SimulationSetup<ParamValues, unknown, unknown, string> {
-  const { partRegistry, main, model, designSlot, sampleInterval, params: declared } = labOf(lab, scenario.params)
+  const active = labOf(lab, scenario.params)
+  const { partRegistry, model, sampleInterval, params: declared } = active
+  const needs = runsDesign(active) && needsOf(active, designOf(scenario.params))
   return {
     model,
     params: scenario.params,
     seed: scenario.seed,
     parts: partRegistry.names.length,
     every: sampleInterval,
-    normalizeParams: (params) =>
-      applyDependentBounds(declared, main === DESIGN ? { ...params, ...designSlot?.needs } : params),
+    normalizeParams: (params) => applyDependentBounds(declared, needs ? { ...params, ...needs } : params),
   }
 }

@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import { labOf, specOf } from '../contract/derive.ts'
+import { labOf, needsOf, specOf } from '../contract/derive.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
@@ -117,5 +117,5 @@ export function withDesign(lab: AnyLab, scenario: Scenario, design: string): Sce
     const targetArgs = before ? undefined : designSlot?.actTargets[act.do ?? '']
     return targetArgs ? { ...act, with: { ...act.with, ...targetArgs } } : act
   })
-  return withSettings({ ...scenario, acts }, { ...designSlot?.needs, [DESIGN]: design })
+  return withSettings({ ...scenario, acts }, { ...needsOf(lab, design), [DESIGN]: design })
 }

@@ -1,6 +1,6 @@
 import { parseCondition, parseGoal } from '../contract/condition.ts'
-import { labOf, SPEC, specDifferences, specOf, specOfLab } from '../contract/derive.ts'
-import { DESIGN, designOf } from '../contract/design/design-slot.ts'
+import { labOf, runsDesign, SPEC, specDifferences, specOf, specOfLab } from '../contract/derive.ts'
+import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { defaults, type ParamValue } from '../contract/param.ts'
 import { similarNames } from '../contract/similar-names.ts'
@@ -60,9 +60,10 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
   const settings = isHandWritten(raw) ? withImpliedSettings(lab, explicit, base.params) : explicit
   const { params, adjustments } = applyDependentLimits(lab, { ...base.params, ...settings })
   const activeLab = labOf(lab, params)
-  if (designOf(params) !== '' && activeLab.main !== DESIGN) {
+  if (designOf(params) !== '' && !runsDesign(activeLab)) {
     const [error] = lab.designSlot?.review(designOf(params)).diagnostics ?? []
-    report(`the design cannot run (line ${error?.line}: ${error?.message.slice(0, -1)})`)
+    const reason = error ? `line ${error.line}: ${error.message.slice(0, -1)}` : 'this lab runs only a TypeScript class'
+    report(`the design cannot run (${reason})`)
   }
   const readActs = (list: unknown): Scenario['acts'] =>
     validateActs(list, lab, report).map((act) => (isHandWritten(raw) ? withImpliedActSettings(lab, act, params) : act))

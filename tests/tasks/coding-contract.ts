@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { findCodeSlot } from '../../src/contract/design/code-slot.ts'
 import { DESIGN, designOf } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { checkTask } from '../../src/course/check/task-check.ts'
@@ -27,6 +28,8 @@ interface TestCode {
 
 const MIN_FAILED_RULES = 3
 const MAX_SKELETON_LINES = 60
+/** A project's skeleton also describes its system, and may contain given classes. */
+const MAX_PROJECT_LINES = 150
 /** How long the task's traffic runs in the test of rewinding, as a multiple of its speed. */
 const REPLAY_TIME = 20_000
 
@@ -35,20 +38,23 @@ export async function describeCodingTask(lab: AnyLab, { answers, bugs }: TestCod
   const { alternative } = answers
   const task = await loadCodingTask(lab.id)
   if (!task) throw new Error(`${lab.id} has no coding task.`)
-  await lab.designSlot?.selectedBy(alternative).code?.load()
+  await findCodeSlot(lab)?.load()
   const check = (source: string) => checkTask(lab, task, { [DESIGN]: source })
 
   describe('the coding task', () => {
     test('is complete', () => {
       expect([...checkDeclaration(lab, task)]).toEqual([])
-      expect(designOf(task.starter).split('\n').length).toBeLessThanOrEqual(MAX_SKELETON_LINES)
+      expect(designOf(task.starter).split('\n').length).toBeLessThanOrEqual(
+        lab.project ? MAX_PROJECT_LINES : MAX_SKELETON_LINES,
+      )
       expect(new Set(Object.values(bugs).map(({ rule }) => rule)).size).toBeGreaterThanOrEqual(MIN_FAILED_RULES)
     })
 
     test('runs the skeleton, which breaks a rule', () => {
       const { passed, calls, text } = check(designOf(task.starter))
       expect(passed).toBe(false)
-      expect(calls?.at(-1)?.expected, text).toBeDefined()
+      if (lab.project) expect(text).not.toMatch(/stopped the run/)
+      else expect(calls?.at(-1)?.expected, text).toBeDefined()
     })
 
     test('finds no unknown setting in any correct answer', () => {
@@ -79,7 +85,8 @@ export async function describeCodingTask(lab: AnyLab, { answers, bugs }: TestCod
         expect(task.requirements[failed]?.key, text).toBe(rule)
         expect(text).toMatch(says ?? /Expected/)
         if (!says?.source.includes('NaN')) expect(text).not.toMatch(/NaN/)
-        expect(run?.position).toEqual(calls?.at(-1)?.position)
+        if (lab.project) expect(run?.position.event).toBeGreaterThanOrEqual(calls!.at(-1)!.position.event)
+        else expect(run?.position).toEqual(calls?.at(-1)?.position)
       },
     )
 

@@ -1,5 +1,5 @@
 import { DRILL } from '../../course/answers/drill-work.ts'
-import type { Course } from '../../course/model/task-kinds.ts'
+import type { Course, LabTask } from '../../course/model/task-kinds.ts'
 import type { Assignment } from '../../course/submissions/assignment.ts'
 import { isLink } from '../../course/submissions/link-text.ts'
 import { readLink } from '../../course/submissions/links.ts'
@@ -31,7 +31,12 @@ export async function resolveAssignment(course: Course, options: CheckOptions): 
       drills: [],
     }
   }
-  const named = tasks.flatMap((name) => (namesDrill(name) ? [] : selectTasks(selectLab(course, lab), name)))
+  // A project is assigned only together with its lab, so `code` alone means the exercises' coding tasks.
+  const isNamedBy = (name: string, about: LabTask): boolean =>
+    lab !== undefined || name !== 'code' || !about.lab.project
+  const named = tasks.flatMap((name) =>
+    namesDrill(name) ? [] : selectTasks(selectLab(course, lab), name).filter((about) => isNamedBy(name, about)),
+  )
   const found = await Promise.all(challenges.map((name) => requireChallenge(lab, name)))
   const distinct = new Map(found.map((about) => [`${about.lab.id}/${about.task.key}`, about]))
   const checked = [...course.filter((about) => named.includes(about)), ...distinct.values()]

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import { isCode } from '../param.ts'
+import { isCode, type ParamValues } from '../param.ts'
 
 /** Data that crosses the sandbox's boundary. It is always copied. */
 export type CodeValue =
@@ -90,15 +90,33 @@ export interface CodeSlot {
   readonly findSyntaxError: (source: string) => Promise<CodeError | undefined>
 }
 
+/** Lets a class make a lab's decisions. Unlike a design slot, it keeps the lab's own diagrams, and runs no Mermaid. */
+export interface ProjectSlot<Lab> {
+  readonly code: CodeSlot
+  /** Settings that are fixed while the class runs. */
+  readonly needs: ParamValues
+  readonly isRunning: boolean
+  /** Returns the lab that runs this source, or the built-in mechanism if it is empty. */
+  readonly install: (source: string) => Lab
+}
+
+/** Whether a user's class makes the decisions of a run with these settings. */
+export const runsCode = (params: ParamValues): boolean => isCode(String(params['design'] ?? ''))
+
 const containsCode = (value: unknown): boolean =>
   typeof value === 'string' ? isCode(value) : typeof value === 'object' && Object.values(value ?? {}).some(containsCode)
 
 interface LabWithSlots {
   readonly designSlot?: { readonly all: () => readonly { readonly code?: CodeSlot }[] } | undefined
+  readonly project?: { readonly code: CodeSlot } | undefined
 }
+
+/** Returns what runs a class in this lab, if anything does. */
+export const findCodeSlot = ({ designSlot, project }: LabWithSlots): CodeSlot | undefined =>
+  project?.code ?? designSlot?.all().find(({ code }) => code)?.code
 
 /** Loads the sandbox if one of the labs runs code and `input`, such as a scenario or a job, contains some. */
 export async function loadSandboxFor(labs: readonly LabWithSlots[], input: unknown): Promise<void> {
-  const slot = labs.flatMap(({ designSlot }) => designSlot?.all() ?? []).find(({ code }) => code)
-  if (slot && containsCode(input)) await slot.code?.load()
+  const slot = labs.map(findCodeSlot).find(Boolean)
+  if (slot && containsCode(input)) await slot.load()
 }

@@ -189,7 +189,9 @@ const design: DesignParam = {
 export const settableParamsOf = (lab: {
   readonly params: Params
   readonly designSlot?: unknown
-}): Readonly<Record<string, Setting>> => (lab.designSlot ? { ...lab.params, [DESIGN]: design } : lab.params)
+  readonly project?: unknown
+}): Readonly<Record<string, Setting>> =>
+  lab.designSlot || lab.project ? { ...lab.params, [DESIGN]: design } : lab.params
 
 /** Returns the design source with a diagnostic's quick fix applied. */
 export const applyQuickFix = (text: string, { line, fix }: Diagnostic): string =>

@@ -28,7 +28,7 @@ export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
       kind,
     })
   const overview: ViewTab = { key: system?.key ?? 'overview', label: 'Overview', kind: 'overview' }
-  const code: readonly ViewTab[] = lab.solutions ? [{ key: CODE, label: 'Code', kind: 'code' }] : []
+  const code: readonly ViewTab[] = lab.solutions || lab.project ? [{ key: CODE, label: 'Code', kind: 'code' }] : []
   const rest = [
     ...code,
     ...leading.map(toTab('custom')),
@@ -39,7 +39,7 @@ export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
     ...maps.filter((map) => !views.some(({ key }) => key === map.key)).map(toTab('map')),
     ...curves.map(toTab('curve')),
   ].filter(({ key }) => key !== DESIGN)
-  if (!designSlot) return [overview, ...rest]
+  if (!designSlot || lab.project?.isRunning) return [overview, ...rest]
   const design: ViewTab = { key: DESIGN, label: 'Your design', kind: 'design' }
   return lab.main === DESIGN ? [design, overview, ...rest] : [overview, ...rest, design]
 }

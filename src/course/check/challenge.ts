@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Challenge } from '../../contract/challenge.ts'
 import type { Measurement } from '../../contract/condition.ts'
-import { labOf } from '../../contract/derive.ts'
+import { labOf, needsOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
@@ -54,7 +54,7 @@ export function runChallenge(
 ): ChallengeResult {
   const scenario = challengeScenario(lab, challenge, params, seed)
   const run = startRun(lab, scenario)
-  const held = Object.keys(labOf(lab, params).designSlot?.needs ?? {}).find(
+  const held = Object.keys(needsOf(lab, designOf(params))).find(
     (name) => name in challenge.fixed && run.params[name] !== scenario.params[name],
   )
   if (held && designOf(params) !== '')

@@ -43,11 +43,42 @@ export interface CodeRule<P extends Params = Params> {
   findViolation(calls: readonly CodeCall[], params: Values<P>): RuleViolation | undefined
 }
 
+/** A run after one of its events, or at its end. */
+export interface RunMoment<P extends Params, World> {
+  readonly world: World
+  readonly params: Values<P>
+  readonly now: Millis
+  /** Every call into the learner's class so far. */
+  readonly calls: readonly CodeCall[]
+  readonly isEnd: boolean
+}
+
+/** Says what has gone wrong, with the measured value and its limit. The run ends, and opens, at the first such moment. */
+export type OutcomeJudge<P extends Params, World> = (moment: RunMoment<P, World>) => string | undefined
+
+/** A test run of a project. */
+export interface OutcomeRun<P extends Params, World> {
+  /** What happens in the run. The verdict starts with it: "Backend 1 fails from 5 s on." */
+  readonly situation: string
+  readonly scenario: ScenarioRecipe<P>
+  readonly until: Millis
+  /** Called once per run, so the judge may keep state. */
+  readonly createJudge: () => OutcomeJudge<P, World>
+}
+
+/** A rule that judges what happens to the system, whichever decisions led there. */
+export interface OutcomeRule<P extends Params = Params, World = never> {
+  readonly key: string
+  readonly title: string
+  /** They rely on no later rule. */
+  readonly runs: readonly OutcomeRun<P, World>[]
+}
+
 /**
- * The learner writes a class, which runs in a design slot. An exercise exports it as `codingTask` from `lesson/coding.ts`.
- * `starter.design` is the skeleton, and `reference.design` the source of a solution.
+ * The learner writes a class, which runs in a design slot or a project. A lab exports it as `codingTask` from
+ * `lesson/coding.ts`. `starter.design` is the skeleton, and `reference.design` the source of a solution.
  */
-export interface CodingTask<P extends Params = Params> extends TaskBase<P> {
+export interface CodingTask<P extends Params = Params, World = never> extends TaskBase<P> {
   readonly kind: 'code'
   readonly key: 'code'
   /** What the learner writes: "Token bucket". */
@@ -55,5 +86,5 @@ export interface CodingTask<P extends Params = Params> extends TaskBase<P> {
   /** The traffic that Run plays. */
   readonly scenario: ScenarioRecipe<P>
   /** Checked in order, up to the first that fails, so list the basic rules first. */
-  readonly requirements: readonly CodeRule<P>[]
+  readonly requirements: readonly (CodeRule<P> | OutcomeRule<P, World>)[]
 }

@@ -1,4 +1,5 @@
 import { searchBreadthFirst } from '../../../src/base/graph.ts'
+import { findCodeSlot } from '../../../src/contract/design/code-slot.ts'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { CodingTask } from '../../../src/course/model/coding-task.ts'
@@ -28,7 +29,7 @@ export async function loadCodingSubject(id: string): Promise<CodingSubject> {
   const lab = (await loadLab(id))!
   const { codingTask: task }: { codingTask: CodingTask } = await import(`../../../src/labs/${id}/lesson/coding.ts`)
   const { answers }: { answers: Record<string, string> } = await import(`./answers/${id}.ts`)
-  await lab.designSlot?.selectedBy(designOf(task.reference)).code?.load()
+  await findCodeSlot(lab)?.load()
   const skeleton = withoutComments(designOf(task.starter))
   const sources = [designOf(task.reference), answers['alternative']!].map(withoutComments)
   return { lab, task, answers: sources.map((source) => withoutUnusedMethods(source, skeleton)) }

@@ -56,6 +56,12 @@ function useShowsOwn(lab: AnyLab): boolean {
 
 /** The Code tab: the learner's code, and a lab's solutions, which follow the run. */
 export default function CodePanel({ lab }: { readonly lab: AnyLab }) {
+  if (lab.solutions) return <SolutionsPanel lab={lab} />
+  const Editor = editors[lab.id]
+  return <div className="code-panel">{Editor && <Editor lab={lab} wide={false} />}</div>
+}
+
+function SolutionsPanel({ lab }: { readonly lab: AnyLab }) {
   const solutions = lab.solutions as readonly Solution[]
   const root = useRef<HTMLDivElement>(null)
   const wide = useWidth(root) >= WIDE

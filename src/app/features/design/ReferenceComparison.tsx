@@ -46,9 +46,11 @@ export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
       >
         Compare
       </button>
-      <button type="button" className="button small" onClick={job.running ? job.cancel : search}>
-        {job.running ? 'Cancel the search' : event === undefined ? 'Search for a difference' : 'Find a smaller run'}
-      </button>
+      {lab.main === DESIGN && (
+        <button type="button" className="button small" onClick={job.running ? job.cancel : search}>
+          {job.running ? 'Cancel the search' : event === undefined ? 'Search for a difference' : 'Find a smaller run'}
+        </button>
+      )}
       <button type="button" className="button small plain" onClick={() => runDesign('')}>
         Back to the reference
       </button>

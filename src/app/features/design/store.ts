@@ -1,3 +1,4 @@
+import { needsOf } from '../../../contract/derive.ts'
 import { DESIGN, type DesignSlot, designOf, withVersionMarker } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
@@ -17,8 +18,8 @@ import { listSequence } from '../sequence/sequence.ts'
  * Returns the overrides that run the built-in mechanism instead of the user's design, under the same required settings.
  */
 export function referenceSettings(): Scenario['params'] {
-  const { frame, lab } = useSession.getState()
-  const lacking = Object.entries(lab?.designSlot?.needs ?? {}).filter(
+  const { design, frame, lab } = useSession.getState()
+  const lacking = Object.entries(lab ? needsOf(lab, design) : {}).filter(
     ([name, value]) => frame?.scenario.params[name] !== value,
   )
   return { ...Object.fromEntries(lacking), [DESIGN]: '' }

@@ -15,6 +15,7 @@ import { lazyComponent } from '../../ui/lazy.tsx'
 import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
 import { Overview } from './Overview.tsx'
+import { OverviewDiagram } from './OverviewDiagram.tsx'
 
 const CodePanel = lazyComponent('The code', () => import('../code/CodePanel.tsx'))
 const DiagramChooser = lazyComponent('The selector', () => import('./DiagramChooser.tsx'))
@@ -69,6 +70,8 @@ function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false
   if (lab.derive && key === YAML_VIEW) return <YamlPanel lab={lab} view={key} />
   if (lab.tracer && key === TRACES_VIEW) return <TracesPanel />
   if (kind === 'custom') return <LabView lab={lab} view={key} maps={!compact} />
+  if (kind === 'code' && lab.project && (compact || readOnly || isRunB))
+    return <OverviewDiagram lab={lab} compact={compact} natural={natural} idle={isRunB} />
   // Where the running code cannot be edited, its diagram takes the editor's place.
   if (kind === 'code' && runsCode && (compact || readOnly))
     return <LiveDiagram lab={lab} name={DESIGN} compact={compact} natural={natural} idle={isRunB} />

@@ -1,3 +1,4 @@
+import { runsDesign } from '../../../contract/derive.ts'
 import { DESIGN } from '../../../contract/design/design-slot.ts'
 import { fillTemplate, summaryValues } from '../../../contract/display/text.ts'
 import { reportStep, withoutTermMarks } from '../../../course/model/step-text.ts'
@@ -30,8 +31,8 @@ export function useHeadline(): string {
   const watch = useSession(
     ({ lab, preset, sentence }) =>
       sentence ||
-      (lab?.main === DESIGN
-        ? `${lab.designSlot?.title} is running.`
+      (lab && runsDesign(lab)
+        ? `${lab.main === DESIGN ? lab.designSlot?.title : 'Your code'} is running.`
         : (findPreset(lab, preset)?.[lab?.derive ? 'title' : 'watch'] ?? lab?.question)),
   )
   return summary?.[0] ?? stepTitle ?? watch ?? ''

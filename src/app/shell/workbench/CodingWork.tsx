@@ -7,6 +7,7 @@ import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { CallTable } from '../../features/course/task/CallTable.tsx'
 import type { AttemptProps } from '../../features/course/task/TaskBrief.tsx'
 import { StopNote } from '../../features/stage/CaptionBar.tsx'
+import { OverviewDiagram } from '../../features/stage/OverviewDiagram.tsx'
 import { pause } from '../../state/run/playback.ts'
 import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -15,7 +16,7 @@ import { Tabs } from '../../ui/Tabs.tsx'
 const CodeEditor = lazyComponent('The editor', () => import('../../features/code/CodeEditor.tsx'))
 const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
 
-const labels = { calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
+const labels = { picture: 'System', calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
 type Pane = keyof typeof labels
 
 const reveal = (selector: string, block: ScrollLogicalPosition): void =>
@@ -50,14 +51,21 @@ export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: 
   )
 }
 
-/** What the code does: the calls behind a failed check, the diagram and the log. */
-export function CodingOutput({ attempt, running }: AttemptProps & { readonly running: AnyLab | undefined }) {
+interface CodingOutputProps extends AttemptProps {
+  readonly running: AnyLab | undefined
+  readonly picture: React.ReactNode
+}
+
+/** What the code does: a project's picture, the calls behind a failed check, the diagram and the log. */
+export function CodingOutput({ attempt, running, picture }: CodingOutputProps) {
+  const isProject = attempt.lab.project !== undefined
+  const home: Pane = isProject ? 'picture' : 'diagram'
   const { calls, run } = attempt.verdict ?? {}
   const [choice, setChoice] = useState<{ readonly pane: Pane; readonly calls: typeof calls }>()
   const playing = useSession((state) => state.playing)
-  // A new failure opens its calls, and playback leaves them. Otherwise the learner's choice stays.
-  const chosen = calls && choice?.calls !== calls ? 'calls' : (choice?.pane ?? 'diagram')
-  const pane = chosen === 'calls' && (!calls || playing) ? 'diagram' : chosen
+  // A wrong call opens the calls, and playback leaves them. Otherwise the learner's choice stays.
+  const chosen = calls && !isProject && choice?.calls !== calls ? 'calls' : (choice?.pane ?? home)
+  const pane = chosen === 'calls' && (!calls || playing) ? home : chosen
   if (playing && pane !== chosen && calls) setChoice({ pane, calls })
   const select = (next: Pane): void => {
     if (next === 'calls') pause()
@@ -73,7 +81,9 @@ export function CodingOutput({ attempt, running }: AttemptProps & { readonly run
       </section>
     )
   }
-  const panes: readonly Pane[] = calls ? ['calls', 'diagram', 'log'] : ['diagram', 'log']
+  const panes = (Object.keys(labels) as Pane[]).filter(
+    (key) => (key !== 'picture' || isProject) && (key !== 'calls' || calls),
+  )
   return (
     <section className="task-output" aria-label="Output">
       <header className="column-head">
@@ -90,7 +100,9 @@ export function CodingOutput({ attempt, running }: AttemptProps & { readonly run
         {pane === 'calls' && calls && run && (
           <CallTable calls={calls} onOpen={(position) => void attempt.show({ ...run, position })} />
         )}
-        {pane === 'diagram' && <LiveDiagram lab={running} name={DESIGN} compact />}
+        {pane === 'picture' && picture}
+        {pane === 'diagram' &&
+          (isProject ? <OverviewDiagram lab={running} compact /> : <LiveDiagram lab={running} name={DESIGN} compact />)}
         {pane === 'log' && <EventLog lab={running} />}
       </div>
     </section>

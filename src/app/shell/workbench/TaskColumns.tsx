@@ -86,7 +86,7 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
           {work}
           {hints}
         </div>
-        {task.kind === 'code' && <CodingOutput attempt={attempt} running={running} />}
+        {task.kind === 'code' && <CodingOutput attempt={attempt} running={running} picture={picture} />}
         {run}
         {check}
       </div>
@@ -124,7 +124,13 @@ function Work({ attempt, running, stacked, onSelect }: WorkProps) {
     return (
       <section className="task-work" aria-label="Your answer">
         <CodingEditor attempt={attempt} task={task} />
-        {!stacked && <CodingOutput attempt={attempt} running={running} />}
+        {!stacked && (
+          <CodingOutput
+            attempt={attempt}
+            running={running}
+            picture={running && <Picture lab={running} attempt={attempt} />}
+          />
+        )}
       </section>
     )
   }
@@ -180,7 +186,7 @@ interface RunProps {
 function Run({ lab, task, picture, stacked, children }: RunProps) {
   const { kind, screen } = task
   const hasEditor = kind === 'diagram' || kind === 'code'
-  const pictureTab = kind === 'code' ? undefined : findStepPicture(lab, screen)
+  const pictureTab = kind === 'code' && !lab.project ? undefined : findStepPicture(lab, screen)
   const tab = pictureTab ?? findViewTab(lab, hasEditor ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
   const hasResults = explaining || screen.metrics.length > 0 || screen.chart !== undefined

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { parseCondition, parseGoal } from '../../../contract/condition.ts'
-import { completeParams, labOf, specOf } from '../../../contract/derive.ts'
+import { completeParams, labOf, runsDesign, specOf } from '../../../contract/derive.ts'
 import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
 import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -82,7 +82,8 @@ export function openSession({
   // Discard the previous frame if the design changed, because its transitions no longer match.
   const preserved = before.lab === lab && { pinned: before.pinned, frame: before.frame, detail: before.detail }
   const breakpoints = wanted.filter((name) => parseCondition(lab, name))
-  if (design !== '' && design !== before.design) selectView(lab.id, isCode(design) ? CODE : DESIGN)
+  // A project's decisions show in the lab's own views.
+  if (lab.main === DESIGN && design !== before.design) selectView(lab.id, isCode(design) ? CODE : DESIGN)
   // Guided playback needs the lab's view, not an empty editor left open earlier.
   if (guided && design === '' && usePreferences.getState().diagram[lab.id] === DESIGN) selectView(lab.id, '')
   useSession.setState({
@@ -130,7 +131,7 @@ export function openPreset(lab: AnyLab, key?: string): Promise<Frame> {
   pushUndoStep(`scenario ${preset?.title ?? ''}`, { lab })
   leaveLesson()
   // Carry the design over so that it can be tested in every preset.
-  const design = lab.main === DESIGN ? useSession.getState().design : ''
+  const design = runsDesign(lab) ? useSession.getState().design : ''
   const scenario = withDesign(lab, presetScenario(lab, preset?.key), design)
   return openSession({ lab, scenario, preset: preset?.key, play: true, guided: true })
 }

@@ -1,5 +1,6 @@
 import type { EvalContext } from '../../../design/design.ts'
-import { DesignDriver, memoizeByText } from '../../../design/driver.ts'
+import { DesignDriver } from '../../../design/driver.ts'
+import { memoizeByText } from '../../../design/memoize.ts'
 import { findSlotDirective } from '../../../design/outline.ts'
 import { isHolding, type LockClient } from '../../../engines/lock/client.ts'
 import { clientTime } from '../model/network.ts'

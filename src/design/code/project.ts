@@ -1,0 +1,148 @@
+import type { CodeConfig, CodeObject, CodeValue, ProjectSlot, Returns } from '../../contract/design/code-slot.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import type { SimContext } from '../../sim/model.ts'
+import { withoutControls } from '../hidden-controls.ts'
+import { memoizeByText } from '../memoize.ts'
+import {
+  CODE_STREAM,
+  type CodeRunState,
+  createCodeRun,
+  guardCode,
+  prepareInstance,
+  restoreProgram,
+  saveProgram,
+} from './instance.ts'
+import { createCodeSlot } from './loader.ts'
+import type { ProgramImage } from './program.ts'
+
+/** A world that can run a project. `code` is undefined while the built-in mechanism runs. */
+export interface HasCode {
+  code?: CodeRunState
+}
+
+interface ProjectClass<World, Values> {
+  readonly className: string
+  /** The constructor's argument. When a setting changes it, the instance follows it or is constructed again. */
+  config(params: Values, world: World, instance: number): CodeConfig
+}
+
+type Context<Values> = SimContext<Values, unknown, never>
+
+/** Lets a model ask the learner's class for its decisions. Use it only while `world.code` is set. */
+export class Project<World extends HasCode, Values> {
+  readonly declared: ProjectClass<World, Values>
+
+  constructor(declared: ProjectClass<World, Values>) {
+    this.declared = declared
+  }
+
+  /** Calls a method. Returns undefined if the code has failed, and the run then halts after this event. */
+  call<T extends CodeValue>(
+    world: World,
+    ctx: Context<Values>,
+    method: string,
+    args: readonly CodeValue[],
+    expected: Returns<T>,
+    instance = 0,
+  ): T | undefined {
+    return guardCode(world.code!, ctx, () => this.#prepare(world, ctx, instance).call(method, args, expected))
+  }
+
+  /** Constructs the first instance, so that an error in the source is reported before any traffic arrives. */
+  start(world: World, ctx: Context<Values>): void {
+    guardCode(world.code!, ctx, () => this.#prepare(world, ctx, 0))
+  }
+
+  #prepare(world: World, ctx: Context<Values>, instance: number): CodeObject {
+    const { className, config } = this.declared
+    return prepareInstance(world.code!, ctx, { className, instance, config: config(ctx.params, world, instance) })
+  }
+}
+
+/** How a lab differs while the learner's class runs. */
+export interface ProjectOptions<Values> {
+  /** Settings that are fixed. */
+  readonly needs?: Partial<Values>
+  /** Settings of the built-in mechanism that have no effect. Their controls are hidden. */
+  readonly replacedSettings?: readonly (keyof Values & string)[]
+  /** Keys of diagrams, views, maps, curves and charts that show the built-in mechanism's internals. */
+  readonly hides?: readonly string[]
+  /** Keys of invariants that only the built-in mechanism can keep. */
+  readonly unchecked?: readonly string[]
+  /** Other lab properties to override. */
+  readonly changes?: Partial<AnyLab>
+}
+
+const START = 'codeStart'
+
+function wrapModel<World extends HasCode, Values>(
+  model: AnyLab['model'],
+  project: Project<World, Values>,
+  source: string,
+): AnyLab['model'] {
+  return {
+    ...model,
+    streams: [...model.streams, CODE_STREAM],
+    external: {
+      save: (world: World) => saveProgram(world.code!),
+      restore: (world: World, saved) =>
+        restoreProgram(world.code!, project.declared.className, saved as ProgramImage | undefined),
+    },
+    start(ctx) {
+      ctx.after(0, { type: START })
+      return Object.assign(model.start(ctx), { code: createCodeRun(source, ctx) })
+    },
+    handle(world: World, event, ctx) {
+      if (event.type === START) project.start(world, ctx as Context<Values>)
+      else model.handle(world, event, ctx)
+    },
+  }
+}
+
+/** Returns the lab without what describes only its built-in mechanism. */
+function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): AnyLab {
+  const { needs = {}, replacedSettings = [], hides = [], unchecked = [], changes } = options
+  const isShown = ({ key }: { readonly key: string }): boolean => !hides.includes(key)
+  const off = { holds: () => undefined, unchecked: 'your code replaces the built-in mechanism' }
+  return {
+    ...lab,
+    params: withoutControls(lab.params, [...Object.keys(needs), ...replacedSettings]),
+    diagrams: lab.diagrams.filter(isShown),
+    views: lab.views?.filter(isShown) ?? [],
+    maps: lab.maps?.filter(isShown) ?? [],
+    curves: lab.curves?.filter(isShown) ?? [],
+    charts: lab.charts.filter(isShown),
+    invariants: lab.invariants.map((each) => (unchecked.includes(each.key) ? { ...each, ...off } : each)),
+    ...(lab.play && { play: { ...lab.play, off: () => undefined } }),
+    warnings: [],
+    theory: [],
+    ...changes,
+  }
+}
+
+/** Adds a project to a lab. Runs without code are unaffected. */
+export function withProject<Lab extends AnyLab, World extends HasCode, Values>(
+  plain: Lab,
+  project: Project<World, Values>,
+  options: ProjectOptions<Values> = {},
+): Lab {
+  const slot: ProjectSlot<AnyLab> = {
+    code: createCodeSlot(project.declared.className),
+    needs: (options.needs ?? {}) as ParamValues,
+    isRunning: false,
+    install: memoizeByText((source): AnyLab => {
+      if (source === '') return lab
+      const changed = withoutBuiltIn(lab, options)
+      return {
+        ...changed,
+        project: { ...slot, isRunning: true },
+        model: wrapModel(changed.model, project, source),
+        describeEvent: (event) => (event.type === START ? 'Your class was constructed' : changed.describeEvent(event)),
+      }
+    }),
+  }
+  // A design slot's variants are copies of `plain`, and they must have the project too.
+  const lab: Lab = Object.assign(plain, { project: slot })
+  return lab
+}
