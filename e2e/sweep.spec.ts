@@ -83,7 +83,10 @@ test('a warning beside a setting opens a comparison of the failure and its fix',
 
 test('a logarithmic theory chart has curves, measured error bars and a keyboard tooltip', async ({ page }) => {
   const errors = collectErrors(page)
-  const results = catalog.flatMap(({ id, theory }) => theory.map((result) => ({ id, ...result })))
+  const byLab = catalog.map(
+    async ({ id, loadTheory }) => (await loadTheory?.())?.map((result) => ({ id, ...result })) ?? [],
+  )
+  const results = (await Promise.all(byLab)).flat()
   const { id, title, curves, x } = results.find(({ y }) => y.log)!
   await openAt(page, `/${id}`, 1000)
   await openTool(page, 'About this lab')

@@ -47,7 +47,6 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   evidence: 'lesson/captions',
   followUpStats: 'lesson/captions',
   describeEvent: 'lesson/captions',
-  theory: 'theory',
   importers: 'importers',
   exporters: 'exporters',
   solutions: 'solution',

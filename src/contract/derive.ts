@@ -13,7 +13,7 @@ export const POSITIONS_BLOCK = /^positions:.*(?:(?:\r?\n(?:#.*)?)*\r?\n[ \t].*)*
 const CACHE_SIZE = 32
 
 type Identity = 'id' | 'number' | 'title' | 'question' | 'semantics'
-type Teaching = 'presets' | 'challenges' | 'theory' | 'exporters' | 'omissions'
+type Teaching = 'presets' | 'challenges' | 'exporters' | 'omissions'
 
 /** What a compiler generates from one specification: the simulation, with optional teaching content. */
 export type CompiledLab = Omit<AnyLab, Identity | Teaching> & Partial<Pick<AnyLab, Teaching>>
@@ -54,7 +54,7 @@ export function defineDerivedLab({ example, compile, ...shared }: LabFamily): An
     }
     const { lab, diagnostics } = compile(text)
     if (!lab) return { diagnostics }
-    const teaching = { challenges: [], theory: [], exporters: [], omissions: [] }
+    const teaching = { challenges: [], exporters: [], omissions: [] }
     const params = { ...lab.params, [SPEC]: specParam(text) }
     return { lab: { ...teaching, ...lab, ...shared, presets, params, derive }, diagnostics }
   }

@@ -262,7 +262,8 @@ export interface Lab<
   readonly faultResponse?: (params: Values<P>) => FaultResponse
   /** Derived labs only: loads the rules for suggested fixes. */
   readonly loadRemedies?: () => Promise<RemedyRules>
-  readonly theory: readonly Theory[]
+  /** Loads the published results that the simulation is compared with. */
+  readonly loadTheory?: () => Promise<readonly Theory[]>
   readonly exporters: readonly Exporter<P>[]
   /** Short implementations of the mechanism. A lab that has any gets a Code tab. */
   readonly solutions?: readonly Solution<NoInfer<P>, World>[]

@@ -67,7 +67,9 @@ async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
   await fetchSandbox(job)
   const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
   if (job.kind === 'check') return answer(await executeCheck(labs, job, tasks))
-  for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
+  const lab = labs.find(({ id }) => id === job.lab)
+  const theories = job.kind === 'theory' ? await lab?.loadTheory?.().catch(failToLoad) : []
+  for (const progress of executeJob(labs, job, tasks, theories)) answer(progress satisfies JobProgress)
 }
 
 async function runDrillJob(job: DrillJob): Promise<void> {

@@ -2,6 +2,7 @@ import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Warning } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
+import type { Theory } from '../contract/theory.ts'
 import { checkAnswer } from '../course/check/answer-check.ts'
 import { solveTable } from '../course/check/table-check.ts'
 import { findChallengeTask } from '../course/model/challenge-task.ts'
@@ -39,11 +40,12 @@ export async function executeCheck(
   return completed({ kind: 'check', verdict: await checkAnswer(lab, await withFurtherRuns(lab.id, task), job.answer) })
 }
 
-/** Executes a job and yields progress with partial results. `tasks` are those of its lab, if it names one. */
+/** Executes a job and yields progress with partial results. `tasks` and `theories` are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
   job: Exclude<Job, DrillJob | CheckJob>,
   tasks: readonly CourseTask[] = [],
+  theories: readonly Theory[] = [],
 ): Generator<JobProgress> {
   const lab = findLab(labs, job.lab)
   switch (job.kind) {
@@ -52,7 +54,7 @@ export function* executeJob(
       return yield completed({ kind: 'table', table: solveTable(lab, findByKey(lab, 'table', tables, job.task).table) })
     }
     case 'theory': {
-      const theory = findByKey(lab, 'theory check', lab.theory, job.law)
+      const theory = findByKey(lab, 'theory check', theories, job.law)
       return yield* runSteps(
         theoryRows(theory),
         (row) => measureTheoryRow(theory, row, job.seed),

@@ -112,7 +112,7 @@ export const brokenDeclarations: readonly RuleViolationCase[] = [
     lab: { ...toyLab, importers: [{ ...itemAt(imports), example: 'slots: 9000000' }] },
   },
   {
-    rule: 'invariants, theory checks and exporters have unique keys',
+    rule: 'invariants and exporters have unique keys',
     message: /the key fits is duplicated/,
     lab: { ...toyLab, invariants: [fits, fits] },
   },

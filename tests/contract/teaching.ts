@@ -72,9 +72,9 @@ export const teachingRules: readonly ContractRule[] = [
     },
   },
   {
-    name: 'invariants, theory checks and exporters have unique keys',
+    name: 'invariants and exporters have unique keys',
     *violations({ lab }) {
-      for (const list of [lab.invariants, lab.theory, lab.exporters]) {
+      for (const list of [lab.invariants, lab.exporters]) {
         for (const key of findDuplicates(list.map(({ key }: { readonly key: string }) => key)))
           yield `the key ${key} is duplicated`
       }

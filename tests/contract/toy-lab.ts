@@ -185,7 +185,6 @@ export const toyLab = defineLab({
   maps: [map],
   warnings: [warning],
   importers: imports,
-  theory: [],
   exporters: [{ key: 'yaml', label: 'YAML', language: 'yaml', text: ({ slots }) => `slots: ${slots}\n` }],
   omissions: ['Calls do not wait.'],
   describeEvent: (event) => (event.type === 'call' ? 'A call arrives' : undefined),

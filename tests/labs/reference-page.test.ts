@@ -52,7 +52,7 @@ function ranges(lab: AnyLab): string {
   return `## ${lab.number}. ${lab.title}\n\n${table.join('\n')}`
 }
 
-function section(lab: AnyLab): string {
+async function section(lab: AnyLab): Promise<string> {
   const folders = sharedFolders(lab.id).map((folder) => `\`${folder}\``)
   const formats = lab.exporters.map(
     ({ evidence, key, label }) => `${escapeText(label)} (\`${key}\`, ${evidence?.level ?? 'unchecked'})`,
@@ -63,7 +63,7 @@ function section(lab: AnyLab): string {
     `**Built on:** ${folders.join(', ')}.`,
     `**Exports:** ${formats.join('; ') || 'none'}.`,
     '**Theory and sources**',
-    list(lab.theory.map(({ title, source }) => `${title}: ${source}`)),
+    list(((await lab.loadTheory?.()) ?? []).map(({ title, source }) => `${title}: ${source}`)),
     '**Not modelled**',
     list(lab.omissions),
   ].join('\n\n')
@@ -71,7 +71,7 @@ function section(lab: AnyLab): string {
 
 test('docs/reference/labs.md matches the declarations of all labs', async () => {
   const labs = await loadLabs()
-  await expect(`${INTRODUCTION}\n${labs.map(section).join('\n\n')}\n`).toMatchFileSnapshot(
+  await expect(`${INTRODUCTION}\n${(await Promise.all(labs.map(section))).join('\n\n')}\n`).toMatchFileSnapshot(
     '../../docs/reference/labs.md',
   )
 })

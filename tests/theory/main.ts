@@ -71,7 +71,7 @@ if (rest.length > 0 || word.startsWith('-')) {
     fails: 0,
   }
   for (const lab of catalog) {
-    for (const theory of lab.theory) {
+    for (const theory of (await lab.loadTheory?.()) ?? []) {
       if (!`${lab.id} ${theory.key}`.includes(word)) continue
       console.log(`\n${lab.title}: ${theory.title}\n  ${theory.law}\n  ${theory.source}`)
       show(['at', 'published', 'formula', 'measured', 'difference', 'result'])

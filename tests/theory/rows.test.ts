@@ -4,7 +4,12 @@ import { checkTheoryRow, hasPassCriterion, measureTheoryRow } from '../../src/ex
 import { loadLabs } from '../../src/labs/catalog.ts'
 
 // Results that several labs share are measured once.
-const theories = [...new Set((await loadLabs()).flatMap((lab) => lab.theory))]
+const byLab = await Promise.all((await loadLabs()).map((lab) => lab.loadTheory?.() ?? []))
+const theories = [...new Set(byLab.flat())]
+
+test('the theory checks of a lab have unique keys', () => {
+  for (const own of byLab) expect(new Set(own.map(({ key }) => key)).size).toBe(own.length)
+})
 
 type Theory = (typeof theories)[number]
 const points = new Map<string, ReturnType<typeof measureTheoryRow>>()

@@ -179,7 +179,6 @@ export const doorLab = defineLab({
     { key: 'jam', label: 'Nobody passes a jammed door', holds: (world) => world.insideWhileJammed === 0 },
     { key: 'off', label: 'Never asked', holds: () => undefined, unchecked: 'on purpose' },
   ],
-  theory: [],
   exporters: [],
   omissions: [],
   describeEvent: (event) => (event.type === 'visit' ? 'a visitor came' : undefined),

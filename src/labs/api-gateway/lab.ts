@@ -16,7 +16,6 @@ import { params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** Authentication, rate limiting, load balancing, passive health checks and retries in front of a backend pool. */
@@ -59,7 +58,7 @@ export const apiGateway = defineLab({
   challenges,
   searches: violationSearches,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   importers,
   omissions: [

@@ -20,7 +20,6 @@ import { play } from './play.ts'
 import { presets, sweepMaps } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { scalingTheory } from './theory/index.ts'
 import { views } from './view/data/index.ts'
 
 /** The decision flowchart's edges carry the selected policy's conditions. */
@@ -85,7 +84,7 @@ const lab = defineLab({
   challenges,
   invariants,
   importers,
-  theory: scalingTheory,
+  loadTheory: async () => (await import('./theory/index.ts')).scalingTheory,
   exporters: scalingExporters,
   solutions,
   omissions: [

@@ -19,7 +19,6 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { backpressureTheory } from './theory/index.ts'
 import { views } from './view/data.ts'
 
 const lab = defineLab({
@@ -64,7 +63,7 @@ const lab = defineLab({
   warnings,
   challenges,
   invariants,
-  theory: backpressureTheory,
+  loadTheory: async () => (await import('./theory/index.ts')).backpressureTheory,
   importers,
   exporters,
   solutions,

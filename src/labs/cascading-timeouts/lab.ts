@@ -16,7 +16,6 @@ import { params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** Timeouts, retries and queues in a chain of services. */
@@ -54,7 +53,7 @@ export const cascadingTimeouts = defineLab({
   warnings,
   challenges,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters: callPolicyExporters,
   importers,
   omissions: [

@@ -20,7 +20,6 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { breakerTheory } from './theory.ts'
 import { views } from './view/data.ts'
 
 const lab = defineLab({
@@ -57,7 +56,7 @@ const lab = defineLab({
   warnings,
   challenges,
   invariants,
-  theory: breakerTheory,
+  loadTheory: async () => (await import('./theory.ts')).breakerTheory,
   importers,
   exporters,
   solutions,

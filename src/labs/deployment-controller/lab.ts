@@ -18,7 +18,6 @@ import { hasCanaryAnalysis, params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets, rollbackProbabilityCurve } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 const lab = defineLab({
@@ -63,7 +62,7 @@ const lab = defineLab({
   invariants,
   importers,
   curves: [rollbackProbabilityCurve],
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'Every release is reversible: there are no schema changes, sticky sessions or additional clusters. ' +

@@ -21,7 +21,6 @@ import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { lockTheory } from './theory/index.ts'
 import { views } from './view/data/index.ts'
 
 const lab = defineLab({
@@ -64,7 +63,7 @@ const lab = defineLab({
   challenges,
   invariants,
   searches: violationSearches,
-  theory: lockTheory,
+  loadTheory: async () => (await import('./theory/index.ts')).lockTheory,
   importers,
   exporters: lockExporters,
   solutions,

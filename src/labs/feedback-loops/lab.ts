@@ -14,7 +14,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets, recoverySweepMap } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** Feedback loops lab: client and capacity feedback around one service, each with a configurable sign. */
@@ -49,7 +48,7 @@ export const feedbackLoops = defineLab({
   warnings,
   challenges,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'There is one service with one queue. It also processes requests whose clients have timed out.',

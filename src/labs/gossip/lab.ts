@@ -18,7 +18,6 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { gossipTheory } from './theory/index.ts'
 import { views } from './view/data/index.ts'
 
 const lab = defineLab({
@@ -57,7 +56,7 @@ const lab = defineLab({
   warnings,
   challenges,
   invariants,
-  theory: gossipTheory,
+  loadTheory: async () => (await import('./theory/index.ts')).gossipTheory,
   importers,
   exporters: gossipExporters,
   solutions,

@@ -19,7 +19,6 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { healthTheory } from './theory/index.ts'
 import { views } from './view/data/index.ts'
 
 const lab = defineLab({
@@ -58,7 +57,7 @@ const lab = defineLab({
   challenges,
   invariants,
   importers,
-  theory: healthTheory,
+  loadTheory: async () => (await import('./theory/index.ts')).healthTheory,
   exporters,
   solutions,
   omissions: [

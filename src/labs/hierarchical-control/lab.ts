@@ -13,7 +13,6 @@ import { type BudgetParams, params } from './params.ts'
 import { play } from './play.ts'
 import { presets, rebalancingSweepMap } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 const leasedOnly = { when: ({ way }: BudgetParams) => way !== 'handed', preset: 'crowd' }
@@ -51,7 +50,7 @@ export const hierarchicalControl = defineLab({
   warnings,
   challenges,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'Messages have no latency. In practice, centralized limiting adds a round trip to every request.',

@@ -14,7 +14,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory/index.ts'
 import { views } from './view/data.ts'
 
 /** Hysteresis lab: compares a single-threshold switch with anti-flapping techniques on the same noisy readings. */
@@ -48,7 +47,7 @@ export const hysteresis = defineLab({
   warnings,
   challenges,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory/index.ts')).theory,
   exporters,
   omissions: [
     'The spare pool does not affect the measured utilization. If it did, delay would matter more than noise.',

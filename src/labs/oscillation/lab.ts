@@ -14,7 +14,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets, stabilityMap } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** Oscillation lab: a controller scales instances using delayed metrics. */
@@ -51,7 +50,7 @@ export const oscillation = defineLab({
   warnings,
   challenges,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'The instance count is continuous: half an instance has half the capacity. Launches never fail.',

@@ -13,7 +13,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** The push or pull lab: strategies for distributing desired state to many agents. */
@@ -54,7 +53,7 @@ export const pushOrPull = defineLab({
   warnings,
   challenges,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'The only state that an agent manages is its worker count.',

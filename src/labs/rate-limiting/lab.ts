@@ -20,7 +20,6 @@ import { play } from './play.ts'
 import { presets, sweepMaps } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
-import { limiterTheory } from './theory/index.ts'
 import { views } from './view/data.ts'
 
 const lab = defineLab({
@@ -68,7 +67,7 @@ const lab = defineLab({
   challenges,
   maps: sweepMaps,
   invariants,
-  theory: limiterTheory,
+  loadTheory: async () => (await import('./theory/index.ts')).limiterTheory,
   importers,
   exporters,
   solutions,

@@ -16,7 +16,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets, sweepMaps, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory/index.ts'
 import { views } from './view/data.ts'
 
 /** The split brain lab: Raft under network partitions, with configurable and possibly unsafe quorums. */
@@ -56,7 +55,7 @@ export const splitBrain = defineLab({
   searches: violationSearches,
   importers,
   maps: sweepMaps,
-  theory,
+  loadTheory: async () => (await import('./theory/index.ts')).theory,
   exporters,
   omissions: [
     'Membership is fixed. Learners, leadership transfer and Byzantine faults are not modelled.',

@@ -16,7 +16,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** Cache stampedes and the techniques that prevent them. */
@@ -52,7 +51,7 @@ export const thunderingHerd = defineLab({
   challenges,
   searches: violationSearches,
   invariants,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   importers,
   omissions: [

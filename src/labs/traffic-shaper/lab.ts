@@ -15,7 +15,6 @@ import { params, usesFqCodel } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** Voice, video, web and upload traffic sharing one link under Linux packet schedulers. */
@@ -63,7 +62,7 @@ export const trafficShaper = defineLab({
   challenges,
   invariants,
   importers,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'Only one direction is a bottleneck, and its rate does not fluctuate like a wireless link’s.',

@@ -14,7 +14,6 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
-import { theory } from './theory.ts'
 import { views } from './view/data.ts'
 
 /** The coordination without consensus lab: CRDTs, escrow quotas and read/write quorums. */
@@ -60,7 +59,7 @@ export const withoutConsensus = defineLab({
   challenges,
   invariants,
   searches: violationSearches,
-  theory,
+  loadTheory: async () => (await import('./theory.ts')).theory,
   exporters,
   omissions: [
     'The majority strategy reaches consensus instantly. The split brain lab models the protocol.',

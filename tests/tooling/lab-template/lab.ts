@@ -37,7 +37,6 @@ export const templateLab = defineLab({
   presets,
   challenges,
   invariants,
-  theory: [],
   exporters,
   omissions: ['Requests are never queued or retried.'],
   describeEvent,

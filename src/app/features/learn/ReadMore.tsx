@@ -1,35 +1,14 @@
-import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Exporter } from '../../../contract/lesson.ts'
-import type { Theory } from '../../../contract/theory.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
+import { useLoaded } from '../../ui/use-loaded.ts'
 import { LessonText } from './LessonText.tsx'
 
 const lessons = import.meta.glob<string>('../../../labs/*/lesson.md', { import: 'default' })
 
-/** Returns undefined while loading. Throws load errors to the enclosing error boundary. */
-function useLesson(id: string): string | undefined {
-  const [html, setHtml] = useState<string>()
-  const [failure, setFailure] = useState<Error>()
-  useEffect(() => {
-    let current = true
-    const load = lessons[`../../../labs/${id}/lesson.md`]
-    setHtml(undefined)
-    load?.().then(
-      (text) => current && setHtml(text),
-      (reason: Error) => current && setFailure(reason),
-    )
-    return () => {
-      current = false
-    }
-  }, [id])
-  if (failure) throw failure
-  return html
-}
-
 /** Production notes, theory and model limits. */
 export default function ReadMore({ lab }: { readonly lab: AnyLab }) {
-  const html = useLesson(lab.id)
+  const html = useLoaded(lessons[`../../../labs/${lab.id}/lesson.md`])
   return (
     <>
       <section className="panel-section">{html && <LessonText html={html} />}</section>
@@ -41,7 +20,7 @@ export default function ReadMore({ lab }: { readonly lab: AnyLab }) {
 }
 
 function TheoryLinks({ lab }: { readonly lab: AnyLab }) {
-  const results: readonly Theory[] = lab.theory
+  const results = useLoaded(lab.loadTheory) ?? []
   if (results.length === 0) return null
   return (
     <section className="panel-section">

@@ -9,6 +9,7 @@ import { openDialog } from '../../state/page/dialogs.ts'
 import { useSession } from '../../state/session/session.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { LoadError } from '../../ui/LoadError.tsx'
+import { useLoaded } from '../../ui/use-loaded.ts'
 
 interface TheoryDialogProps {
   readonly lab: AnyLab
@@ -19,7 +20,7 @@ interface TheoryDialogProps {
 
 /** Compares a lab's theoretical results with simulated measurements. */
 export default function TheoryDialog({ lab, law, onClose }: TheoryDialogProps) {
-  const theories: readonly Theory[] = lab.theory
+  const theories = useLoaded(lab.loadTheory) ?? []
   const theory = theories.find(({ key }) => key === law) ?? theories[0]
   return (
     <Dialog onClose={onClose} title="Theory" shape="wide">
