@@ -1,3 +1,5 @@
+import { sum } from '../../base/math.ts'
+import type { Tone } from '../../machine/part.ts'
 import { LaneMarkers, type Point } from '../system/LaneMarkers.tsx'
 import type { LaneMarker } from '../system/lane-animation.ts'
 
@@ -8,18 +10,21 @@ const SHORT_STREAM = 4
 interface RouteProps {
   readonly points: readonly Point[]
   readonly markers: readonly LaneMarker[]
-  /** A road carries requests, and a dashed arrow returns to the left. Tokens fall without a line. */
-  readonly look?: 'road' | 'return' | 'tokens'
+  /** A road carries requests, and a dashed arrow returns to the left. A wire is a narrow road. The others have no line. */
+  readonly look?: 'road' | 'wire' | 'return' | 'tokens' | 'bare'
+  /** Colours the line. */
+  readonly tone?: Tone | undefined
   /** Rings each marker with the token that it has taken. */
   readonly hasTokens?: boolean
 }
 
 /** A path through a scene, with the messages that travel along it. */
-export function Route({ hasTokens, look = 'road', markers, points }: RouteProps) {
-  const isShort = Math.abs(points[0]![0] - points.at(-1)![0]) < SHORT_ROUTE
-  const shown = isShort ? markers.filter(({ duration }, index) => duration || index < SHORT_STREAM) : markers
+export function Route({ hasTokens, look = 'road', markers, points, tone }: RouteProps) {
+  const length = sum(points.slice(1).map(([x, y], from) => Math.hypot(x - points[from]![0], y - points[from]![1])))
+  const room = length < SHORT_ROUTE / 2 ? SHORT_STREAM / 2 : length < SHORT_ROUTE ? SHORT_STREAM : Infinity
+  const shown = markers.filter(({ duration }, index) => duration || index < room)
   return (
-    <div className="scene-route" data-look={look} data-tokens={hasTokens || undefined}>
+    <div className="scene-route" data-look={look} data-tone={tone} data-tokens={hasTokens || undefined}>
       <svg width="1" height="1" aria-hidden="true">
         <polyline points={points.join(' ')} />
         {look === 'return' && <path d={`M${points.at(-1)}m-6 0l9-5v10z`} />}
@@ -39,3 +44,16 @@ export function turnBack([x, y]: Point, end: Point): readonly Point[] {
   })
   return [...arc, end]
 }
+
+/** The points of a horizontal path. */
+export const across = (from: number, to: number, y: number): readonly Point[] => [
+  [from, y],
+  [to, y],
+]
+
+/** The points of an S-shaped path that starts and ends horizontally. */
+export const bend = ([x, y]: Point, [toX, toY]: Point): readonly Point[] =>
+  Array.from({ length: 13 }, (_, step) => {
+    const t = step / 12
+    return [x + (toX - x) * t, y + (toY - y) * t * t * (3 - 2 * t)]
+  })

@@ -18,13 +18,18 @@ export interface SceneSize {
 interface SceneProps {
   /** Text alternative for screen readers, with the current figures. */
   readonly summary: string
+  /** Gauges and options, which stand in a row below the picture if the screen offers any. */
+  readonly controls?: ReactNode
   readonly children: (size: SceneSize) => ReactNode
 }
 
 /** A picture whose objects have pixel positions, so that routes can join them and a new figure moves nothing. */
-export function Scene({ children, summary }: SceneProps) {
+export function Scene({ children, controls, summary }: SceneProps) {
   const root = useRef<HTMLElement>(null)
-  const [outerWidth, outerHeight] = useSize(root)
+  const row = useRef<HTMLDivElement>(null)
+  const [outerWidth, fullHeight] = useSize(root)
+  const [, rowHeight] = useSize(row)
+  const outerHeight = fullHeight - rowHeight
   const scale = Math.max(1, Math.min(MAX_SCALE, outerWidth / WIDTH, outerHeight / HEIGHT))
   const isNarrow = outerWidth <= 560
   const width = Math.min(WIDTH, outerWidth) - (isNarrow ? 12 : 32)
@@ -34,11 +39,19 @@ export function Scene({ children, summary }: SceneProps) {
       {width > 0 && (
         <div
           className="scene"
-          style={{ width, height, margin: `${-height / 2}px ${-width / 2}px`, scale: String(scale) }}
+          style={{ width, height, margin: `${-(height + rowHeight) / 2}px ${-width / 2}px`, scale: String(scale) }}
         >
           {children({ width, height, isNarrow })}
         </div>
       )}
+      <div
+        ref={row}
+        className="gauge-row scene-controls"
+        style={{ marginTop: (height * scale - rowHeight) / 2 }}
+        data-object={controls ? 'rules' : undefined}
+      >
+        {controls}
+      </div>
     </SystemLayout>
   )
 }

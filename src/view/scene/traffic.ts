@@ -26,13 +26,18 @@ export type Leg = readonly [delay: Millis, duration: Millis]
 export type PlaceMarkers = (leg: Leg, ...flows: readonly Flow[]) => readonly LaneMarker[]
 
 /** Places one marker per message by virtual time. One that has yet to enter the route has a negative position. */
-function placeMessages([delay, duration]: Leg, { events = [], tone }: Flow, now: Millis, speed: number): LaneMarker[] {
+function placeMessages(
+  [delay, duration]: Leg,
+  { content, events = [], retry, tone }: Flow,
+  now: Millis,
+  speed: number,
+): LaneMarker[] {
   let start = -Infinity
   return events
     .toReversed()
     .map(([kind, nth, at]) => {
       start = Math.max(at / speed, start + MIN_HEADWAY)
-      return { key: `${kind} ${nth}`, at: (now / speed - start - delay) / duration, tone, duration }
+      return { key: `${kind} ${nth}`, at: (now / speed - start - delay) / duration, content, retry, tone, duration }
     })
     .filter(({ at }) => at > -0.4 && at < 1)
 }

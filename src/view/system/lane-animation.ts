@@ -73,7 +73,7 @@ export function computeMarkerStream(rate: number, now: Millis, speed: number): M
 }
 
 /** One kind of traffic on a lane: first attempts, retries or responses with one status. */
-export interface LaneTraffic extends Pick<LaneMarker, 'tone' | 'retry'> {
+export interface LaneTraffic extends Pick<LaneMarker, 'tone' | 'retry' | 'content'> {
   /** Messages per second. */
   readonly rate: number
 }
