@@ -68,7 +68,7 @@ test('no verdict is an unqualified success while values are guessed', async () =
   expect(await printed('--weak-points', '--until', '12s', '--fault-duration', '1s')).toContain('guessed values')
 
   const statusOf = (text: string) => labOf(system, { spec: text }).partRegistry.diagrams['status']
-  const confirmed = spec.replace(/^ *guessed:.*\n|, guessed: \{.*?\}/gm, '')
+  const confirmed = spec.replace(/^ *guessed:.*\n|,? guessed: \{.*?\}/gm, '')
   expect(statusOf(spec)).toMatchObject({ states: { healthy: { label: 'Healthy with guesses' } } })
   expect(statusOf(confirmed)).toMatchObject({ states: { healthy: { label: 'Healthy' } } })
   expect(JSON.stringify(await run({ system: confirmed }, { until: 2000, goals, seeds: 1 }))).not.toMatch(/guess/i)

@@ -113,6 +113,7 @@ export const callSection: Section = {
     operation: OPERATION_HELP,
     counts:
       'How often a request makes this call in each of the caller’s `patterns`, such as `{ miss: 2 }`. It is 0 in the others.',
+    guessed: GUESSED_HELP,
   },
   fields: {
     ...clientFields,

@@ -12,6 +12,8 @@ import { pathOf, toYamlValue } from './write.ts'
 export interface Guess extends SpecSetting {
   /** What it belongs to: "orders" or "Traffic to web". Unlike its key, this does not depend on the order of the traffic. */
   readonly owner: string
+  /** The last step of its key, such as `workers` or `optional`. */
+  readonly name: string
   /** Its owner and setting. */
   readonly id: string
   /** The value as it is written, with its unit. */
@@ -41,15 +43,23 @@ function describeOwner(spec: SystemSpec, key: string): string {
   return `Traffic to ${[to, operation ?? []].flat().join('.')}`
 }
 
-/** Lists the guessed values of a system's text, for display. An invalid text has none. */
+/** Lists the guesses that `params` does not change, for display. */
+export const guessesOf = (spec: SystemSpec, params: ParamValues = {}): readonly Guess[] =>
+  findGuesses(spec, params).map((setting) => {
+    const { field, key, value } = setting
+    const owner = describeOwner(spec, key)
+    const name = key.split('.').at(-1)!
+    return { ...setting, owner, name, id: `${owner}: ${field.label}`, text: String(toYamlValue(field, value)) }
+  })
+
+/** Lists the guessed values of a system's text. An invalid text has none. */
 export function listGuesses(text: string): readonly Guess[] {
   const { spec } = parseSystem(text)
-  return (spec ? findGuesses(spec) : []).map((setting) => {
-    const { field, key, value } = setting
-    const owner = describeOwner(spec!, key)
-    return { ...setting, owner, id: `${owner}: ${field.label}`, text: String(toYamlValue(field, value)) }
-  })
+  return spec ? guessesOf(spec) : []
 }
+
+const toScalar = (input: string): string | number | boolean =>
+  /^(?:true|false)$/.test(input) ? input === 'true' : /^\d*\.?\d+$/.test(input) ? Number(input) : input
 
 /** The YAML with the user's values applied, or an error message with the `id` of the invalid entry, if known. */
 export type SettledGuesses = { readonly text: string } | { readonly failed: string; readonly id?: string }
@@ -61,7 +71,7 @@ export function settleGuesses(text: string, entered: ReadonlyMap<string, string>
   for (const { field, id, key } of listGuesses(text)) {
     const input = entered.get(id)?.trim()
     if (input === undefined) continue
-    const reading = readValue(field, /^\d*\.?\d+$/.test(input) ? Number(input) : input)
+    const reading = readValue(field, toScalar(input))
     if ('problem' in reading) return { failed: `${id} ${reading.problem}`, id }
     changes.push([pathOf(key, queues), toYamlValue(field, reading.value)])
   }

@@ -1,6 +1,5 @@
 import { decimal, type Field, type Section } from './field.ts'
 import { callSection, serviceSection } from './fields.ts'
-import { GUESSED_HELP } from './import-fields.ts'
 
 /** The settings that an operation takes from its service unless it declares them. */
 const inheritedKeys = ['serviceTime', 'distribution', 'variation', 'cpuTime', 'errorRate'] as const
@@ -40,7 +39,6 @@ export const operationSection: Section = {
 
 export const routeSection: Section = {
   ...callSection,
-  otherKeys: { ...callSection.otherKeys, guessed: GUESSED_HELP },
   label: 'Route entry',
   help: 'One destination of a weighted route. It takes every setting of a call, and its retries stay on this destination.',
   fields: {

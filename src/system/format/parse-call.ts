@@ -69,7 +69,8 @@ function readCall(
   if (isBareWeight)
     reader.report(entry, `The weight of ${quote(name)} needs its key. Write { weight: ${reader.text(entry)} }.`)
   const settings = isBareWeight ? { ...entry, node: null } : entry
-  const mapping = reader.section(settings, list === 'route' ? routeSection : callSection, place)
+  const section = list === 'route' ? routeSection : callSection
+  const mapping = reader.section(settings, section, place)
   const { entries, values } = mapping
   const target = entries.get('to')
   const to = (target && reader.text(target)) ?? name
@@ -81,7 +82,7 @@ function readCall(
   }
   fillDerivedDefaults(mapping)
   noteWithheldTimeout(mapping)
-  if (list === 'route') readGuesses(reader, entry, routeSection, mapping)
+  readGuesses(reader, entry, section, mapping)
   const operationEntry = entries.get('operation')
   const operation = operationEntry && reader.text(operationEntry)
   const counts = entries.get('counts')

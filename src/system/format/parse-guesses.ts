@@ -37,8 +37,10 @@ export function readGuesses(reader: SpecReader, owner: Entry, { fields }: Sectio
     if ('problem' in reading) reader.report(entry, `The guessed ${quote(key)} ${reading.problem}`)
     return 'value' in reading && reading.value === values[key] ? key : []
   })
-  const guessed = [...entries.values()]
+  const written = [...entries.values()]
     .filter(({ key, node }) => recorded.includes(key) || isCommentedGuess(owner.node, key, node))
     .map(({ key }) => key)
+  // A guess can also be a default, such as a call without a timeout.
+  const guessed = [...new Set([...written, ...recorded])]
   if (guessed.length > 0) values['guessed'] = guessed
 }

@@ -92,6 +92,7 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
         settings: isRouted || shares.length === 1 ? settings : { ...settings, probability },
         ...(isRouted && { weight: isProxy ? 'guessed' : weight }),
         ...(isWeak && isBackend && shares.length === 1 && backends.length !== 1 && { weight: 'guessed' }),
+        ...(isBackend && { isProxied: true }),
         ...(isWeak ? { isOffered: true } : { isAssumed: true }),
       }
     })

@@ -51,6 +51,8 @@ export interface ImportedCall extends Caller {
    * offered in the preview. Otherwise it is added.
    */
   readonly isAssumed?: true
+  /** Marks a proxy's call to its backend, which is known to be required. */
+  readonly isProxied?: true
   /** Marks a call that was observed in traces, which also give its frequency. */
   readonly isMeasured?: true
   /** Weak evidence. The preview offers it, and it is added only if the user accepts it. */

@@ -44,6 +44,10 @@ interface BuildOptions {
 /** Real inputs cause fewer notices. The limit only bounds the length of the preview. */
 export const NOTICE_LIMIT: NoticeLimit = { max: 200, describeOmitted: (count) => `${count} more notices.` }
 
+const GUESSED_USE_NOTICE =
+  'Use of calls: the import guesses that every request makes each call, and fails if the call fails. ' +
+  'Set “probability” on a call that only some requests make, and “optional” on one that they can do without.'
+
 const count = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`
 
 function summarize(spec: SystemSpec): string {
@@ -78,12 +82,17 @@ export function buildSystem(
   const isUnbounded =
     graphs.some(({ calls }) => calls.length > 0) &&
     spec.services.flatMap(callsOf).some(({ call }) => call.timeout === 0)
+  const isUseGuessed = spec.services.flatMap(callsOf).some(({ call }) => call.guessed?.includes('probability'))
   return {
     text: fitGuesses(text, spec),
     summary: [...describeLowCoverage(spec), summarize(spec)].join(' '),
     outline,
     evidence,
-    missing: [...missing, ...noticeIf(isUnbounded, 'Timeouts and retries: a call has none unless a file gave them.')],
+    missing: [
+      ...missing,
+      ...noticeIf(isUnbounded, 'Timeouts and retries: a call has none unless a file gave them.'),
+      ...noticeIf(isUseGuessed, GUESSED_USE_NOTICE),
+    ],
     notices: [
       ...capNotices(
         graphs.flatMap((graph) => graph.notices),

@@ -93,7 +93,9 @@ test('what is missing and what is ignored are both listed', async () => {
 test('an address in the environment suggests a call, and its value is not copied', async () => {
   const { calls, report, text } = await read(manifests)
   expect(calls).toEqual(['web>db'])
-  expect(text).toContain('db: {} # assumed from DATABASE_URL')
+  expect(text).toContain(
+    'db: { guessed: { optional: false, probability: 100%, timeout: 0 } } # assumed from DATABASE_URL',
+  )
   expect(text + report).not.toContain('hunter2')
 })
 

@@ -134,11 +134,19 @@ test('a guess lasts until it is confirmed or replaced, and follows its service a
   })
   const { text } = await build([routed])
   const keys = (system: string): readonly string[] => listGuesses(system).map(({ key }) => key)
-  expect(keys(text)).toEqual(['traffic.rate', 'traffic.1.rate', 'a.workers', 'a.route.b.weight', 'b.workers'])
+  expect(keys(text)).toEqual([
+    'traffic.rate',
+    'traffic.1.rate',
+    'a.workers',
+    'a.route.b.weight',
+    'a.route.b.timeout',
+    'b.workers',
+  ])
   expect(keys(renameService(removeTraffic(text, 0), 'b', 'c'))).toEqual([
     'traffic.rate',
     'a.workers',
     'a.route.c.weight',
+    'a.route.c.timeout',
     'c.workers',
   ])
   expect(keys(text.replace('workers: 64\n', 'workers: 8\n'))).not.toContain('a.workers')

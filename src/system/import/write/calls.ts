@@ -5,6 +5,7 @@ import {
   deleteCall,
   deletePair,
   find,
+  forgetGuess,
   keyOf,
   listCallNodes,
   listOwners,
@@ -64,6 +65,17 @@ function putWeight(draft: Draft, map: YAMLMap, { weight }: ImportedCall): void {
   else if (weight && !map.has('weight')) draft.guess(map, 'weight', 1)
 }
 
+/** Records what the source leaves open: whether a new call is required, how often it is made and its timeout. */
+function markAssumptions(draft: Draft, map: YAMLMap, { isMeasured, isProxied, weight }: ImportedCall): void {
+  const isForwarded = isProxied || weight === 'guessed'
+  const open = {
+    ...(!isForwarded && { optional: false }),
+    ...(!isForwarded && !isMeasured && weight === undefined && { probability: '100%' }),
+    timeout: 0,
+  }
+  for (const [key, value] of Object.entries(open)) if (!map.has(key)) draft.markGuessed(map, key, value)
+}
+
 /** Adds a call under the name of its service, or under another name if the caller already uses that one. */
 function addCall(draft: Draft, call: ImportedCall, inherited: Settings): CallNode {
   const { comment, from, fromOperation, operation, settings, to, weight } = call
@@ -81,6 +93,7 @@ function addCall(draft: Draft, call: ImportedCall, inherited: Settings): CallNod
   ) as YAMLMap
   const list = weight === undefined ? 'calls' : 'route'
   putWeight(draft, map, call)
+  markAssumptions(draft, map, call)
   if (call.isAssumed) draft.assumed.add(map)
   setPair(draft.document, draft.block(...ownerPath(call), list), name, map)
   return { service: from, operation: fromOperation, list, name, owner, key: undefined, settings: map, to }
@@ -104,6 +117,7 @@ function updateCall(draft: Draft, node: CallNode, call: ImportedCall, isSame: bo
     mapOf(draft, node).comment = null
     draft.assumed.delete(node.settings)
   }
+  if (isSame && call.isMeasured) forgetGuess(node.settings, 'probability')
   if (isSame && call.isMeasured && node.list === 'calls')
     for (const key of ['probability', 'repeat', 'counts', 'batch'])
       if (!(key in call.settings)) deletePair(node.settings, key)

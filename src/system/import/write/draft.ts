@@ -92,10 +92,15 @@ export class Draft {
     })
   }
 
-  /** Writes a value and records that it is guessed. */
-  guess(map: YAMLMap, key: string, value: Value): void {
+  /** Records that a setting is a guess while it has this value, which may be its default. */
+  markGuessed(map: YAMLMap, key: string, value: Value): void {
     if (!isMap(find(map, ['guessed']))) setPair(this.document, map, 'guessed', this.node({}))
     setPair(this.document, find(map, ['guessed']) as YAMLMap, key, this.node(value))
+  }
+
+  /** Writes a value and records that it is guessed. */
+  guess(map: YAMLMap, key: string, value: Value): void {
+    this.markGuessed(map, key, value)
     setPair(this.document, map, key, this.node(value))
   }
 
