@@ -1,5 +1,4 @@
 import { runAnimationFrom } from '../../view/motion.ts'
-import { svgElement } from '../ui/svg-element.ts'
 
 /** Distance between the sampled points of an edge, in drawing units. */
 const SAMPLE_DISTANCE = 10
@@ -9,12 +8,11 @@ const DOT_TRAVEL_MS = 600
 /** Moves the dot along consecutive edges, from `elapsed` wall-clock milliseconds after they were taken. */
 type MoveDot = (lines: readonly SVGPathElement[], elapsed: number) => void
 
-/** Adds the dot that travels along the latest transition to a diagram's top layer. */
+/** Creates the dot that travels along the latest transition. It is HTML, because a moving SVG element needs layout. */
 export function createTransitionDot(overlay: SVGGElement): MoveDot {
-  const tracks = new WeakMap<SVGPathElement, Keyframe[]>()
-  const disc = svgElement('circle', { class: 'd-token' })
-  overlay.append(disc)
-  const trackOf = (line: SVGPathElement): Keyframe[] => {
+  const tracks = new WeakMap<SVGPathElement, DOMPoint[]>()
+  const disc = Object.assign(document.createElement('i'), { className: 'd-token' })
+  const trackOf = (line: SVGPathElement): DOMPoint[] => {
     if (!tracks.has(line)) tracks.set(line, measure(line))
     return tracks.get(line)!
   }
@@ -24,22 +22,40 @@ export function createTransitionDot(overlay: SVGGElement): MoveDot {
     const duration = DOT_TRAVEL_MS * Math.min(2, lines.length)
     if (lines.length !== route.length || lines.some((line, index) => line !== route[index])) {
       animation?.cancel()
+      disc.remove()
       animation = undefined
       route = lines
     }
     // After a rewind, an edge that has not been taken yet has no finite time.
     if (lines.length === 0 || !Number.isFinite(elapsed) || elapsed >= duration) return
-    animation ??= disc.animate(lines.flatMap(trackOf), duration)
+    const area = overlay.closest('.diagram-window')
+    if (!area) return
+    if (!animation || !disc.isConnected) {
+      const keyframes = toKeyframes(lines.flatMap(trackOf), overlay, area)
+      animation = area.appendChild(disc).animate(keyframes, duration)
+      animation.onfinish = () => disc.remove()
+    }
     runAnimationFrom(animation, elapsed)
   }
 }
 
+/** Converts points of the drawing to positions in the area that shows it. */
+function toKeyframes(points: readonly DOMPoint[], overlay: SVGGElement, area: Element): Keyframe[] {
+  const svg = overlay.ownerSVGElement!
+  const drawn = svg.getBoundingClientRect()
+  const { left, top } = area.getBoundingClientRect()
+  const view = svg.viewBox.baseVal
+  const scale = drawn.width / view.width
+  const [dx, dy] = [drawn.left - left - view.x * scale, drawn.top - top + area.scrollTop - view.y * scale]
+  return points.map(({ x, y }) => ({ translate: `${dx + x * scale}px ${dy + y * scale}px`, opacity: 1 }))
+}
+
 /** Samples an edge in root coordinates. Dagre gives composite states their own coordinate system. */
-function measure(line: SVGPathElement): Keyframe[] {
+function measure(line: SVGPathElement): DOMPoint[] {
   const [x, y] = originOf(line)
   return Array.from({ length: Math.max(2, line.getTotalLength() / SAMPLE_DISTANCE) }, (_, step) => {
     const point = line.getPointAtLength(step * SAMPLE_DISTANCE)
-    return { transform: `translate(${point.x + x}px, ${point.y + y}px)`, opacity: 1 }
+    return new DOMPoint(point.x + x, point.y + y)
   })
 }
 

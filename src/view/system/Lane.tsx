@@ -4,6 +4,13 @@ import { LaneMarkers, type Point } from './LaneMarkers.tsx'
 import type { LaneMarker } from './lane-animation.ts'
 import './lanes.css'
 
+/** The widths of short lanes in pixels, and how many markers each has room for. */
+const MARKER_LIMITS = [
+  [30, 1],
+  [56, 2],
+  [130, 4],
+] as const
+
 interface LaneProps {
   /** Left to right (`there`) or right to left (`back`). */
   readonly direction?: 'there' | 'back'
@@ -21,7 +28,9 @@ interface LaneProps {
 export function Lane({ children, fresh = false, idle = false, markers = [], object, direction = 'there' }: LaneProps) {
   const lane = useRef<HTMLDivElement>(null)
   const left: Point = [0, 0]
-  const right: Point = [useWidth(lane), 0]
+  const width = useWidth(lane)
+  const right: Point = [width, 0]
+  const shown = markers.slice(0, MARKER_LIMITS.find(([upTo]) => width <= upTo)?.[1])
   return (
     <div
       className="line"
@@ -34,9 +43,9 @@ export function Lane({ children, fresh = false, idle = false, markers = [], obje
       <div ref={lane} className="lane">
         <span className="wire" />
         {direction === 'there' ? (
-          <LaneMarkers markers={markers} points={[left, right]} />
+          <LaneMarkers markers={shown} points={[left, right]} />
         ) : (
-          <LaneMarkers markers={markers.map((marker) => ({ ...marker, at: 1 - marker.at }))} points={[right, left]} />
+          <LaneMarkers markers={shown.map((marker) => ({ ...marker, at: 1 - marker.at }))} points={[right, left]} />
         )}
       </div>
     </div>
