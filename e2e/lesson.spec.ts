@@ -257,6 +257,19 @@ test.describe('on a phone', () => {
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
   })
 
+  test('a state that the text names, and the result of a prediction, come into view', extended, async ({ page }) => {
+    const { steps: gossip } = await loadLesson('gossip')
+    await page.goto('./#/gossip?lesson=2')
+    await page.locator('.step-term[data-target^="rumor."]').first().tap()
+    await expect(page.locator('#view .step-diagram')).toBeInViewport({ ratio: 0.99 })
+    await page.goto(`./#/gossip?lesson=${gossip.findIndex(({ prediction }) => prediction) + 1}`)
+    await options(page).first().tap()
+    const result = page.locator('.step-result')
+    await expect(result).toBeInViewport({ ratio: 1, timeout: 30_000 })
+    const { y, height } = (await result.boundingBox())!
+    expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
+  })
+
   test('a covered verdict has a button, and a drag does not move its own handle', extended, async ({ page }) => {
     await page.goto(addressOf('tipping-point'))
     await expect(button(page, 'See verdict')).toBeInViewport({ timeout: 30_000 })

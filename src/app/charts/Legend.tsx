@@ -72,8 +72,8 @@ function Line({ chart, i, value }: { readonly chart: Chart; readonly i: number; 
   return (
     <>
       <LegendSwatch chart={chart} series={series} seriesStyle={seriesStyle as SeriesStyle} />
-      <span className="chart-series-label">{series.label}</span>
-      <span className="chart-value">{value}</span>
+      <span className="chart-series-label">{value ? `${series.label}:` : series.label}</span>
+      <span className="chart-value">{value === '–' ? 'none' : value}</span>
     </>
   )
 }

@@ -48,7 +48,7 @@ const MIN_PLOT_HEIGHT = 24
 const MIN_HEIGHT_FOR_STRIP = 190
 
 /** A legend entry has a fixed width, so that the legend does not reflow as values change. */
-export const legendEntryWidth = ({ label }: Series): number => Math.max(30, label.length * 6) + 58
+export const legendEntryWidth = ({ label }: Series): number => Math.max(30, label.length * 6) + 61
 
 function headerHeight({ series }: Chart, width: number): number {
   let lines = 0

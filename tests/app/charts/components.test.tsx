@@ -162,9 +162,11 @@ test('during playback a legend shows the current gauge values, unless the user p
   const legend = () => page.querySelectorAll('.chart-legend')[1]?.textContent
   charts({ playing: true, gauges: { load: 7 } })
   charts({ playing: true, gauges: { load: 8 } })
-  expect(legend()).toBe('load8')
+  expect(legend()).toBe('load:8')
   charts({ playing: true, gauges: { load: 8 }, cursor: 450 })
-  expect(legend()).toBe('load3')
+  expect(legend()).toBe('load:3')
+  charts({ playing: true, gauges: { load: NaN } })
+  expect(legend()).toBe('load:none')
 })
 
 test('a compared chart’s y-axis follows the other run’s data, whatever it showed before', () => {

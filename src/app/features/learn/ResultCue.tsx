@@ -1,11 +1,11 @@
 import { ArrowDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 
-/** How much of a result must show above the step's buttons for the learner to notice it, in pixels. */
-const MIN_VISIBLE = 44
+/** A longer result may not fit on a phone, so this much of it, in pixels, counts as in view. */
+const MAX_VISIBLE = 160
 
 /**
- * A button that scrolls to the result, shown while the step's own buttons cover its start, or any part of a goal's
+ * A button that scrolls to the result, shown while the step's own buttons cover it, or any part of a goal's
  * verdict. For a verdict it stands among those buttons, because above them it would cover the goal's controls.
  */
 export function ResultCue({ isVerdict }: { readonly isVerdict: boolean }) {
@@ -19,7 +19,7 @@ export function ResultCue({ isVerdict }: { readonly isVerdict: boolean }) {
     if (!result || !footer) return undefined
     const measure = (): void => {
       const { top, height } = result.getBoundingClientRect()
-      setCovered(top + (isVerdict ? height : Math.min(height, MIN_VISIBLE)) > footer.getBoundingClientRect().top + 1)
+      setCovered(top + (isVerdict ? height : Math.min(height, MAX_VISIBLE)) > footer.getBoundingClientRect().top + 1)
     }
     const observer = new ResizeObserver(measure)
     for (const element of [result, document.body]) observer.observe(element)

@@ -25,15 +25,17 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
   const position = `Step ${index + 1} of ${lesson.steps.length}`
   const hasMoved = active.move !== NO_MOVE
+  const hasPredicted = typeof active.answer === 'number'
   const goals = useGoals(props)
   const afterRelease = useAfterRelease()
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
     // A move scrolls at once: by the time its result arrives, the learner may be reaching for the next control.
-    if (hasMoved || (reached && body.current?.parentElement?.matches(':has(:is(button, select):focus)')))
+    const isAwaited = hasPredicted || body.current?.parentElement?.matches(':has(:is(button, select):focus)')
+    if (hasMoved || (reached && isAwaited))
       return afterRelease(() => body.current?.querySelector('.step-outcome')?.scrollIntoView({ block: 'nearest' }))
     return undefined
-  }, [reached, hasMoved, afterRelease])
+  }, [reached, hasMoved, hasPredicted, afterRelease])
   return (
     <section className="lesson-step" aria-label="Lesson step" data-step={step.key} data-phase={phase}>
       <header>

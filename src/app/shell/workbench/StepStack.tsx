@@ -1,7 +1,8 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import type { ViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
+import { TERM_MARK } from '../../../course/model/step-text.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
 import { getPictureHeight, StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/summary/Headline.tsx'
@@ -21,6 +22,11 @@ const FIGURES = [
   { key: 'diagram', label: 'Diagram' },
 ] as const
 
+const isDiagramPart = (target: string): boolean => target.includes('.')
+
+const namesDiagramPart = ({ result = '', text }: LessonStep): boolean =>
+  [...`${text} ${result}`.matchAll(TERM_MARK)].some(([, , target = '']) => isDiagramPart(target))
+
 interface StepStackProps {
   readonly lab: AnyLab
   readonly step: LessonStep
@@ -37,8 +43,12 @@ interface StepStackProps {
 /** A lesson step on a phone: one figure stays in view above the text, and everything else follows the text. */
 export function StepStack({ lab, step, tab, compared, controls, text, caption, children }: StepStackProps) {
   const [diagramStep, setDiagramStep] = useState<string>()
-  // A learner who steps through transitions can bring the diagram next to the button.
-  const hasChoice = tab !== undefined && step.stepThrough !== undefined
+  // A learner who steps through transitions, or reads about states, can bring the diagram next to the text.
+  const hasChoice = tab !== undefined && (step.stepThrough !== undefined || (!step.turn && namesDiagramPart(step)))
+  const showTerm = ({ target }: MouseEvent): void => {
+    const term = (target as Element).closest('.step-term')?.getAttribute('data-target')
+    if (term) setDiagramStep(isDiagramPart(term) ? step.key : undefined)
+  }
   const figure = !tab || (hasChoice && diagramStep === step.key) ? 'diagram' : 'picture'
   const isPair = tab !== undefined && compared && step.screen.compare !== undefined
   const room = innerHeight * (step.turn ? MAX_GOAL_SHARE : MAX_PINNED_SHARE) - (hasChoice ? TABS_HEIGHT : 0)
@@ -47,7 +57,7 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
   const picture = shared && <StepPictures {...shared} {...(isSplit && { only: 'run' })} />
   const diagram = <StepDiagram lab={lab} step={step} natural />
   return (
-    <div className="step-stack">
+    <div className="step-stack" onClickCapture={showTerm}>
       <div>
         <PinnedFigure step={step.key}>
           {hasChoice && (
