@@ -23,6 +23,12 @@ export function LaneMarkers({ markers, points }: LaneMarkersProps) {
   ))
 }
 
+/**
+ * The browser repaints the page when an animation starts or ends. A single message therefore waits unseen for this long
+ * at both ends of its route, so that its animation starts and is removed during a playback step.
+ */
+const MARGIN_MS = 500
+
 interface MarkerProps extends Pick<LaneMarkersProps, 'points'> {
   readonly marker: LaneMarker
   readonly isMoving: boolean
@@ -32,10 +38,12 @@ function Marker({ isMoving, marker: { at, content, duration, retry, tone }, poin
   const element = useRef<HTMLElement>(null)
   const animation = useRef<Animation>(undefined)
   const crossing = duration ?? STREAM_PERIOD
+  const margin = duration ? MARGIN_MS : 0
   // biome-ignore lint/correctness/useExhaustiveDependencies: the points are compared by value
   useLayoutEffect(() => {
-    const timing = { duration: crossing, iterations: duration ? 1 : Infinity }
-    animation.current = element.current?.animate(toKeyframes(points), timing)
+    const total = crossing + 2 * margin
+    const timing = { duration: total, iterations: duration ? 1 : Infinity }
+    animation.current = element.current?.animate(toKeyframes(points, margin / total), timing)
     return () => {
       // Cancelling rejects this promise.
       animation.current?.finished.catch(() => undefined)
@@ -44,10 +52,10 @@ function Marker({ isMoving, marker: { at, content, duration, retry, tone }, poin
   }, [points.join(), duration])
   useLayoutEffect(() => {
     if (!animation.current) return
-    if (isMoving) runAnimationFrom(animation.current, at * crossing, duration ? Infinity : crossing)
+    if (isMoving) runAnimationFrom(animation.current, margin + at * crossing, duration ? Infinity : crossing)
     else {
       animation.current.pause()
-      animation.current.currentTime = at * crossing
+      animation.current.currentTime = margin + at * crossing
     }
   })
   return (
@@ -57,19 +65,22 @@ function Marker({ isMoving, marker: { at, content, duration, retry, tone }, poin
   )
 }
 
-/** Keyframes for a constant speed. A marker is transparent before and after them. */
-function toKeyframes(points: readonly Point[]): Keyframe[] {
+/** Keyframes for a constant speed. The marker is transparent during the first and last `margin` of the animation. */
+function toKeyframes(points: readonly Point[], margin: number): Keyframe[] {
   let length = 0
   const distances = points.map(([x, y], index) => {
     const [fromX, fromY] = points[index - 1] ?? [x, y]
     length += Math.sqrt((x - fromX) * (x - fromX) + (y - fromY) * (y - fromY))
     return length
   })
-  return points.map(([x, y], index) => ({
+  const moving = points.map(([x, y], index) => ({
     translate: `${x}px ${y}px`,
     opacity: 1,
-    offset: distances[index]! / (length || 1),
+    offset: margin + ((1 - 2 * margin) * distances[index]!) / (length || 1),
   }))
+  if (margin === 0) return moving
+  const [first, last] = [moving[0], moving.at(-1)].map((frame) => ({ ...frame, opacity: 0 }))
+  return [{ ...first, offset: 0 }, first!, ...moving, last!, { ...last, offset: 1 }]
 }
 
 /** Decorative icon shown next to a leader's label. */
