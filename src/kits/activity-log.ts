@@ -3,24 +3,24 @@ import type { Millis } from '../base/units.ts'
 
 /** A log of recent events, which lets views animate actual requests. */
 export interface ActivityLog {
-  readonly moves: CircularLog<{ readonly at: Float64Array; readonly what: Uint8Array; readonly nth: Float64Array }>
+  readonly moves: CircularLog<{ readonly at: Float64Array; readonly what: Uint16Array; readonly nth: Float64Array }>
   /** Number of events of each kind. */
   readonly counts: Float64Array
 }
 
 /** Maximum number of entries retained. */
 const CAPACITY = 512
-/** Maximum number of event kinds. */
+/** Default number of event kinds. */
 const KINDS = 32
 /** Views do not animate events older than this. */
 const RECENT_WINDOW: Millis = 12_000
 
-export const createActivityLog = (): ActivityLog => ({
-  moves: createCircularLog({ at: new Float64Array(0), what: new Uint8Array(0), nth: new Float64Array(0) }, CAPACITY),
-  counts: new Float64Array(KINDS),
+export const createActivityLog = (kinds = KINDS): ActivityLog => ({
+  moves: createCircularLog({ at: new Float64Array(0), what: new Uint16Array(0), nth: new Float64Array(0) }, CAPACITY),
+  counts: new Float64Array(kinds),
 })
 
-/** Records an event. `kind` is a lab-defined code below 32. */
+/** Records an event. `kind` is a lab-defined code below the log's number of kinds. */
 export function recordActivity({ counts, moves }: ActivityLog, kind: number, now: Millis): void {
   const row = push(moves)
   const nth = (counts[kind] as number) + 1
@@ -49,7 +49,7 @@ const SECOND: Millis = 1000
 
 /** Returns the events per second of each kind, over the last second. `include` can exclude entries. */
 export function measureActivityRates(
-  { moves }: ActivityLog,
+  { counts, moves }: ActivityLog,
   now: Millis,
   include: (kind: number, at: Millis) => boolean = () => true,
 ): Float64Array {
@@ -57,7 +57,7 @@ export function measureActivityRates(
   // Under heavy load, the log holds less than a second.
   const held = first > 0 ? now - moves.at[entryRow(moves, first)]! : SECOND
   const weight = held > 0 && held < SECOND ? SECOND / held : 1
-  const rates = new Float64Array(KINDS)
+  const rates = new Float64Array(counts.length)
   for (let index = moves.total - 1; index >= first; index -= 1) {
     const row = entryRow(moves, index)
     if (now - moves.at[row]! >= SECOND) break

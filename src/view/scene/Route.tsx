@@ -14,19 +14,21 @@ interface RouteProps {
   readonly look?: 'road' | 'wire' | 'return' | 'tokens' | 'bare'
   /** Colours the line. */
   readonly tone?: Tone | undefined
+  /** The width of the line in pixels, for a road that shows its share of the traffic. */
+  readonly width?: number
   /** Rings each marker with the token that it has taken. */
   readonly hasTokens?: boolean
 }
 
 /** A path through a scene, with the messages that travel along it. */
-export function Route({ hasTokens, look = 'road', markers, points, tone }: RouteProps) {
+export function Route({ hasTokens, look = 'road', markers, points, tone, width }: RouteProps) {
   const length = sum(points.slice(1).map(([x, y], from) => Math.hypot(x - points[from]![0], y - points[from]![1])))
   const room = length < SHORT_ROUTE / 2 ? SHORT_STREAM / 2 : length < SHORT_ROUTE ? SHORT_STREAM : Infinity
   const shown = markers.filter(({ duration }, index) => duration || index < room)
   return (
     <div className="scene-route" data-look={look} data-tone={tone} data-tokens={hasTokens || undefined}>
       <svg width="1" height="1" aria-hidden="true">
-        <polyline points={points.join(' ')} />
+        <polyline points={points.join(' ')} style={{ strokeWidth: width }} />
         {look === 'return' && <path d={`M${points.at(-1)}m-6 0l9-5v10z`} />}
       </svg>
       <LaneMarkers markers={shown} points={points} />

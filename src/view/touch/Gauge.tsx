@@ -4,8 +4,8 @@ import { Grip } from './Grip.tsx'
 
 interface GaugeProps {
   readonly param: string
-  /** One or two words before the value: "Opens at". */
-  readonly label: string
+  /** Defaults to the name of the setting's slider. */
+  readonly label?: string
   /** The live quantity that the setting limits, in the same unit. The bar fills up to it, or else up to the handle. */
   readonly level?: number | undefined
   /** Replaces the value 0 where that turns the setting off: "never". */
@@ -27,7 +27,7 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
   return (
     <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
       <span aria-hidden>
-        {label} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
+        {label ?? setting.label} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
       </span>
       {controls.hasSliders ? (
         level !== undefined &&

@@ -5,8 +5,8 @@ import './touch.css'
 
 interface GripProps {
   readonly param: string
-  /** What the picture calls the setting, for screen readers and the tooltip. */
-  readonly label: string
+  /** For screen readers and the tooltip. Defaults to the name of the setting's slider. */
+  readonly label?: string | undefined
   /** Where a value is drawn, from 0 (left or bottom) to 1 (right or top). */
   readonly place: (value: number) => number
   readonly vertical?: boolean
@@ -55,13 +55,13 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
         className="grip"
         role="slider"
         tabIndex={0}
-        aria-label={label}
+        aria-label={label ?? setting.label}
         aria-orientation={vertical ? 'vertical' : 'horizontal'}
         aria-valuemin={min}
         aria-valuemax={max}
         aria-valuenow={value}
         aria-valuetext={text}
-        data-hint={`${label}: drag or use the arrow keys`}
+        data-hint={`${label ?? setting.label}: drag or use the arrow keys`}
         data-changes={param}
         style={vertical ? { top: `${(1 - at) * 100}%` } : { left: `${at * 100}%` }}
         onPointerDown={start}

@@ -3,6 +3,8 @@ import type { ParamValue } from '../../contract/param.ts'
 
 /** A number setting that can be dragged. */
 export interface PictureNumber {
+  /** The name of the setting's slider. */
+  readonly label: string
   /** The value that the user asked for, which the picture may not show yet. */
   readonly value: number
   /** The value with its unit. */

@@ -39,7 +39,14 @@ export function createPictureControls(lab: AnyLab, { settings, values, onSet, on
     const count = Math.min(stops.last + 1, MEASURED_STOPS)
     const texts = Array.from({ length: count }, (_, i) => formatParamValue(param, stops.valueAt(stops.last - i)))
     const longestText = texts.reduce((longest, text) => (text.length > longest.length ? text : longest))
-    return { value, stops, text: formatParamValue(param, value), longestText, set: (next) => onSet(name, next) }
+    return {
+      label: param.label,
+      value,
+      stops,
+      text: formatParamValue(param, value),
+      longestText,
+      set: (next) => onSet(name, next),
+    }
   }
   // A picture asks again on every frame.
   const numbers = new Map<string, PictureNumber | undefined>()

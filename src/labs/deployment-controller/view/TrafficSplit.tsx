@@ -23,6 +23,7 @@ function ManualWeight({ onAct, value }: Pick<LabViewProps, 'onAct'> & { readonly
   const controls: PictureControls = {
     ...NO_CONTROLS,
     number: () => ({
+      label: 'Weight',
       value,
       text: `${value}%`,
       longestText: '100%',
