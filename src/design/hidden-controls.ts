@@ -1,5 +1,12 @@
 import type { Params } from '../contract/param.ts'
 
+/** Lists the mechanism's settings, except for those that still have an effect. */
+export const listMechanismSettings = <P extends Params>(
+  params: P,
+  except: readonly (keyof P)[],
+): (keyof P & string)[] =>
+  Object.keys(params).filter((name) => params[name]!.group === 'mechanism' && !except.includes(name))
+
 /** Hides the controls of settings that have no effect while a user's diagram or class runs. */
 export const withoutControls = (params: Params, names: readonly string[]): Params => ({
   ...params,

@@ -40,7 +40,11 @@ export interface Returns<T extends CodeValue> {
   readonly accepts: (value: CodeValue) => value is T
 }
 
-const returning = <T extends CodeValue>(description: string, accepts: (value: CodeValue) => boolean): Returns<T> => ({
+/** Declares a return type. `description` completes the sentence "It must return …". */
+export const returning = <T extends CodeValue>(
+  description: string,
+  accepts: (value: CodeValue) => boolean,
+): Returns<T> => ({
   description,
   accepts: (value): value is T => accepts(value),
 })

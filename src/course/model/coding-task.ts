@@ -44,7 +44,7 @@ export interface CodeRule<P extends Params = Params> {
 }
 
 /** A run after one of its events, or at its end. */
-export interface RunMoment<P extends Params, World> {
+export interface JudgedRun<P extends Params, World> {
   readonly world: World
   readonly params: Values<P>
   readonly now: Millis
@@ -54,7 +54,7 @@ export interface RunMoment<P extends Params, World> {
 }
 
 /** Says what has gone wrong, with the measured value and its limit. The run ends, and opens, at the first such moment. */
-export type OutcomeJudge<P extends Params, World> = (moment: RunMoment<P, World>) => string | undefined
+export type OutcomeJudge<P extends Params, World> = (run: JudgedRun<P, World>) => string | undefined
 
 /** A test run of a project. */
 export interface OutcomeRun<P extends Params, World> {

@@ -66,7 +66,7 @@ interface InstanceRequest {
   readonly className: string
   readonly instance: number
   readonly config: CodeConfig
-  readonly onStateLost?: () => void
+  readonly onStateLost?: (() => void) | undefined
 }
 
 /** Loads the source, constructs the instance and applies changed settings, each only if it is due. Calls become notes. */

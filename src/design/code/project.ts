@@ -1,6 +1,7 @@
 import type { CodeConfig, CodeObject, CodeValue, ProjectSlot, Returns } from '../../contract/design/code-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import type { PartText } from '../../machine/part.ts'
 import type { SimContext } from '../../sim/model.ts'
 import { withoutControls } from '../hidden-controls.ts'
 import { memoizeByText } from '../memoize.ts'
@@ -49,14 +50,24 @@ export class Project<World extends HasCode, Values> {
     return guardCode(world.code!, ctx, () => this.#prepare(world, ctx, instance).call(method, args, expected))
   }
 
-  /** Constructs the first instance, so that an error in the source is reported before any traffic arrives. */
-  start(world: World, ctx: Context<Values>): void {
-    guardCode(world.code!, ctx, () => this.#prepare(world, ctx, 0))
+  /** Constructs the first instance, or applies changed settings to it. Returns true if it has lost its state. */
+  configure(world: World, ctx: Context<Values>): boolean {
+    let isStateLost = false
+    const onStateLost = (): void => {
+      isStateLost = true
+    }
+    guardCode(world.code!, ctx, () => this.#prepare(world, ctx, 0, onStateLost))
+    return isStateLost
   }
 
-  #prepare(world: World, ctx: Context<Values>, instance: number): CodeObject {
+  #prepare(world: World, ctx: Context<Values>, instance: number, onStateLost?: () => void): CodeObject {
     const { className, config } = this.declared
-    return prepareInstance(world.code!, ctx, { className, instance, config: config(ctx.params, world, instance) })
+    return prepareInstance(world.code!, ctx, {
+      className,
+      instance,
+      onStateLost,
+      config: config(ctx.params, world, instance),
+    })
   }
 }
 
@@ -70,6 +81,8 @@ export interface ProjectOptions<Values> {
   readonly hides?: readonly string[]
   /** Keys of invariants that only the built-in mechanism can keep. */
   readonly unchecked?: readonly string[]
+  /** Texts for the parts that quote a rule of the built-in mechanism, by `diagram.part`. Why then shows no rule. */
+  readonly parts?: Readonly<Record<string, Partial<PartText>>>
   /** Other lab properties to override. */
   readonly changes?: Partial<AnyLab>
 }
@@ -90,25 +103,49 @@ function wrapModel<World extends HasCode, Values>(
         restoreProgram(world.code!, project.declared.className, saved as ProgramImage | undefined),
     },
     start(ctx) {
+      // This event reports an error in the source before any traffic arrives.
       ctx.after(0, { type: START })
       return Object.assign(model.start(ctx), { code: createCodeRun(source, ctx) })
     },
     handle(world: World, event, ctx) {
-      if (event.type === START) project.start(world, ctx as Context<Values>)
+      if (event.type === START) project.configure(world, ctx as Context<Values>)
       else model.handle(world, event, ctx)
     },
+  }
+}
+
+function rewordParts({ diagrams, partRegistry }: AnyLab, parts: ProjectOptions<unknown>['parts'] = {}) {
+  const texts = partRegistry.texts.map((text, index): PartText => {
+    const own = parts[partRegistry.names[index]!]
+    const { rule: _, ...rest } = text
+    return own ? { ...rest, ...own } : text
+  })
+  const labelsOf = (diagram: string): Record<string, string> =>
+    Object.fromEntries(
+      Object.entries(parts).flatMap(([name, { label }]) =>
+        label && name.startsWith(`${diagram}.`) ? [[name.slice(diagram.length + 1), label]] : [],
+      ),
+    )
+  return {
+    partRegistry: { ...partRegistry, texts },
+    diagrams: diagrams.map((each): typeof each => ({
+      ...each,
+      labels: (values) => ({ ...each.labels?.(values), ...labelsOf(each.key) }),
+    })),
   }
 }
 
 /** Returns the lab without what describes only its built-in mechanism. */
 function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): AnyLab {
   const { needs = {}, replacedSettings = [], hides = [], unchecked = [], changes } = options
+  const { diagrams, partRegistry } = rewordParts(lab, options.parts)
   const isShown = ({ key }: { readonly key: string }): boolean => !hides.includes(key)
   const off = { holds: () => undefined, unchecked: 'your code replaces the built-in mechanism' }
   return {
     ...lab,
     params: withoutControls(lab.params, [...Object.keys(needs), ...replacedSettings]),
-    diagrams: lab.diagrams.filter(isShown),
+    partRegistry,
+    diagrams: diagrams.filter(isShown),
     views: lab.views?.filter(isShown) ?? [],
     maps: lab.maps?.filter(isShown) ?? [],
     curves: lab.curves?.filter(isShown) ?? [],
