@@ -3,7 +3,7 @@ import type { Millis } from '../base/units.ts'
 
 /** A log of recent events, which lets views animate actual requests. */
 export interface ActivityLog {
-  readonly moves: CircularLog<{ readonly at: Float64Array; readonly what: Uint16Array; readonly nth: Float64Array }>
+  readonly moves: CircularLog<{ readonly at: Float64Array; readonly what: Int32Array; readonly nth: Float64Array }>
   /** Number of events of each kind. */
   readonly counts: Float64Array
 }
@@ -16,7 +16,7 @@ const KINDS = 32
 const RECENT_WINDOW: Millis = 12_000
 
 export const createActivityLog = (kinds = KINDS): ActivityLog => ({
-  moves: createCircularLog({ at: new Float64Array(0), what: new Uint16Array(0), nth: new Float64Array(0) }, CAPACITY),
+  moves: createCircularLog({ at: new Float64Array(0), what: new Int32Array(0), nth: new Float64Array(0) }, CAPACITY),
   counts: new Float64Array(kinds),
 })
 
