@@ -5,7 +5,7 @@ test('a slow consumer triggers backpressure, and Why traces it to the slowdown',
   const errors = collectErrors(page)
   await openAt(page, '/backpressure', 7000)
   await expect(page.getByRole('tab', { name: 'Overview', exact: true })).toHaveAttribute('aria-selected', 'true')
-  await expect(page.getByRole('region', { name: 'Producers' }).getByRole('listitem')).toHaveCount(4)
+  await expect(page.locator('.scene-node:not([data-object="consumer"])')).toHaveCount(4)
 
   await openTab(page, 'Log')
   await page

@@ -47,7 +47,7 @@ test('on a phone the time axis and the timeout handle are vertical', async ({ pa
   await page.setViewportSize({ width: 390, height: 844 })
   await openAt(page, '/cascading-timeouts?picture=trace', 14_000)
   await expect(page.locator('.time-columns')).toContainText('wasted')
-  const handle = page.locator('#view').getByRole('slider', { name: 'Callers give up after' })
+  const handle = page.locator('#view').getByRole('slider', { name: 'Call timeout' })
   await expect(handle).toHaveAttribute('aria-orientation', 'vertical')
   await handle.press('ArrowUp')
   await expect.poll(() => readHandle(handle)).toBeGreaterThan(5000)

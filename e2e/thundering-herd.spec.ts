@@ -23,15 +23,15 @@ test('a database cell names its read, and Why stays pinned to that query during 
   await expect(page.getByText('Showing the occurrence at')).toContainText('00:05.00')
 })
 
-test('a key selected in the grid is followed without moving the clock and can be purged', async ({ page }) => {
+test('a key selected in the grid is followed without moving the clock and can be expired', async ({ page }) => {
   await openAt(page, '/thundering-herd?preset=together', 1000)
   await openView(page, 'All keys')
   for (const key of ['End', 'ArrowLeft', 'Enter']) await page.getByRole('listbox', { name: 'Keys' }).press(key)
   await expect(page.getByText('Key 499 is fresh. The diagrams follow it.')).toBeVisible()
   await expect.poll(() => clockOf(page)).toBe(1000)
   await page.getByRole('tab', { name: 'Overview' }).click()
-  await page.getByLabel('Cache actions').selectOption('purge')
-  await expect(page.getByRole('heading', { name: 'Key 499: absent' })).toBeVisible()
+  await page.getByRole('button', { name: 'Expire (Key 499)' }).click()
+  await expect(page.locator('[data-object~="cache"]')).toContainText('Key 499 absent')
 })
 
 test('a profile says how its timing differs from the real system', async ({ page }) => {

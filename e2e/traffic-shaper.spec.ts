@@ -8,11 +8,11 @@ test('fair queueing splits the queue by connection, and a selected packet explai
   await openAt(page, '/traffic-shaper', 6000)
   const lanes = page.locator('.packet-lane')
   const details = page.locator('.shaper footer')
-  await expect(lanes).toHaveText([/\d{3} ms/])
+  await expect(page.locator('.packet-queue')).toHaveText([/\d{3} ms/])
+  await openView(page, 'Packet detail')
   await expect(details).toContainText(/Voice: arrived at .* behind \d{3} packets/)
   await page.keyboard.press('q')
   await expect(lanes.filter({ hasText: 'Upload' })).toHaveCount(4)
-  await openView(page, 'Packet detail')
   await lanes.filter({ hasText: 'Link' }).click()
   await expect(details).toContainText(/sent after \d{3} ms: it was the oldest/)
   const clicked = (await details.textContent()) ?? ''

@@ -65,3 +65,16 @@ export function measureActivityRates(
   }
   return rates
 }
+
+/** A picture draws more events of one kind as a stream. */
+const MAX_DRAWN_EVENTS = 48
+
+/** Returns a function that gives one kind's events per second and its latest events, for a route in a picture. */
+export function readFlows(log: ActivityLog, now: Millis) {
+  const rates = measureActivityRates(log, now)
+  const entries = recentActivity(log, now)
+  return (kind: number) => ({
+    rate: rates[kind]!,
+    events: entries.filter(([what]) => what === kind).slice(0, MAX_DRAWN_EVENTS),
+  })
+}

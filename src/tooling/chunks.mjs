@@ -47,6 +47,8 @@ export const BUILDER_ROOTS = ['system/lab.ts', 'app/features/system/SystemOvervi
 const MIN_KIT_LABS = 10
 /** Below this many characters of source, a request costs more than loading the code with every lab. */
 const MIN_CHUNK_LENGTH = 2200
+/** Each picture uses a different selection of these small modules, which would make a chunk of almost every one. */
+const SHAPES = /[\\/]src[\\/]view[\\/](scene|system|touch)[\\/]/
 /** The index of Recharts imports every kind of chart, so only the bundler can tell which of its modules a tier uses. */
 const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
@@ -129,7 +131,7 @@ function groupByLabs(graph, roots, taken, inBuilder) {
   const suitsEveryLab = (/** @type {string} */ id) => {
     const labs = labsOf(id)
     const isSmall = labs.length > 1 && (lengths.get(labs.join()) ?? 0) < MIN_CHUNK_LENGTH
-    return taken.has(id) || labs.length >= MIN_KIT_LABS || isSmall
+    return taken.has(id) || labs.length >= MIN_KIT_LABS || isSmall || (labs.length > 1 && SHAPES.test(id))
   }
   const nameOf = (/** @type {string} */ id) => {
     const labs = labsOf(id)

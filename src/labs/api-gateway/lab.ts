@@ -41,6 +41,7 @@ export const apiGateway = defineLab({
     mainSettings: ({ longLived }) =>
       longLived ? ['longLived', 'maxConnectionAge', 'backends', 'balance'] : ['balance', 'guard', 'tries', 'userRate'],
     overviewDiagram,
+    isScene: true,
     systemHeight: 205,
     statusOnly: ['users'],
     inactive: {

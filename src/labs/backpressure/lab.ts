@@ -44,6 +44,7 @@ const lab = defineLab({
       reaction === 'credit' ? ['reaction', 'capacity', 'prefetch'] : ['reaction', 'capacity', 'high', 'low'],
     overviewDiagram: ({ overflow, reaction }) =>
       overflow === 'codel' ? 'codel' : reaction === 'credit' ? 'credit' : 'machine',
+    isScene: true,
     systemHeight: 204,
     inactive: {
       credit: { when: ({ reaction }) => reaction !== 'credit', preset: 'credit' },

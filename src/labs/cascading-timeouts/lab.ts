@@ -41,6 +41,7 @@ export const cascadingTimeouts = defineLab({
   layout: {
     mainSettings: ['callTimeout', 'retryAttempts', 'begins', 'cancels'],
     overviewDiagram: () => 'call',
+    isScene: true,
     systemHeight: 200,
     statusOnly: ['use'],
   },

@@ -1,12 +1,11 @@
 import { formatCount, formatNumber, formatQuantity, formatRoundedDuration } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
-import { ServiceBox, SystemLayout } from '../../view/system/Boxes.tsx'
+import { Clients } from '../../view/scene/Clients.tsx'
+import { across, Route } from '../../view/scene/Route.tsx'
+import { Place, Scene, type SceneSize } from '../../view/scene/Scene.tsx'
+import { useTraffic } from '../../view/scene/traffic.ts'
 import { Crowd } from '../../view/system/Crowd.tsx'
-import { Lane } from '../../view/system/Lane.tsx'
-import { computeStreamPhase, mixMarkers } from '../../view/system/lane-animation.ts'
-import { Queue } from '../../view/system/Queue.tsx'
-import { useReducedMotion } from '../../view/system/use-reduced-motion.ts'
-import { usePictureControls } from '../../view/touch/controls.ts'
+import { Queue, QueueKey } from '../../view/system/Queue.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import type { FeedbackParams } from './params.ts'
 import { ClientLoop } from './view/ClientLoop.tsx'
@@ -14,11 +13,11 @@ import type { LoopViewData } from './view/data.ts'
 import { Service } from './view/Service.tsx'
 import './view/view.css'
 
-/** Messages per second that one marker on a lane represents. */
-const RATE_PER_MARKER = 40
+/** Messages per second that one marker on a route represents. */
+const RATE_PER_MARKER = 30
 /** The queue length that fills the box: three seconds of work at the nominal capacity. */
 const LONG_QUEUE = 900
-/** The number of failed requests that fills the Clients box. */
+/** The number of failed requests that fills the space below the clients. */
 const FULL_CROWD = 4000
 
 function describeResponses({ answered, expired }: LoopViewData, errors: number): string {
@@ -27,61 +26,133 @@ function describeResponses({ answered, expired }: LoopViewData, errors: number):
   return errors > 0 ? `${formatQuantity(errors, 'share')} errors` : 'success'
 }
 
+/** Positions the objects, in pixels. Attempts travel at the height `road`, and responses at `back`. */
+function arrange({ height, isNarrow, width }: SceneSize) {
+  const span = Math.min(210, height - 10)
+  const top = (height - span) / 2
+  const road = top + Math.max(42, span * 0.28)
+  const back = top + span - 18
+  const half = road - top - 18
+  const clients = isNarrow ? 58 : 88
+  const loop = width * 0.27
+  const queue = width * 0.54
+  const service = width - (isNarrow ? 92 : 144)
+  return { back, clients, half, loop, queue, road, service, span, top }
+}
+
 /** Draws the clients, the queue and the service, with the loop that leads from failures back to the load. */
 export default function View({ compact, data, params, speed }: LabViewProps) {
   const system = data as LoopViewData
   const settings = params as FeedbackParams
-  const { answered, capacity, expired, failed, held, now, queued, repeated, users, work } = system
+  const { capacity, expired, failed, held, queued, repeated, users, work } = system
   const { errors, room } = settings
-  const phase = computeStreamPhase(now, speed, useReducedMotion())
-  const hasDemandGauge = usePictureControls().number('arrivalRate') !== undefined && compact
   const attempts = users - held + repeated
-  const sent = [{ rate: users - held }, { rate: repeated, retry: true }]
-  const failures = expired > 0 ? Math.max(1, attempts - answered) : attempts * errors
-  const responses = mixMarkers(
-    [
-      { rate: answered, tone: 'fine' },
-      { rate: failures, tone: 'failed' },
-    ],
-    RATE_PER_MARKER,
-    phase,
-  )
   const summary =
     `Clients send ${formatCount(attempts, 'attempts')} per second, including ${formatCount(repeated, 'retries')}. ` +
     `The service can handle ${formatNumber(Math.round(capacity))} and has ${formatNumber(queued)} queued, ` +
     `of which ${formatNumber(expired)} have expired.`
+  const gauges = (
+    <>
+      <Gauge param="arrivalRate" />
+      <Gauge param="budget" zero="off" />
+    </>
+  )
   return (
-    <SystemLayout className="loops" summary={summary} dense>
-      <ServiceBox title="Clients" note={`Goodput ${formatNumber(answered)}/s`} object="clients">
-        {hasDemandGauge && <Gauge param="arrivalRate" label="Demand" />}
-        {!hasDemandGauge && <span>Demand {formatNumber(users)}/s</span>}
-        <Crowd count={failed} capacity={FULL_CROWD} tone="failed" />
-        <b data-object="failed">{failed > 0 && `${formatNumber(failed)} failed`}</b>
-      </ServiceBox>
-      <Lane markers={mixMarkers(sent, RATE_PER_MARKER, phase)} idle={attempts === 0} object="attempts">
-        {formatNumber(attempts)} attempts/s
-      </Lane>
-      <Lane direction="back" markers={responses} idle={responses.length === 0} object="responses">
-        <span data-tone={failures > 0 ? 'failed' : answered > 0 ? 'fine' : 'idle'}>
-          {describeResponses(system, errors)}
-        </span>
-      </Lane>
-      {settings.late !== 'none' && <ClientLoop system={system} settings={settings} />}
-      <Queue
-        label={
+    <Scene summary={summary} controls={compact && gauges}>
+      {(size) => {
+        const layout = arrange(size)
+        const { back, clients, half, queue, road, service, span, top } = layout
+        return (
           <>
-            Queue: {formatRoundedDuration(work)}
-            {expired > 0 && <span>{formatNumber(expired)} expired</span>}
+            <Attempts system={system} settings={settings} layout={layout} speed={speed} />
+            <Clients
+              name="Clients"
+              object="clients"
+              width={clients}
+              road={road}
+              tone={expired > 0 ? 'failed' : undefined}
+            >
+              {formatNumber(users)}/s
+            </Clients>
+            <Place box={[0, road + 44, clients, back + 18 - road - 44]} object="failed" tone="failed">
+              <Crowd count={failed} capacity={FULL_CROWD} tone="failed" />
+              <b>{failed > 0 && `${formatNumber(failed)} failed`}</b>
+            </Place>
+            <Place box={[queue, top, service - queue + 1, 2 * half + 18]}>
+              <Queue
+                label={
+                  <>
+                    <span className="scene-name">Queue</span>: {formatRoundedDuration(work)}
+                  </>
+                }
+                groups={[
+                  ['expired', expired],
+                  ['waiting', queued - expired],
+                ]}
+                capacity={Math.min(room, LONG_QUEUE)}
+                tone={expired > 0 || queued >= room ? 'failed' : undefined}
+              />
+            </Place>
+            <Place box={[queue, road + half + 2, service - queue]}>
+              {!size.isNarrow && (
+                <QueueKey look="expired" count={expired}>
+                  expired
+                </QueueKey>
+              )}
+            </Place>
+            <Place box={[service, top, size.width - service, span - 6]}>
+              <Service system={system} errors={errors} />
+            </Place>
           </>
-        }
-        groups={[
-          ['expired', expired],
-          ['waiting', queued - expired],
-        ]}
-        capacity={Math.min(room, LONG_QUEUE)}
-        tone={expired > 0 || queued >= room ? 'failed' : undefined}
+        )
+      }}
+    </Scene>
+  )
+}
+
+interface AttemptsProps {
+  readonly system: LoopViewData
+  readonly settings: FeedbackParams
+  readonly layout: ReturnType<typeof arrange>
+  readonly speed: number
+}
+
+/** Attempts, their responses, and the loop that joins them. */
+function Attempts({ layout: { back, clients, loop, queue, road, service }, settings, speed, system }: AttemptsProps) {
+  const { answered, expired, held, now, repeated, users } = system
+  const { errors } = settings
+  const attempts = users - held + repeated
+  const place = useTraffic(now, speed, attempts, RATE_PER_MARKER)
+  const failures = expired > 0 ? Math.max(1, attempts - answered) : attempts * errors
+  const responses = (failing: number) =>
+    place([0, 0], { rate: answered, tone: 'fine' }, { rate: failing, tone: 'failed' })
+  return (
+    <>
+      <Route points={across(clients + 8, loop, road)} markers={place([0, 0], { rate: users })} />
+      <Route
+        points={across(loop, queue, road)}
+        markers={place([0, 0], { rate: users - held }, { rate: repeated, retry: true })}
       />
-      <Service system={system} />
-    </SystemLayout>
+      <Route
+        look="return"
+        points={across(service, loop + 24, back)}
+        markers={responses(failures)}
+        tone={failures > 0 ? 'failed' : undefined}
+      />
+      <Route look="return" points={across(loop + 16, clients + 8, back)} markers={responses(failures - repeated)} />
+      <Place box={[loop, road - 31, queue - loop, 44]} object="attempts">
+        {formatNumber(attempts)} attempts/s
+      </Place>
+      <Place
+        box={[loop, back + 5, service - loop]}
+        object="responses"
+        tone={failures > 0 ? 'failed' : answered > 0 ? 'fine' : 'idle'}
+      >
+        <b>{describeResponses(system, errors)}</b>
+      </Place>
+      {settings.late !== 'none' && (
+        <ClientLoop system={system} settings={settings} place={place} x={loop} road={road} back={back} />
+      )}
+    </>
   )
 }

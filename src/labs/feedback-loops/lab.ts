@@ -38,6 +38,7 @@ export const feedbackLoops = defineLab({
   layout: {
     mainSettings: ['late', 'tries', 'waiting', 'strength'],
     overviewDiagram: () => 'call',
+    isScene: true,
     systemHeight: 200,
   },
   play,

@@ -40,6 +40,7 @@ export const thunderingHerd = defineLab({
   layout: {
     mainSettings: ['scope', 'early', 'ttl'],
     overviewDiagram: () => 'read',
+    isScene: true,
     systemHeight: 176,
   },
   play,

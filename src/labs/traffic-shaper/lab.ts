@@ -45,6 +45,7 @@ export const trafficShaper = defineLab({
         : ['scheduler', queue, 'shapedTo', 'shaperBurst']
     },
     overviewDiagram: ({ scheduler }) => (scheduler === 'htb' ? 'htb' : scheduler === 'fqCodel' ? 'fq' : 'packet'),
+    isScene: true,
     systemHeight: 225,
     statusOnly: ['calls'],
     inactive: {

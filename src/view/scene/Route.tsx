@@ -36,10 +36,10 @@ export function Route({ hasTokens, look = 'road', markers, points, tone, width }
   )
 }
 
-/** The points of a path that drops from a road and curves back to the left. */
+/** The points of a path that leaves a road vertically and curves back to the left. */
 export function turnBack([x, y]: Point, end: Point): readonly Point[] {
   const drop = end[1] - y
-  const reach = Math.min(drop, x - end[0])
+  const reach = Math.min(Math.abs(drop), x - end[0])
   const arc = Array.from({ length: 9 }, (_, step): Point => {
     const t = step / 8
     return [x - reach * t * t, y + drop * t * (2 - t)]

@@ -50,7 +50,7 @@ export const lesson: Lesson<typeof params> = {
       screen: { diagram: 'users', metrics: [failed, latency], chart: 'hurt' },
       controls: [{ param: 'noisyRate', min: 100, max: 1000, step: 50 }],
       turn: {
-        goal: 'Drag the [noisy user’s](flood) rate up until over 100 legitimate requests have failed.',
+        goal: 'Drag the [noisy user rate](rules) up until over 100 legitimate requests have failed.',
         hint: 'Together the backends can serve about 600 requests per second. The other users send {arrivalRate}.',
         solution: { set: { noisyRate: 600 } },
         misses: [

@@ -38,6 +38,7 @@ const QUEUE = 100
 const MAX_CHECK_WAIT: Millis = 1000
 /** Number of completed requests retained per outcome for the views. */
 const RECENT_REQUESTS = 12
+const FORWARDED_REQUESTS = 48
 const SAMPLE_EVERY: Millis = 100
 
 /** Outcome code for an attempt whose backend crashed. Extends the request kit's outcome codes. */
@@ -347,6 +348,7 @@ function respond(world: GatewayWorld, row: number, status: number, gate: Gateway
   request.event = ctx.number
   world.recent[kind][counts.responses[kind] % RECENT_REQUESTS] = request
   counts.responses[kind] += 1
+  if (request.tried.length > 0 && world.forwarded.push(request) > FORWARDED_REQUESTS) world.forwarded.shift()
   if (kind !== 'ok') counts.stopped[gate] += 1
   if (kind !== 'ok' && request.sender !== 'user') counts.abusiveStopped[gate] += 1
   if (!world.sample[0] || now - getCompletionTime(world.sample[0]) >= SAMPLE_EVERY)

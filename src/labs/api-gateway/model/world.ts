@@ -97,6 +97,8 @@ export const createWorld = (params: GatewayParams) => ({
     GatewayRequest[]
   >,
   sample: [] as GatewayRequest[],
+  /** The latest completed requests that reached a backend, oldest first. */
+  forwarded: [] as GatewayRequest[],
   /** The latest request sent by hand: its row while it is pending, and then the request itself. */
   tracked: { row: -1, finished: null as GatewayRequest | null },
   limitChains: { before: createLimitChain(params, 'before', 0), after: createLimitChain(params, 'after', 0) },

@@ -7,6 +7,7 @@ import { deepCopy } from '../../../sim/copy.ts'
 import { countInLastSecond, type GatewayWorld, pooledBackends, recentErrorRate, recentRate } from '../model/world.ts'
 import { backendNumbers, type GatewayParams, type params } from '../params/index.ts'
 import { countCrashedBackends, trafficShares } from '../probes.ts'
+import { readGatewayFlows } from './flows.ts'
 
 /** Rows for single backends when the pool has more than twelve. Faulty backends are listed even beyond this. */
 const LISTED_IN_LARGE_POOL = 5
@@ -36,7 +37,7 @@ function describeBackend(world: GatewayWorld, index: number, values: GatewayPara
 
 /** Names the abusive clients that are sending, if any. */
 function nameFlood({ accountsRate, forgedRate, noisyRate }: GatewayParams): string | undefined {
-  const names = [noisyRate && '1 noisy user', forgedRate && 'Forged tokens', accountsRate && '40 accounts']
+  const names = [noisyRate && 'Noisy user', forgedRate && 'Forged tokens', accountsRate && '40 accounts']
   const active = names.filter((name) => name !== 0)
   return active.length > 1 ? 'Abusive clients' : active[0]
 }
@@ -46,7 +47,6 @@ function readClients(world: GatewayWorld, values: GatewayParams, floodRejected: 
   const floodForwarded = recentRate(world, ({ abusiveForwarded }) => abusiveForwarded)
   return {
     users: {
-      count: values.users,
       rate: Math.max(0, recentRate(world, ({ arrived }) => arrived) - floodRejected - floodForwarded),
       failed: world.counts.failed,
       /** Responses that took over 250 ms, while a slow backend can explain them. */
@@ -66,7 +66,7 @@ function readClients(world: GatewayWorld, values: GatewayParams, floodRejected: 
 /** Builds the data for the request path view. Rates are per second. */
 export function readRequestPath(world: GatewayWorld, values: GatewayParams, now: Millis) {
   const { busy, waiting } = world.requests.services
-
+  const flows = readGatewayFlows(world)
   const gates = [
     ...limitsInPhase(values, 'before'),
     'token',
@@ -79,6 +79,7 @@ export function readRequestPath(world: GatewayWorld, values: GatewayParams, now:
   const upTo = (end: number) => Math.round(100 * sum(listed.slice(0, end).map((index) => all[index]!))) || 0
   const stages = gates.map((gate) => ({
     gate,
+    events: flows.reaching(gate),
     refused: recentRate(world, ({ stopped }) => stopped[gate]),
     refusedFlood: recentRate(world, ({ abusiveStopped }) => abusiveStopped[gate]),
   }))
@@ -87,7 +88,6 @@ export function readRequestPath(world: GatewayWorld, values: GatewayParams, now:
   const rest = backends.filter((_, index) => !listed.includes(index))
   return {
     now,
-    watched: world.watched,
     ...readClients(world, values, sum(stages.map(({ refusedFlood }) => refusedFlood))),
     crashed: countCrashedBackends(world, now),
     retries: recentRate(world, ({ attempts, firstAttempts }) => attempts - firstAttempts),
@@ -101,6 +101,7 @@ export function readRequestPath(world: GatewayWorld, values: GatewayParams, now:
         state,
         tone,
         status,
+        ...flows.atBackend(index),
         // The last second can include attempts from before an ejection.
         percent: state === 'passedOver' ? 0 : upTo(row + 1) - upTo(row),
         busy: busy[index]!,
@@ -114,7 +115,8 @@ export function readRequestPath(world: GatewayWorld, values: GatewayParams, now:
       down: rest.filter(({ crashedUntil, state }) => now < crashedUntil || state !== 'used').length,
       percent: Number.isNaN(all[0]) ? 0 : 100 - upTo(listed.length),
     },
-    sample: deepCopy(world.sample),
+    responses: flows.responses,
+    sample: deepCopy(world.sample.slice(0, 1)),
   }
 }
 

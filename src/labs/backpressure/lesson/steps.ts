@@ -67,7 +67,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'offered', min: 20, max: 90, step: 10 }],
       turn: {
         goal:
-          'Press the [consumer](consumer) to slow it, then drag the [producers’](producers) load until at ' +
+          'Press the [consumer](consumer) to slow it, then drag the [offered load](rules) until at ' +
           'least 100 items are lost.',
         faults: [
           {
@@ -300,7 +300,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'prefetch', min: 1, max: 100 }],
       turn: {
         goal:
-          'Drag the [producers’](producers) credit until no item is lost and the [consumer](consumer) is busy at ' +
+          'Drag the [credit per producer](rules) until no item is lost and the [consumer](consumer) is busy at ' +
           'least 75% of the time.',
         hint: 'All {producers} producers can spend their credit at once, and the queue holds {capacity} items.',
         solution: { set: { prefetch: 20 } },

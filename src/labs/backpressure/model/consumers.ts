@@ -1,6 +1,7 @@
 import { areClientsBlocked, bufferedCount, totalBuffered } from '../../../engines/backpressure/chain/chain.ts'
 import { acquirePermit, currentLimit, releasePermit } from '../../../engines/backpressure/limit/limiter.ts'
 import { finish } from '../../../engines/backpressure/operations.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { add } from '../../../kits/flows/counter.ts'
 import { transmit } from '../../../kits/flows/kit.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
@@ -14,7 +15,7 @@ import type { WorkItem } from './events.ts'
 import { takeFromQueue } from './operations.ts'
 import { recordLoss, spendCredit } from './rejections.ts'
 import { listLatestTransitions, recordTransitions } from './transitions.ts'
-import { type PressureContext, type PressureWorld, producerOf } from './world.ts'
+import { ACTIVITY, type PressureContext, type PressureWorld, producerOf } from './world.ts'
 
 const { credit, flow } = partRegistry.parts
 
@@ -40,6 +41,7 @@ function takeOne(world: PressureWorld, ctx: PressureContext): void {
   recordTransitions(world, ctx, item)
   recordDrops(world, ctx)
   unblockAdmitted(world, ctx)
+  recordActivity(world.activity, ACTIVITY.taken, now)
   ctx.recordPart(flow.takes, item, waited, queue.fifo.size)
   const usesCredit = ctx.params.reaction === 'credit'
   if (usesCredit) ctx.recordPart(credit.takes, item)

@@ -1,5 +1,6 @@
 import { consumeDemand } from '../../../engines/backpressure/credit.ts'
 import { type ProducerConfig, sendingRate } from '../../../engines/backpressure/producer.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { add } from '../../../kits/flows/counter.ts'
 import { FlowKit } from '../../../kits/flows/kit.ts'
 import { recordStop, startTracking } from '../../../kits/tracking.ts'
@@ -10,7 +11,7 @@ import { enterBuffers } from './buffer-chain.ts'
 import { baseRateOf, isCompliant } from './config.ts'
 import { handleTransmitted } from './consumers.ts'
 import { producerStreams } from './events.ts'
-import type { PressureContext, PressureWorld } from './world.ts'
+import { ACTIVITY, type PressureContext, type PressureWorld } from './world.ts'
 
 const { credit, flow } = partRegistry.parts
 
@@ -64,6 +65,7 @@ function send(world: PressureWorld, ctx: PressureContext, index: number): void {
   const item = world.sentCount * producers.length + index
   world.sentCount += 1
   world.newest = item
+  recordActivity(world.activity, Math.min(index, ACTIVITY.otherProducers), ctx.now)
   add(flows.offered, index, 1, ctx.now)
   ctx.recordPart(sends[index] ?? flow.others, item)
   if (usesCredit) ctx.recordPart(credit.spends, item)

@@ -1,10 +1,11 @@
 import { recordConsumed } from '../../../engines/backpressure/credit.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { add } from '../../../kits/flows/counter.ts'
 import { recordStop } from '../../../kits/tracking.ts'
 import { blameDesignForLoss } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isCompliant } from './config.ts'
-import { type PressureContext, type PressureWorld, producerOf } from './world.ts'
+import { ACTIVITY, type PressureContext, type PressureWorld, producerOf } from './world.ts'
 
 const { credit, flow } = partRegistry.parts
 
@@ -17,6 +18,7 @@ export function spendCredit(world: PressureWorld, ctx: PressureContext, item: nu
   const amount = subscription ? recordConsumed(subscription, world.credit) : 0
   if (amount === 0) return
   ctx.recordPart(flow.asks, item, index + 1, amount)
+  recordActivity(world.activity, ACTIVITY.credit, ctx.now)
   ctx.recordPart(credit.grants, item)
   ctx.after(params.feedbackDelay, { type: 'ask', index, generation: world.generations.credit, amount, item })
 }
@@ -26,6 +28,7 @@ export function recordLoss(world: PressureWorld, ctx: PressureContext, item: num
   const { params } = ctx
   spendCredit(world, ctx, item)
   const index = producerOf(world, item)
+  recordActivity(world.activity, ACTIVITY.lost, ctx.now)
   world.lostAt = ctx.now
   if (world.tracked.id === item)
     recordStop(world.tracked, { at: ctx.now, object: 'lost', parts: [], text: 'was lost', outcome: 'failed' })

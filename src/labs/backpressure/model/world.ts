@@ -7,6 +7,7 @@ import type { LimitConfig } from '../../../engines/backpressure/limit/config.ts'
 import { type ConcurrencyLimiter, createConcurrencyLimiter } from '../../../engines/backpressure/limit/limiter.ts'
 import { createProducer, type Producer, type ProducerConfig } from '../../../engines/backpressure/producer.ts'
 import { type BoundedQueue, createQueue, type QueueConfig } from '../../../engines/backpressure/queue.ts'
+import { type ActivityLog, createActivityLog } from '../../../kits/activity-log.ts'
 import { createFlows, type Flows } from '../../../kits/flows/kit.ts'
 import { createLatencies, type Latencies } from '../../../kits/latencies.ts'
 import { createTracking, type Tracking } from '../../../kits/tracking.ts'
@@ -97,6 +98,7 @@ export interface PressureWorld extends HasDesignSlot {
   readonly recent: RecentArrivals
   readonly signalLog: SignalLog
   readonly tracked: Tracking
+  readonly activity: ActivityLog
   averages: Averages
   readonly totals: Totals
   /** When an item was last lost, or NaN if none has been. */
@@ -153,6 +155,7 @@ export function createWorld(params: PressureParams, now: Millis, draw: number): 
     recent: createRecentArrivals(),
     signalLog: createSignalLog(),
     tracked: createTracking(),
+    activity: createActivityLog(),
     averages: createAverages(now, 0, 0),
     totals: totals(),
     lostAt: NaN,
@@ -173,3 +176,6 @@ export const producerOf = ({ producers }: PressureWorld, item: number): number =
 /** Returns the number of items lost for any reason. */
 export const totalLost = ({ abandoned, dropped, overloaded, rejected, tooMany, osDropped }: Totals): number =>
   abandoned + dropped + overloaded + rejected + tooMany + osDropped
+
+/** Kinds in the activity log. Those up to `otherProducers` are items sent by the producer with that index. */
+export const ACTIVITY = { otherProducers: 3, taken: 4, lost: 5, credit: 6 } as const

@@ -1,150 +1,179 @@
+import { Snail } from 'lucide-react'
 import { formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Signal } from '../../../engines/backpressure/queue.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { useFrequentFrames } from '../../../view/motion.ts'
-import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
-import { Lane } from '../../../view/system/Lane.tsx'
-import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { across, Route } from '../../../view/scene/Route.tsx'
+import { Place, Scene } from '../../../view/scene/Scene.tsx'
+import { useTraffic } from '../../../view/scene/traffic.ts'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { growCapacity } from '../../../view/system/pile-cells.ts'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
-import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
-import { Workers } from '../../../view/system/Workers.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
-import { Press } from '../../../view/touch/Press.tsx'
 import { usesWatermarks } from '../charts.ts'
 import { Buffers } from './Buffers.tsx'
 import { LATE_AFTER, type QueueViewData } from './data.ts'
-import { formatRate, ProducersBox, sumRates } from './ProducersBox.tsx'
+import { Feedback } from './Feedback.tsx'
+import { arrangeQueue, LEG, type QueueLayout } from './layout.ts'
+import { formatRate, ProducerNodes, sumRates } from './ProducerNodes.tsx'
 import './queue.css'
 
 /** Tone and status label for each signal. */
 const signals: Readonly<Record<Signal, readonly [Tone, string]>> = {
   green: ['fine', 'accepting'],
-  yellow: ['caution', 'backpressure'],
+  yellow: ['caution', 'pressuring'],
   red: ['failed', 'rejecting'],
 }
-/** The code of a green signal in transit. */
-const GREEN = 0
 
 /** Markers that represent the offered load. */
-const MARKERS_AT_OFFERED_LOAD = 4
-/** The number of served items that their pile has room for at first. */
-const MIN_PILE = 960
+const MARKERS_AT_OFFERED_LOAD = 6
+/** The number of items that a pile has room for at first. */
+const MIN_PILE = 120
 
 /** Draws the producers, the queue with its lost items, the consumers, and the feedback that slows the producers. */
-export function QueueSystem({ compared, data, params, speed }: LabViewProps) {
+export function QueueSystem({ compact, compared, data, params, speed }: LabViewProps) {
   const view = data as QueueViewData
-  const { busy, capacity, depth, headWait, isLosing, late, lost, now, reaction, serviceRate, signal } = view
+  const { capacity, depth, flows, headWait, lost, now, reaction, signal } = view
   const other = (compared ?? view) as QueueViewData
-  const still = useReducedMotion()
   const [rate, desired] = sumRates(view)
-  const phase = computeStreamPhase(now, speed, still)
-  const stream = (items: number) => mixMarkers([{ rate: items }], Math.max(1, desired / MARKERS_AT_OFFERED_LOAD), phase)
-  const usesSignal = usesWatermarks(view)
+  const place = useTraffic(now, speed, desired, Math.max(1, desired / MARKERS_AT_OFFERED_LOAD))
   const waits = `${formatNumber(depth)} of ${formatNumber(capacity)}`
   const first = Number.isNaN(headWait) ? 'nothing is waiting' : `the oldest for ${formatDuration(Math.round(headWait))}`
   const summary = `Producers send ${formatRate(rate)}. Queue state: ${signals[signal][1]}; ${waits} queued, ${first}.`
-  return (
-    <SystemLayout className="queue" summary={summary} dense>
-      <ProducersBox view={view} />
-      <Lane markers={stream(rate)} idle={rate === 0} />
-      <Queue
-        label={
-          <>
-            Queue: {depth >= capacity ? `full (${formatNumber(depth)})` : waits}
-            <QueueKey look="late" count={late}>
-              waited over {formatDuration(LATE_AFTER)}
-            </QueueKey>
-          </>
-        }
-        groups={[
-          ['late', late],
-          ['waiting', depth - late],
-        ]}
-        capacity={capacity}
-        marks={usesSignal ? marksOf(view) : []}
-        grips={(place) =>
-          usesSignal &&
-          !view.ignoresMarks && (
-            <>
-              <Grip
-                param="high"
-                label="Upper mark"
-                place={(share) => place(share * Number(params['capacity']))}
-                style={{ inset: '0 3px 50%' }}
-              />
-              <Grip
-                param="low"
-                label="Lower mark"
-                place={(share) => place(share * Number(params['capacity']))}
-                style={{ inset: '50% 3px 0' }}
-              />
-            </>
-          )
-        }
-        tone={isLosing ? 'failed' : usesSignal && signal !== 'green' ? signals[signal][0] : undefined}
-      />
-      <Lane markers={stream(busy > 0 ? serviceRate : 0)} idle={busy === 0} />
-      <ConsumersBox view={view} scale={growCapacity(MIN_PILE, view.served, other.served)} />
-      {reaction !== 'ignore' && <Feedback view={view} still={still} />}
-      <div className="queue-lost" data-object="lost">
-        <Pile groups={[['failed', lost]]} capacity={growCapacity(MIN_PILE / 8, lost, other.lost)} />
-        {lost > 0 && <b>{formatNumber(lost)} lost</b>}
-      </div>
+  const setting = reaction === 'credit' ? 'prefetch' : 'offered'
+  const controls = (
+    <>
       {view.system !== 'queue' && <Buffers view={view} />}
-    </SystemLayout>
+      {compact && <Gauge param={setting} />}
+    </>
+  )
+  return (
+    <Scene summary={summary} controls={controls}>
+      {(size) => {
+        const layout = arrangeQueue(size, capacity)
+        const {
+          consumer,
+          floor,
+          half,
+          queue: [left, right],
+          road,
+        } = layout
+        const heap = road + half + 18
+        return (
+          <>
+            {reaction !== 'ignore' && <Feedback view={view} layout={layout} place={place} speed={speed} />}
+            <ProducerNodes view={view} layout={layout} place={place} />
+            <Route points={across(right, consumer, road)} markers={place([LEG, LEG], flows.taken)} />
+            <Route
+              look="bare"
+              points={[
+                [left - 7, road],
+                [left - 7, floor - 6],
+              ]}
+              markers={place([LEG, LEG], { ...flows.lost, tone: 'failed' })}
+            />
+            <Place box={[left, road - half - 18, right - left, 2 * half + 18]} className="queue-box">
+              <ItemQueue view={view} fullLength={Number(params['capacity'])} />
+            </Place>
+            <Place
+              box={[left - 12, heap, right - left, floor - heap]}
+              className="queue-lost"
+              object="lost"
+              tone="failed"
+            >
+              <Pile groups={[['failed', lost]]} capacity={growCapacity(MIN_PILE, lost, other.lost)} />
+              {lost > 0 && <b>{formatNumber(lost)} lost</b>}
+            </Place>
+            <ConsumerNode view={view} layout={layout} scale={growCapacity(MIN_PILE, view.served, other.served)} />
+          </>
+        )
+      }}
+    </Scene>
   )
 }
 
-/** Says what the producers are being told, and whether the message has arrived. */
-function describeFeedback({ reaction, signal, signalsInTransit, system, windowClosed }: QueueViewData): string {
-  if (reaction === 'credit') return 'credit'
-  if (system === 'inbound') return windowClosed ? 'window closed' : 'window open'
-  const message = signal === 'green' ? 'send' : reaction === 'pause' ? 'pause' : 'slow down'
-  return signalsInTransit.length > 0 ? `“${message}” on its way` : `signal: ${message}`
-}
-
-function Feedback({ still, view }: { readonly still: boolean; readonly view: QueueViewData }) {
-  const inTransit = view.reaction === 'credit' ? [] : view.signalsInTransit
-  useFrequentFrames(inTransit.length > 0)
-  const markers = inTransit.map(({ number: key, signal, progress }) => ({
-    key,
-    at: still ? 0.5 : 1 - progress,
-    isHeld: true,
-    tone: signal === GREEN ? ('fine' as const) : ('caution' as const),
-  }))
+/** The queue with its watermarks, which are fractions of `fullLength`. */
+function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly view: QueueViewData }) {
+  const { capacity, depth, isLosing, late, signal } = view
+  const usesSignal = usesWatermarks(view)
   return (
-    <Lane direction="back" markers={markers} object="signal">
-      {describeFeedback(view)}
-    </Lane>
+    <Queue
+      label={
+        <>
+          <span>
+            <span className="scene-name">Queue</span>:{' '}
+            {depth >= capacity
+              ? `full (${formatNumber(depth)})`
+              : `${formatNumber(depth)} of ${formatNumber(capacity)}`}
+          </span>
+          <QueueKey look="late" count={late}>
+            over {formatDuration(LATE_AFTER)}
+          </QueueKey>
+        </>
+      }
+      groups={[
+        ['late', late],
+        ['waiting', depth - late],
+      ]}
+      capacity={capacity}
+      marks={usesSignal ? marksOf(view) : []}
+      grips={(place) =>
+        usesSignal &&
+        !view.ignoresMarks && (
+          <>
+            <Grip param="high" place={(share) => place(share * fullLength)} style={{ inset: '0 3px 50%' }} />
+            <Grip param="low" place={(share) => place(share * fullLength)} style={{ inset: '50% 3px 0' }} />
+          </>
+        )
+      }
+      tone={isLosing ? 'failed' : usesSignal && signal !== 'green' ? signals[signal][0] : undefined}
+    />
   )
 }
 
-function ConsumersBox({ scale, view }: { readonly scale: number; readonly view: QueueViewData }) {
-  const { busy, consumers, consumerState, isStarved, served, serviceRate, utilization } = view
-  const faults = { up: undefined, slow: ['caution', 'slow'], stopped: ['failed', 'stopped'] } as const
+interface ConsumerNodeProps {
+  readonly view: QueueViewData
+  readonly layout: QueueLayout
+  /** The number of served items that fills their pile. */
+  readonly scale: number
+}
+
+/** The consumers, filled as far as they are busy, and the items that they have served. */
+function ConsumerNode({ layout: { consumer: x, floor, isNarrow, road, width }, scale, view }: ConsumerNodeProps) {
+  const { busy, consumers, consumerState, hasSlowdown, isStarved, served, serviceRate, utilization } = view
+  const tones = { up: 'fine', slow: 'caution', stopped: 'failed' } as const
+  const restore = hasSlowdown ? { act: 'heal' } : { param: 'consumerState', value: 'up' }
+  const capacity = consumerState === 'stopped' ? 'stopped' : `up to ${formatRate(serviceRate)}`
   return (
-    <ServiceBox
-      title={consumers === 1 ? 'Consumer' : 'Consumers'}
-      state={isStarved ? ['failed', 'starved'] : faults[consumerState]}
-      note={isStarved ? `idle ${formatPercent(1 - utilization)} of the time` : `can handle ${formatRate(serviceRate)}`}
-      object="consumer"
-    >
-      {consumers > 1 && <Workers total={consumers} working={busy} />}
-      <Pile groups={[['fine', served]]} capacity={scale} object="served" />
-      <b>{formatNumber(served)} served</b>
-      <Press
+    <>
+      <Node
+        at={[x, road]}
+        size={isNarrow ? 42 : 56}
+        name={consumers === 1 ? 'Consumer' : 'Consumers'}
         object="consumer"
-        name="Consumer"
-        {...(consumerState === 'up'
-          ? { act: 'slow', label: 'Slow down' }
-          : view.hasSlowdown
-            ? { act: 'heal', label: 'Restore' }
-            : { param: 'consumerState', value: 'up', label: 'Restore' })}
-      />
-    </ServiceBox>
+        note={isStarved ? `${formatPercent(1 - utilization)} idle` : capacity}
+        tone={isStarved ? 'failed' : tones[consumerState]}
+        state={consumerState === 'stopped' ? 'down' : undefined}
+        level={busy / consumers}
+        badge={consumers > 1 && <Chip>×{formatNumber(consumers)}</Chip>}
+        press={{
+          object: 'consumer',
+          quiet: false,
+          ...(consumerState === 'up' ? { act: 'slow', label: 'Slow down' } : { ...restore, label: 'Restore' }),
+        }}
+      >
+        {consumerState === 'slow' ? <Snail size={28} /> : undefined}
+      </Node>
+      <Place
+        box={isNarrow ? [x - 38, road + 38, 76, floor - road - 38] : [x + 50, road - 60, width - x - 50, 108]}
+        object="served"
+      >
+        <Pile groups={[['fine', served]]} capacity={scale} />
+        <b>{formatNumber(served)} served</b>
+      </Place>
+    </>
   )
 }
 

@@ -6,6 +6,7 @@ import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
 import type { Signal } from '../../../engines/backpressure/queue.ts'
 import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../engines/backpressure/watermarks.ts'
+import { readFlows } from '../../../kits/activity-log.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { currentSignal, type DesignThreshold, listDesignThresholds } from '../design/driver.ts'
 import {
@@ -18,7 +19,7 @@ import {
 } from '../model/config.ts'
 import { type SignalInTransit, signalsInTransit } from '../model/in-flight.ts'
 import { desiredRateAt, rateAt } from '../model/producers.ts'
-import { type PressureWorld, totalLost } from '../model/world.ts'
+import { ACTIVITY, type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { probes } from '../probes.ts'
 
@@ -43,6 +44,7 @@ export interface BufferViewData {
 /** Display data for the Queue view. */
 export interface QueueViewData {
   readonly now: Millis
+  readonly flows: ReturnType<typeof readItemFlows>
   readonly system: PressureParams['system']
   readonly producers: readonly ProducerViewData[]
   /** The highest actual or desired producer rate, used to scale the bars. */
@@ -106,6 +108,13 @@ function countLate({ queue: { fifo } }: PressureWorld, now: Millis): number {
   return late
 }
 
+/** Returns the traffic on each route. The last entry of `sent` includes all further producers. */
+function readItemFlows({ activity, producers }: PressureWorld, now: Millis) {
+  const flowOf = readFlows(activity, now)
+  const sent = producers.slice(0, ACTIVITY.otherProducers + 1).map((_, index) => flowOf(index))
+  return { sent, taken: flowOf(ACTIVITY.taken), lost: flowOf(ACTIVITY.lost), credit: flowOf(ACTIVITY.credit) }
+}
+
 function readConsumerLoad(world: PressureWorld, params: PressureParams, now: Millis) {
   const { consumerState, reaction, slowdown } = params
   const serviceRate = serviceRateOf(params)
@@ -123,6 +132,7 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
   const max = currentLimit(limiter, limit)
   return {
     now,
+    flows: readItemFlows(world, now),
     system: params.system,
     producers,
     fastest: producers.reduce((fastest, { rate, desiredRate }) => Math.max(fastest, rate, desiredRate), 0),

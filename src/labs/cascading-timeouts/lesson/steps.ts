@@ -29,7 +29,8 @@ export const lesson: Lesson<P> = {
       title: 'A chain of three services',
       text:
         '[Users](users) call service A, which calls B, which calls C. [A and B](callers) each wait at most ' +
-        '{callTimeout} for the next service, their **timeout**. [C](last) has {workers} [workers](workers), and each ' +
+        '{callTimeout} for the next service, their **timeout**, drawn as a dial. ' +
+        '[C](last) has {workers} [workers](workers), and each ' +
         'needs {serviceTime} per call.',
       scenario: { keepActs: false, set: { arrivalRate: 1 } },
       speed: 2,
@@ -114,7 +115,7 @@ export const lesson: Lesson<P> = {
       screen: { diagram: 'use', metrics: [wasted, queued], chart: 'users', series: ['answered', 'failed'] },
       controls: [{ param: 'arrivalRate', min: 1, max: 4, step: 0.5 }],
       turn: {
-        goal: 'Drag the [users’](users) load until C wastes at least 90% of its work by 60 s.',
+        goal: 'Drag the [arrival rate](rules) until C wastes at least 90% of its work by 60 s.',
         hint:
           '{workers} workers that need {serviceTime} per call finish 2.5 calls per second. The queue grows ' +
           'when more than that arrive.',
@@ -257,7 +258,7 @@ export const lesson: Lesson<P> = {
       screen: compare('With a queue of at most {queueRoom}', { metrics: [succeeded, rejected, wasted], chart: 'work' }),
       controls: [{ param: 'queueRoom', min: 0, max: 20, step: 1 }],
       turn: {
-        goal: 'Drag the [queue’s](queue) capacity until at least 45 requests succeed by 30 s.',
+        goal: 'Drag the [queue capacity](rules) until at least 45 requests succeed by 30 s.',
         hint: 'A call can afford only 1 s in the queue. How many calls does C take from it in that time?',
         solution: { set: { queueRoom: 1 } },
         misses: [
@@ -302,7 +303,7 @@ export const lesson: Lesson<P> = {
       screen: compare('With your check', { pictureHeight: 195, metrics: [wasted, succeeded], chart: 'work' }),
       controls: ['begins'],
       turn: {
-        goal: 'Choose which calls C starts, so that it wastes less than 30% of its work at 30 s.',
+        goal: 'Choose a [deadline check](rules) with which C wastes less than 30% of its work at 30 s.',
         hint: 'A call that has not expired yet can still have less time left than the work takes.',
         solution: { set: { begins: 'canFinish' } },
         misses: [

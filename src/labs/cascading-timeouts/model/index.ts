@@ -1,6 +1,7 @@
 import { entryRow, push } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
 import { passesDeadlineCheck } from '../../../engines/deadline.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
@@ -14,6 +15,7 @@ import type { Model } from '../../../sim/model.ts'
 import { exitTransition } from '../diagrams/call-machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainParams, selectedServiceIndex } from '../params/index.ts'
+import { DISCARDED, MESSAGE, recordMessage, recordResponse } from './activity.ts'
 import { Callers } from './callers.ts'
 import { addRollingValue, readRollingPercentile } from './rolling-percentile.ts'
 import {
@@ -76,6 +78,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
     const { calls } = world.requests
     traceCallOutcome(world, row, outcome, ctx)
     trackOutcome(world, row, outcome, ctx)
+    recordResponse(world, calls.service[row]!, outcome, ctx)
     if (calls.caller[row] === USER) recordUserOutcome(world, outcome === OK, age(world, row, ctx), ctx)
     chain.handleComplete(world, row, outcome, ctx)
   },
@@ -97,6 +100,7 @@ const chain = new Callers<ChainWorld, ChainContext>(kit, {
   onSend(world, row, service, deadline, ctx) {
     const { calls, services } = world.requests
     calls.worker[row] = -1
+    recordMessage(world, service, calls.attempt[row] === 1 ? MESSAGE.call : MESSAGE.retry, ctx)
     if (service === 0 && calls.attempt[row] === 1) world.arrivals.atC[push(world.arrivals)] = services.reached.at(-1)!
     else if (calls.orphan[row] === 0 && service - 1 === selectedServiceIndex(ctx.params))
       ctx.recordPart(
@@ -174,7 +178,10 @@ function handleLeave(world: ChainWorld, row: number, phase: Phase, outcome: Outc
   done.waited[at] = begunAt - calls.sentAt[row]!
   done.orphan[at] = orphan ? 1 : 0
   world.stats.worked += now - begunAt
-  if (orphan) world.stats.wasted += now - begunAt
+  if (orphan) {
+    world.stats.wasted += now - begunAt
+    recordActivity(world.activity, DISCARDED, now)
+  }
   updateWorkState(world, ctx)
 }
 

@@ -1,5 +1,6 @@
 import { createCircularLog } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
+import { createActivityLog } from '../../../kits/activity-log.ts'
 import type { Outcome } from '../../../kits/faults.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
@@ -60,6 +61,26 @@ const SHOWN_WORKERS = 20
 /** Maximum number of spans per service in a trace. */
 export const MAX_SPANS_PER_SERVICE = 4
 
+/** Statistics for metrics and challenge goals. */
+const createStats = () => ({
+  /** Number of requests slower than `SLOW_THRESHOLD`. */
+  slow: 0,
+  /** Number of requests that failed or were rejected within `SLOW_THRESHOLD`. */
+  failedFast: 0,
+  /** When a request last failed, or NaN if none has. */
+  failedAt: NaN,
+  /** When a deadline check last rejected a call, or NaN. */
+  deadlineRejectedAt: NaN,
+  /** Total worker time at C for finished calls. `wasted` is the part spent on abandoned calls. */
+  worked: 0,
+  wasted: 0,
+  /** Failure ratio before C was first stopped or slowed, or −1 until then. */
+  failedBefore: -1,
+  /** When C was restored, or −1 if no recovery is in progress. */
+  restoredAt: -1,
+  recovery: 0,
+})
+
 export function createWorld(params: ChainParams, now: Millis) {
   return {
     ...createCallers(resolveCallSettings(params), params.depth - 1, now),
@@ -76,6 +97,7 @@ export function createWorld(params: ChainParams, now: Millis) {
     trace: { wanted: true, user: 0, endedAt: 0, open: 0, calls: 0, spans: [] as TraceSpan[] },
     /** The request sent by hand. Its id is the `request` of its calls. */
     tracking: createTracking(),
+    activity: createActivityLog(),
     /** Current call number of each displayed worker at C, or 0 if idle. */
     workerCalls: new Int32Array(SHOWN_WORKERS),
     /** Log of the calls that C finished most recently. */
@@ -96,25 +118,7 @@ export function createWorld(params: ChainParams, now: Millis) {
     users: createCircularLog({ good: new Uint8Array() }, 200),
     /** C's cumulative call count at each recent user arrival, for measuring retry amplification. */
     arrivals: createCircularLog({ atC: new Float64Array() }, 32),
-    /** Statistics for metrics and challenge goals. */
-    stats: {
-      /** Number of requests slower than `SLOW_THRESHOLD`. */
-      slow: 0,
-      /** Number of requests that failed or were rejected within `SLOW_THRESHOLD`. */
-      failedFast: 0,
-      /** When a request last failed, or NaN if none has. */
-      failedAt: NaN,
-      /** When a deadline check last rejected a call, or NaN. */
-      deadlineRejectedAt: NaN,
-      /** Total worker time at C for finished calls. `wasted` is the part spent on abandoned calls. */
-      worked: 0,
-      wasted: 0,
-      /** Failure ratio before C was first stopped or slowed, or −1 until then. */
-      failedBefore: -1,
-      /** When C was restored, or −1 if no recovery is in progress. */
-      restoredAt: -1,
-      recovery: 0,
-    },
+    stats: createStats(),
   }
 }
 

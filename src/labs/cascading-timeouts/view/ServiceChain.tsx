@@ -1,197 +1,189 @@
-import { Fragment } from 'react'
+import { AlarmClock } from 'lucide-react'
 import { formatCount, formatNumber } from '../../../base/units.ts'
-import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
-import { Column } from '../../../view/system/Column.tsx'
-import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
-import { Lane } from '../../../view/system/Lane.tsx'
-import type { LaneMarker } from '../../../view/system/lane-animation.ts'
-import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
-import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
-import { Workers } from '../../../view/system/Workers.tsx'
+import { Clients } from '../../../view/scene/Clients.tsx'
+import { Chip } from '../../../view/scene/Node.tsx'
+import { across, Route } from '../../../view/scene/Route.tsx'
+import { Place, Scene } from '../../../view/scene/Scene.tsx'
+import { Timer } from '../../../view/scene/shapes.tsx'
+import { type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
-import { Press } from '../../../view/touch/Press.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
-import type { ChainViewData, ServiceLoad } from './chain.ts'
+import type { ChainViewData, Hop } from './chain.ts'
+import { countBusy, countQueued, LastService, showsCallCounts } from './LastService.tsx'
+import { arrangeChain, type ChainLayout } from './layout.ts'
 import { TimeBudget } from './TimeBudget.tsx'
 
-/** A longer chain is drawn without the services in its middle. */
-const MAX_CALLERS = 3
-const MAX_ARROWS = 9
-/** An unbounded queue is drawn full at this many calls per worker. */
-const FULL_QUEUE_PER_WORKER = 6
+/** Wall-clock milliseconds from one service to the next. */
+const LEG = 380
+const MAX_WIRES = 9
 
-const deadlineChecks = { anything: 'any call', notOver: 'if not expired', canFinish: 'if it can finish' }
+const TIMEOUT = (
+  <Chip tone="failed">
+    <AlarmClock />
+  </Chip>
+)
 
-type Props = LabViewProps & { readonly chain: ChainViewData }
+const deadlineChecks = Object.fromEntries(
+  Object.entries(declared.begins.options).map(([value, { label }]) => [value, label]),
+)
 
-const countBusy = ({ blocked, wasted, working }: ServiceLoad): number => blocked + wasted + working
-const countQueued = ({ abandoned, late, waiting }: ServiceLoad): number => abandoned + late + waiting
-/** When calls fail or are retried, their number says more than the number of busy workers. */
-const showsCallCounts = ({ isFailing, loads }: ChainViewData): boolean =>
-  isFailing || Math.round(loads.at(-1)!.perRequest) > 1
-
-/** Draws the users, the services that wait for each other, and C with its queue and workers. */
-export function ServiceChain(props: Props) {
-  const { chain, compact, speed } = props
-  const { begins, callTimeout, rules, timeouts } = props.params as ChainParams
+/** Draws the users, the services that run a timer for each call that they wait for, and C with its queue and workers. */
+export function ServiceChain({ chain, compact, params, speed }: LabViewProps & { readonly chain: ChainViewData }) {
+  const values = params as ChainParams
+  const { arrivalRate, begins, callTimeout, rules, timeouts } = values
+  const { hops, now } = chain
+  const last = hops.at(-1)!
+  const place = useTraffic(now, speed, 2 * arrivalRate * Math.max(1, last.perRequest), Math.max(1, arrivalRate / 2))
   // Otherwise C's caller has a timeout of its own, or the calls fail before it matters.
   const showsBudget = rules === 'own' && timeouts === 'equal' && !chain.isFailing
-  const { loads, now, recentFailures, recentSuccesses, served } = chain
-  const phase = computeStreamPhase(now, speed, useReducedMotion())
-  const failure: Tone = served.failed > 0 ? 'failed' : 'caution'
-  const traffic = [
-    { rate: recentSuccesses, tone: 'fine' },
-    { rate: recentFailures, tone: failure },
-  ] as const
-  const responses = mixMarkers(traffic, 2, phase)
-  const last = loads.at(-1)!
-  const callers = loads.slice(0, -1).filter((_, n) => n < MAX_CALLERS - 1 || n === loads.length - 2)
   const summary =
     `C is processing ${formatCount(countBusy(last), 'calls')}, ${formatNumber(last.wasted)} of them too late. ` +
     `Its queue holds ${formatCount(countQueued(last), 'calls')}, ${formatNumber(last.abandoned)} of them abandoned.`
-  return (
-    <SystemLayout className="service-chain" summary={summary} dense>
-      <div className="chain-services">
-        <Users {...props} />
-        {callers.map((load) => (
-          <Fragment key={load.name}>
-            <Hop to={load} phase={phase} responses={responses} />
-            <ServiceBox
-              title={load.name}
-              note={
-                showsCallCounts(chain)
-                  ? formatCount(load.received, 'calls')
-                  : `${formatNumber(load.blocked)} of ${formatNumber(load.workers)} blocked`
-              }
-              object="callers"
-            >
-              <Workers {...load} total={load.workers} max={9} columns={3} object={`workers-${load.name}`} />
-            </ServiceBox>
-          </Fragment>
-        ))}
-        <Hop to={last} phase={phase} responses={responses} />
-        <LastService {...props} load={last} />
-      </div>
+  const controls = (
+    <>
       {showsBudget && <TimeBudget wait={chain.longestWait} work={chain.workAtC} timeout={callTimeout} />}
-      {compact && <Options param="begins" label="C starts" options={deadlineChecks} current={begins} />}
-    </SystemLayout>
+      {compact && (
+        <>
+          <Gauge param="arrivalRate" />
+          <Gauge param="queueRoom" />
+          <Options param="begins" label={declared.begins.label} options={deadlineChecks} current={begins} />
+        </>
+      )}
+    </>
+  )
+  return (
+    <Scene summary={summary} controls={controls}>
+      {(size) => {
+        const layout = arrangeChain(size, hops.length - 1)
+        return (
+          <>
+            {hops.map(({ name }, index) => (
+              <Calls key={name} hops={hops} index={index} layout={layout} place={place} />
+            ))}
+            <Users chain={chain} layout={layout} />
+            {hops.slice(0, -1).map(({ name }, index) => (
+              <Caller key={name} chain={chain} index={index} layout={layout} />
+            ))}
+            <LastService chain={chain} params={values} layout={layout} place={place} />
+          </>
+        )
+      }}
+    </Scene>
   )
 }
 
-/** The users' load, and the outcomes of their requests so far. */
-function Users({ chain: { served }, params }: Props) {
-  const hasGauge = usePictureControls().number('arrivalRate') !== undefined
+interface PartProps {
+  readonly chain: ChainViewData
+  readonly layout: ChainLayout
+}
+
+/** The users, and the outcomes of their requests so far. */
+function Users({ chain: { hops, served }, layout }: PartProps) {
+  const { errors, rejections, timeouts } = hops[0]!.flows
   const outcomes = [
     ['fine', served.succeeded, 'succeeded'],
     ['failed', served.failed, 'failed'],
     ['caution', served.rejected, 'rejected'],
   ] as const
   return (
-    <ServiceBox
-      title="Users"
-      note={hasGauge ? undefined : `${formatCount(Number(params['arrivalRate']), 'requests')}/s`}
+    <Clients
+      name="Users"
       object="users"
+      width={layout.users}
+      road={layout.road}
+      tone={errors.rate + timeouts.rate > 0 ? 'failed' : rejections.rate > 0 ? 'caution' : undefined}
     >
-      <Gauge param="arrivalRate" label="Load" />
       {outcomes.map(
         ([tone, count, word]) =>
-          (count > 0 || tone === 'fine') && (
-            <b key={word} data-tone={tone}>
-              <ToneShape tone={tone} /> {formatNumber(count)} {word}
-            </b>
+          count > 0 && (
+            <span key={word} className="queue-key chain-outcome" data-tone={tone}>
+              <ToneShape tone={tone} /> {formatNumber(count)}{' '}
+              <span className={layout.isNarrow ? 'unseen' : undefined}>{word}</span>
+            </span>
           ),
       )}
-      <Column parts={outcomes} scale={Math.max(1, served.offered)} />
-    </ServiceBox>
+    </Clients>
   )
 }
 
-interface HopProps {
-  readonly to: ServiceLoad
-  readonly phase: number
-  readonly responses: readonly LaneMarker[]
-}
-
-/** The calls to a service, with one arrow for each attempt that a user request causes, and the responses. */
-function Hop({ phase, responses, to }: HopProps) {
-  const attempts = Math.max(1, Math.round(to.perRequest))
-  const arrows = Array.from({ length: Math.min(MAX_ARROWS, attempts) }, (_, arrow) => arrow)
+/** A service that waits for the next one. Each dial fills until its call times out. */
+function Caller({ chain, index, layout }: PartProps & { readonly index: number }) {
+  const { name, outgoing, received, timers } = chain.hops[index]!
+  const isTimingOut = chain.hops[index + 1]!.flows.timeouts.rate > 0
+  const tone = isTimingOut ? 'failed' : undefined
   return (
-    <div className="chain-hop" data-object="calls">
-      <div>
-        {attempts > 1 && <b data-tone="failed">×{formatNumber(attempts)}</b>}
-        {arrows.map((arrow) => (
-          <Lane key={arrow} markers={[{ key: 0, at: (phase + 0.3 * arrow) % 1, retry: arrow > 0 }]} />
-        ))}
-      </div>
-      <Lane direction="back" markers={responses} idle={responses.length === 0} />
-    </div>
+    <Place
+      box={[layout.hop(index)[1], layout.top, layout.caller, layout.bottom - layout.top]}
+      className="chain-service"
+      tone={tone}
+    >
+      <ServiceBox
+        title={name}
+        object="callers"
+        note={
+          layout.caller > 40 &&
+          (showsCallCounts(chain) ? formatCount(received, 'calls') : `${formatNumber(outgoing)} waiting`)
+        }
+      >
+        <div className="chain-timers" data-object={`workers-${name}`}>
+          {[...timers.entries()].map(([nth, elapsed]) => (
+            <span key={nth} data-tone={elapsed > 0.85 ? 'failed' : elapsed > 0.6 ? 'caution' : 'plain'}>
+              <Timer elapsed={elapsed} />
+            </span>
+          ))}
+        </div>
+        {isTimingOut && <span className="scene-badge">{TIMEOUT}</span>}
+      </ServiceBox>
+    </Place>
   )
 }
 
-function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [Tone, string] {
-  const isWasting = load.wasted > countBusy(load) / 2
-  if (params['service'] === 'stopped') return ['failed', 'stopped']
-  if (chain.isFailing) return ['failed', 'failing']
-  if (params['service'] === 'slow') return [isWasting ? 'failed' : 'caution', 'slow']
-  return isWasting ? ['failed', countQueued(load) > 0 ? 'overloaded' : 'too slow'] : ['fine', 'up']
+interface CallsProps {
+  readonly hops: readonly Hop[]
+  readonly index: number
+  readonly layout: ChainLayout
+  readonly place: PlaceMarkers
 }
 
-function describeWork(chain: ChainViewData, load: ServiceLoad): string {
-  const busy = formatNumber(countBusy(load))
-  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? `${busy} busy, all wasted` : 'all will time out'
-  if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)} wasted`
-  return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
-}
-
-/** C's queue, the calls that it rejected, and its workers. */
-function LastService(props: Props & { readonly load: ServiceLoad }) {
-  const { chain, load } = props
-  const { queueRoom, service } = props.params as ChainParams
-  const { abandoned, late, waiting, workers } = load
-  const isUnbounded = queueRoom === declared.queueRoom.default
-  const length = `Queue: ${formatNumber(countQueued(load))}${isUnbounded ? '' : ` of ${formatNumber(queueRoom)}`}`
+/** The calls to a service and their outcomes. Retries add a wire for each further attempt that a user request causes. */
+function Calls({ hops, index, layout, place }: CallsProps) {
+  const { flows, perRequest } = hops[index]!
+  const { back, road } = layout
+  const [from, to] = layout.hop(index)
+  const attempts = Math.max(1, Math.round(perRequest))
+  const wires = Math.min(MAX_WIRES, attempts)
+  const pitch = Math.min(12, (2 * (back - road) - 14) / wires)
+  const isLast = index === hops.length - 1
+  const calls = place([index * LEG, LEG], flows.calls, { ...flows.retries, retry: true })
   return (
     <>
-      <div className="chain-queue">
-        <Queue
-          label={
-            <>
-              {queueRoom === 0 ? 'No queue' : length}
-              <QueueKey look="expired" count={abandoned}>
-                abandoned
-              </QueueKey>
-            </>
-          }
-          groups={[
-            ['expired', abandoned],
-            ['late', late],
-            ['waiting', waiting],
-          ]}
-          capacity={isUnbounded ? FULL_QUEUE_PER_WORKER * workers : Math.max(1, queueRoom)}
-          unbounded={isUnbounded && countQueued(load) > 0}
-          tone={abandoned > 0 ? 'failed' : late > 0 ? 'caution' : undefined}
+      {Array.from({ length: wires }, (_, wire) => wire).map((wire) => (
+        <Route
+          key={wire}
+          look={wires > 1 ? 'wire' : 'road'}
+          points={across(from, to, road + (wire - (wires - 1) / 2) * pitch)}
+          markers={calls.filter(({ duration, retry }, nth) => (duration ? (retry ? 1 : 0) : nth) % wires === wire)}
         />
-        <QueueKey look="late" count={late}>
-          too late
-        </QueueKey>
-        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="caution" object="rejected" />
-        {props.compact && <Gauge param="queueRoom" label="Holds" />}
-      </div>
-      <ServiceBox title="C" state={describeStatus(props, load)} note={describeWork(chain, load)} object="last">
-        <Workers {...load} total={workers} down={service === 'stopped' && countBusy(load) === 0} />
-        <Press
-          object="last"
-          name="C"
-          {...(service === 'running' ? { act: 'slow', label: 'Slow down' } : { act: 'start', label: 'Restore' })}
-        />
-      </ServiceBox>
+      ))}
+      <Route
+        look="return"
+        points={across(isLast ? layout.last[0] : to, from + 7, back)}
+        tone={flows.timeouts.rate + flows.errors.rate > 0 ? 'failed' : undefined}
+        markers={place(
+          [(2 * hops.length - 1 - index) * LEG, LEG],
+          { ...flows.successes, tone: 'fine' },
+          { ...flows.timeouts, content: TIMEOUT },
+          { ...flows.rejections, tone: 'caution' },
+          { ...flows.errors, tone: 'failed' },
+        )}
+      />
+      <Place box={[from, road - (wires * pitch) / 2 - 18, to - from, wires * pitch + 24]} object="calls" tone="failed">
+        {attempts > 1 && <b>×{formatNumber(attempts)}</b>}
+      </Place>
     </>
   )
 }

@@ -24,7 +24,7 @@ export function TimeBudget({ timeout, wait, work }: TimeBudgetProps) {
         <i style={{ width: percent(wait) }} />
         <i style={{ width: percent(work) }} />
         <u style={{ left: percent(timeout) }} />
-        <Grip param="callTimeout" label="Callers give up after" place={(time) => time / scale} />
+        <Grip param="callTimeout" place={(time) => time / scale} />
       </div>
     </div>
   )

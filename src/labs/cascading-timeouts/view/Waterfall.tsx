@@ -53,7 +53,6 @@ export function Waterfall({ lanes, minDuration: min, now, picking, upright }: Wa
       {width > 0 && (
         <Grip
           param="callTimeout"
-          label="Callers give up after"
           vertical={upright}
           place={(time) => (upright ? 1 - scale(time) / height : scale(time) / width)}
           style={upright ? { left: width - RIGHT_MARGIN } : { top: AXIS_TOP_MARGIN + rows * row, height: 0 }}

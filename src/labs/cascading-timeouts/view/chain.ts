@@ -1,13 +1,21 @@
-import { entryRow } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
-import { HELD_BY_SERVICE, HOLDING_WORKER, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
+import { readFlows } from '../../../kits/activity-log.ts'
+import {
+  CREATED,
+  HELD_BY_CALLER,
+  HELD_BY_SERVICE,
+  HOLDING_WORKER,
+  PROCESSING,
+  QUEUED,
+} from '../../../kits/requests/calls.ts'
 import { serviceName } from '../../../kits/requests/worst-case.ts'
+import { activityKind, DISCARDED, isDrawn, MESSAGE } from '../model/activity.ts'
 import { type ChainWorld, FAILING_ERROR_RATE } from '../model/world.ts'
 import type { ChainParams } from '../params/index.ts'
 import { probes } from '../probes.ts'
 
-/** The response lanes show the outcomes of this many recent requests. */
-const RECENT_OUTCOMES = 8
+/** A caller with more outgoing calls shows an even sample of their timers. */
+const MAX_TIMERS = 12
 
 /** The calls at one service. */
 export interface ServiceLoad {
@@ -29,13 +37,39 @@ export interface ServiceLoad {
   abandoned: number
 }
 
-/** Returns whether each recent request succeeded, newest first. */
-const listRecentOutcomes = ({ users }: ChainWorld): readonly boolean[] =>
-  Array.from(
-    { length: Math.min(RECENT_OUTCOMES, users.total) },
-    (_, back) => users.good[entryRow(users, users.total - 1 - back)] === 1,
-  )
+/** Returns the share of its timeout that each of a service's outgoing calls has used, highest first. */
+function listTimers({ requests: { calls } }: ChainWorld, service: number, now: Millis): readonly number[] {
+  const timers: number[] = []
+  for (let row = 0; row < calls.generation.length; row += 1)
+    if (calls.held[row]! & HELD_BY_CALLER && calls.service[row] === service + 1 && calls.phase[row] !== CREATED)
+      timers.push(Math.min(1, (now - calls.sentAt[row]!) / (calls.deadline[row]! - calls.sentAt[row]! || 1)))
+  return timers.sort((a, b) => b - a)
+}
 
+/** Returns the drawn services, each with its timers and the messages between it and its caller. */
+function readHops(world: ChainWorld, loads: readonly ServiceLoad[], flowOf: ReturnType<typeof readFlows>, now: Millis) {
+  return loads.flatMap((load, service) => {
+    if (!isDrawn(service, loads.length)) return []
+    const timers = listTimers(world, service, now)
+    const stride = Math.max(1, timers.length / MAX_TIMERS)
+    const flow = (message: keyof typeof MESSAGE) => flowOf(activityKind(service, loads.length, MESSAGE[message]))
+    return {
+      ...load,
+      outgoing: timers.length,
+      timers: timers.slice(0, MAX_TIMERS).map((_, nth) => timers[Math.floor(nth * stride)]!),
+      flows: {
+        calls: flow('call'),
+        retries: flow('retry'),
+        successes: flow('success'),
+        timeouts: flow('timeout'),
+        rejections: flow('rejection'),
+        errors: flow('error'),
+      },
+    }
+  })
+}
+
+export type Hop = ChainViewData['hops'][number]
 export type ChainViewData = ReturnType<typeof readChain>
 
 /** Returns display data for the System view. */
@@ -77,11 +111,10 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     if (phase === PROCESSING && isAbandoned) load.abandonedAtWork += 1
     if (phase === HOLDING_WORKER) load[isAbandoned ? 'wasted' : 'blocked'] += 1
   }
-  const recent = listRecentOutcomes(world)
-  const recentSuccesses = recent.filter((good) => good).length
+  const flowOf = readFlows(world.activity, now)
   return {
     now,
-    loads,
+    hops: readHops(world, loads, flowOf, now),
     /** How long the oldest call in C's queue has waited. */
     longestWait,
     /** The usual work of a call, or that of a slow call in progress. */
@@ -89,7 +122,6 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     served: { ...served },
     rejectedAtC: services.rejected[last]!,
     isFailing: params.errorShare >= FAILING_ERROR_RATE,
-    recentSuccesses,
-    recentFailures: recent.length - recentSuccesses,
+    discarded: { ...flowOf(DISCARDED), total: world.activity.counts[DISCARDED]! },
   }
 }

@@ -131,7 +131,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'arrivalRate', min: 80, max: 200, step: 20 }],
       turn: {
         goal:
-          'Press the [service](service) to pause it, then drag the [clients’](clients) demand until no ' +
+          'Press the [service](service) to pause it, then drag the [arrival rate](rules) until no ' +
           'request succeeds at 30 s.',
         faults: [
           {
@@ -218,7 +218,7 @@ export const lesson: Lesson<P> = {
       screen: bothRuns('With a budget of {budget}'),
       controls: [{ param: 'budget', min: 0.1, max: 1, step: 0.1 }],
       turn: {
-        goal: 'Drag the [budget](budget) until the service is [Steady](condition.steady) again at 20 s.',
+        goal: 'Drag the [retry budget](rules) until the service is [Steady](condition.steady) again at 20 s.',
         hint:
           'The queue drains only if {arrivalRate} plus the retries is less than 300/s. The wider that ' +
           'gap, the sooner it drains.',

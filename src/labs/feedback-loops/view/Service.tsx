@@ -9,9 +9,10 @@ import type { LoopViewData } from './data.ts'
 /** The least rate that fills the column. It has room for a retry storm, so that paired runs share a scale. */
 const FULL_RATE = 1.5 * NOMINAL_CAPACITY
 
-function describeStatus({ expired, now, queued, resumeAt }: LoopViewData): readonly [Tone, string] {
+function describeStatus({ expired, now, queued, resumeAt }: LoopViewData, errors: number): readonly [Tone, string] {
   if (now < resumeAt) return ['failed', 'paused']
   if (expired > 0) return ['failed', 'overloaded']
+  if (errors > 0) return ['caution', 'errors']
   return queued > NOMINAL_CAPACITY / 2 ? ['caution', 'behind'] : ['fine', 'up']
 }
 
@@ -22,12 +23,12 @@ function describeCause({ capacity, now, resumeAt }: LoopViewData): string | unde
 }
 
 /** The service, with the attempts that it receives stacked against its capacity. */
-export function Service({ system }: { readonly system: LoopViewData }) {
+export function Service({ errors, system }: { readonly errors: number; readonly system: LoopViewData }) {
   const { held, now, repeated, resumeAt, users } = system
   const capacity = now < resumeAt ? 0 : system.capacity
   const attempts = users - held + repeated
   return (
-    <ServiceBox title="Service" state={describeStatus(system)} note={describeCause(system)} object="service">
+    <ServiceBox title="Service" state={describeStatus(system, errors)} note={describeCause(system)} object="service">
       <span className="loops-capacity" data-object="capacity">
         Capacity {formatNumber(Math.round(capacity))}/s
       </span>

@@ -7,21 +7,25 @@ import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
 
-const LEFT = 74
+const LEFT = 88
 const RIGHT = 92
 const TOP = 12
 /** Height of the pool's strip, its legend and the time labels below the readings. */
 const FOOTER = 50
 const STRIP = 16
+const STRIP_PITCH = 26
 /** Utilization plotted on each side of the center threshold. */
 const REACH = 0.24
 /** The time axis grows in steps of this many readings. */
 const AXIS_STEP = 20
 
 /** What the spare pool does during a reading, and whether that is right. */
-const stateOf = ({ needed, own }: SwitchReading): keyof typeof stateLabels | 'off' =>
-  own ? (needed ? 'on' : 'needless') : needed ? 'missed' : 'off'
+const stateOf = (
+  { needed, ...isOn }: SwitchReading,
+  which: keyof typeof switchNames,
+): keyof typeof stateLabels | 'off' => (isOn[which] ? (needed ? 'on' : 'needless') : needed ? 'missed' : 'off')
 
+const switchNames = { own: 'Your switch', single: 'One threshold' } as const
 const stateLabels = { on: 'on', needless: 'on, not needed', missed: 'off, but needed' } as const
 
 /** The height of a utilization in the plot, from 0 to 1. */
@@ -32,21 +36,14 @@ const countSlots = (reads: readonly SwitchReading[]): number =>
   Math.max(1, Math.ceil((reads.length - 1) / AXIS_STEP)) * AXIS_STEP
 
 /** Plots the readings against the thresholds over time, above the state of the spare pool. */
-export function ReadingsPlot({
-  planes,
-  values,
-}: {
-  readonly planes: SwitchPlotData
-  readonly values: SwitchingParams
-}) {
+export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
+  const { comparesSwitches, planes } = props
   const last = planes.reads.at(-1)
+  const extra = comparesSwitches ? STRIP_PITCH : 0
   return (
     <div className="switch-readings">
-      <Plot
-        height={110}
-        overlay={(width, height) => <Handles planes={planes} values={values} width={width} height={height} />}
-      >
-        {(width, height) => <Readings planes={planes} values={values} width={width} height={height} />}
+      <Plot height={110} overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}>
+        {(width, height) => <Readings {...props} width={width} height={height - extra} />}
       </Plot>
       <p className="unseen">
         The spare pool is {last?.own ? 'on' : 'off'}, after {formatCount(planes.own, 'changes')}. The last reading was{' '}
@@ -57,6 +54,8 @@ export function ReadingsPlot({
 }
 
 interface ReadingsProps {
+  /** Adds a strip for a switch with one threshold. A lesson compares two runs instead. */
+  readonly comparesSwitches: boolean
   readonly planes: SwitchPlotData
   readonly values: SwitchingParams
   readonly width: number
@@ -69,23 +68,15 @@ function Handles({ height, planes: { reads }, values, width }: ReadingsProps) {
   const wide = width - LEFT - RIGHT
   return (
     <>
-      <Grip
-        param="level"
-        label="True load"
-        vertical
-        place={(level) => placeShare(level, values)}
-        style={{ ...track, left: LEFT + 12 }}
-      />
+      <Grip param="level" vertical place={(level) => placeShare(level, values)} style={{ ...track, left: LEFT + 12 }} />
       <Grip
         param="band"
-        label="Threshold gap"
         vertical
         place={(band) => placeShare(values.threshold + band, values)}
         style={{ ...track, left: LEFT + wide / 2 }}
       />
       <Grip
         param="averaged"
-        label="Readings averaged"
         place={(count) => (reads.length - count) / countSlots(reads)}
         style={{ left: LEFT, width: wide, top: height - FOOTER - 6, height: 0 }}
       />
@@ -99,7 +90,9 @@ const listAverages = (reads: readonly SwitchReading[], count: number): readonly 
     (_, n) => sum(reads.slice(Math.max(0, n + 1 - count), n + 1).map(({ value }) => value)) / Math.min(count, n + 1),
   )
 
-function Readings({ height, planes: { own, reads }, values, width }: ReadingsProps) {
+function Readings({ comparesSwitches, height, planes, values, width }: ReadingsProps) {
+  const { reads } = planes
+  const switches = comparesSwitches ? (['own', 'single'] as const) : (['own'] as const)
   const hasLevelGrip = usePictureControls().number('level') !== undefined
   const slots = countSlots(reads)
   const first = reads[0]?.number ?? 0
@@ -113,8 +106,14 @@ function Readings({ height, planes: { own, reads }, values, width }: ReadingsPro
   return (
     <>
       <Thresholds values={values} y={y} right={right} />
+      {comparesSwitches && <path className="switch-trace" d={`M${LEFT} ${y(values.threshold)}H${right}`} />}
       <text x={LEFT - 6} y={y(hasLevelGrip ? values.level : values.threshold)} textAnchor="end">
-        {hasLevelGrip ? `true ${formatPercent(values.level)}` : 'Utilization'}
+        <tspan className="scene-name">Utilization</tspan>
+        {hasLevelGrip && (
+          <tspan x={LEFT - 6} dy={13}>
+            actual {formatPercent(values.level)}
+          </tspan>
+        )}
       </text>
       {hasLevelGrip && <path className="switch-mean" d={`M${LEFT} ${y(values.level)}H${right}`} data-object="level" />}
       <path
@@ -149,34 +148,56 @@ function Readings({ height, planes: { own, reads }, values, width }: ReadingsPro
           <circle key={number} className="switch-dot" cx={x(n)} cy={y(value)} r={radius} />
         ))}
       </g>
-      <g data-object="pool" transform={`translate(0 ${bottom + 8})`}>
-        <text x={LEFT - 6} y={STRIP / 2} textAnchor="end">
-          Spare pool
-        </text>
-        <rect className="switch-state" x={LEFT} width={x(reads.length) - LEFT} height={STRIP} />
-        {reads.map((read, n) => (
-          <rect
-            key={read.number}
-            className="switch-state"
-            data-state={stateOf(read)}
-            x={x(n)}
-            width={x(n + 1) - x(n)}
-            height={STRIP}
-          />
-        ))}
-        <text className="plot-main" x={right + 4} y={STRIP / 2}>
-          {formatCount(own, 'changes')}
-        </text>
-      </g>
-      <g transform={`translate(0 ${height - 14})`}>
+      {switches.map((which, row) => (
+        <g
+          key={which}
+          data-object={which === 'own' ? 'pool' : undefined}
+          transform={`translate(0 ${bottom + 8 + row * STRIP_PITCH})`}
+        >
+          <text className="scene-name" x={LEFT - 6} y={STRIP / 2} textAnchor="end">
+            {comparesSwitches ? switchNames[which] : 'Spare pool'}
+          </text>
+          <Strip reads={reads} which={which} x={x} />
+          <text className="plot-main" x={right + 4} y={STRIP / 2}>
+            {formatCount(planes[which], 'changes')}
+          </text>
+        </g>
+      ))}
+      <g transform={`translate(0 ${height - 14 + (switches.length - 1) * STRIP_PITCH})`}>
         <text x={4}>
           {first === 0 ? '0 s' : formatTime(0)} to {formatTime(slots)}
         </text>
-        <StateLegend reads={reads} left={LEFT + 10} />
+        <StateLegend states={reads.flatMap((read) => switches.map((which) => stateOf(read, which)))} left={LEFT + 10} />
       </g>
     </>
   )
 }
+
+interface StripProps {
+  readonly reads: readonly SwitchReading[]
+  readonly which: keyof typeof switchNames
+  readonly x: (index: number) => number
+}
+
+/** A switch's output as a square wave, coloured by whether the pool was needed. */
+const Strip = ({ reads, which, x }: StripProps) => (
+  <>
+    {reads.map((read, n) => (
+      <rect
+        key={read.number}
+        className="switch-state"
+        data-state={stateOf(read, which)}
+        x={x(n)}
+        width={x(n + 1) - x(n)}
+        height={STRIP}
+      />
+    ))}
+    <path
+      className="switch-output"
+      d={`M${LEFT} ${STRIP}${reads.map((read, n) => `V${read[which] ? 0 : STRIP}H${x(n + 1)}`).join('')}`}
+    />
+  </>
+)
 
 interface ThresholdsProps {
   readonly values: SwitchingParams
@@ -204,8 +225,8 @@ function Thresholds({ right, values, y }: ThresholdsProps) {
 }
 
 /** Names the states that the strip contains. */
-function StateLegend({ left, reads }: { readonly left: number; readonly reads: readonly SwitchReading[] }) {
-  const shown = Object.entries(stateLabels).filter(([state]) => reads.some((read) => stateOf(read) === state))
+function StateLegend({ left, states }: { readonly left: number; readonly states: readonly string[] }) {
+  const shown = Object.entries(stateLabels).filter(([state]) => states.includes(state))
   const widths = shown.map(([, label]) => 26 + 5.6 * label.length)
   return shown.map(([state, label], n) => (
     <g key={state} transform={`translate(${widths.slice(0, n).reduce((sum, width) => sum + width, left)} 0)`}>

@@ -45,7 +45,6 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
     own && (
       <Grip
         param="band"
-        label="Threshold gap"
         place={(band) => across(width)(values.threshold + band) / width}
         style={{ top: ON, height: height - OFF - ON }}
       />

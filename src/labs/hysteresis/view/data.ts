@@ -46,7 +46,7 @@ function planes({ loop, own, single }: SwitchingWorld, values: SwitchingParams):
 
 /** Data sources for this lab's custom views. */
 export const views: readonly View<typeof params, SwitchingWorld>[] = [
-  { key: 'planes', tab: 'Two switches', read: planes, first: true },
   { key: 'readings', tab: 'Over time', read: planes, first: true },
+  { key: 'planes', tab: 'Two switches', read: planes, first: true },
   { key: 'delay', tab: 'Flapping vs. delay', read: () => 0 },
 ]

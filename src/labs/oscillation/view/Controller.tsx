@@ -17,7 +17,7 @@ export function Controller({ terms }: Pick<RunPlotData, 'terms'>) {
   const scale = Math.max(MIN_SCALE, ...terms.map(([, instances]) => Math.abs(instances)))
   return (
     <div className="loop-controller" data-object="correction">
-      <b>Controller</b>
+      <b className="scene-name">Controller</b>
       {terms.map(([term, instances]) => (
         <p key={term} data-object={term}>
           <span>
@@ -38,8 +38,8 @@ export function Controller({ terms }: Pick<RunPlotData, 'terms'>) {
           />
         </p>
       ))}
-      <Gauge param="gain" label="Gain of" />
-      <Gauge param="integralTime" label="Integral time of" />
+      <Gauge param="gain" />
+      <Gauge param="integralTime" />
     </div>
   )
 }

@@ -40,9 +40,7 @@ interface InstancesProps {
 export function DelayGrip({ height, run, width }: InstancesProps) {
   const { now, span, wide } = measureTimeAxis(run, width)
   const track = { left: LEFT, width: wide, top: height - BOTTOM - 6, height: 0 }
-  return (
-    <Grip param="delay" label="Age of the metrics" place={(delay) => (now - delay / run.every) / span} style={track} />
-  )
+  return <Grip param="delay" place={(delay) => (now - delay / run.every) / span} style={track} />
 }
 
 /** Plots the instance count against the demand, with the gap between them shaded, and what the controller observes. */
@@ -108,11 +106,11 @@ export function Instances({ delay, height, other, run, width }: InstancesProps) 
         <>
           <circle className="plot-here" cx={x(now)} cy={y(present)} r="7" data-object="actual" />
           <text className="plot-main" x={x(now) + 12} y={y(present) + apart}>
-            actual {formatNumber(Math.round(present))}
+            <tspan className="scene-name">actual</tspan> {formatNumber(Math.round(present))}
           </text>
           {delay > 0 && (
             <text x={x(now) + 12} y={y(seen) - apart}>
-              observed {formatNumber(Math.round(seen))}
+              <tspan className="scene-name">observed</tspan> {formatNumber(Math.round(seen))}
             </text>
           )}
         </>
@@ -154,7 +152,7 @@ function Axes({ from, ticks, to, wide, y }: AxesProps) {
         {formatTime(to)}
       </text>
       <path className="plot-line" strokeDasharray="5 4" d="M4 8h14" />
-      <text x={22} y={8}>
+      <text x={22} y={8} className="scene-name">
         instances needed
       </text>
       <g data-object="missing">

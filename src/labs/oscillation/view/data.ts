@@ -28,9 +28,11 @@ export interface RunPlotData {
   readonly terms: readonly (readonly [term: 'P' | 'I' | 'D', instances: number])[]
 }
 
-/** Number of evaluations plotted: 20 s, or one minute under manual control. */
+/** Number of evaluations plotted: 20 s, or one minute under manual control or with a long delay. */
 export const PLOTTED_EVALUATIONS = 41
-const PLOTTED_MANUAL_EVALUATIONS = 121
+const LONG_PLOT = 121
+/** A swing takes about four times the delay, so from here on 20 s would hold fewer than two. */
+const LONG_DELAY: Millis = 2500
 
 /** Splits the latest correction into the terms that the controller has. */
 export function listTerms({ acted, controller }: LoopWorld, { gain, rule }: LoopParams): RunPlotData['terms'] {
@@ -47,7 +49,7 @@ export function listTerms({ acted, controller }: LoopWorld, { gain, rule }: Loop
 function readRunPlot(world: LoopWorld, values: LoopParams, now: Millis): RunPlotData {
   const { history } = world.loop
   const { blind, delay, rule } = values
-  const maxPoints = rule === 'hand' ? PLOTTED_MANUAL_EVALUATIONS : PLOTTED_EVALUATIONS
+  const maxPoints = rule === 'hand' || delay >= LONG_DELAY ? LONG_PLOT : PLOTTED_EVALUATIONS
   const rows = recentHistoryRows(world.loop, maxPoints)
   const known = blind ? rows.slice(0, Math.max(1, rows.length - delay / CONTROL_PERIOD)) : rows
   const off = known.map((at) => history.needed[at]! - history.ready[at]!)

@@ -99,7 +99,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'clients', min: 1000, max: 10_000 }],
       turn: {
         goal:
-          'Press the [value](value) to expire it, then drag the number of [clients](clients) until over 200 queries ' +
+          'Press the [value](value) to expire it, then drag the number of [clients](rules) until over 200 queries ' +
           'are still running at 1.6 s.',
         faults: [
           {
@@ -219,7 +219,7 @@ export const lesson: Lesson<P> = {
       }),
       controls: [{ param: 'lockTtl', min: 50, max: 3000, step: 50 }],
       turn: {
-        goal: 'Drag the handle below the [lock](lock) until no reader is waiting at 6 s and no duplicate query runs.',
+        goal: 'Drag the [lock TTL](rules) until no reader is waiting at 6 s and no duplicate query runs.',
         hint: 'The lock must expire soon after a crash, but never while a healthy refresher is still working.',
         solution: { set: { lockTtl: 400 } },
         misses: [
@@ -361,7 +361,7 @@ export const lesson: Lesson<P> = {
       ],
       turn: {
         goal:
-          'Use the [buttons in the picture](controls) to serve every read immediately, without a ' +
+          'Use the [buttons in the picture](rules) to serve every read immediately, without a ' +
           'single duplicate query.',
         hint: 'Coalesce queries across all servers, and replace the value before it expires.',
         solution: { set: { scope: 'shared', early: 'age' } },

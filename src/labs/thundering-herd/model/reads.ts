@@ -4,6 +4,7 @@ import { addRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { lookup, nextExpiry, recordRefreshStart, stateOf } from '../../../engines/cache/cache.ts'
 import { isLockRequired, tryStartRefresh } from '../../../engines/cache/refresh-locks.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { stepValue } from '../../../machine/trail.ts'
@@ -14,7 +15,7 @@ import { failRead, serveCached } from './responses.ts'
 import { addJob, nextCompletionTime } from './shared-service.ts'
 import { traceEntryState, traceQueryStart } from './trace.ts'
 import { recordReadStep } from './tracked-read.ts'
-import type { HerdContext, HerdWorld } from './world.ts'
+import { ACTIVITY, type HerdContext, type HerdWorld } from './world.ts'
 
 const { entry: machine, read: flow, refresh } = partRegistry.parts
 const lookupParts = {
@@ -57,6 +58,7 @@ export function startCacheRead(world: HerdWorld, key: number, attempt: number, c
   const generation = readers.generation[row]
   const server = (attempt > 1 ? random.retries : random.routing).below(rules.servers)
   world.reads.all += 1
+  recordActivity(world.activity, ACTIVITY.read, now)
   readers.read[row] = world.reads.all
   readers.key[row] = key
   readers.server[row] = server
@@ -67,6 +69,7 @@ export function startCacheRead(world: HerdWorld, key: number, attempt: number, c
   readers.follows[row] = 0
   lookUpKey(world, row, ctx)
   if (readers.generation[row] !== generation) return
+  recordActivity(world.activity, ACTIVITY.miss, now)
   append(world.waiting, 0, row)
   setAlarm(world.alarms.timeout, 0, now + rules.patience, { type: 'timeout' }, ctx)
   if (readers.used > MAX_CONCURRENT) failRead(world, row, ctx)
@@ -170,6 +173,7 @@ function countQuery(world: HerdWorld, row: number, ctx: HerdContext): void {
   queries.duplicate[row] = Number(duplicate)
   if (queries.used === 1) Object.assign(busy, { first: stats.queries, peak: 0 })
   busy.peak = Math.max(busy.peak, queries.used)
+  recordActivity(world.activity, ACTIVITY.query, ctx.now)
   recordLatency(world.recent.queries, ctx.now, queries.work[row]!)
   if (lock !== NONE) {
     if (ctx.now < audit.until[lock]!) world.violations.exclusion += 1

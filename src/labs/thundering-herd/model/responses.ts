@@ -2,12 +2,13 @@ import { unlink } from '../../../base/linked-list.ts'
 import { removeRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { canServeStaleOnError } from '../../../engines/cache/cache.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { MAX_PENDING_RETRIES, retryWait } from '../../../kits/retries.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { addToHistogram, widenHistogram } from './histogram.ts'
 import { recordReadStep, trackOutcome } from './tracked-read.ts'
-import { type HerdContext, type HerdWorld, SLOW_THRESHOLD } from './world.ts'
+import { ACTIVITY, type HerdContext, type HerdWorld, SLOW_THRESHOLD } from './world.ts'
 
 function completeRead(world: HerdWorld, row: number, failed: boolean, now: Millis): void {
   const { readers, stats } = world
@@ -40,6 +41,7 @@ export function serveRead(
   if (readers.follows[row] === 1 && readers.entry[row] === world.watched && !stale)
     ctx.recordPart(partRegistry.parts.refresh.wakes)
   stats.oldest = Math.max(stats.oldest, now - readAt)
+  recordActivity(world.activity, stale ? ACTIVITY.stale : ACTIVITY.fresh, now)
   recordLatency(world.recent.ages, now, now - readAt)
   trackOutcome(world, row, ctx, stale ? 'got a stale value' : 'got its value', stale ? 'caution' : 'fine')
   completeRead(world, row, false, now)
@@ -64,6 +66,7 @@ export function failRead(world: HerdWorld, row: number, ctx: HerdContext): void 
   }
   if (readers.follows[row] === 1) recordReadStep(world, ctx, partRegistry.parts.read.givesUp, readers.read[row]!)
   reads.failed += 1
+  recordActivity(world.activity, ACTIVITY.failed, ctx.now)
   world.failedAt = ctx.now
   trackOutcome(world, row, ctx, 'failed', 'failed')
   completeRead(world, row, true, ctx.now)

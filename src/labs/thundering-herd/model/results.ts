@@ -3,12 +3,13 @@ import { removeRow } from '../../../base/table.ts'
 import { recordRefreshEnd, store } from '../../../engines/cache/cache.ts'
 import { canStore, releaseRefreshLock } from '../../../engines/cache/refresh-locks.ts'
 import { resetLock } from '../../../engines/lock/service-operations.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { lookUpKey, syncEntry } from './reads.ts'
 import { serveRead, serveStaleOrFail } from './responses.ts'
 import { traceQueryEnd } from './trace.ts'
 import { recordReadStep } from './tracked-read.ts'
-import type { HerdContext, HerdWorld } from './world.ts'
+import { ACTIVITY, type HerdContext, type HerdWorld } from './world.ts'
 
 const { read: flow, refresh } = partRegistry.parts
 
@@ -32,7 +33,8 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
   const stored = succeeded && storeResult(world, row, ctx)
   const respond = (to: number): void =>
     succeeded ? serveRead(world, to, queries.version[row]!, queries.since[row]!, ctx) : serveStaleOrFail(world, to, ctx)
-  if (!stored) recordReadStep(world, ctx, succeeded ? flow.discards : flow.fails, queries.read[row]!)
+  if (stored) recordActivity(world.activity, ACTIVITY.result, now)
+  else recordReadStep(world, ctx, succeeded ? flow.discards : flow.fails, queries.read[row]!)
   if (result === 'error') world.pausedUntil[entry] = now + rules.refreshPause
   if (entry === world.watched) traceQueryEnd(world.trace, queries.number[row]!, queries.since[row]!, stored, now)
   recordRefreshEnd(cache, rules, entry, now)

@@ -4,6 +4,7 @@ import { table } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { createCache } from '../../../engines/cache/cache.ts'
 import { createRefreshLocks } from '../../../engines/cache/refresh-locks.ts'
+import { createActivityLog } from '../../../kits/activity-log.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
 import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
@@ -40,6 +41,9 @@ export type HerdContext = SimContext<HerdParams, HerdEvent, (typeof streams)[num
 
 /** A read that waits longer than this counts as slow. */
 export const SLOW_THRESHOLD: Millis = 200
+
+/** The kinds in the activity log. */
+export const ACTIVITY = { read: 0, miss: 1, query: 2, result: 3, fresh: 4, stale: 5, failed: 6 } as const
 
 const intColumn = new Int32Array()
 const floatColumn = new Float64Array()
@@ -112,6 +116,7 @@ export function createWorld(values: HerdParams) {
     watched: selectedEntryIndex(values),
     tracking: createTracking(),
     trace: createTrace(),
+    activity: createActivityLog(),
   }
 }
 

@@ -1,50 +1,78 @@
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import { formatCount, formatNumber, formatRoundedDuration } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { StatusGrid, StatusGridPicker } from '../../../view/StatusGrid.tsx'
-import { ServiceBox } from '../../../view/system/Boxes.tsx'
-import { useSize } from '../../../view/use-width.ts'
+import { Node } from '../../../view/scene/Node.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { formatQueries } from '../lesson/captions.ts'
 import type { CacheViewProps } from './data.ts'
 
 /** An idle database shows an empty cell per core, up to this many. */
 const MAX_IDLE_CELLS = 50
 /** The grid takes the shape of its box, and widens in steps so that cells rarely move. */
-const COLUMN_STEP = 5
+const COLUMN_STEP = 3
+const ASPECT = 1.55
+
+interface DatabaseProps extends LabViewProps, CacheViewProps {
+  readonly at: Point
+  readonly size: number
+}
 
 /** Shows a cell per query. Selecting one shows its reader and age, and opens the Why panel. */
-export function Database({ compact, onWhy, params, system: { cells, now } }: LabViewProps & CacheViewProps) {
+export function Database({ at, compact, onWhy, params, size, system: { cells, now } }: DatabaseProps) {
   const { each, event, read, running, signs, since, stores, wasted } = cells
   const [cursor, onMove] = useState(-1)
-  const box = useRef<HTMLDivElement>(null)
-  const [width, height] = useSize(box)
-  const aspect = width > 0 && height > 0 ? width / height : 1
   const cores = Number(params['cores'])
   const health = running > cores && params['database'] === 'up' ? 'overloaded' : String(params['database'])
-  const tone = health === 'up' ? 'fine' : health === 'slow' ? 'caution' : 'failed'
+  const tone = health === 'up' ? 'plain' : health === 'slow' ? 'caution' : 'failed'
   const text = read[cursor]
     ? `Read ${formatNumber(read[cursor])} queried ${formatRoundedDuration(now - since[cursor]!)} ago`
     : 'No query is running here'
   const onOpen = (cell: number) => event[cell] && onWhy?.(stores[cell] ? 'read.queries' : 'read.bypasses', event[cell])
   const picking = { label: 'Queries', hint: 'Select a running query to explain it', cursor, text, onMove, onOpen }
   const grid = (running > 0 ? signs : '').padEnd(Math.min(cores, MAX_IDLE_CELLS), '.')
-  const row = COLUMN_STEP * Math.max(1, Math.round(Math.sqrt(aspect * grid.length) / COLUMN_STEP))
+  const row = COLUMN_STEP * Math.max(2, Math.ceil(Math.sqrt(ASPECT * grid.length) / COLUMN_STEP))
   const load =
     running === 0
       ? `${formatCount(cores, 'cores')}, all idle`
       : `${formatQueries(running)}${wasted > 0 ? `, ${formatNumber(wasted)} wasted` : ' running'}`
   const note = read[cursor] ? text : `${load}${each > 1 && running > 0 ? ` (${each} per cell)` : ''}`
   return (
-    <ServiceBox title="Database" state={[tone, health]} note={note} object="database">
-      <div ref={box} className="herd-queries">
-        {compact ? (
-          <div className="picker">
-            <StatusGrid cells={grid} row={row} rows={row / aspect} />
-          </div>
-        ) : (
-          <StatusGridPicker cells={grid} row={row} rows={row / aspect} {...picking} />
-        )}
-      </div>
-    </ServiceBox>
+    <>
+      <Node
+        at={at}
+        size={size}
+        kind="store"
+        name="Database"
+        label="none"
+        tone={tone}
+        state={health === 'down' ? 'down' : undefined}
+        object="database"
+      >
+        <div className="herd-queries" style={{ width: 0.86 * size, height: (0.86 * size) / ASPECT }}>
+          {compact ? (
+            <div className="picker">
+              <StatusGrid cells={grid} row={row} rows={row / ASPECT} />
+            </div>
+          ) : (
+            <StatusGridPicker cells={grid} row={row} rows={row / ASPECT} {...picking} />
+          )}
+        </div>
+      </Node>
+      <Place box={[at[0] - size / 2, at[1] - size / 2 - (compact ? 20 : 30), size, 24]}>
+        <h2>Database</h2>
+        <Press
+          name="Database"
+          param="database"
+          quiet
+          {...(params['database'] === 'up' ? { value: 'down', label: 'Take down' } : { value: 'up', label: 'Restore' })}
+        />
+      </Place>
+      <Place box={[at[0] - size / 2 - 4, at[1] + size / 2 + 1, size + 8]} className="herd-load" tone={tone}>
+        {health === 'down' ? health : note}
+      </Place>
+    </>
   )
 }

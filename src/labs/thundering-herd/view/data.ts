@@ -2,17 +2,17 @@ import { NONE } from '../../../base/linked-list.ts'
 import { formatNumber, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { stateOf } from '../../../engines/cache/cache.ts'
-import { sampleRate } from '../../../kits/latencies.ts'
+import { readFlows } from '../../../kits/activity-log.ts'
 import { rateAt } from '../../../kits/load.ts'
 import { topLevelState } from '../../../machine/machine.ts'
-import type { HerdWorld } from '../model/world.ts'
+import { ACTIVITY, type HerdWorld } from '../model/world.ts'
 import type { HerdParams, params } from '../params.ts'
 import { countSlowReaders } from '../probes.ts'
 
 /** Number of cells in the database's query grid. */
 const MAX_CELLS = 1000
-/** The lanes show the traffic within this time. */
-const RATE_WINDOW: Millis = 200
+/** Clients are drawn as failing for this long after a failed read. */
+const FAILURE_SHOWN: Millis = 1000
 
 /**
  * Maps running queries to grid cells, leaving outlines for finished ones. One cell represents `each` queries and shows
@@ -54,30 +54,42 @@ function readLockState(
 
 /** Returns display data for the System view. Rates are per second. */
 export function readSystemView(world: HerdWorld, _: HerdParams, now: Millis) {
-  const { cache, readers, recent, rules, trace, versions, watched } = world
+  const { cache, readers, rules, trace, versions, watched } = world
   const current = versions[watched % rules.keys]!
   const { from, state, version } = trace.history.at(-1)!
   const hasNoValue = state === 'absent' && cache.state.length === 1
+  const recent = readFlows(world.activity, now)
+  // A rate covers the last second, but a stream must stop as soon as its cause does.
+  const flowOf = (kind: number, isFlowing = true) => ({ ...recent(kind), ...(!isFlowing && { rate: 0 }) })
   return {
     now,
     state,
-    name: cache.state.length > 1 ? entryName(watched, rules) : 'Cached key',
+    name: cache.state.length > 1 ? entryName(watched, rules) : 'Cache',
     time:
       state === 'fresh'
-        ? `expires in ${formatRoundedDuration(cache.expiresAt[watched]! - now)}`
+        ? `fresh, ${formatRoundedDuration(cache.expiresAt[watched]! - now)} left`
         : `${state} for ${formatRoundedDuration(now - from)}`,
     value: state === 'absent' ? 'no value' : `version ${version}${version < current ? ` of ${current}` : ''}`,
     /** The fraction of the TTL that is left. */
     freshness: state === 'fresh' ? Math.min(1, (cache.expiresAt[watched]! - now) / (rules.ttl || 1)) : 0,
     lock: readLockState(world, now),
+    locks: rules.scope === 'process' ? rules.servers : 1,
+    lockTtl: rules.lockTtl,
     lockLeft: world.audit.until[watched % rules.keys]! - now,
     waiting: readers.used,
     slow: countSlowReaders(world, now),
     failed: world.reads.failed,
-    failing: world.failing && now - world.failedAt < RATE_WINDOW,
+    failing: world.failing && now - world.failedAt < FAILURE_SHOWN,
     reads: rateAt(rules, now),
-    answers: hasNoValue && rules.staleIfError === 0 ? 0 : sampleRate(recent.ages, now, RATE_WINDOW),
-    queries: sampleRate(recent.queries, now, RATE_WINDOW),
+    flows: {
+      reads: flowOf(ACTIVITY.read),
+      misses: flowOf(ACTIVITY.miss, readers.used > 0),
+      queries: flowOf(ACTIVITY.query, world.queries.used > 0),
+      results: flowOf(ACTIVITY.result, !hasNoValue),
+      fresh: flowOf(ACTIVITY.fresh, state === 'fresh' || cache.state.length > 1),
+      stale: flowOf(ACTIVITY.stale, !hasNoValue || rules.staleIfError > 0),
+      failed: flowOf(ACTIVITY.failed),
+    },
     cells: cellsOf(world),
   } as const
 }

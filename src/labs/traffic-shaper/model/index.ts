@@ -23,6 +23,7 @@ import {
   isFinished,
   send,
 } from '../../../engines/window-sender.ts'
+import { recordActivity } from '../../../kits/activity-log.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { add, rateOf } from '../../../kits/flows/counter.ts'
 import { type FlowEvent, FlowKit, transmit } from '../../../kits/flows/kit.ts'
@@ -38,6 +39,7 @@ import {
   connections,
   countConnections,
   createWorld,
+  DROP_SITES,
   FULL_PACKET_BYTES,
   getTrafficType,
   growConnections,
@@ -82,6 +84,7 @@ const contextOf = (world: ShaperWorld, ctx: ShaperContext): RouterContext => ({
   },
   onDrop(packet, reason) {
     world.packets[reason] += 1
+    recordActivity(world.drops, DROP_SITES[reason], ctx.now)
     add(world.flows.dropped, getTrafficType(packet), packet.bytes, ctx.now)
   },
 })

@@ -4,6 +4,7 @@ import type { Packet } from '../../../engines/scheduling/packet.ts'
 import { createDiscipline, createQueue } from '../../../engines/scheduling/queue.ts'
 import { createRouter, type RouterConfig } from '../../../engines/scheduling/router.ts'
 import type { WindowSender } from '../../../engines/window-sender.ts'
+import { createActivityLog } from '../../../kits/activity-log.ts'
 import { createFlowCounter } from '../../../kits/flows/counter.ts'
 import { createFlows } from '../../../kits/flows/kit.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
@@ -160,6 +161,9 @@ export function toRouterConfig(values: ShaperParams): RouterConfig {
  */
 export type Transfer = WindowSender & { readonly first: number; readonly began: Millis; timer: Millis }
 
+/** The kinds in the log of drops: in the router, in the modem, and on the link. */
+export const DROP_SITES = { overLimit: 0, full: 0, late: 0, modemFull: 1, lost: 2 } as const
+
 const history = { span: 100, spans: 101 }
 
 /** Creates the initial simulation state. Flow counters are in bytes. */
@@ -180,6 +184,7 @@ export const createWorld = (values: ShaperParams) => ({
     readonly until: Millis
   }[],
   packets: { sent: 0, delivered: 0, reordered: 0, overLimit: 0, full: 0, late: 0, modemFull: 0, lost: 0 },
+  drops: createActivityLog(),
   lastDelivered: [] as number[],
   waits: [createLatencies(4096), createLatencies()],
   pageTimes: createLatencies(),

@@ -6,8 +6,6 @@ import type { ShaperViewData } from './data.ts'
 import { ShareBar } from './ShareBar.tsx'
 
 interface LinkProps {
-  /** Adds fair shares and token buckets. */
-  readonly detailed: boolean
   readonly viewData: ShaperViewData
   readonly values: ShaperParams
   /** Omits traffic types that are not sending. */
@@ -15,8 +13,8 @@ interface LinkProps {
 }
 
 /** Draws how the link's bandwidth is shared. */
-export function Link({ detailed, viewData, values, compact }: LinkProps) {
-  const { buckets, homes, shares, speed, videoDemand, videoShortfall } = viewData
+export function Link({ viewData, values, compact }: LinkProps) {
+  const { buckets, homes, offered, shares, speed, videoShortfall } = viewData
   const title = `Link: ${formatNumber(speed)} Mbit/s`
   return (
     <div className="shaper-line" data-object="link">
@@ -33,13 +31,15 @@ export function Link({ detailed, viewData, values, compact }: LinkProps) {
       {shares.map(({ fair, gets }, type) => {
         const label = trafficNames[type]!
         const isShown = type === MISLABELLED ? values.mislabelled !== 'none' : !compact || fair > 0
-        const needs = type === VIDEO && videoShortfall > 0 ? videoDemand : undefined
-        const bar = { label, type, needs, value: gets, max: speed, tick: detailed ? fair : undefined }
+        const needs = type === VIDEO && videoShortfall > 0 ? offered[VIDEO] : undefined
+        const bar = { label, type, needs, value: gets, max: speed, tick: fair }
         return isShown && <ShareBar key={label} {...bar} />
       })}
       {values.uploadsB > 0 && homes.map((home) => <ShareBar key={home.label} {...home} max={speed} />)}
-      {detailed && <p>Ticks show the fair share.{buckets.length > 0 && ' Buckets, in bytes:'}</p>}
-      {detailed && buckets.map((bucket) => <ShareBar key={bucket.label} {...bucket} />)}
+      <p>Ticks show the fair share.{buckets.length > 0 && ' Buckets, in bytes:'}</p>
+      {buckets.map((bucket) => (
+        <ShareBar key={bucket.label} {...bucket} />
+      ))}
     </div>
   )
 }

@@ -10,7 +10,7 @@ const TYPE_LETTERS = 'CVWUM'
 interface LaneProps {
   readonly lane: Lane
   readonly marked: PacketBlock | undefined
-  readonly onMark: ((id: number) => void) | undefined
+  readonly onMark: (id: number) => void
 }
 
 /** Positions a lane's packets. The head is at the top right, and rows alternate direction. */
@@ -51,12 +51,12 @@ export function PacketLane({ lane, marked, onMark }: LaneProps) {
   const markNearest = ({ nativeEvent: { offsetX, offsetY } }: MouseEvent): void => {
     const distances = boxes.map(({ h, w, x, y }) => Math.abs(x + w / 2 - offsetX) + Math.abs(y + h / 2 - offsetY))
     const nearest = boxes[distances.indexOf(Math.min(...distances))]
-    if (nearest) onMark?.(nearest.block.id)
+    if (nearest) onMark(nearest.block.id)
   }
   const fillOf = (type: number): string => (type === WEB ? `url(#${stripes})` : 'var(--fill)')
   const lettered = boxes.filter(({ block, h, w }) => !Number.isNaN(block.sentAt) && w >= 10 && h >= 12)
   return (
-    <div className="packet-lane" data-folded={lane.folds > 1} style={{ flex: lane.folds, maxHeight: lane.folds * 110 }}>
+    <div className="packet-lane" style={{ flex: lane.folds, maxHeight: lane.folds * 110 }}>
       <span>{lane.label}</span>
       <div ref={container} onPointerDown={markNearest}>
         <svg aria-hidden="true">

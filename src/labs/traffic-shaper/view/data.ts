@@ -3,10 +3,12 @@ import type { View } from '../../../contract/lab.ts'
 import { type Bucket, tokensOf } from '../../../engines/scheduling/bucket.ts'
 import type { Packet, PacketHeader } from '../../../engines/scheduling/packet.ts'
 import { queuedPackets } from '../../../engines/scheduling/router.ts'
+import { readFlows } from '../../../kits/activity-log.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
 import { linkHistory } from '../model/index.ts'
 import {
   connections,
+  DROP_SITES,
   drainSpeed,
   getClassifierField,
   getSchedulerClasses,
@@ -17,7 +19,6 @@ import {
   type ShaperWorld,
   trafficNames,
   UPLOADS,
-  VIDEO,
   viewTimeScale,
 } from '../model/world.ts'
 import { classLabels, households, params, type ShaperParams } from '../params.ts'
@@ -50,7 +51,10 @@ function blockOf(packet: Packet, from: Millis, duration: Millis, sentAt = NaN) {
 }
 
 /** Returns the queues and drop counts of the router, and of the modem if there is one. */
-function readDevices({ calls, flows, modem, packets: counts, router, transfers }: ShaperWorld, values: ShaperParams) {
+function readDevices(
+  { calls, flows, modem, packets: counts, router, transfers, transmissions }: ShaperWorld,
+  values: ShaperParams,
+) {
   const row = ROW * viewTimeScale(values)
   const lane = (label: string, packets: readonly Packet[], folds = 1, speed = drainSpeed(values)) => {
     const blocks: PacketBlock[] = []
@@ -65,11 +69,18 @@ function readDevices({ calls, flows, modem, packets: counts, router, transfers }
   const queued = queuedPackets(router)
   const names = connections.slice(0, transfers.length).map((connection) => laneOf(connection, values))
   const sending = names.filter((_, connection) => flows.sources.rate[connection] || transfers[connection])
-  const shown = new Set([...sending, ...queued.map(({ connection }) => names[connection]!)])
+  // A queue per traffic type exists before the first upload does.
+  const reserved = getClassifierField(values) === 'mark' ? [trafficNames[UPLOADS]!] : []
+  const shown = new Set([...sending, ...reserved, ...queued.map(({ connection }) => names[connection]!)])
+  const typesIn = (name: string) => [
+    ...new Set(names.flatMap((own, nth) => (own === name ? [connections[nth]!.type] : []))),
+  ]
   const inLane = (name: string) => queued.filter(({ connection }) => names[connection] === name)
-  const shapers = router.meters.filter(({ limit }) => limit === 'shape')
+  const limits = router.meters.flatMap(({ limit, waiting }, type) =>
+    limit === 'shape' ? [{ ...lane(`${trafficNames[type]} limit`, waiting), types: [type] }] : [],
+  )
   const isShared = getClassifierField(values) === undefined
-  const queues = [...shown].map((name) => lane(name, inLane(name), isShared ? 4 : 1))
+  const queues = [...shown].map((name) => ({ ...lane(name, inLane(name), isShared ? 4 : 1), types: typesIn(name) }))
   const modemLane = lane('Modem', modem.packets, 4, linkSpeed(values))
   const delaysVoice = ({ length }: { readonly length: Millis }) => calls.state !== 'good' && length > LONG_QUEUE
   return {
@@ -77,7 +88,9 @@ function readDevices({ calls, flows, modem, packets: counts, router, transfers }
       scheduler: isShared ? 'Shared FIFO queue' : params.scheduler.options[values.scheduler].label,
       /** The shaper's rate in Mbit/s. */
       shapedTo: values.shapedTo > 0 ? rootRate(values) : undefined,
-      lanes: [...shapers.map(({ waiting }, nth) => lane(`Limit ${nth + 1}`, waiting)), ...queues],
+      lanes: [...limits, ...queues],
+      /** The queue of the packet that entered the link last. */
+      selected: names[transmissions.at(-1)?.packet.connection ?? -1],
       dropped: counts.full + counts.late + counts.overLimit,
       delaysVoice: isShared && queues.some(delaysVoice),
     },
@@ -91,6 +104,8 @@ function readDevices({ calls, flows, modem, packets: counts, router, transfers }
 /** Returns the display data for both views. */
 function readViewData(world: ShaperWorld, values: ShaperParams, now: Millis) {
   const { byHousehold, calls, transmissions, router } = world
+  const flowOf = readFlows(world.drops, now)
+  const root = router.shaper || router.queue.htb?.classes.at(-1)?.rate
   const sent = transmissions.map(({ from, packet, until }) => blockOf(packet, now - until, until - from, from))
   const level = (label: string, bucket?: Bucket | false | null) =>
     bucket ? [{ label, value: Math.round(tokensOf(bucket, now)), max: bucket.capacity }] : []
@@ -104,7 +119,12 @@ function readViewData(world: ShaperWorld, values: ShaperParams, now: Millis) {
     ...readDevices(world, values),
     line: { label: 'Link', folds: 1, length: linkHistory(values), blocks: sent, span: linkHistory(values) },
     calls: { ...calls },
-    videoDemand: rateOf(world.flows.offered, VIDEO, 1000, now) / MBIT,
+    /** Mbit/s by traffic type. */
+    offered: trafficNames.map((_, type) => rateOf(world.flows.offered, type, 1000, now) / MBIT),
+    drops: { router: flowOf(DROP_SITES.full), modem: flowOf(DROP_SITES.modemFull), link: flowOf(DROP_SITES.lost) },
+    lost: world.packets.lost,
+    /** How full the shaper's token bucket is, from 0 to 1. */
+    tokens: root ? tokensOf(root, now) / root.capacity : 0,
     videoShortfall: getVideoShortfall(world, now),
     speed: linkSpeed(values) / MBIT,
     shares: throughputByType(world, values, now),

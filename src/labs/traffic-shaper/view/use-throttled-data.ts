@@ -11,8 +11,9 @@ export function useThrottledData<Data extends { readonly now: number }>({
   data,
   playing = false,
   speed,
+  view,
 }: LabViewProps): Data {
-  useFrequentFrames(speed <= 0.1)
+  useFrequentFrames(speed <= 0.1 && view === 'microscope')
   const latest = data as Data
   const [shown, setShown] = useState(latest)
   const still = useReducedMotion()

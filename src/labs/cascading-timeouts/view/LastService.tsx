@@ -1,0 +1,127 @@
+import { Trash2 } from 'lucide-react'
+import { formatCount, formatNumber } from '../../../base/units.ts'
+import type { Tone } from '../../../machine/part.ts'
+import { Route } from '../../../view/scene/Route.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import type { PlaceMarkers } from '../../../view/scene/traffic.ts'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
+import { Workers } from '../../../view/system/Workers.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
+import { type ChainParams, params as declared } from '../params/index.ts'
+import type { ChainViewData, ServiceLoad } from './chain.ts'
+import type { ChainLayout } from './layout.ts'
+
+/** An unbounded queue is drawn full at this many calls per worker. */
+const FULL_QUEUE_PER_WORKER = 6
+
+interface Props {
+  readonly chain: ChainViewData
+  readonly params: ChainParams
+  readonly layout: ChainLayout
+  readonly place: PlaceMarkers
+}
+
+export const countBusy = ({ blocked, wasted, working }: ServiceLoad): number => blocked + wasted + working
+export const countQueued = ({ abandoned, late, waiting }: ServiceLoad): number => abandoned + late + waiting
+/** When calls fail or are retried, their number says more than the number of busy workers. */
+export const showsCallCounts = ({ hops, isFailing }: ChainViewData): boolean =>
+  isFailing || Math.round(hops.at(-1)!.perRequest) > 1
+
+function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [Tone, string] {
+  const isWasting = load.wasted > countBusy(load) / 2
+  if (params.service === 'stopped') return ['failed', 'stopped']
+  if (chain.isFailing) return ['failed', 'failing']
+  if (params.service === 'slow') return [isWasting ? 'failed' : 'caution', 'slow']
+  if (!isWasting && load.wasted > 0) return ['caution', 'behind']
+  return isWasting ? ['failed', countQueued(load) > 0 ? 'overloaded' : 'too slow'] : ['fine', 'up']
+}
+
+function describeWork(chain: ChainViewData, load: ServiceLoad): string {
+  const busy = formatNumber(countBusy(load))
+  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? `${busy} busy, all wasted` : 'all will time out'
+  if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)} wasted`
+  return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
+}
+
+/** C's queue, the calls that it rejected, its workers, and a bin for the work that nobody waited for. */
+export function LastService(props: Props) {
+  const {
+    chain,
+    layout,
+    params: { queueRoom, service },
+    place,
+  } = props
+  const {
+    back,
+    bottom,
+    isNarrow,
+    last: [left, width],
+    queue,
+    road,
+    top,
+  } = layout
+  const load = chain.hops.at(-1)!
+  const { abandoned, late, waiting, workers } = load
+  const isUnbounded = queueRoom === declared.queueRoom.default
+  const half = back - road - 10
+  return (
+    <>
+      <Place box={[queue, road - half - 18, left - queue + 1, 2 * half + 18]}>
+        <Queue
+          label={
+            queueRoom === 0 ? (
+              'No queue'
+            ) : (
+              <>
+                <span className="scene-name">Queue</span>: {formatNumber(countQueued(load))}
+                {!isUnbounded && !isNarrow && ` of ${formatNumber(queueRoom)}`}
+              </>
+            )
+          }
+          groups={[
+            ['expired', abandoned],
+            ['late', late],
+            ['waiting', waiting],
+          ]}
+          capacity={isUnbounded ? FULL_QUEUE_PER_WORKER * workers : Math.max(1, queueRoom)}
+          tone={abandoned > 0 ? 'failed' : late > 0 ? 'caution' : undefined}
+        />
+      </Place>
+      <Place box={[layout.users, bottom + 5, left - layout.users - 6]} className="chain-keys scene-count">
+        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="caution" object="rejected" />
+        <QueueKey look="late" count={late}>
+          too late
+        </QueueKey>
+        <QueueKey look="expired" count={abandoned}>
+          abandoned
+        </QueueKey>
+      </Place>
+      <Place box={[left, top, width, bottom - top]} className="chain-service">
+        <ServiceBox title="C" state={describeStatus(props, load)} note={describeWork(chain, load)} object="last">
+          <Workers {...load} total={workers} down={service === 'stopped' && countBusy(load) === 0} />
+          <Press
+            object="last"
+            name="C"
+            quiet
+            {...(service === 'running' ? { act: 'slow', label: 'Slow down' } : { act: 'start', label: 'Restore' })}
+          />
+        </ServiceBox>
+      </Place>
+      <Route
+        look="bare"
+        points={[
+          [left + 12, road],
+          [left + 12, bottom + 14],
+        ]}
+        markers={place([0, 600], { ...chain.discarded, tone: 'failed' })}
+      />
+      {chain.discarded.total > 0 && (
+        <Place box={[left, bottom + 4, width]} className="chain-bin" tone="failed">
+          <Trash2 size={isNarrow ? 14 : 20} /> <b>{formatNumber(chain.discarded.total)} wasted</b>
+        </Place>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,250 @@
+import { Snail, X } from 'lucide-react'
+import { formatNumber, type Millis } from '../../../base/units.ts'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { across, bend, Route } from '../../../view/scene/Route.tsx'
+import { Place, Scene } from '../../../view/scene/Scene.tsx'
+import { type Flow, type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import type { LaneMarker } from '../../../view/system/lane-animation.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
+import { FULL_PACKET_BYTES, trafficNames, UPLOADS } from '../model/world.ts'
+import { type ShaperParams, usesFqCodel } from '../params.ts'
+import type { ShaperViewData } from './data.ts'
+import { arrangePath, type PathLayout } from './layout.ts'
+import { PacketQueue, PacketShape } from './PacketQueue.tsx'
+import { Router } from './Router.tsx'
+import { listSenders, type Sender } from './senders.ts'
+
+/** Markers that represent a full link. */
+const MARKERS_AT_LINK_RATE = 8
+/** A longer queue, in packets, is drawn full. */
+const LONG_QUEUE = 500
+
+interface PacketPathProps {
+  readonly viewData: ShaperViewData
+  readonly values: ShaperParams
+  readonly compact: boolean
+  readonly now: Millis
+  readonly speed: number
+}
+
+const packets = (type: number, rate: number): Flow => ({ rate, content: <PacketShape type={type} /> })
+
+/** Packets travel from their senders through the router's queues and one link to their receivers. */
+export function PacketPath({ compact, now, speed, values, viewData }: PacketPathProps) {
+  const { calls, drops, modem, router } = viewData
+  const place = useTraffic(
+    now,
+    speed,
+    drops.router.rate + drops.modem.rate + drops.link.rate,
+    viewData.speed / MARKERS_AT_LINK_RATE,
+  )
+  const stream = (...flows: readonly Flow[]) => place([0, 0], ...flows)
+  const canUpload = usePictureControls().action({ object: 'uploads', act: 'upload', label: 'Start' })
+  const senders = listSenders(viewData, values).filter(
+    ({ count, type }) => count > 0 || (type === UPLOADS && canUpload),
+  )
+  const summary = `Senders share one link. Voice calls are ${calls.state === 'good' ? 'good' : 'degraded'}.`
+  const gauges = (
+    <>
+      <Gauge param="room" />
+      <Gauge param="shapedTo" zero="off" />
+      <Gauge param="overhead" />
+    </>
+  )
+  return (
+    <Scene summary={summary} controls={compact && gauges}>
+      {(size) => {
+        const layout = arrangePath(size, modem !== undefined, router.shapedTo !== undefined)
+        const { bottom, queues } = layout
+        const part = { layout, place, values, viewData }
+        return (
+          <>
+            <LinkRoad {...part} />
+            <Router
+              viewData={viewData}
+              layout={layout}
+              capacity={usesFqCodel(values) ? 0 : Math.min(LONG_QUEUE, values.room)}
+            />
+            {senders.map((sender, index) => (
+              <Endpoints
+                key={sender.type}
+                sender={sender}
+                row={layout.row(index, senders.length)}
+                layout={layout}
+                viewData={viewData}
+                stream={stream}
+              />
+            ))}
+            <Drops {...part} edges={queues} from={bottom - 6} site="router" count={router.dropped} />
+            <Modem {...part} />
+          </>
+        )
+      }}
+    </Scene>
+  )
+}
+
+interface EndpointsProps {
+  readonly sender: Sender
+  readonly row: readonly [y: number, pitch: number]
+  readonly layout: PathLayout
+  readonly viewData: ShaperViewData
+  readonly stream: (flow: Flow) => readonly LaneMarker[]
+}
+
+/** The senders of one traffic type with a wire to each of their queues, and their receivers. */
+function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offered, router, shares } }: EndpointsProps) {
+  const {
+    action,
+    count,
+    Icon,
+    note,
+    object,
+    result: [tone, result],
+    type,
+  } = sender
+  const size = Math.min(layout.isNarrow ? 30 : 38, pitch - 3)
+  const lanes = router.lanes.flatMap(({ types }, index) => (types.includes(type) ? [index] : []))
+  const shared = { kind: 'peer', name: trafficNames[type]!, size, state: count > 0 ? undefined : 'pending' } as const
+  return (
+    <>
+      {lanes.map((index) => (
+        <Route
+          key={index}
+          look="wire"
+          points={bend([layout.sender, y], [layout.queues[0], layout.row(index, router.lanes.length)[0]])}
+          markers={stream(packets(type, offered[type]! / lanes.length))}
+        />
+      ))}
+      <Node
+        {...shared}
+        at={[layout.sender, y]}
+        label={layout.isNarrow ? 'none' : 'left'}
+        note={pitch >= 30 && note}
+        object={object}
+        press={action && { ...action, object }}
+        badge={<PacketShape type={type} />}
+      >
+        <Icon size={size / 2} />
+      </Node>
+      <Route
+        look="wire"
+        points={bend([layout.link[1] + 8, layout.road], [layout.receiver, y])}
+        markers={stream(packets(type, shares[type]!.gets))}
+      />
+      <Node
+        {...shared}
+        at={[layout.receiver, y]}
+        label="right"
+        note={count > 0 && pitch >= 26 && result}
+        tone={tone}
+        object={object}
+        badge={
+          tone === 'failed' && (
+            <Chip tone="failed">
+              <X />
+            </Chip>
+          )
+        }
+      >
+        <Icon size={size / 2} />
+      </Node>
+    </>
+  )
+}
+
+interface PartProps extends Pick<PacketPathProps, 'values' | 'viewData'> {
+  readonly layout: PathLayout
+  readonly place: PlaceMarkers
+}
+
+function LinkRoad(props: PartProps) {
+  const { layout, place, values, viewData } = props
+  const { link, road } = layout
+  return (
+    <>
+      <Route points={across(layout.router[1], link[1], road)} markers={[]} />
+      <Route
+        look="bare"
+        points={across(...link, road)}
+        markers={place([0, 0], ...viewData.shares.map(({ gets }, type) => packets(type, gets)))}
+      />
+      <Place box={[link[0] + 3, road - 52, link[1] - link[0] + 6, 68]} className="shaper-link" object="link">
+        <h2>
+          Link{' '}
+          {values.halfSpeed && (
+            <Chip tone="caution">
+              <Snail />
+            </Chip>
+          )}
+        </h2>
+        {link[1] - link[0] > 45 && `${formatNumber(viewData.speed)} Mbit/s`}
+        <Press
+          name="Link"
+          param="halfSpeed"
+          value={!values.halfSpeed}
+          label={values.halfSpeed ? 'Restore' : 'Slow down'}
+          quiet
+        />
+      </Place>
+      <Drops {...props} edges={link} from={road} site="link" count={viewData.lost} />
+    </>
+  )
+}
+
+function Modem(props: PartProps) {
+  const { layout, values, viewData } = props
+  const { modem } = viewData
+  const { bottom, road } = layout
+  const modemWidth = layout.modem[1] - layout.modem[0]
+  const half = Math.min(52, bottom - road - 5)
+  return (
+    modem && (
+      <>
+        <Place box={[layout.modem[0], road - half - 22, modemWidth, 2 * half + 27]} className="shaper-device">
+          <ServiceBox title="Modem" object="modem" />
+        </Place>
+        <PacketQueue
+          {...modem}
+          box={[layout.modem[0] + 5, road - half, modemWidth - 10, 2 * half]}
+          capacity={Math.min(LONG_QUEUE, values.modemRoom / FULL_PACKET_BYTES)}
+          now={viewData.now}
+        />
+        <Drops {...props} edges={layout.modem} from={road + half} site="modem" count={modem.dropped} />
+      </>
+    )
+  )
+}
+
+interface DropsProps extends PartProps {
+  readonly site: keyof ShaperViewData['drops']
+  readonly edges: readonly [left: number, right: number]
+  /** The height from which packets fall. */
+  readonly from: number
+  readonly count: number
+}
+
+/** Packets fall out of a device or off the link, onto a heap. */
+function Drops({ count, edges: [left, right], from, layout, place, site, viewData }: DropsProps) {
+  const x = (left + right) / 2
+  const heap = layout.bottom + (layout.isLow ? 1 : 14)
+  return (
+    <>
+      <Route
+        look="bare"
+        points={[
+          [x, from],
+          [x, heap - 2],
+        ]}
+        markers={place([0, 600], { ...viewData.drops[site], tone: 'failed' })}
+      />
+      <Place box={[left, heap, right - left]} className={layout.isLow || layout.isNarrow ? 'scene-count' : ''}>
+        <DroppedWork count={count} label={site === 'link' ? 'lost' : 'dropped'} />
+      </Place>
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+import { formatDuration, type Millis } from '../../../base/units.ts'
+import { Place } from '../../../view/scene/Scene.tsx'
+import { CALLS } from '../model/world.ts'
+import type { Lane } from './data.ts'
+import { listPacketCells } from './packet-cells.ts'
+
+/** The side of a packet's cell, in pixels. */
+const PITCH = 11
+
+/** Voice packets are discs, or triangles once they are late. The larger packets are squares. */
+const outline = (type: number | 'late'): string =>
+  type === 'late' ? 'm4.5 0l5 9h-10z' : type === CALLS ? 'm0 4.5a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0' : 'h9v9h-9z'
+
+/** A packet on a route. */
+export const PacketShape = ({ type }: { readonly type: number }) => (
+  <svg width="9" height="9" aria-hidden="true">
+    <path data-packet={type} d={`M0 0${outline(type)}`} />
+  </svg>
+)
+
+interface PacketQueueProps {
+  readonly lane: Lane
+  readonly box: readonly [left: number, top: number, width: number, height: number]
+  /** The number of packets that fills the box. */
+  readonly capacity: number
+  readonly delaysVoice: boolean
+  readonly now: Millis
+}
+
+/** A queue whose packets keep the shape and colour of their sender. The head is on the right. */
+export function PacketQueue({ box, capacity, delaysVoice, lane: { blocks, label, length }, now }: PacketQueueProps) {
+  const [, , width, height] = box
+  const rows = Math.max(1, Math.floor((height - 3) / PITCH))
+  const places = rows * Math.max(1, Math.floor((width - 4) / PITCH))
+  const cells = listPacketCells(blocks, Math.max(1, Math.max(capacity, blocks.length) / places), now)
+  const corner = (cell: number): string =>
+    `M${width - 1 - (Math.floor(cell / rows) + 1) * PITCH} ${height / 2 + 1 + ((cell % rows) - rows / 2) * PITCH}`
+  return (
+    <Place box={box} className="packet-queue" tone={delaysVoice ? 'failed' : undefined}>
+      <svg width={width} height={height} aria-hidden="true">
+        {[...new Set(cells)].map((type) => (
+          <path
+            key={type}
+            data-packet={type}
+            d={cells.map((own, cell) => (own === type ? corner(cell) + outline(type) : '')).join('')}
+          />
+        ))}
+      </svg>
+      <small>
+        <span className="unseen">{label}: </span>
+        {length >= 20 && formatDuration(Math.round(length))}
+      </small>
+    </Place>
+  )
+}

@@ -1,0 +1,21 @@
+import type { Millis } from '../../../base/units.ts'
+import { CALLS } from '../model/world.ts'
+import type { PacketBlock } from './data.ts'
+
+/** The delay above which a conversation becomes difficult (ITU-T G.114). */
+const TOLERABLE_DELAY: Millis = 150
+
+/**
+ * Returns the traffic type of each filled cell of a queue, head first, where a cell stands for `perCell` packets.
+ * A voice packet is `late` if its wait so far and the packets ahead of it add up to more than a call tolerates.
+ */
+export function listPacketCells(
+  packets: readonly PacketBlock[],
+  perCell: number,
+  now: Millis,
+): readonly (number | 'late')[] {
+  return Array.from({ length: Math.ceil(packets.length / perCell) }, (_, cell) => {
+    const { arrived, from, type } = packets[Math.floor(cell * perCell)]!
+    return type === CALLS && now - arrived + from > TOLERABLE_DELAY ? 'late' : type
+  })
+}
