@@ -14,7 +14,7 @@ const EXERCISES: readonly string[] = [
 ]
 
 /** The labs that end with a project. Like the exercises, they have `lesson/coding.ts`. */
-const PROJECTS: readonly string[] = []
+const PROJECTS: readonly string[] = ['api-gateway', 'deployment-controller', 'traffic-shaper']
 
 /** Loads a lab's numbered tasks. */
 export const loadTasks = async (id: string): Promise<readonly CourseTask[]> =>

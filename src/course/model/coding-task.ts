@@ -56,6 +56,12 @@ export interface JudgedRun<P extends Params, World> {
 /** Says what has gone wrong, with the measured value and its limit. The run ends, and opens, at the first such moment. */
 export type OutcomeJudge<P extends Params, World> = (run: JudgedRun<P, World>) => string | undefined
 
+/** Combines judges. The first objection counts. */
+export const allOf =
+  <P extends Params, World>(judges: readonly OutcomeJudge<P, World>[]): OutcomeJudge<P, World> =>
+  (run) =>
+    judges.reduce<string | undefined>((fault, judge) => fault ?? judge(run), undefined)
+
 /** A test run of a project. */
 export interface OutcomeRun<P extends Params, World> {
   /** What happens in the run. The verdict starts with it: "Backend 1 fails from 5 s on." */

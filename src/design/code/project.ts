@@ -77,6 +77,8 @@ export interface ProjectOptions<Values> {
   readonly needs?: Partial<Values>
   /** Settings of the built-in mechanism that have no effect. Their controls are hidden. */
   readonly replacedSettings?: readonly (keyof Values & string)[]
+  /** The settings that Play shows first, if the lab's own are replaced. */
+  readonly mainSettings?: readonly (keyof Values & string)[]
   /** Keys of diagrams, views, maps, curves and charts that show the built-in mechanism's internals. */
   readonly hides?: readonly string[]
   /** Keys of invariants that only the built-in mechanism can keep. */
@@ -144,6 +146,7 @@ function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): A
   return {
     ...lab,
     params: withoutControls(lab.params, [...Object.keys(needs), ...replacedSettings]),
+    layout: { ...lab.layout, mainSettings: options.mainSettings ?? lab.layout.mainSettings },
     partRegistry,
     diagrams: diagrams.filter(isShown),
     views: lab.views?.filter(isShown) ?? [],

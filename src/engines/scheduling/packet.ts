@@ -14,6 +14,7 @@ export const schedulingReasons = {
   borrowed: 'its class borrowed from the parent',
   new: 'new flows are served first',
   old: 'its queue had some of its quantum left',
+  code: 'your code selected it',
   modem: 'it was the oldest in the modem’s queue',
 } as const
 

@@ -59,7 +59,7 @@ export interface Router {
 }
 
 /** Total packet limit across all queues, which models the router's memory. A larger queue capacity raises it. */
-const MAX_QUEUED = 20_000
+export const MAX_QUEUED = 20_000
 
 /** An empty router whose buckets are full. */
 export const createRouter = (config: RouterConfig, now: Millis): Router => ({

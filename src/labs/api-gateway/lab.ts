@@ -1,6 +1,9 @@
 import { defineLab } from '../../contract/lab.ts'
+import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { charts, metrics } from './charts.ts'
+import { project } from './design/code.ts'
+import { projectOptions } from './design/index.ts'
 import { diagrams, overviewDiagram } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters/index.ts'
@@ -18,8 +21,7 @@ import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 
-/** Authentication, rate limiting, load balancing, passive health checks and retries in front of a backend pool. */
-export const apiGateway = defineLab({
+const lab = defineLab({
   id: 'api-gateway',
   number: 11,
   title: 'API gateway',
@@ -74,3 +76,6 @@ export const apiGateway = defineLab({
   ],
   describeEvent,
 })
+
+/** Authentication, rate limiting, load balancing, passive health checks and retries in front of a backend pool. */
+export const apiGateway = withProject(lab, project, projectOptions)

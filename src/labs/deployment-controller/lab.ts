@@ -1,8 +1,11 @@
 import { defineLab } from '../../contract/lab.ts'
+import { withProject } from '../../design/code/project.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { charts, metrics } from './charts.ts'
+import { project } from './design/code.ts'
 import { designSlot } from './design/index.ts'
+import { projectOptions } from './design/project.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters/index.ts'
@@ -82,4 +85,4 @@ const lab = defineLab({
 })
 
 /** Rolling updates, canaries and blue-green releases, and the judges that roll them back. */
-export const deploymentController = withDesignSlot(lab, designSlot)
+export const deploymentController = withProject(withDesignSlot(lab, designSlot), project, projectOptions)

@@ -1,6 +1,9 @@
 import { defineLab } from '../../contract/lab.ts'
+import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { charts, metrics } from './charts.ts'
+import { project } from './design/code.ts'
+import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters.ts'
@@ -17,8 +20,7 @@ import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 
-/** Voice, video, web and upload traffic sharing one link under Linux packet schedulers. */
-export const trafficShaper = defineLab({
+const lab = defineLab({
   id: 'traffic-shaper',
   number: 13,
   title: 'Traffic shaper',
@@ -79,3 +81,6 @@ export const trafficShaper = defineLab({
   ],
   describeEvent,
 })
+
+/** Voice, video, web and upload traffic sharing one link under Linux packet schedulers. */
+export const trafficShaper = withProject(lab, project, projectOptions)

@@ -15,6 +15,9 @@ export const codingLabs = [
   'autoscaling',
   'gossip',
   'health-checks',
+  'api-gateway',
+  'deployment-controller',
+  'traffic-shaper',
 ]
 
 /** A coding task with two correct answers: the solution and the tests' `alternative`, without code that it never calls. */

@@ -85,9 +85,9 @@ function describeBackends(state: GatewayRunState): string {
   if (backends.some(({ crashedUntil }) => now < crashedUntil))
     return 'A poison request crashed each backend it reached.'
   if (condition !== 'healthy' && watchedState === 'used') {
-    const rule = params.balance.options[values.balance].label
+    const rule = world.code ? 'Your code' : `“${params.balance.options[values.balance].label}”`
     const share = trafficShares(world)[watched]!
-    const traffic = Number.isNaN(share) ? '' : ` “${rule}” sends it ${percent(share)} of all attempts.`
+    const traffic = Number.isNaN(share) ? '' : ` ${rule} sends it ${percent(share)} of all attempts.`
     const capped = health.outliers.overflows > 0 && !canEject(health.outliers, health.outlierRules)
     const effect =
       condition === 'fails' && !capped && values.balance !== 'roundRobin' && values.balance !== 'random'
@@ -117,6 +117,12 @@ function causeAt(gate: GatewayStage, state: GatewayRunState): string {
       ? `Circuit breakers opened${cause}, which left no backend available.`
       : `No backend was available${cause}.`
   }
+  if (
+    Object.values(state.world.recent)
+      .flat()
+      .some(({ steps }) => steps.at(-1)?.result === 'codeRejected' && steps.at(-1)?.gate === gate)
+  )
+    return `Your code rejects legitimate users at the ${gate} ${gate === 'token' || gate === 'scope' ? 'check' : 'limit'}.`
   if (gate !== 'token') return `The ${gate} limit is rejecting legitimate users.`
   if (state.now - state.last(partRegistry.parts.gates.overloaded) <= 1000 + TICK_INTERVAL)
     return state.world.recent.failed.some(({ steps }) => steps.at(-1)?.result === 'crowded')

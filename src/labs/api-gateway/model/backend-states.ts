@@ -1,17 +1,19 @@
 import { backendMachine } from '../../../engines/gateway/machine.ts'
 import { getBackendState, nextBackendTransition } from '../../../engines/gateway/passive-health.ts'
 import { collectParts } from '../../../kits/tracking.ts'
+import { getReportedState } from '../design/code.ts'
 import { isBreakerEdge } from '../diagrams/breaker.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GatewayRequest } from './request.ts'
 import type { GatewayContext, GatewayWorld } from './world.ts'
 
 /** Advances each backend's state machine to match its health check. */
-export function syncBackendStates({ backends, health }: GatewayWorld, ctx: GatewayContext): void {
+export function syncBackendStates(world: GatewayWorld, ctx: GatewayContext): void {
+  const { backends, health } = world
   const { now, params } = ctx
   for (let index = 0; index < params.backends; index += 1) {
     const backend = backends[index]!
-    const state = getBackendState(health, params, index, now)
+    const state = world.code ? getReportedState(world, index) : getBackendState(health, params, index, now)
     while (backend.state !== state) {
       const edge = nextBackendTransition(backend.state, state)
       backend.state = backendMachine.next(backend.state, edge)

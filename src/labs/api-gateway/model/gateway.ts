@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { exponentialDelay } from '../../../engines/backoff.ts'
-import { pickBackend, releaseBackend } from '../../../engines/balance.ts'
+import { type Peer, pickBackend, releaseBackend } from '../../../engines/balance.ts'
 import { type LimitPhase, limitHeaders } from '../../../engines/gateway/limits.ts'
 import { beginAttempt, canRouteTo, endAttempt } from '../../../engines/gateway/passive-health.ts'
 import { type AttemptFailure, failureStatus, noRetryReason } from '../../../engines/gateway/retry.ts'
@@ -15,6 +15,7 @@ import { ADMITTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { exp, log } from '../../../sim/exact.ts'
+import { askToAdmit, askToRoute, reportResult } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { auditAttempt, auditEnvoyRetryBudget, auditFinagleRetryBudget, auditRateLimits } from './audit.ts'
 import { syncAfterAttempt, syncBackendStates } from './backend-states.ts'
@@ -28,7 +29,7 @@ import {
   getCompletionTime,
   type TraceStep,
 } from './request.ts'
-import type { GatewayContext, GatewayWorld, NoRetryReason } from './world.ts'
+import { type GatewayContext, type GatewayWorld, type NoRetryReason, pooledBackends } from './world.ts'
 
 const { gates, tries, messages } = partRegistry.parts
 const maths = { exp, log }
@@ -176,6 +177,32 @@ export function handleTokenVerified(world: GatewayWorld, row: number, ctx: Gatew
   }
 }
 
+/** The stages that a learner's class decides, with the edges of passing and of rejection, and the rejection's status. */
+const codeStages = [
+  ['token', gates.valid, gates.invalid, 401],
+  ['scope', gates.afterAsked, gates.noScope, 403],
+  ['user', undefined, gates.afterRefused, 429],
+  ['global', gates.afterPassed, gates.afterRefused, 429],
+] as const
+
+/** Takes the place of `handleTokenVerified` while a learner's class runs. */
+export function admitByCode(world: GatewayWorld, row: number, ctx: GatewayContext): void {
+  const request = world.open[row]!
+  const rejecting = askToAdmit(world, request, ctx)
+  for (const [stage, passed, rejected, status] of codeStages) {
+    addTraceStep(request, stage, stage === rejecting ? 'codeRejected' : 'codePassed', ctx.now)
+    if (stage === rejecting) {
+      recordEdge(request, rejected, ctx)
+      respond(world, row, status, stage, ctx)
+      return
+    }
+    if (passed !== undefined) recordEdge(request, passed, ctx)
+  }
+  auditRateLimits(world.audit, world.limitChains.after, request, ctx.now)
+  request.deadline = ctx.now + ctx.params.timeout
+  sendAttempt(world, row, ctx)
+}
+
 /** Applies the rate limits of one phase. Sends the rejection and returns false if a limit is exceeded. */
 function applyLimits(world: GatewayWorld, row: number, phase: LimitPhase, ctx: GatewayContext): boolean {
   const { now, params } = ctx
@@ -204,17 +231,25 @@ function applyLimits(world: GatewayWorld, row: number, phase: LimitPhase, ctx: G
   return decision.allowed
 }
 
+/** Lists the backends that may get an attempt. A learner's class leaves the balancer no choice. */
+function listCandidates(world: GatewayWorld, request: GatewayRequest, ctx: GatewayContext): Peer[] {
+  const { now, params } = ctx
+  const selected = world.code && askToRoute(world, request, ctx)
+  syncBackendStates(world, ctx)
+  if (world.code) return selected ? [selected] : []
+  const tried = new Set(request.tried)
+  return world.peers.filter(
+    ({ index }) => index < params.backends && canRouteTo(world.health, params, index, now) && !tried.has(index),
+  )
+}
+
 function sendAttempt(world: GatewayWorld, row: number, ctx: GatewayContext): void {
   const { now, params, random } = ctx
   const { counts, health } = world
   const { calls } = world.requests
   const request = world.open[row]!
   const first = request.tried.length === 0
-  syncBackendStates(world, ctx)
-  const tried = new Set(request.tried)
-  const candidates = world.peers.filter(
-    ({ index }) => index < params.backends && canRouteTo(health, params, index, now) && !tried.has(index),
-  )
+  const candidates = listCandidates(world, request, ctx)
   if (candidates.length === 0) {
     if (first) request.status = params.guard === 'nginx' ? 502 : 503
     else recordResult(world.budget, world.budgetRule, false, 1)
@@ -238,14 +273,14 @@ function sendAttempt(world: GatewayWorld, row: number, ctx: GatewayContext): voi
     now,
     index + 1,
     inFlight - 1,
-    candidates.length,
+    world.code ? pooledBackends(world).filter(({ state }) => state !== 'passedOver').length : candidates.length,
   )
   recordEdge(request, tries.sent, ctx)
   ctx.recordPart(first ? messages.first : messages.retry)
   const call = requestKit.call(world, row, request.tried.length, ctx)
   calls.number[call] = request.number
   calls.poison[call] = Number(request.sender === 'poison')
-  calls.guardGeneration[call] = beginAttempt(health, params, index, now)
+  calls.guardGeneration[call] = world.code ? 0 : beginAttempt(health, params, index, now)
   requestKit.send(world, call, index, Math.min(now + params.tryTimeout, request.deadline), ctx)
 }
 
@@ -270,7 +305,9 @@ function handleAttemptEnd(
   world.counts.attemptsEnded += 1
   releaseBackend(peer, params, took, now, maths)
   recordResult(world.budget, world.budgetRule, !failure, Number(retry))
-  if (peer.index < params.backends)
+  if (world.code) {
+    if (calls.guardGeneration[call] !== -1) reportResult(world, request.number, peer.index, failure !== undefined, ctx)
+  } else if (peer.index < params.backends)
     endAttempt(world.health, params, peer, calls.guardGeneration[call]!, failure, retryable, now)
   if (failure === 'refused' && world.connections[request.user]?.backend === peer.index)
     closeConnection(world, request.user)

@@ -8,12 +8,13 @@ import {
 import { createDispatcher } from '../../../kits/events.ts'
 import { copyForSimulation, deepCopy } from '../../../sim/copy.ts'
 import type { Model } from '../../../sim/model.ts'
+import { project, readStates } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { backendValues, type GatewayParams } from '../params/index.ts'
 import { createInvariantAudit } from './audit.ts'
 import { syncBackendStates } from './backend-states.ts'
 import { closeExpiredConnections } from './connections.ts'
-import { handleTokenVerified, receiveRequest, requestKit } from './gateway.ts'
+import { admitByCode, handleTokenVerified, receiveRequest, requestKit } from './gateway.ts'
 import { resizePool } from './pool.ts'
 import { type AbusiveClient, abusiveClients } from './request.ts'
 import {
@@ -50,6 +51,7 @@ function tick(world: GatewayWorld, ctx: GatewayContext): void {
   if (now - verifier.fetchedAt >= params.keysEvery)
     Object.assign(verifier, { fetchedAt: now, unknownKeyFrom: Infinity })
   sweepPassiveHealth(world.health, now)
+  if (world.code) readStates(world, ctx)
   syncBackendStates(world, ctx)
   closeExpiredConnections(world, ctx)
   world.history = [...world.history.slice(-4), deepCopy(world.counts)]
@@ -74,7 +76,7 @@ export const model: Model<GatewayParams, GatewayWorld, GatewayEvent, (typeof str
     return world
   },
   handle: createDispatcher<GatewayWorld, GatewayEvent, GatewayContext>({
-    verified: (world, { row }, ctx) => handleTokenVerified(world, row, ctx),
+    verified: (world, { row }, ctx) => (world.code ? admitByCode : handleTokenVerified)(world, row, ctx),
     ...requestKit.handlers,
     offend(world, { who, generation }, ctx) {
       if (generation !== world.abuserGenerations[who]) return
@@ -90,6 +92,8 @@ export const model: Model<GatewayParams, GatewayWorld, GatewayEvent, (typeof str
   }),
   changed(world, before, ctx) {
     const { now, params } = ctx
+    // A new instance of the learner's class knows nothing of the attempts in flight.
+    if (world.code && project.configure(world, ctx)) world.requests.calls.guardGeneration.fill(-1)
     if (params.backends !== before.backends) resizePool(world, ctx)
     closeExpiredConnections(world, ctx)
     for (const [index, condition] of backendValues(params, 'backend').entries()) {

@@ -18,7 +18,17 @@ export type AbusiveClient = keyof typeof abusiveClients
 /** A processing stage at which a request can end. */
 export type GatewayStage = LimitScope | 'token' | 'scope' | 'balancer' | 'backend'
 
-type FilterResult = TokenError | 'valid' | 'busy' | 'crowded' | 'inScope' | 'noScope' | 'within' | 'over'
+type FilterResult =
+  | TokenError
+  | 'valid'
+  | 'busy'
+  | 'crowded'
+  | 'inScope'
+  | 'noScope'
+  | 'within'
+  | 'over'
+  | 'codePassed'
+  | 'codeRejected'
 type AttemptResult =
   | AttemptFailure
   | NonNullable<ReturnType<typeof noRetryReason>>

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { HasCode } from '../../../design/code/project.ts'
 import { createPeers } from '../../../engines/balance.ts'
 import { createLimitChain } from '../../../engines/gateway/limits.ts'
 import { backendMachine } from '../../../engines/gateway/machine.ts'
@@ -125,7 +126,7 @@ export const createWorld = (params: GatewayParams) => ({
   audit: createInvariantAudit(),
 })
 
-export type GatewayWorld = ReturnType<typeof createWorld>
+export type GatewayWorld = ReturnType<typeof createWorld> & HasCode
 
 /** Returns the backends that are currently in the pool. */
 export const pooledBackends = ({ backends, poolSize }: GatewayWorld) => backends.slice(0, poolSize)

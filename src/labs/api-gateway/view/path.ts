@@ -15,6 +15,8 @@ const reasons: Readonly<Record<TraceStep['result'], (...numbers: number[]) => st
   within: (tokens, burst) => `${formatNumber(tokens)} of ${formatCount(burst, 'tokens')}, needs 1`,
   over: (tokens, burst, wait) =>
     `${formatNumber(tokens)} of ${formatCount(burst, 'tokens')}, needs 1; next in ${formatDuration(wait)}`,
+  codePassed: () => 'your code let it pass',
+  codeRejected: () => 'your code rejected it',
   busy: (longest) => `the verification queue is longer than ${formatDuration(longest)}`,
   crowded: (max) => `the gateway already holds ${formatCount(max, 'requests')}`,
   valid: () => 'claims and signature are valid',
@@ -44,7 +46,7 @@ const reasons: Readonly<Record<TraceStep['result'], (...numbers: number[]) => st
   noBudget: () => 'no retry: the retry budget is exhausted',
 }
 
-const passing: readonly TraceStep['result'][] = ['within', 'valid', 'inScope', 'picked', 'pinned', 'ok']
+const passing: readonly TraceStep['result'][] = ['codePassed', 'within', 'valid', 'inScope', 'picked', 'pinned', 'ok']
 const senders = {
   noisy: 'the noisy user',
   forged: 'a token forger',

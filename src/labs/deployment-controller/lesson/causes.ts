@@ -10,7 +10,8 @@ type ReleaseState = RunState<typeof params, ReleaseWorld>
 const { machine } = partRegistry.parts
 const rollbacks = ['fails', 'failsLate', 'errs', 'timesOut', 'aborts', 'abortsLate', 'undoes'] as const
 
-function describeFailedChecks({ checks, designSlot }: ReleaseWorld): string {
+function describeFailedChecks({ checks, code, designSlot }: ReleaseWorld): string {
+  if (code) return 'your code aborted it'
   if (designSlot) return 'your design rejected it'
   const failures = checks.filter(({ isFailure }) => isFailure)
   const reasons = failures.map(({ outcome }) => {

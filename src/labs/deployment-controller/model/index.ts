@@ -10,6 +10,7 @@ import { timeUntilExit, timeUntilSigterm } from '../../../engines/rollout/termin
 import { createDispatcher } from '../../../kits/events.ts'
 import { meanRate } from '../../../kits/load.ts'
 import type { Model } from '../../../sim/model.ts'
+import { isCodeInControl, reconcileByCode } from '../design/code.ts'
 import { restorePlannedSteps, runUserCanaryJudge } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { maxAutoscaledReplicas } from '../params/environment.ts'
@@ -90,10 +91,12 @@ function control(world: ReleaseWorld, ctx: ReleaseContext): void {
   for (let changed = true; changed; ) {
     const { analysis } = rollout
     let check: AnalysisCheckRecord | undefined
-    reconcile(rollout, config, ctx.now, () => {
-      check = runAnalysisCheck(world, ctx)
-      return world.designSlot ? runUserCanaryJudge(world, ctx, check) : check.outcome
-    })
+    if (isCodeInControl(world)) reconcileByCode(world, ctx)
+    else
+      reconcile(rollout, config, ctx.now, () => {
+        check = runAnalysisCheck(world, ctx)
+        return world.designSlot ? runUserCanaryJudge(world, ctx, check) : check.outcome
+      })
     if (check && !world.designSlot) traceCheck(world, check, ctx)
     recordEdges(world, rollout.analysis !== analysis, ctx)
     const scaled = [rollout.canary, rollout.stable].filter(
@@ -170,7 +173,7 @@ function autoscale(world: ReleaseWorld, { now, params }: ReleaseContext): void {
   updateRolloutConfig(world, params, evaluateHpa(world.hpa, spec, defaultControllerFlags, input, now).desired)
 }
 
-/** Kills ready pods at random. Their replica sets replace them. */
+/** Kills ready pods at random. Their replica sets replace them, unless that is left to a learner's class. */
 function kill(world: ReleaseWorld, count: number, among: readonly Version[], ctx: ReleaseContext): void {
   const { now, params, random } = ctx
   const alive = among.flatMap((version) =>
@@ -180,10 +183,15 @@ function kill(world: ReleaseWorld, count: number, among: readonly Version[], ctx
   for (const version of among) {
     const { fleet } = world.pods[version]
     const lost = victims.filter((victim) => victim.version === version)
+    const isReplaced = !isCodeInControl(world)
+    if (!isReplaced) {
+      fleet.desired -= lost.length
+      getReplicaSet(world, version).desired = fleet.desired
+    }
     for (const { id } of lost) crashInstance(fleet, podsConfig(params, version), id, now, random.pods)
     addStaleEndpoints(world, version, lost.length, 0, ctx)
     const path = [flow.full, flow.keeps, flow.replaces, flow.replaced]
-    if (lost.length > 0) tracePass(world, path, ctx, version, fleet.desired - lost.length, fleet.desired)
+    if (isReplaced && lost.length > 0) tracePass(world, path, ctx, version, fleet.desired - lost.length, fleet.desired)
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { HasCode } from '../../../design/code/project.ts'
 import type { HasDesignSlot } from '../../../design/driver.ts'
 import { createHpa, type Hpa } from '../../../engines/autoscaling/hpa/hpa.ts'
 import {
@@ -47,7 +48,7 @@ export type AnalysisCheckRecord = CheckResult &
 
 type Quality = Pick<ReleaseParams, 'newErrors' | 'leakAfter' | 'leakTo'>
 
-export interface ReleaseWorld extends HasDesignSlot {
+export interface ReleaseWorld extends HasDesignSlot, HasCode {
   /** Built-in analysis that the user's design is compared with. */
   reference?: Analysis
   /** Step weights (in percent) up to the last one that the user's design chose. */

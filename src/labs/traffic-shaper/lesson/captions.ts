@@ -69,7 +69,7 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
 export function caption(run: RunState<typeof params, ShaperWorld>): Caption {
   const { tone, text } = describeLink(run)
   const { calls, mislabelled, uploads } = run.params
-  const field = getClassifierField(run.params)
+  const field = run.world.code ? undefined : getClassifierField(run.params)
   if (tone !== 'fine' && mislabelled !== 'none' && field === 'mark')
     return { tone, text: `Mislabelled traffic counts as voice. ${text}` }
   const isProtected = tone === 'fine' && field !== undefined && calls > 0 && uploads > 0

@@ -31,6 +31,7 @@ import { percentile, recordLatency } from '../../../kits/latencies.ts'
 import { startTracking } from '../../../kits/tracking.ts'
 import { exp, log } from '../../../sim/exact.ts'
 import type { Model, SimContext } from '../../../sim/model.ts'
+import { admitByCode, reconfigureByCode, selectByCode } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperParams } from '../params.ts'
 import { trackDelivery, trackEdge } from './tracking.ts'
@@ -95,7 +96,8 @@ function offer(world: ShaperWorld, connection: number, bytes: number, ctx: Shape
   const packet = createPacket(world.packets.sent, connections[connection]!, bytes, ctx.now, sequence)
   const context = contextOf(world, ctx)
   add(world.flows.offered, getTrafficType(packet), bytes, ctx.now)
-  admit(world.router, packet, context)
+  if (world.code) admitByCode(world, packet, ctx, context)
+  else admit(world.router, packet, context)
   forward(world, ctx, context)
 }
 
@@ -117,9 +119,11 @@ function forward(world: ShaperWorld, ctx: ShaperContext, context = contextOf(wor
       startTransmission(world, takeHead(modem), ctx)
       continue
     }
-    const packet = nextPacket(router, context)
-    if (!packet) {
-      wait = Math.min(wait, timeUntilRouterReady(router, now))
+    const packet = world.code
+      ? selectByCode(world, ctx, context)
+      : (nextPacket(router, context) ?? timeUntilRouterReady(router, now))
+    if (typeof packet === 'number') {
+      wait = Math.min(wait, packet)
       break
     }
     if (router.shaper) recordPacketEdge(packet, params.modem ? 'shapedToModem' : 'shapedToLine', context)
@@ -297,7 +301,8 @@ export const model: Model<ShaperParams, ShaperWorld, ShaperEvent, (typeof stream
   changed(world, _before, ctx) {
     const config = toRouterConfig(ctx.params)
     const same = JSON.stringify(config) === JSON.stringify(world.router.config)
-    if (!same) world.router = reconfigureRouter(world.router, config, contextOf(world, ctx))
+    if (!same && world.code) reconfigureByCode(world, ctx, contextOf(world, ctx))
+    else if (!same) world.router = reconfigureRouter(world.router, config, contextOf(world, ctx))
     world.changed = ctx.number
     addConnections(world, ctx)
     adjustSenders(world, ctx)

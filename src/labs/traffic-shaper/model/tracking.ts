@@ -22,7 +22,7 @@ const stops: Readonly<Record<PacketEdge, readonly [object: string, text: string,
   fromModem: ['link', 'entered the link'],
   overLimit: ['router', 'was dropped by the rate limit', 'refused'],
   full: ['router', 'was dropped by a full queue', 'failed'],
-  late: ['router', 'was dropped by CoDel', 'failed'],
+  late: ['router', 'was dropped by the scheduler', 'failed'],
   modemFull: ['modem', 'was dropped by the full modem', 'failed'],
   lost: ['link', 'was lost in the network', 'failed'],
 }

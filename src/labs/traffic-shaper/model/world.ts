@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { HasCode } from '../../../design/code/project.ts'
 import { callQualityMachine } from '../../../engines/call-quality.ts'
 import type { Packet } from '../../../engines/scheduling/packet.ts'
 import { createDiscipline, createQueue } from '../../../engines/scheduling/queue.ts'
@@ -195,7 +196,7 @@ export const createWorld = (values: ShaperParams) => ({
   changed: 0,
 })
 
-export type ShaperWorld = ReturnType<typeof createWorld>
+export type ShaperWorld = ReturnType<typeof createWorld> & HasCode
 
 export const totalDropped = ({ packets: { full, late, lost, modemFull, overLimit } }: ShaperWorld): number =>
   full + late + lost + modemFull + overLimit

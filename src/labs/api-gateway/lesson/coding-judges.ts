@@ -1,0 +1,108 @@
+import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
+import type { OutcomeJudge } from '../../../course/model/coding-task.ts'
+import type { GatewayRequest } from '../model/request.ts'
+import type { GatewayCounters, GatewayWorld } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+
+export type Judge = OutcomeJudge<typeof params, GatewayWorld>
+
+/** Judges each request when it gets its response. */
+function eachResponse(judge: (request: GatewayRequest, now: Millis) => string | undefined): Judge {
+  const seen = { ok: 0, denied: 0, limited: 0, failed: 0 }
+  const kinds = Object.keys(seen) as (keyof typeof seen)[]
+  return ({ world: { counts, recent }, now }) => {
+    const kind = kinds.find((each) => counts.responses[each] > seen[each])
+    if (!kind) return undefined
+    seen[kind] += 1
+    return judge(recent[kind][(seen[kind] - 1) % recent[kind].length]!, now)
+  }
+}
+
+const answers: Readonly<Record<string, string>> = {
+  token: 'unauthenticated',
+  scope: 'forbidden',
+  user: 'user-limit',
+  global: 'global-limit',
+}
+const flaws: Readonly<Record<string, string>> = {
+  missing: 'no token',
+  expired: 'an expired token',
+  noScope: 'a valid token without the required scope',
+}
+
+/** Bad tokens get their own status, and ordinary users are rejected by no limit other than `allowedLimit`. */
+export const admitsCorrectly = (allowedLimit?: string): Judge =>
+  eachResponse(({ number, sender, steps, token, user }) => {
+    const answer = answers[steps.at(-1)!.gate] ?? 'allow'
+    const returned = `but admit() returned "${answer}".`
+    if (token !== 'valid') {
+      const expected = token === 'noScope' ? 'forbidden' : 'unauthenticated'
+      // Limiting a forger before authentication is sound, as long as nobody else pays for it.
+      if (answer === expected || (sender === 'forged' && answer === 'user-limit')) return undefined
+      return `Request ${number} had ${flaws[token] ?? 'a token that is not verified'}, ${returned} Expected "${expected}".`
+    }
+    if (answer === 'allow' || answer === allowedLimit) return undefined
+    if (sender === 'noisy')
+      return answer === 'user-limit'
+        ? undefined
+        : `Request ${number} of the greedy user had a valid token, ${returned} Only "user-limit" should stop it.`
+    const advice = answer === 'global-limit' ? ' Only admitted requests may count towards the global limit.' : ''
+    return `Request ${number} had a valid token and scope, and user-${user} was within the limits, ${returned}${advice}`
+  })
+
+/** The least part of its allowance that a client with unlimited demand must get. */
+const MIN_ALLOWANCE = 0.85
+
+/** The greedy user, or all clients together, get their burst and their rate from `from` on, and no more. */
+export function keepsLimit(scope: 'user' | 'global', from: Millis): Judge {
+  const read = (counts: GatewayCounters): number => (scope === 'user' ? counts.abusiveForwarded : counts.firstAttempts)
+  let before = 0
+  return ({ world, params: values, now, isEnd }) => {
+    if (now <= from) before = read(world.counts)
+    const forwarded = read(world.counts) - before
+    const [burst, rate] = [values[`${scope}Burst`], values[`${scope}Rate`]]
+    const allowance = Math.ceil(burst + (rate * Math.max(0, now - from)) / 1000)
+    const required = isEnd ? Math.floor(MIN_ALLOWANCE * allowance) : 0
+    if (forwarded <= allowance && forwarded >= required) return undefined
+    return (
+      `In ${formatDuration(now - from)}, the gateway forwarded ${formatCount(forwarded, 'requests')} of ` +
+      `${scope === 'user' ? 'that user' : 'all users'}. A ${scope}Burst of ${burst} and a ${scope}Rate of ${rate} allow ` +
+      `${allowance}${forwarded < required ? `, and at least ${required} must pass` : ''}.`
+    )
+  }
+}
+
+export const respondsWithin = (limit: Millis): Judge =>
+  eachResponse(({ at, number, tried }, now) =>
+    now - at > limit
+      ? `Request ${number} took ${formatDuration(now - at)}, because it queued at ${nameBackend(tried[0]!)}. ` +
+        `The limit is ${formatDuration(limit)}.`
+      : undefined,
+  )
+
+const nameBackend = (index: number): string => `backend ${index + 1} (index ${index})`
+
+/** A backend's percentage of the requests from `from` to the end is within the bounds. */
+export function sendsShare(index: number, from: Millis, { min = 0, max = 100 }): Judge {
+  let before = { own: 0, all: 0 }
+  return ({ world: { counts }, now, isEnd }) => {
+    if (now <= from) before = { own: counts.sent[index]!, all: counts.attempts }
+    const [own, all] = [counts.sent[index]! - before.own, counts.attempts - before.all]
+    if (!isEnd || (100 * own >= min * all && 100 * own <= max * all)) return undefined
+    const bound = 100 * own < min * all ? `at least ${min}%` : `at most ${max}%`
+    return `From ${formatDuration(from)} on, ${nameBackend(index)} got ${own} of ${all} requests. It must get ${bound}.`
+  }
+}
+
+export const failsAtMost =
+  (limit: number): Judge =>
+  ({ world: { counts } }) =>
+    counts.stopped.backend > limit
+      ? `${counts.stopped.backend} requests have been sent there and failed. The limit is ${limit}.`
+      : undefined
+
+/** Every test run has a backend that can serve. */
+export const alwaysRoutes: Judge = ({ world: { counts } }) =>
+  counts.stopped.balancer > 0
+    ? 'route() returned undefined, so a request got a 503 although a backend could serve it.'
+    : undefined

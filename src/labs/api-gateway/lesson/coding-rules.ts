@@ -1,0 +1,146 @@
+import type { Millis } from '../../../base/units.ts'
+import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { GatewayWorld } from '../model/world.ts'
+import type { GatewayParams, params } from '../params/index.ts'
+import {
+  admitsCorrectly,
+  alwaysRoutes,
+  failsAtMost,
+  type Judge,
+  keepsLimit,
+  respondsWithin,
+  sendsShare,
+} from './coding-judges.ts'
+
+/** Three backends that can serve 20 requests per second each. */
+export const system: Partial<GatewayParams> = {
+  arrivalRate: 24,
+  arrivals: 'even',
+  users: 24,
+  badTokens: 0,
+  noScope: 0,
+  backends: 3,
+  workers: 2,
+  serviceTime: 100,
+  serviceDistribution: 'constant',
+  userRate: 5,
+  userBurst: 12,
+  globalRate: 50,
+  globalBurst: 25,
+  errorsInRow: 4,
+  openWait: 2000,
+}
+
+/** One backend can serve everything, so the rules about admission need no load balancing. */
+const ample = { workers: 20 }
+/** Slow requests succeed, so only their load gives a slow backend away. */
+const withoutTimeouts = { tryTimeout: 10_000, timeout: 10_000 }
+
+function run(
+  situation: string,
+  until: Millis,
+  scenario: ScenarioRecipe<typeof params>,
+  judges: () => readonly Judge[],
+): OutcomeRun<typeof params, GatewayWorld> {
+  return {
+    situation,
+    until,
+    scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
+    createJudge: () => allOf([alwaysRoutes, ...judges()]),
+  }
+}
+
+export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
+  {
+    key: 'authentication',
+    title: 'Only a missing, unverified or expired token is unauthenticated',
+    runs: [
+      run('Half of the tokens are invalid.', 3000, { set: { ...ample, badTokens: 0.5 } }, () => [admitsCorrectly()]),
+    ],
+  },
+  {
+    key: 'authorization',
+    title: 'A token without the required scope is forbidden',
+    runs: [run('Some tokens lack the scope.', 1000, { set: { ...ample, noScope: 0.4 } }, () => [admitsCorrectly()])],
+  },
+  {
+    key: 'user-limit',
+    title: 'A greedy user gets its burst and rate, and others are unaffected',
+    runs: [
+      run('One user sends 30 requests per second.', 4000, { set: { ...ample, arrivalRate: 8, noisyRate: 30 } }, () => [
+        admitsCorrectly(),
+        keepsLimit('user', 0),
+      ]),
+    ],
+  },
+  {
+    key: 'global-limit',
+    title: 'A flood from many users is held to the global burst and rate',
+    runs: [
+      run(
+        'From 1 s on, 40 accounts send 100 requests per second.',
+        3000,
+        { set: { ...ample, arrivalRate: 4 }, acts: [{ at: 1000, set: { accountsRate: 100 } }] },
+        () => [admitsCorrectly('global-limit'), keepsLimit('global', 1000)],
+      ),
+    ],
+  },
+  {
+    key: 'order',
+    title: 'Rejected requests do not use up the global limit',
+    runs: [
+      run(
+        'A greedy user and a token forger each send 80 requests per second.',
+        1500,
+        { set: { ...ample, noisyRate: 80, forgedRate: 80 } },
+        () => [admitsCorrectly()],
+      ),
+    ],
+  },
+  {
+    key: 'load',
+    title: 'Requests follow load: none takes over 500 ms on healthy backends, and a slow one gets at most 20%',
+    runs: [
+      run('48 requests per second need all three backends.', 3500, { set: { arrivalRate: 48 } }, () => [
+        admitsCorrectly(),
+        respondsWithin(500),
+      ]),
+      ...[0, 2].map((index) =>
+        run(
+          `Backend ${index + 1} becomes ten times slower at 1 s.`,
+          6000,
+          { set: withoutTimeouts, acts: [{ at: 1000, set: { [`backend${index + 1}`]: 'slow' } }] },
+          () => [admitsCorrectly(), sendsShare(index, 2000, { max: 20 })],
+        ),
+      ),
+    ],
+  },
+  {
+    key: 'breaker',
+    title: 'A backend that is down for 6 s fails at most 15 requests, and scattered errors cause no 503',
+    runs: [
+      run(
+        'From 1 s on, backend 1 (index 0) fails in 2 ms, so it looks idle.',
+        7000,
+        { acts: [{ at: 1000, set: { backend1: 'fails' } }] },
+        () => [admitsCorrectly(), failsAtMost(15)],
+      ),
+      run('Every backend fails 10% of its requests at random.', 8000, { set: { flaky: 0.1 } }, () => [
+        admitsCorrectly(),
+      ]),
+    ],
+  },
+  {
+    key: 'recovery',
+    title: 'Five seconds after it recovers, a backend gets at least 15% again',
+    runs: [
+      run(
+        'Backend 2 is down for the first 3 s.',
+        10_500,
+        { set: { backend2: 'fails' }, acts: [{ at: 3000, set: { backend2: 'healthy' } }] },
+        () => [admitsCorrectly(), failsAtMost(15), sendsShare(1, 8000, { min: 15 })],
+      ),
+    ],
+  },
+]

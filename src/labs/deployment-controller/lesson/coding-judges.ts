@@ -1,0 +1,83 @@
+import { sum } from '../../../base/math.ts'
+import { formatCount, formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
+import type { OutcomeJudge } from '../../../course/model/coding-task.ts'
+import { resolvePodLimits } from '../../../engines/rollout/deployment.ts'
+import { isReleasing } from '../../../engines/rollout/rollout.ts'
+import { getRolloutStatus, getTrafficShare, type ReleaseWorld } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+
+export type Judge = OutcomeJudge<typeof params, ReleaseWorld>
+
+/** How long the pods may differ from the replica count, outside a release or after a loss. */
+export const SETTLING_TIME: Millis = 30_000
+
+const describePods = ({ rollout: { canary, stable } }: ReleaseWorld): string =>
+  `${formatCount(stable.desired, 'stable pods')} (${stable.available} ready) and ` +
+  `${formatCount(canary.desired, 'canary pods')} (${canary.available} ready)`
+
+function describeErrors({ release, seconds }: ReleaseWorld): string {
+  const served = seconds.filter(({ at }) => at > release.at).map((second) => second[2])
+  return `The canary had failed ${sum(served.map(({ failed }) => failed))} of ${sum(served.map(({ total }) => total))} requests.`
+}
+
+/** Crashes are not the controller's fault, so it is compared with the pods that it found. */
+export const keepsPodLimits: Judge = ({ world }) => {
+  const { maxPods, minAvailable } = resolvePodLimits(world.config)
+  const { available, pods } = getRolloutStatus(world.rollout)
+  if (pods > maxPods) return `Your code went to ${describePods(world)}, but maxPods is ${maxPods}.`
+  return available < Math.min(minAvailable, world.statusBefore.available)
+    ? `Your code stopped ready pods and left ${describePods(world)}, but minReady is ${minAvailable}.`
+    : undefined
+}
+
+/** Outside a release there are exactly the replicas. During one, lost pods are replaced before long. */
+export function keepsReplicas(): Judge {
+  let fineAt = 0
+  return ({ world, now }) => {
+    const { config, rollout } = world
+    const { available, pods } = getRolloutStatus(rollout)
+    const { minAvailable } = resolvePodLimits(config)
+    const isSettled = pods === config.replicas && rollout.stable.available === pods
+    if (isReleasing(rollout) ? available >= minAvailable : isSettled) fineAt = now
+    if (now - fineAt <= (isReleasing(rollout) ? SETTLING_TIME / 2 : SETTLING_TIME)) return undefined
+    return isReleasing(rollout)
+      ? `For ${formatDuration(SETTLING_TIME / 2)}, fewer than minReady (${minAvailable}) pods have been ready: ${describePods(world)}.`
+      : `After ${formatDuration(SETTLING_TIME)} without a release in progress, the cluster has ${describePods(world)}. ` +
+          `It must have exactly ${config.replicas} ready stable pods.`
+  }
+}
+
+/** The release that starts at `from` or later completes in time. */
+export const completesWithin =
+  (limit: Millis, from: Millis = 0): Judge =>
+  ({ world, now }) => {
+    const { at, promoted, undone } = world.release
+    if (!(at >= from) || promoted >= 0) return undefined
+    if (undone >= 0)
+      return `Your code aborted this good release after ${formatDuration(undone - at)}. ${describeErrors(world)}`
+    return now - at >= limit
+      ? `After ${formatDuration(limit)}, the cluster has ${describePods(world)}. ` +
+          `A complete release has ${world.config.replicas} ready canary pods and no stable pod.`
+      : undefined
+  }
+
+export const abortsWithin =
+  (limit: Millis): Judge =>
+  ({ world, now }) => {
+    const { at, promoted, undone } = world.release
+    if (promoted >= 0)
+      return `Your code completed this bad release after ${formatDuration(promoted - at)}, instead of aborting it.`
+    return Number.isNaN(undone) && now - at >= limit
+      ? `Your code has not returned abort: true within ${formatDuration(limit)} of the release.`
+      : undefined
+  }
+
+export const limitsExposure =
+  (max: number, period: Millis): Judge =>
+  ({ world, now }) => {
+    const [share, age] = [getTrafficShare(world, 2), now - world.release.at]
+    return age < period && share > max
+      ? `After ${formatDuration(age)}, the canary has ${formatQuantity(share, 'share')} of the traffic: ${describePods(world)}. ` +
+          `The limit is ${formatQuantity(max, 'share')} for the first ${formatDuration(period)}.`
+      : undefined
+  }

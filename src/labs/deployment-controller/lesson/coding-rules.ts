@@ -1,0 +1,134 @@
+import type { Millis } from '../../../base/units.ts'
+import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { ReleaseWorld } from '../model/world.ts'
+import type { params, ReleaseParams } from '../params/index.ts'
+import {
+  abortsWithin,
+  completesWithin,
+  type Judge,
+  keepsPodLimits,
+  keepsReplicas,
+  limitsExposure,
+  SETTLING_TIME,
+} from './coding-judges.ts'
+
+export const system: Partial<ReleaseParams> = {
+  replicas: 10,
+  surge: 0.2,
+  unavailable: 0.1,
+  startUp: 5000,
+  deadline: 30_000,
+  limit: 0.05,
+  oldErrors: 0,
+  newErrors: 0,
+}
+
+const release = { at: 2000, do: 'release' }
+const kill = (at: Millis, pods: number, version: number) => ({ at, do: 'kill', with: { pods, version } })
+const RELEASE_TIME: Millis = 150_000
+
+function run(
+  situation: string,
+  until: Millis,
+  scenario: ScenarioRecipe<typeof params>,
+  judges: () => readonly Judge[],
+): OutcomeRun<typeof params, ReleaseWorld> {
+  return {
+    situation,
+    until,
+    scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
+    createJudge: () => allOf([keepsPodLimits, keepsReplicas(), ...judges()]),
+  }
+}
+
+const goodRelease = (situation: string, scenario: ScenarioRecipe<typeof params> = {}, limit = RELEASE_TIME) =>
+  run(situation, release.at + limit, { acts: [release], ...scenario }, () => [completesWithin(limit)])
+
+const badRelease = (situation: string, set: Partial<ReleaseParams>, limit: Millis) =>
+  run(situation, release.at + limit + SETTLING_TIME, { set, acts: [release] }, () => [abortsWithin(limit)])
+
+export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
+  {
+    key: 'replicas',
+    title: 'Outside a release, return to the replica count within 30 s',
+    runs: [
+      run('Three of six pods are lost at 2 s.', 35_000, { set: { replicas: 6 }, acts: [kill(2000, 3, 1)] }, () => []),
+    ],
+  },
+  {
+    key: 'release',
+    title: 'Complete a good release in 150 s, within maxPods and minReady',
+    runs: [
+      goodRelease('A good version is released.'),
+      goodRelease('A good version is released, and minReady equals replicas.', {
+        set: { replicas: 8, unavailable: 0 },
+      }),
+    ],
+  },
+  {
+    key: 'gradual',
+    title: 'Give the canary at most 25% of the traffic for the first 30 s',
+    runs: [
+      run('A version of unknown quality is released.', 32_000, { acts: [release] }, () => [
+        limitsExposure(0.25, 30_000),
+      ]),
+    ],
+  },
+  {
+    key: 'rollback',
+    title: 'Abort within 40 s once the canary’s errors exceed errorLimit',
+    runs: [
+      badRelease('The new version fails 15% of its requests.', { newErrors: 0.15 }, 40_000),
+      badRelease(
+        'The new version works for 30 s, and then fails 40% of its requests.',
+        { leakAfter: 30_000, leakTo: 0.4 },
+        70_000,
+      ),
+    ],
+  },
+  {
+    key: 'noise',
+    title: 'Do not mistake a few random errors for a bad release',
+    runs: [1, 2].map((seed) =>
+      goodRelease('Both versions fail 1.5% of their requests at random, and errorLimit is 5%.', {
+        seed,
+        set: { oldErrors: 0.015, newErrors: 0.015 },
+      }),
+    ),
+  },
+  {
+    key: 'readiness',
+    title: 'Abort within 45 s if pods never become ready, but finish in 300 s if they start slowly',
+    runs: [
+      badRelease('The new pods never become ready, and progressDeadline is 30 s.', { neverReady: true }, 45_000),
+      goodRelease(
+        'Each pod takes about 18 s to start, and progressDeadline is 30 s.',
+        { set: { startUp: 18_000 } },
+        300_000,
+      ),
+    ],
+  },
+  {
+    key: 'crashes',
+    title: 'During a release, replace lost pods within 15 s, and abort a crash loop within 60 s',
+    runs: [
+      goodRelease('Machine failures take four stable pods at 10 s, and a canary pod at 40 s.', {
+        acts: [release, kill(10_000, 4, 1), kill(40_000, 1, 2)],
+      }),
+      badRelease('Each new pod restarts after it has served for 15 s.', { crashAfter: 15_000 }, 60_000),
+    ],
+  },
+  {
+    key: 'again',
+    title: 'Judge the next release afresh',
+    runs: [
+      run(
+        'A bad release is followed by a good one at 75 s.',
+        75_000 + RELEASE_TIME,
+        { set: { newErrors: 0.5 }, acts: [release, { at: 74_000, do: 'fixVersion' }, { ...release, at: 75_000 }] },
+        () => [completesWithin(RELEASE_TIME, 75_000), limitsExposure(0.25, 30_000)],
+      ),
+    ],
+  },
+]

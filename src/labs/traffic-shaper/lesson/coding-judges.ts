@@ -1,0 +1,92 @@
+import { sum } from '../../../base/math.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import type { OutcomeJudge } from '../../../course/model/coding-task.ts'
+import type { Packet } from '../../../engines/scheduling/packet.ts'
+import { total } from '../../../kits/flows/counter.ts'
+import {
+  CALLS,
+  connections,
+  drainSpeed,
+  FULL_PACKET_BYTES,
+  getTrafficType,
+  type ShaperWorld,
+  totalDropped,
+} from '../model/world.ts'
+import type { params } from '../params.ts'
+
+export type Judge = OutcomeJudge<typeof params, ShaperWorld>
+
+export const keepsOrder: Judge = ({ world }) =>
+  world.packets.reordered > 0
+    ? 'A packet overtook an earlier one of its own flow. Send each flow’s packets in order.'
+    : undefined
+
+/** No selected packet waits longer than `limit`, whether it is still queued or has just been sent. */
+export const waitsAtMost =
+  (limit: Millis, noun = 'Packet', selects: (packet: Packet) => boolean = () => true): Judge =>
+  ({ world, now }) => {
+    const sent = world.transmissions.at(-1)
+    const isLate = (packet: Packet): boolean => now - packet.arrived > limit && selects(packet)
+    const late = sent?.from === now && isLate(sent.packet) ? sent.packet : world.router.queue.packets.find(isLate)
+    return (
+      late && `${noun} ${late.id} (flow ${late.connection}) has been queued for more than ${formatDuration(limit)}.`
+    )
+  }
+
+const delaysNoCall = waitsAtMost(40, 'The call’s packet', (packet) => getTrafficType(packet) === CALLS)
+
+export const protectsCalls: Judge = (run) =>
+  run.world.flows.dropped.totals[CALLS]! > 0 ? 'Your code dropped a packet of the call.' : delaysNoCall(run)
+
+/** A bucket may go into debt by one packet. */
+export const keepsRate: Judge = ({ world: { router }, params: values }) =>
+  router.audit.excess > values.shaperBurst + FULL_PACKET_BYTES + 1
+    ? `Your code has sent ${formatNumber(Math.round(router.audit.excess))} bytes more than the rate allows since it was last ` +
+      `below it, but burst is ${formatNumber(values.shaperBurst)}.`
+    : undefined
+
+/** From `from` to the end, at least 90% of the rate is used. */
+export function usesRate(from: Millis): Judge {
+  let before = 0
+  return ({ world, params: values, now, isEnd }) => {
+    if (now <= from) before = total(world.linkBytes)
+    if (!isEnd) return undefined
+    const used = (total(world.linkBytes) - before) / (drainSpeed(values) * (now - from))
+    return used < 0.9
+      ? `Your code used ${formatQuantity(used, 'share')} of the rate, and dropped ${formatCount(totalDropped(world), 'packets')}. ` +
+          'It must use at least 90%.'
+      : undefined
+  }
+}
+
+export const dropsNothing: Judge = ({ world }) =>
+  totalDropped(world) > 0
+    ? `Your code dropped ${formatCount(totalDropped(world), 'packets')}, although they fit in the burst.`
+    : undefined
+
+/** From `from` to the end, each upload gets 60% of an equal share, and the greedy camera 20%. Calls take what they need. */
+export function sharesFairly(from: Millis): Judge {
+  const bytes: Record<number, number> = {}
+  let lastId = 0
+  return ({ world, now, isEnd }) => {
+    const packet = world.transmissions.at(-1)?.packet
+    if (packet && packet.id !== lastId && now >= from)
+      bytes[packet.connection] = (bytes[packet.connection] ?? 0) + packet.bytes
+    lastId = packet?.id ?? 0
+    if (!isEnd) return undefined
+    const flows = connections
+      .filter(
+        ({ connection, kind }) =>
+          world.transfers[connection] || (kind === 'camera' && world.flows.sources.rate[connection]),
+      )
+      .map(({ connection, kind }) => ({ connection, sent: bytes[connection] ?? 0, isUpload: kind !== 'camera' }))
+    const equal = Math.round(sum(flows.map(({ sent }) => sent)) / flows.length)
+    const starved = flows.find(({ sent, isUpload }) => sent < (isUpload ? 0.6 : 0.2) * equal)
+    return (
+      starved &&
+      `From ${formatDuration(from)} on, ${starved.isUpload ? 'an upload' : 'the camera'} (flow ${starved.connection}) sent ` +
+        `${formatNumber(starved.sent)} bytes. An equal share is ${formatNumber(equal)}, ` +
+        `and it must get ${starved.isUpload ? 60 : 20}% of that.`
+    )
+  }
+}

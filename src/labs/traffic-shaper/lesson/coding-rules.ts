@@ -1,0 +1,112 @@
+import type { Millis } from '../../../base/units.ts'
+import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { ShaperWorld } from '../model/world.ts'
+import type { params, ShaperParams } from '../params.ts'
+import {
+  dropsNothing,
+  type Judge,
+  keepsOrder,
+  keepsRate,
+  protectsCalls,
+  sharesFairly,
+  usesRate,
+  waitsAtMost,
+} from './coding-judges.ts'
+
+/** A slow link keeps the number of packets, and so the time of a check, small. */
+export const system: Partial<ShaperParams> = {
+  lineRate: 1,
+  calls: 1,
+  films: 0,
+  pages: 0,
+  uploads: 0,
+  shaperBurst: 30_000,
+}
+
+const camera = { mislabelled: 'camera', cameraRate: 1.2 } as const
+
+function run(
+  situation: string,
+  until: Millis,
+  scenario: ScenarioRecipe<typeof params>,
+  judges: () => readonly Judge[],
+): OutcomeRun<typeof params, ShaperWorld> {
+  return {
+    situation,
+    until,
+    scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
+    createJudge: () => allOf([keepsOrder, keepsRate, protectsCalls, ...judges()]),
+  }
+}
+
+export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
+  {
+    key: 'priority',
+    title: 'A call’s packets are never dropped, and wait at most 40 ms',
+    runs: [run('A call shares the link with 16 uploads.', 1500, { set: { uploads: 16 } }, () => [usesRate(0)])],
+  },
+  {
+    key: 'limit',
+    title: 'Send at most burst + rate × time, and use at least 90% of the rate',
+    runs: [
+      run(
+        'The link is four times as fast as the rate, and two uploads start at 1 s.',
+        3500,
+        { set: { lineRate: 4, shapedTo: 0.25 }, acts: [{ at: 1000, set: { uploads: 2 } }] },
+        () => [usesRate(1500)],
+      ),
+    ],
+  },
+  {
+    key: 'burst',
+    title: 'After a quiet period, a full burst leaves within 150 ms, without loss',
+    runs: [
+      run(
+        'burst is 100,000 bytes, and one flow sends that much at 1 s and at 2 s.',
+        2300,
+        {
+          set: { lineRate: 10, shapedTo: 0.1, shaperBurst: 100_000, calls: 0 },
+          acts: [1000, 2000].map((at) => ({ at, do: 'burst' })),
+        },
+        () => [dropsNothing, waitsAtMost(150)],
+      ),
+    ],
+  },
+  {
+    key: 'fairness',
+    title: 'Every upload gets at least 60% of an equal share',
+    runs: [
+      run(
+        'One upload has the link to itself, until two more start at 2 s.',
+        4500,
+        { set: { uploads: 1, calls: 0 }, acts: [{ at: 2000, set: { uploads: 3 } }] },
+        () => [usesRate(0), sharesFairly(2000)],
+      ),
+    ],
+  },
+  {
+    key: 'greedy',
+    title: 'A greedy flow marked as voice harms neither calls nor uploads, and still gets 20% of a share',
+    runs: [
+      run(
+        'From 1 s on, a camera floods the link with packets marked as voice, beside a call and two uploads.',
+        4000,
+        { set: { uploads: 2 }, acts: [{ at: 1000, set: camera }] },
+        () => [usesRate(0), sharesFairly(1000)],
+      ),
+    ],
+  },
+  {
+    key: 'queue',
+    title: 'Drop what cannot be sent: no packet is queued for more than 1.5 s',
+    runs: [
+      run(
+        'A camera that never slows down overloads the link, beside an upload.',
+        4000,
+        { set: { ...camera, uploads: 1, calls: 0 } },
+        () => [waitsAtMost(1500), usesRate(0), sharesFairly(1000)],
+      ),
+    ],
+  },
+]

@@ -1,0 +1,30 @@
+/** A fixed schedule, one pod at a time, a sliding window of errors and a deadline for the first pod. */
+const alternative = `export class DeploymentController {
+  constructor(private config) {}
+
+  reconcile({ stable, canary, releasedAt }, now) {
+    const { replicas, maxPods, minReady, errorLimit, progressDeadline } = this.config
+    let wanted = 0
+    if (releasedAt === undefined) this.seen = []
+    else {
+      this.seen = [...(this.seen ?? []), canary].slice(-WINDOW)
+      const requests = total(this.seen, "requests")
+      if (requests >= SAMPLE && total(this.seen, "errors") / requests > errorLimit) return { abort: true }
+      if (canary.restarts) return { abort: true }
+      if (!requests && now - releasedAt > progressDeadline) return { abort: true }
+      wanted = now - releasedAt < BAKE_TIME ? FIRST_STEP : replicas
+    }
+    const room = stable.pods + canary.pods < maxPods
+    const spare = stable.ready + canary.ready > minReady
+    if (room && stable.pods < replicas - wanted) return { stable: 1 }
+    if (room && canary.pods < wanted) return { canary: 1 }
+    if (canary.pods > wanted && (spare || canary.ready < canary.pods)) return { canary: -1 }
+    if (spare && stable.pods > replicas - wanted) return { stable: -1 }
+    return {}
+  }
+}
+const [WINDOW, SAMPLE, BAKE_TIME, FIRST_STEP] = [20, 100, 45000, 2]
+const total = (list, key) => list.reduce((sum, each) => sum + each[key], 0)
+`
+
+export const answers = { alternative }
