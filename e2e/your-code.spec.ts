@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAt } from './page.ts'
+import { button, clockOf, collectErrors, openAt, openView } from './page.ts'
 
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code in TypeScript' })
 const verdict = (page: Page): Locator => page.locator('.task-verdict')
@@ -85,4 +85,20 @@ test('on a phone, Run shows the output, and a failure shows its explanation', as
   await write(page, limiter('return 7'))
   await button(page, 'Run').click()
   await expect(page.locator('.code-problem')).toBeInViewport({ ratio: 0.9 })
+})
+
+test('a project opens its failure in the picture, and its class goes on in Play', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.goto('./#/deployment-controller?task=code')
+  await button(page, 'Check').click()
+  await expect(verdict(page)).toContainText('It must have exactly 6 ready stable pods.')
+  await expect.poll(() => clockOf(page)).toBe(32_000)
+  await expect(page.getByRole('tabpanel', { name: 'System' }).locator('[data-object]').first()).toBeVisible()
+  await button(page, 'Show reference').click()
+  await button(page, 'Check').click()
+  await expect(verdict(page)).toContainText('This answer passes')
+  await button(page, 'Open in Play').click()
+  await openView(page, 'Code')
+  await expect(page.getByText('This code is running.')).toBeVisible()
+  expect(errors).toEqual([])
 })

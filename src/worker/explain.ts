@@ -9,10 +9,12 @@ import {
 } from '../contract/display/text.ts'
 import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
+import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
+import type { CodeCall } from '../course/model/coding-task.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { PartText, Tone } from '../machine/part.ts'
 import type { Budget } from '../sim/budget.ts'
-import type { Observer } from '../sim/model.ts'
+import type { ModelNote, Observer } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import type { CausalChainEntry, WhyExplanation } from './protocol.ts'
@@ -31,6 +33,8 @@ interface JournalEntry {
   /** The index of the act, or −1 for an ordinary event. */
   readonly act: number
   readonly because: number[]
+  /** The calls in which a user's class decided something. */
+  readonly decisions: CodeCall[]
   readonly parts: { readonly part: number; readonly numbers: readonly number[] }[]
 }
 
@@ -50,12 +54,18 @@ class Journal implements Observer<unknown> {
     const acting = this.#simulation.acted > this.#acted
     this.#acted = this.#simulation.acted
     const act = acting ? this.#acted - 1 : -1
-    this.#now = { number, time, cause, event, act, because: [], parts: [] }
+    this.#now = { number, time, cause, event, act, because: [], decisions: [], parts: [] }
     this.events.set(number, this.#now)
   }
 
   onPart(part: number, a: number, b: number, c: number, d: number): void {
     this.#now?.parts.push({ part, numbers: [a, b, c, d] })
+  }
+
+  onNote(note: ModelNote): void {
+    // The sandbox passes only plain data.
+    if (note.kind === 'call' && note.isDecision)
+      this.#now?.decisions.push({ ...note, ...this.#simulation.position } as CodeCall)
   }
 
   because(number: number): void {
@@ -169,9 +179,29 @@ function chainOf(
       if (planned) {
         return [{ time: planned.at, event: number, act: true, tone: 'plain', text: markerLabel(lab, planned, params) }]
       }
-      return entry ? describeCause(lab, entry, params) : []
+      return entry ? describeWithDecisions(lab, entry, params) : []
     })
   return collapseRepeats(links)
+}
+
+/** A project has no diagram of its own, so its calls follow their event, or precede what the event only resulted in. */
+function describeWithDecisions(
+  lab: AnyLab,
+  entry: JournalEntry,
+  params: Parameters<typeof markerLabel>[2],
+): CausalChainEntry[] {
+  const cause = describeCause(lab, entry, params)
+  if (!lab.project) return cause
+  const calls = entry.decisions.map(
+    (call): CausalChainEntry => ({
+      time: call.time,
+      event: call.event,
+      act: false,
+      tone: 'plain',
+      text: `${formatCall(call)} returned ${formatCodeValue(call.result)}`,
+    }),
+  )
+  return lab.describeEvent(entry.event as never) === undefined ? [...calls, ...cause] : [...cause, ...calls]
 }
 
 /** Describes an event in a causal chain, with the log message of the part that it triggered as a note. */

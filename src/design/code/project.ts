@@ -156,7 +156,7 @@ function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): A
     invariants: lab.invariants.map((each) => (unchecked.includes(each.key) ? { ...each, ...off } : each)),
     ...(lab.play && { play: { ...lab.play, off: () => undefined } }),
     warnings: [],
-    theory: [],
+    loadTheory: () => Promise.resolve([]),
     ...changes,
   }
 }

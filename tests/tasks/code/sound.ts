@@ -3,6 +3,7 @@ import type { SoundMutants } from '../mutant.ts'
 const INSTANT = 'The task accepts either result at the exact instant of a deadline.'
 const OVERWRITTEN = 'The initial value is replaced, or is in the past, before it can change a result.'
 const UNCALLED = 'It changes only a feature of the solution that the task does not ask for.'
+const TIE = 'A project judges outcomes, so a tie or an exact threshold may go either way.'
 
 /** The mutants of each lab's coding task that are still correct. The reasons are model-labelled. */
 export const soundCode: Readonly<Record<string, SoundMutants>> = {
@@ -36,6 +37,31 @@ export const soundCode: Readonly<Record<string, SoundMutants>> = {
       /⇒ return this\.cooldown (>= 0|> 1) /,
     ],
     'The two counts differ at this point.': [/⇒ .*(desired|next) >= current \?/],
+  },
+  'api-gateway': {
+    [TIE]: [/⇒ .*(expiresAt < now|now >= token|due - now >= |ejectedUntil < now|size < b)/],
+    'Only the differences between the counts matter.': [/⇒ inFlight: 1,$/],
+    'It leaks memory, but makes the same decisions.': [/permits\.delete\(id\) ⇒$/],
+    'Ejecting one failure earlier or later stays within both limits.': [/⇒ .*(failures \+ 1 : 1$|failures > this)/],
+  },
+  'deployment-controller': {
+    [TIE]: [/⇒ .*(> STEP_TIME|>= (config\.)?progressDeadline|errors >=$|> SAMPLE|>= errorLimit|<= BAKE_TIME)/],
+  },
+  'traffic-shaper': {
+    [OVERWRITTEN]: [/^(round|refilledAt|due): .* = 1$/],
+    [TIE]: [
+      /⇒ .*(served <= a|>= MAX_WAIT|tokens <= bytes|priorityAt < now|>= this\.config\.burst|early >= 0|< SPARSE)/,
+    ],
+    'The timing or the queue limit differs by at most two packets.': [
+      /⇒ .*(bytes \+ this\.tokens|early > 1|bytes - packet)/,
+    ],
+    'It drops packets in batches, but keeps the stated shares, delays and throughput.': [
+      /⇒ .*drop: flow\.packets\.pop/,
+      /^dequeue: flow\.bytes -= packet\.bytes ⇒/,
+    ],
+    'Only a flood of small packets could exploit it, and the model has no such sender.': [
+      /⇒ flow\.priorityAt = Math\.min/,
+    ],
   },
   gossip: { [INSTANT]: [/⇒ .* >= this\.config\.suspicionTimeout/] },
   'health-checks': { [UNCALLED]: [/^runs: /, /this\.running = undefined ⇒$/] },

@@ -49,14 +49,19 @@ export class CircuitBreaker {
     return this.period.permit
   }
 
-  record(permit: number, outcome: 'success' | 'failure' | 'ignored', now: number): void {
+  record(
+    permit: number,
+    outcome: 'success' | 'failure' | 'ignored',
+    now: number,
+  ): void {
     const { config, period } = this
     if (permit !== period.permit) return
     if (outcome !== 'ignored') period.results.push(outcome)
     if (this.state === 'half-open') {
       period.probes -= 1
       if (outcome === 'failure') this.override('open', now)
-      else if (period.results.length >= config.successThreshold) this.override('closed', now)
+      else if (period.results.length >= config.successThreshold)
+        this.override('closed', now)
       return
     }
     period.results = period.results.slice(-config.windowSize)
@@ -67,6 +72,11 @@ export class CircuitBreaker {
 
   override(state: CircuitBreaker['state'], now: number): void {
     this.state = state
-    this.period = { permit: this.period.permit + 1, since: now, probes: 0, results: [] }
+    this.period = {
+      permit: this.period.permit + 1,
+      since: now,
+      probes: 0,
+      results: [],
+    }
   }
 }

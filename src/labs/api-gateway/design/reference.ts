@@ -35,7 +35,10 @@ export class Gateway {
   constructor(config: Config) {
     const { userBurst, userRate, globalBurst, globalRate } = config
     this.users = new TokenBucket({ capacity: userBurst, refillRate: userRate })
-    this.global = new TokenBucket({ capacity: globalBurst, refillRate: globalRate })
+    this.global = new TokenBucket({
+      capacity: globalBurst,
+      refillRate: globalRate,
+    })
     this.pool = Array.from({ length: config.backends }, () => ({
       inFlight: 0,
       breaker: createBreaker(config),
@@ -63,7 +66,12 @@ export class Gateway {
     return undefined
   }
 
-  record(id: number, index: number, outcome: 'success' | 'failure', now: number): void {
+  record(
+    id: number,
+    index: number,
+    outcome: 'success' | 'failure',
+    now: number,
+  ): void {
     const backend = this.pool[index]!
     backend.inFlight -= 1
     backend.breaker.record(this.permits.get(id)!, outcome, now)

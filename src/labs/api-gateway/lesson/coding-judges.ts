@@ -101,8 +101,18 @@ export const failsAtMost =
       ? `${counts.stopped.backend} requests have been sent there and failed. The limit is ${limit}.`
       : undefined
 
-/** Every test run has a backend that can serve. */
-export const alwaysRoutes: Judge = ({ world: { counts } }) =>
-  counts.stopped.balancer > 0
-    ? 'route() returned undefined, so a request got a 503 although a backend could serve it.'
-    : undefined
+/** How long the gateway may take to notice that a backend has recovered. */
+const RECOVERY_TIME: Millis = 5000
+
+/** A request may go without a backend only if all of them are down, or were a short time ago. */
+export function routesIfPossible(): Judge {
+  let outageAt = -Infinity
+  let excused = 0
+  return ({ world: { backends, counts }, now }) => {
+    if (backends.every(({ condition }) => condition === 'fails')) outageAt = now
+    if (now - outageAt <= RECOVERY_TIME) excused = counts.stopped.balancer
+    return counts.stopped.balancer > excused
+      ? 'route() returned undefined, so a request got a 503 although a backend could serve it.'
+      : undefined
+  }
+}

@@ -5,11 +5,11 @@ import type { GatewayWorld } from '../model/world.ts'
 import type { GatewayParams, params } from '../params/index.ts'
 import {
   admitsCorrectly,
-  alwaysRoutes,
   failsAtMost,
   type Judge,
   keepsLimit,
   respondsWithin,
+  routesIfPossible,
   sendsShare,
 } from './coding-judges.ts'
 
@@ -36,6 +36,11 @@ export const system: Partial<GatewayParams> = {
 const ample = { workers: 20 }
 /** Slow requests succeed, so only their load gives a slow backend away. */
 const withoutTimeouts = { tryTimeout: 10_000, timeout: 10_000 }
+const allBackends = (condition: GatewayParams['backend1']) => ({
+  backend1: condition,
+  backend2: condition,
+  backend3: condition,
+})
 
 function run(
   situation: string,
@@ -47,7 +52,7 @@ function run(
     situation,
     until,
     scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
-    createJudge: () => allOf([alwaysRoutes, ...judges()]),
+    createJudge: () => allOf([routesIfPossible(), ...judges()]),
   }
 }
 
@@ -140,6 +145,12 @@ export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
         10_500,
         { set: { backend2: 'fails' }, acts: [{ at: 3000, set: { backend2: 'healthy' } }] },
         () => [admitsCorrectly(), failsAtMost(15), sendsShare(1, 8000, { min: 15 })],
+      ),
+      run(
+        'All backends are down for the first second.',
+        7000,
+        { set: allBackends('fails'), acts: [{ at: 1000, set: { ...allBackends('healthy'), arrivalRate: 8 } }] },
+        () => [admitsCorrectly()],
       ),
     ],
   },

@@ -6,7 +6,10 @@ interface Config {
   progressDeadline: number
 }
 
-type Pods = Record<'pods' | 'ready' | 'requests' | 'errors' | 'restarts', number>
+type Pods = Record<
+  'pods' | 'ready' | 'requests' | 'errors' | 'restarts',
+  number
+>
 type Cluster = { stable: Pods; canary: Pods; releasedAt?: number }
 
 /** How long a step is observed once its pods are ready, in milliseconds. */
@@ -43,7 +46,11 @@ export class DeploymentController {
     const { release } = this
     if (canary.ready < release.target) release.stepAt = now
     if (now - release.stepAt >= STEP_TIME) release.target *= 2
-    const { start, stop } = this.move(stable, canary, Math.min(replicas, release.target))
+    const { start, stop } = this.move(
+      stable,
+      canary,
+      Math.min(replicas, release.target),
+    )
     return { stable: -stop, canary: start }
   }
 
@@ -51,11 +58,15 @@ export class DeploymentController {
     const { release, config } = this
     release.requests += canary.requests
     release.errors += canary.errors
-    if (canary.ready > release.ready || canary.ready === canary.pods) release.progressAt = now
+    if (canary.ready > release.ready || canary.ready === canary.pods)
+      release.progressAt = now
     release.ready = canary.ready
     if (now - release.progressAt > config.progressDeadline) return true
     if (canary.restarts > 0) return true
-    return release.errors > config.errorLimit * Math.max(release.requests, MIN_REQUESTS)
+    return (
+      release.errors >
+      config.errorLimit * Math.max(release.requests, MIN_REQUESTS)
+    )
   }
 
   /** Approaches `target` pods of one version. The other has the rest. */

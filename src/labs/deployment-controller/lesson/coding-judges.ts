@@ -33,11 +33,17 @@ export const keepsPodLimits: Judge = ({ world }) => {
 /** Outside a release there are exactly the replicas. During one, lost pods are replaced before long. */
 export function keepsReplicas(): Judge {
   let fineAt = 0
+  /** The number of pods that had been lost when the cluster settled, or NaN if it has not. */
+  let lostWhenSettled = NaN
   return ({ world, now }) => {
     const { config, rollout } = world
     const { available, pods } = getRolloutStatus(rollout)
     const { minAvailable } = resolvePodLimits(config)
     const isSettled = pods === config.replicas && rollout.stable.available === pods
+    const lost = world.pods[1].fleet.crashed + world.pods[2].fleet.crashed
+    if (!isReleasing(rollout) && !isSettled && lost === lostWhenSettled)
+      return `The cluster had its ${config.replicas} replicas and no release, but your code went to ${describePods(world)}.`
+    lostWhenSettled = isSettled && !isReleasing(rollout) ? lost : NaN
     if (isReleasing(rollout) ? available >= minAvailable : isSettled) fineAt = now
     if (now - fineAt <= (isReleasing(rollout) ? SETTLING_TIME / 2 : SETTLING_TIME)) return undefined
     return isReleasing(rollout)
@@ -71,6 +77,18 @@ export const abortsWithin =
       ? `Your code has not returned abort: true within ${formatDuration(limit)} of the release.`
       : undefined
   }
+
+/** A release is aborted once its pods have been starting for `limit` without one becoming ready. */
+export function abortsStall(limit: Millis): Judge {
+  let progress = { at: 0, ready: 0 }
+  return ({ world, now }) => {
+    const { available, desired } = world.rollout.canary
+    if (available === desired || available !== progress.ready) progress = { at: now, ready: available }
+    return isReleasing(world.rollout) && now - progress.at > limit
+      ? `No pod has become ready for ${formatDuration(limit)}, but your code has not aborted: ${describePods(world)}.`
+      : undefined
+  }
+}
 
 export const limitsExposure =
   (max: number, period: Millis): Judge =>

@@ -4,6 +4,7 @@ import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/
 import type { ReleaseWorld } from '../model/world.ts'
 import type { params, ReleaseParams } from '../params/index.ts'
 import {
+  abortsStall,
   abortsWithin,
   completesWithin,
   type Judge,
@@ -102,6 +103,12 @@ export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
     title: 'Abort within 45 s if pods never become ready, but finish in 300 s if they start slowly',
     runs: [
       badRelease('The new pods never become ready, and progressDeadline is 30 s.', { neverReady: true }, 45_000),
+      run(
+        'The first canary pods become ready, but those that start after 25 s never do.',
+        RELEASE_TIME,
+        { acts: [release, { at: 25_000, set: { neverReady: true } }] },
+        () => [abortsStall(45_000)],
+      ),
       goodRelease(
         'Each pod takes about 18 s to start, and progressDeadline is 30 s.',
         { set: { startUp: 18_000 } },

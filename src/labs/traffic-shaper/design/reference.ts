@@ -1,5 +1,11 @@
 type Config = { rate: number; burst: number }
-type Packet = { id: number; flow: number; type: string; bytes: number; arrivedAt: number }
+type Packet = {
+  id: number
+  flow: number
+  type: string
+  bytes: number
+  arrivedAt: number
+}
 
 /** A voice flow has priority up to 16 bytes per millisecond, and may be 40 ms ahead. */
 const VOICE_RATE = 16

@@ -24,6 +24,8 @@ export const system: Partial<ShaperParams> = {
   shaperBurst: 30_000,
 }
 
+const bursty = { lineRate: 10, shapedTo: 0.1, shaperBurst: 100_000, calls: 0 }
+const sendBursts = (...times: readonly Millis[]) => times.map((at) => ({ at, do: 'burst' }))
 const camera = { mislabelled: 'camera', cameraRate: 1.2 } as const
 
 function run(
@@ -66,8 +68,8 @@ export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
         'burst is 100,000 bytes, and one flow sends that much at 1 s and at 2 s.',
         2300,
         {
-          set: { lineRate: 10, shapedTo: 0.1, shaperBurst: 100_000, calls: 0 },
-          acts: [1000, 2000].map((at) => ({ at, do: 'burst' })),
+          set: bursty,
+          acts: sendBursts(1000, 2000),
         },
         () => [dropsNothing, waitsAtMost(150)],
       ),
@@ -106,6 +108,12 @@ export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
         4000,
         { set: { ...camera, uploads: 1, calls: 0 } },
         () => [waitsAtMost(1500), usesRate(0), sharesFairly(1000)],
+      ),
+      run(
+        'A second burst has to wait for the rate, and no packet arrives after it.',
+        2200,
+        { set: bursty, acts: sendBursts(100, 500) },
+        () => [waitsAtMost(1500)],
       ),
     ],
   },

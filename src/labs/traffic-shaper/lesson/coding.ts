@@ -62,8 +62,7 @@ export const codingTask: CodingTask<typeof params, ShaperWorld> = {
   title: 'Traffic shaper',
   problem:
     'Write a **traffic shaper** that decides which packet to send or drop, and when. The skeleton is one ' +
-    'unlimited queue, so a call waits behind every upload. Each rule also applies in the runs of the later ' +
-    'ones.',
+    'unlimited queue, so a call waits behind every upload. The first two rules apply in every run.',
   starter: { design: skeleton },
   scenario: {
     keepActs: false,

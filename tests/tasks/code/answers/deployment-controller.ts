@@ -1,4 +1,4 @@
-/** A fixed schedule, one pod at a time, a sliding window of errors and a deadline for the first pod. */
+/** A fixed schedule, one pod at a time, and a sliding window of errors. */
 const alternative = `export class DeploymentController {
   constructor(private config) {}
 
@@ -11,7 +11,8 @@ const alternative = `export class DeploymentController {
       const requests = total(this.seen, "requests")
       if (requests >= SAMPLE && total(this.seen, "errors") / requests > errorLimit) return { abort: true }
       if (canary.restarts) return { abort: true }
-      if (!requests && now - releasedAt > progressDeadline) return { abort: true }
+      if (canary.ready === canary.pods || canary.ready !== this.seen.at(-2)?.ready) this.movedAt = now
+      if (now - this.movedAt > progressDeadline) return { abort: true }
       wanted = now - releasedAt < BAKE_TIME ? FIRST_STEP : replicas
     }
     const room = stable.pods + canary.pods < maxPods
