@@ -15,7 +15,7 @@ import { ADMITTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { exp, log } from '../../../sim/exact.ts'
-import { askToAdmit, askToRoute, reportResult } from '../design/code.ts'
+import { askToRoute, reportResult } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { auditAttempt, auditEnvoyRetryBudget, auditFinagleRetryBudget, auditRateLimits } from './audit.ts'
 import { syncAfterAttempt, syncBackendStates } from './backend-states.ts'
@@ -92,13 +92,13 @@ export const requestKit: RequestKit<GatewayWorld, GatewayContext> = new RequestK
   },
 })
 
-function recordEdge(request: GatewayRequest, edge: number, ctx: GatewayContext, detail = 0): void {
+export function recordEdge(request: GatewayRequest, edge: number, ctx: GatewayContext, detail = 0): void {
   request.edges |= 1 << edge
   request.path?.push({ step: request.steps.length, part: edge })
   ctx.recordPart(edge, request.number, detail)
 }
 
-function addTraceStep(
+export function addTraceStep(
   request: GatewayRequest,
   gate: GatewayStage,
   result: TraceStep['result'],
@@ -177,32 +177,6 @@ export function handleTokenVerified(world: GatewayWorld, row: number, ctx: Gatew
   }
 }
 
-/** The stages that a learner's class decides, with the edges of passing and of rejection, and the rejection's status. */
-const codeStages = [
-  ['token', gates.valid, gates.invalid, 401],
-  ['scope', gates.afterAsked, gates.noScope, 403],
-  ['user', undefined, gates.afterRefused, 429],
-  ['global', gates.afterPassed, gates.afterRefused, 429],
-] as const
-
-/** Takes the place of `handleTokenVerified` while a learner's class runs. */
-export function admitByCode(world: GatewayWorld, row: number, ctx: GatewayContext): void {
-  const request = world.open[row]!
-  const rejecting = askToAdmit(world, request, ctx)
-  for (const [stage, passed, rejected, status] of codeStages) {
-    addTraceStep(request, stage, stage === rejecting ? 'codeRejected' : 'codePassed', ctx.now)
-    if (stage === rejecting) {
-      recordEdge(request, rejected, ctx)
-      respond(world, row, status, stage, ctx)
-      return
-    }
-    if (passed !== undefined) recordEdge(request, passed, ctx)
-  }
-  auditRateLimits(world.audit, world.limitChains.after, request, ctx.now)
-  request.deadline = ctx.now + ctx.params.timeout
-  sendAttempt(world, row, ctx)
-}
-
 /** Applies the rate limits of one phase. Sends the rejection and returns false if a limit is exceeded. */
 function applyLimits(world: GatewayWorld, row: number, phase: LimitPhase, ctx: GatewayContext): boolean {
   const { now, params } = ctx
@@ -243,7 +217,7 @@ function listCandidates(world: GatewayWorld, request: GatewayRequest, ctx: Gatew
   )
 }
 
-function sendAttempt(world: GatewayWorld, row: number, ctx: GatewayContext): void {
+export function sendAttempt(world: GatewayWorld, row: number, ctx: GatewayContext): void {
   const { now, params, random } = ctx
   const { counts, health } = world
   const { calls } = world.requests
@@ -374,7 +348,13 @@ function kindOf(status: number, gate: GatewayStage): keyof GatewayWorld['recent'
 }
 
 /** Sends the final response and updates the statistics. */
-function respond(world: GatewayWorld, row: number, status: number, gate: GatewayStage, ctx: GatewayContext): void {
+export function respond(
+  world: GatewayWorld,
+  row: number,
+  status: number,
+  gate: GatewayStage,
+  ctx: GatewayContext,
+): void {
   const { now } = ctx
   const { counts } = world
   const request = world.open[row]!

@@ -47,7 +47,8 @@ export function keepsReplicas(): Judge {
     if (isReleasing(rollout) ? available >= minAvailable : isSettled) fineAt = now
     if (now - fineAt <= (isReleasing(rollout) ? SETTLING_TIME / 2 : SETTLING_TIME)) return undefined
     return isReleasing(rollout)
-      ? `For ${formatDuration(SETTLING_TIME / 2)}, fewer than minReady (${minAvailable}) pods have been ready: ${describePods(world)}.`
+      ? `For ${formatDuration(SETTLING_TIME / 2)}, fewer than minReady (${minAvailable}) pods have been ready: ` +
+          `${describePods(world)}.`
       : `After ${formatDuration(SETTLING_TIME)} without a release in progress, the cluster has ${describePods(world)}. ` +
           `It must have exactly ${config.replicas} ready stable pods.`
   }
@@ -95,7 +96,7 @@ export const limitsExposure =
   ({ world, now }) => {
     const [share, age] = [getTrafficShare(world, 2), now - world.release.at]
     return age < period && share > max
-      ? `After ${formatDuration(age)}, the canary has ${formatQuantity(share, 'share')} of the traffic: ${describePods(world)}. ` +
-          `The limit is ${formatQuantity(max, 'share')} for the first ${formatDuration(period)}.`
+      ? `After ${formatDuration(age)}, the canary has ${formatQuantity(share, 'share')} of the traffic: ` +
+          `${describePods(world)}. The limit is ${formatQuantity(max, 'share')} for the first ${formatDuration(period)}.`
       : undefined
   }

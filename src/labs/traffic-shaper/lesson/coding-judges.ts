@@ -53,8 +53,8 @@ export function usesRate(from: Millis): Judge {
     if (!isEnd) return undefined
     const used = (total(world.linkBytes) - before) / (drainSpeed(values) * (now - from))
     return used < 0.9
-      ? `Your code used ${formatQuantity(used, 'share')} of the rate, and dropped ${formatCount(totalDropped(world), 'packets')}. ` +
-          'It must use at least 90%.'
+      ? `Your code used ${formatQuantity(used, 'share')} of the rate, and dropped ` +
+          `${formatCount(totalDropped(world), 'packets')}. It must use at least 90%.`
       : undefined
   }
 }
