@@ -64,7 +64,10 @@ export function Backends(props: BackendsProps) {
   )
 }
 
-/** A backend with its queue, behind a switch that its health check opens. Failed attempts travel back to the balancer. */
+/**
+ * A backend with its queue, behind a switch that its health check opens. Its road is as wide as its share of the traffic,
+ * and failed attempts travel back on it.
+ */
 function Backend(props: BackendsProps & { readonly row: number; readonly size: number }) {
   const { layout, place, row, size, traffic, values } = props
   const { attempts, busy, connections, failures, index, percent, queued, state, status, tone } = traffic.backends[row]!
@@ -78,7 +81,12 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
   const note = tone === 'fine' ? connections !== undefined && `${connections} connections` : status
   return (
     <>
-      <Route look="wire" points={wire} markers={place([LEG, LEG], attempts)} />
+      {state === 'used' && percent > 0 && <Route points={wire} width={Math.min(22, 0.32 * percent)} markers={[]} />}
+      <Route
+        look={state === 'used' && percent > 5 ? 'bare' : 'wire'}
+        points={wire}
+        markers={place([LEG, LEG], attempts)}
+      />
       <Route look="bare" points={wire.toReversed()} markers={place([2 * LEG, LEG], { ...failures, tone: 'failed' })} />
       {values.guard !== 'none' && (
         <i className="gateway-switch" style={{ left: elbow, top: y }} data-state={state} data-tone={guard.tone} />

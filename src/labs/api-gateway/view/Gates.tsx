@@ -26,11 +26,11 @@ interface GatesProps {
 /** The filters and the balancer on one road. A rejected request falls off it at its filter. */
 export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gates, retries, users } }: GatesProps) {
   const { back, gatePitch, isLow, left, right, road } = layout
-  const isCrowded = gatePitch < 60
+  const isCrowded = gatePitch < 56
   const top = road - (isCrowded ? 72 : 66)
   const size = Math.min(34, gatePitch - 8)
   const end = layout.gate(gates.length - 1)
-  const ground = back + (isLow ? 14 : 52)
+  const ground = back + (isLow ? Math.min(52, road - 60) : 52)
   return (
     <>
       <Place box={[left - 4, top, right - left + 8, back + 12 - top]}>
@@ -82,11 +82,7 @@ export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gat
             <Place box={[x - 40, road - (isCrowded && index % 2 ? 48 : 36), 80]}>
               <span className="scene-name">{stageNames[gate]}</span>
             </Place>
-            <Place
-              box={[x - gatePitch / 2, ground + 3, gatePitch]}
-              className="gateway-rate"
-              tone={isMajor ? tone : undefined}
-            >
+            <Place box={[x - 22, ground + 3, 44]} className="gateway-rate" tone={isMajor ? tone : undefined}>
               {refused > 0 ? (
                 <>
                   {isMajor && !isLow && <Ban size={20} />}

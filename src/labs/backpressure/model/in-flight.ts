@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 
-const RING_SIZE = 8
+/** A full queue changes its signal with every item, which must not displace the first signal that is still in transit. */
+const RING_SIZE = 256
 
 /** Ring buffer of recently sent signals, used for animation. */
 export interface SignalLog {

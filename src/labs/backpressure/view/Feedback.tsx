@@ -36,6 +36,11 @@ export function Feedback({
   const isGreen = system === 'inbound' ? !windowClosed : signal === 'green'
   const Brake = reaction === 'pause' ? Pause : Snail
   const chip = (isGo: boolean) => <Chip tone={isGo ? 'fine' : 'caution'}>{isGo ? <Play /> : <Brake />}</Chip>
+  // Yellow and red tell the producers the same, so only the first of a series is drawn.
+  const changes = signalsInTransit.filter(({ signal: sent }, nth) => {
+    const older = signalsInTransit[nth + 1]
+    return !older || (older.signal === GREEN) !== (sent === GREEN)
+  })
   const markers = usesCredit
     ? place([0, 2 * LEG], {
         ...flows.credit,
@@ -45,7 +50,7 @@ export function Feedback({
           </Chip>
         ),
       })
-    : signalsInTransit.map(({ left, number, progress, signal: sent }) => ({
+    : changes.map(({ left, number, progress, signal: sent }) => ({
         key: number,
         at: progress,
         duration: Math.max(1, Math.round(left / (1 - progress) / speed)),
@@ -55,14 +60,20 @@ export function Feedback({
     <>
       <Route
         look="return"
-        points={turnBack(usesCredit ? [consumer, road] : [queue[1] - 6, road - half], [producers + 10, y])}
+        points={turnBack(usesCredit ? [consumer, Math.max(y, road - 68)] : [queue[1] - 6, road - half], [
+          producers + 10,
+          y,
+        ])}
         markers={markers}
         tone={usesCredit || isGreen ? undefined : 'caution'}
       />
-      <Place box={[queue[0], y - 10, queue[1] - queue[0] - 20, 20]} className="queue-signal" object="signal">
-        <span>
-          {!usesCredit && signalsInTransit.length === 0 && chip(isGreen)} {describeFeedback(view)}
-        </span>
+      <Place
+        box={[queue[0], y - 10, queue[1] - queue[0] - 20, Math.min(36, road - half - y - 6)]}
+        className="queue-signal"
+        object="signal"
+      >
+        {!usesCredit && signalsInTransit.length === 0 && chip(isGreen)}
+        <span>{describeFeedback(view)}</span>
       </Place>
     </>
   )

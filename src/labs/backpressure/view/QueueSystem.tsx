@@ -77,12 +77,7 @@ export function QueueSystem({ compact, compared, data, params, speed }: LabViewP
             <Place box={[left, road - half - 18, right - left, 2 * half + 18]} className="queue-box">
               <ItemQueue view={view} fullLength={Number(params['capacity'])} />
             </Place>
-            <Place
-              box={[left - 12, heap, right - left, floor - heap]}
-              className="queue-lost"
-              object="lost"
-              tone="failed"
-            >
+            <Place box={[left, heap, right - left, floor - heap]} className="queue-lost" object="lost" tone="failed">
               <Pile groups={[['failed', lost]]} capacity={growCapacity(MIN_PILE, lost, other.lost)} />
               {lost > 0 && <b>{formatNumber(lost)} lost</b>}
             </Place>
@@ -167,7 +162,7 @@ function ConsumerNode({ layout: { consumer: x, floor, isNarrow, road, width }, s
         {consumerState === 'slow' ? <Snail size={28} /> : undefined}
       </Node>
       <Place
-        box={isNarrow ? [x - 38, road + 38, 76, floor - road - 38] : [x + 50, road - 60, width - x - 50, 108]}
+        box={isNarrow ? [x - 38, road + 38, 76, floor - road - 38] : [x + 50, road - 60, width - x - 42, 108]}
         object="served"
       >
         <Pile groups={[['fine', served]]} capacity={scale} />

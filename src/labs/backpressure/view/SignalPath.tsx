@@ -3,6 +3,8 @@ import { useFrequentFrames } from '../../../view/motion.ts'
 import type { QueueViewData } from './data.ts'
 import { SignalIndicator } from './SignalIndicator.tsx'
 
+const MAX_DRAWN = 8
+
 const signals = ['green', 'yellow', 'red'] as const
 
 /** Describes the delivery status of the latest signal. */
@@ -29,7 +31,7 @@ export function SignalPath({ view }: { readonly view: QueueViewData }) {
         <SignalIndicator signal={sentSignal} /> <b>{name}</b>, {state(view)}
       </p>
       <div className="pressure-way" aria-hidden>
-        {signalsInTransit.map(({ number: key, signal: sent, progress }) => (
+        {signalsInTransit.slice(-MAX_DRAWN).map(({ number: key, signal: sent, progress }) => (
           <span key={key} style={{ insetInlineEnd: `${progress * 100}%` }}>
             <SignalIndicator signal={signals[sent]} />
           </span>

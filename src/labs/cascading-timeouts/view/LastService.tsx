@@ -112,7 +112,7 @@ export function LastService(props: Props) {
       <Route
         look="bare"
         points={[
-          [left + 12, road],
+          [left + 12, bottom - 4],
           [left + 12, bottom + 14],
         ]}
         markers={place([0, 600], { ...chain.discarded, tone: 'failed' })}

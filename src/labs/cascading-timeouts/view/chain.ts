@@ -15,7 +15,7 @@ import type { ChainParams } from '../params/index.ts'
 import { probes } from '../probes.ts'
 
 /** A caller with more outgoing calls shows an even sample of their timers. */
-const MAX_TIMERS = 12
+const MAX_TIMERS = 9
 
 /** The calls at one service. */
 export interface ServiceLoad {

@@ -18,7 +18,7 @@ export function CacheNode({ at, size, system: { freshness, name, state, time, va
       at={at}
       size={size}
       name={name}
-      note={time}
+      note={size < 60 ? state : time}
       tone={entryTones[state as keyof typeof entryTones]}
       state={state === 'absent' ? 'pending' : undefined}
       ring={{ fraction: freshness, tone: 'fine' }}

@@ -127,7 +127,6 @@ function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offere
         note={pitch >= 30 && note}
         object={object}
         press={action && { ...action, object }}
-        badge={<PacketShape type={type} />}
       >
         <Icon size={size / 2} />
       </Node>

@@ -32,7 +32,7 @@ export function PacketQueue({ box, capacity, delaysVoice, lane: { blocks, label,
   const [, , width, height] = box
   const rows = Math.max(1, Math.floor((height - 3) / PITCH))
   const places = rows * Math.max(1, Math.floor((width - 4) / PITCH))
-  const cells = listPacketCells(blocks, Math.max(1, Math.max(capacity, blocks.length) / places), now)
+  const cells = listPacketCells(blocks, capacity, places, now)
   const corner = (cell: number): string =>
     `M${width - 1 - (Math.floor(cell / rows) + 1) * PITCH} ${height / 2 + 1 + ((cell % rows) - rows / 2) * PITCH}`
   return (

@@ -68,7 +68,7 @@ export function Router({ capacity, layout, viewData: { now, router, tokens } }: 
       )}
       {shapedTo !== undefined && (
         <Place box={[shaper - bucket / 2, road - 11 - bucket, bucket]} className="shaper-bucket" object="shaper">
-          {!layout.isLow && !isNarrow && (
+          {road - top > 94 && !isNarrow && (
             <span>
               <span className="scene-name">Shaper</span> <small>{formatQuantity(shapedTo, 'Mbit/s')}</small>
             </span>

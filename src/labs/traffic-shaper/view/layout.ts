@@ -5,7 +5,7 @@ export function arrangePath({ height, isNarrow, width }: SceneSize, hasModem: bo
   const sender = isNarrow ? 16 : 88
   const receiver = width - (isNarrow ? 90 : 98)
   const x = (share: number): number => Math.round(sender + share * (receiver - sender))
-  const isLow = height < 200
+  const isLow = height < 245
   const top = isLow ? 2 : 10
   const bottom = height - (isLow ? 18 : 54)
   const road = (top + 20 + bottom) / 2

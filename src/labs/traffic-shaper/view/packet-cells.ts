@@ -6,16 +6,18 @@ import type { PacketBlock } from './data.ts'
 const TOLERABLE_DELAY: Millis = 150
 
 /**
- * Returns the traffic type of each filled cell of a queue, head first, where a cell stands for `perCell` packets.
+ * Returns the traffic type of each filled cell of a queue, head first, where `places` cells hold `capacity` packets.
  * A voice packet is `late` if its wait so far and the packets ahead of it add up to more than a call tolerates.
  */
 export function listPacketCells(
   packets: readonly PacketBlock[],
-  perCell: number,
+  capacity: number,
+  places: number,
   now: Millis,
 ): readonly (number | 'late')[] {
-  return Array.from({ length: Math.ceil(packets.length / perCell) }, (_, cell) => {
-    const { arrived, from, type } = packets[Math.floor(cell * perCell)]!
+  const length = Math.ceil((packets.length * places) / Math.max(places, capacity, packets.length))
+  return Array.from({ length }, (_, cell) => {
+    const { arrived, from, type } = packets[Math.floor((cell * packets.length) / length)]!
     return type === CALLS && now - arrived + from > TOLERABLE_DELAY ? 'late' : type
   })
 }
