@@ -14,7 +14,14 @@ const EXERCISES: readonly string[] = [
 ]
 
 /** The labs that end with a project. Like the exercises, they have `lesson/coding.ts`. */
-const PROJECTS: readonly string[] = ['api-gateway', 'deployment-controller', 'traffic-shaper']
+const PROJECTS: readonly string[] = [
+  'thundering-herd',
+  'cascading-timeouts',
+  'split-brain',
+  'api-gateway',
+  'deployment-controller',
+  'traffic-shaper',
+]
 
 /** Loads a lab's numbered tasks. */
 export const loadTasks = async (id: string): Promise<readonly CourseTask[]> =>

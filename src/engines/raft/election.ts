@@ -150,7 +150,9 @@ export function handleRequestVote(
     (node.votedFor === NO_NODE && node.leader === NO_NODE) ||
     (request.preVote && request.term > term)
   const granted =
-    canVote && (request.lastLogTerm > ownTerm || (request.lastLogTerm === ownTerm && request.lastLogIndex >= log.last))
+    effects.decideVote?.(node, request) ??
+    (canVote &&
+      (request.lastLogTerm > ownTerm || (request.lastLogTerm === ownTerm && request.lastLogIndex >= log.last)))
   // A granted vote carries the requested term. With the voter's lower term, a pre-vote would be discarded as stale.
   effects.send(request.from, {
     kind: 'RequestVoteResponse',

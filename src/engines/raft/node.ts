@@ -76,6 +76,10 @@ export interface RaftEffects {
   onSnapshot(node: RaftNode, from: number): void
   /** Returns a random number in [0, 1) for the next election timeout. */
   random(): number
+  /** May replace Raft's rule for granting a vote. Undefined leaves the decision to that rule. */
+  decideVote?(node: RaftNode, request: Extract<RaftMessage, { readonly kind: 'RequestVote' }>): boolean | undefined
+  /** May replace Raft's commit rule, by returning the leader's commit index. */
+  decideCommit?(leader: RaftNode): number | undefined
 }
 
 /** The node ID used when there is no known leader or no vote. */

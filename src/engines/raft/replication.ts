@@ -66,8 +66,9 @@ export function commitTo(node: RaftNode, index: number, effects: RaftEffects): v
  * an earlier term can be overwritten even when a majority has it (Raft § 5.4.2).
  */
 export function maybeCommit(node: RaftNode, { writeQuorum }: RaftConfig, effects: RaftEffects): boolean {
-  const index = quorumValue(node.matchIndex, writeQuorum)
-  if (index <= node.commitIndex || termAt(node.log, index) !== node.term) return false
+  const decided = effects.decideCommit?.(node)
+  const index = decided ?? quorumValue(node.matchIndex, writeQuorum)
+  if (index <= node.commitIndex || (decided === undefined && termAt(node.log, index) !== node.term)) return false
   commitTo(node, index, effects)
   return true
 }

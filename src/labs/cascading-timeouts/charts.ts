@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { runsCode } from '../../contract/design/code-slot.ts'
 import { latencyChart, outcomesChart } from '../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
 import { computeWorstCaseDurations } from '../../kits/requests/worst-case.ts'
@@ -62,7 +63,11 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('line', 'Queue depth at C', 'calls', 'No calls have queued at C yet.', [series('line', 'waiting')], {
     stepped: true,
     floor: 5,
-    marks: [referenceLine('max useful depth', (values) => maxUsefulQueueDepth(withSlowdown(values)))],
+    marks: [
+      referenceLine('max useful depth', (values) =>
+        runsCode(values) ? undefined : maxUsefulQueueDepth(withSlowdown(values)),
+      ),
+    ],
   }),
   outcomesChart([referenceLine('capacity of C', serviceCapacity)]),
   lines(
@@ -92,12 +97,14 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('perUser', 'Calls at C per user', 'calls', 'No calls yet.', [series('perUser', 'last 32 users')], {
     marks: [
       referenceLine('worst case', (values) =>
-        computeWorstCaseDurations(values).reduce((all, { attempts }) => all * attempts, 1),
+        runsCode(values)
+          ? undefined
+          : computeWorstCaseDurations(values).reduce((all, { attempts }) => all * attempts, 1),
       ),
     ],
   }),
   latencyChart([
-    referenceLine('timeout of A', (values) => resolveCallSettings(values).callTimeout),
+    referenceLine('timeout of A', (values) => (runsCode(values) ? undefined : resolveCallSettings(values).callTimeout)),
     referenceLine('user timeout', ({ patience }) => patience),
   ]),
   ...callerCharts,

@@ -1,6 +1,9 @@
 import { defineLab } from '../../contract/lab.ts'
+import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { charts, metrics } from './charts.ts'
+import { project } from './design/code.ts'
+import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { callPolicyExporters } from './exporters/index.ts'
@@ -18,8 +21,7 @@ import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 
-/** Timeouts, retries and queues in a chain of services. */
-export const cascadingTimeouts = defineLab({
+const lab = defineLab({
   id: 'cascading-timeouts',
   number: 9,
   title: 'Cascading timeouts',
@@ -66,3 +68,6 @@ export const cascadingTimeouts = defineLab({
   ],
   describeEvent,
 })
+
+/** Timeouts, retries and queues in a chain of services. */
+export const cascadingTimeouts = withProject(lab, project, projectOptions)

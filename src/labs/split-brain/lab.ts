@@ -1,6 +1,9 @@
 import { defineLab } from '../../contract/lab.ts'
+import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { charts, metrics } from './charts.ts'
+import { project } from './design/code.ts'
+import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters.ts'
@@ -18,8 +21,7 @@ import { presets, sweepMaps, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 
-/** The split brain lab: Raft under network partitions, with configurable and possibly unsafe quorums. */
-export const splitBrain = defineLab({
+const lab = defineLab({
   id: 'split-brain',
   number: 10,
   title: 'Split brain',
@@ -72,3 +74,6 @@ export const splitBrain = defineLab({
   ],
   describeEvent,
 })
+
+/** The split brain lab: Raft under network partitions, with configurable and possibly unsafe quorums. */
+export const splitBrain = withProject(lab, project, projectOptions)

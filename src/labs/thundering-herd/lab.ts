@@ -1,6 +1,9 @@
 import { defineLab } from '../../contract/lab.ts'
+import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { charts, metrics } from './charts.ts'
+import { project } from './design/code.ts'
+import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters.ts'
@@ -18,8 +21,7 @@ import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 
-/** Cache stampedes and the techniques that prevent them. */
-export const thunderingHerd = defineLab({
+const lab = defineLab({
   id: 'thundering-herd',
   number: 8,
   title: 'Thundering herd',
@@ -66,3 +68,6 @@ export const thunderingHerd = defineLab({
   ],
   describeEvent,
 })
+
+/** Cache stampedes and the techniques that prevent them. */
+export const thunderingHerd = withProject(lab, project, projectOptions)

@@ -18,6 +18,9 @@ export const codingLabs = [
   'api-gateway',
   'deployment-controller',
   'traffic-shaper',
+  'thundering-herd',
+  'cascading-timeouts',
+  'split-brain',
 ]
 
 /** A coding task with two correct answers: the solution and the tests' `alternative`, without code that it never calls. */

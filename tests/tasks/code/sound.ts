@@ -63,6 +63,28 @@ export const soundCode: Readonly<Record<string, SoundMutants>> = {
       /⇒ flow\.priorityAt = Math\.min/,
     ],
   },
+  'thundering-herd': {
+    [INSTANT]: [/⇒ .*(staleFor|now) <= /, /⇒ if \(staleFor < 1\)/],
+  },
+  'cascading-timeouts': {
+    [INSTANT]: [
+      /⇒ return (call\.)?timeLeft >=? (this\.config\.normalTime|200 \? 200 : undefined)$/,
+      /⇒ .*backoff <= this/,
+    ],
+    'The backoff still ends before the deadline, and the next service rejects a retry that cannot finish.': [
+      /⇒ .*backoff < this\.config\.hops/,
+    ],
+    'The limit on retries changes, but still covers a brief error and still ends them in an outage.': [
+      /⇒ if \(this\.(tokens (<= 1|< 1?0)|failures >= 15)\)/,
+      /failures = 0 ⇒ .*failures = 1$/,
+    ],
+  },
+  'split-brain': {
+    'The two terms differ at this point.': [/⇒ .*lastLogTerm >= voter/],
+    'Half of an even cluster still shares a node with every majority of voters.': [
+      /⇒ .*(replicas >= this|missing <= entry)/,
+    ],
+  },
   gossip: { [INSTANT]: [/⇒ .* >= this\.config\.suspicionTimeout/] },
   'health-checks': { [UNCALLED]: [/^runs: /, /this\.running = undefined ⇒$/] },
 }

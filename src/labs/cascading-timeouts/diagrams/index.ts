@@ -1,4 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
+import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import type { ChainWorld } from '../model/world.ts'
@@ -8,7 +9,7 @@ import { countAbandonedInQueue, countCallsByState } from './call-machine.ts'
 /** Hides the edges of disabled features. */
 function retryOmits(values: ChainParams): readonly string[] {
   const { breaker, budget, throttle } = resolveCallSettings(values)
-  return [...(budget === 'none' ? ['spent'] : []), ...(breaker || throttle ? [] : ['held'])]
+  return [...(budget === 'none' ? ['spent'] : []), ...(breaker || throttle || runsCode(values) ? [] : ['held'])]
 }
 
 /** Counts the calls in each state. The picture's queue also holds abandoned calls, so the note says how many. */

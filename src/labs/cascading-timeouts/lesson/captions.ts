@@ -54,11 +54,33 @@ export function caption(state: ChainRunState): Caption {
 }
 
 /** Explains what happens to slow calls that outlast the timeout, or returns an empty string. */
-function describeSlowCalls({ params }: ChainRunState): string {
+function describeSlowCalls({ params, world }: ChainRunState): string {
+  if (world.code) return ''
   const { begins, callTimeout, cancels } = resolveCallSettings(params)
   if (params.slowShare === 0 || SLOW_CALL_FACTOR * params.serviceTime <= callTimeout) return ''
   if (!cancels) return ' Without cancellation, a slow call keeps its worker after the timeout.'
   return ` Slow calls time out${begins === 'canFinish' ? ', and the deadline check cannot foresee them' : ''}.`
+}
+
+/** Explains why calls are rejected before they start. `finished` counts C's recent calls. */
+function describeRejections(world: ChainWorld, finished: number): Caption {
+  const busy = world.requests.services.busy.at(-1)!
+  if (world.code)
+    return {
+      tone: 'caution',
+      text: `Your code **rejects calls** before they start. C is processing ${calls(busy)}.`,
+    }
+  return finished + busy === 0
+    ? {
+        tone: 'failed',
+        text:
+          'C is idle, because the **deadline check** expects no call to finish in time. ' +
+          'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
+      }
+    : {
+        tone: 'caution',
+        text: 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
+      }
 }
 
 /** Describes service C's recent throughput and wasted work. */
@@ -92,18 +114,7 @@ function describeService(state: ChainRunState): Caption {
         describeSlowCalls(state),
     }
   }
-  if (isRecentFailure(now - world.stats.deadlineRejectedAt))
-    return recent.length + busy.at(-1)! === 0
-      ? {
-          tone: 'failed',
-          text:
-            'C is idle, because the **deadline check** expects no call to finish in time. ' +
-            'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
-        }
-      : {
-          tone: 'caution',
-          text: 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
-        }
+  if (isRecentFailure(now - world.stats.deadlineRejectedAt)) return describeRejections(world, recent.length)
   if (recent.length === 0)
     return {
       tone: isRecentFailure(now - world.stats.failedAt) ? 'failed' : 'idle',

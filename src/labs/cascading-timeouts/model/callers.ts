@@ -112,8 +112,19 @@ type CallersContext = SimContext<Users, RequestEvent, 'arrivals' | 'backoff' | '
 
 type RetryEdge = keyof typeof retryFlow.edges
 
+/** Decisions that take the place of the timeout and retry settings. `caller` is the row of the call being handled. */
+export interface CallDecisions<World, M> {
+  /** Returns the timeout of the next attempt. If it is not positive, the service gives up. */
+  timeout(world: World, caller: number, ctx: M): Millis
+  /** Returns the backoff before another attempt, or undefined to give up. */
+  onFailure(world: World, caller: number, outcome: Outcome, ctx: M): Millis | undefined
+  onSuccess(world: World, caller: number, latency: Millis, ctx: M): void
+}
+
 /** Callbacks through which a lab observes calls and retries. */
 interface CallerHooks<World, M> {
+  /** Returns the learner's decisions while their code runs. */
+  readonly decisions: (world: World) => CallDecisions<World, M> | undefined
   /** Called just before a call is sent. */
   readonly onSend: (world: World, row: number, service: number, deadline: Millis, ctx: M) => void
   /** Called when `caller` takes an edge of `retryFlow`. */
@@ -135,8 +146,34 @@ export class Callers<World extends CallersWorld, M extends CallersContext> {
 
   /** Starts an attempt for a user or an upstream call. Call this from `RequestHooks.onRequest`. */
   startAttempt(world: World, caller: number, attempt: number, ctx: M): void {
-    if (caller !== USER) this.#callDownstream(world, caller, attempt, ctx)
-    else this.#send(world, this.#call(world, USER, attempt, ctx), 0, ctx.now + ctx.params.patience, ctx)
+    const decisions = this.#hooks.decisions(world)
+    if (caller === USER) this.#send(world, this.#call(world, USER, attempt, ctx), 0, ctx.now + ctx.params.patience, ctx)
+    else if (decisions) this.#callAsDecided(world, caller, attempt, decisions, ctx)
+    else this.#callDownstream(world, caller, attempt, ctx)
+  }
+
+  #callAsDecided(world: World, caller: number, attempt: number, decisions: CallDecisions<World, M>, ctx: M): void {
+    const { calls } = world.requests
+    const service = calls.service[caller]!
+    calls.tries[caller] = attempt
+    if (attempt > 1) this.#hooks.onRetryStep(world, caller, 'waited', ctx)
+    const timeout = decisions.timeout(world, caller, ctx)
+    if (timeout <= 0) {
+      this.#hooks.onRetryStep(world, caller, 'held', ctx)
+      this.#kit.respond(world, caller, REFUSED, ctx)
+      return
+    }
+    if (attempt > 1) this.#hooks.onRetryStep(world, caller, 'sent', ctx)
+    world.clients[service]!.active += 1
+    this.#send(world, this.#call(world, caller, attempt, ctx), service + 1, ctx.now + timeout, ctx)
+  }
+
+  #retryAsDecided(world: World, caller: number, outcome: Outcome, decisions: CallDecisions<World, M>, ctx: M): void {
+    const pause = decisions.onFailure(world, caller, outcome, ctx)
+    const path: readonly RetryEdge[] = pause === undefined ? ['counts', 'noMore'] : ['counts', 'more', 'inTime', 'paid']
+    for (const edge of path) this.#hooks.onRetryStep(world, caller, edge, ctx)
+    if (pause === undefined) this.#kit.respond(world, caller, outcome === REFUSED ? REFUSED : SERVER_ERROR, ctx)
+    else this.#kit.scheduleRetry(world, caller, world.requests.calls.tries[caller]! + 1, pause, ctx)
   }
 
   #call(world: World, caller: number, attempt: number, ctx: M): number {
@@ -236,12 +273,15 @@ export class Callers<World extends CallersWorld, M extends CallersContext> {
       recordCallResult(breaker, breakerRules, calls.admitted[row]!, succeeded ? 'success' : 'failure', took, ctx.now)
     }
     if (rules.throttle && succeeded) recordAccepted(throttle, throttleRules, ctx.now)
+    const decisions = this.#hooks.decisions(world)
     if (succeeded) {
+      decisions?.onSuccess(world, caller, ctx.now - calls.sentAt[row]!, ctx)
       if (rules.cancels)
         for (let other = calls.newest[caller]!; other >= 0; other = calls.older[other]!)
           this.#kit.cancel(world, other, ctx)
       this.#kit.respond(world, caller, OK, ctx)
-    } else this.#handleFailure(world, caller, outcome, ctx)
+    } else if (decisions) this.#retryAsDecided(world, caller, outcome, decisions, ctx)
+    else this.#handleFailure(world, caller, outcome, ctx)
   }
 
   /** Retries a failed attempt if allowed, and otherwise returns the failure upstream. */

@@ -12,6 +12,7 @@ import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { startTracking } from '../../../kits/tracking.ts'
 import type { Model } from '../../../sim/model.ts'
+import { codeDecisions, decideStart } from '../design/code.ts'
 import { exitTransition } from '../diagrams/call-machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainParams, selectedServiceIndex } from '../params/index.ts'
@@ -97,6 +98,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
 })
 
 const chain = new Callers<ChainWorld, ChainContext>(kit, {
+  decisions: ({ code }) => code && codeDecisions,
   onSend(world, row, service, deadline, ctx) {
     const { calls, services } = world.requests
     calls.worker[row] = -1
@@ -133,7 +135,10 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
   const service = calls.service[row]!
   const waited = now - calls.sentAt[row]!
   const estimate = rules.begins === 'canFinish' ? readRollingPercentile(world.times[service]!, params.estimate) : 0
-  if (!passesDeadlineCheck(rules.begins, calls.deadline[row]!, estimate, now)) {
+  const starts = world.code
+    ? decideStart(world, row, ctx)
+    : passesDeadlineCheck(rules.begins, calls.deadline[row]!, estimate, now)
+  if (!starts) {
     world.stats.deadlineRejectedAt = now
     return NOT_STARTED
   }

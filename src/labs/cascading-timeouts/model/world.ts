@@ -1,5 +1,6 @@
 import { createCircularLog } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
+import type { HasCode } from '../../../design/code/project.ts'
 import { createActivityLog } from '../../../kits/activity-log.ts'
 import type { Outcome } from '../../../kits/faults.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
@@ -122,4 +123,4 @@ export function createWorld(params: ChainParams, now: Millis) {
   }
 }
 
-export type ChainWorld = ReturnType<typeof createWorld>
+export type ChainWorld = ReturnType<typeof createWorld> & HasCode

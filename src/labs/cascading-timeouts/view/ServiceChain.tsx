@@ -1,5 +1,6 @@
 import { AlarmClock } from 'lucide-react'
 import { formatCount, formatNumber } from '../../../base/units.ts'
+import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { Clients } from '../../../view/scene/Clients.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
@@ -39,7 +40,7 @@ export function ServiceChain({ chain, compact, params, speed }: LabViewProps & {
   const last = hops.at(-1)!
   const place = useTraffic(now, speed, 2 * arrivalRate * Math.max(1, last.perRequest), Math.max(1, arrivalRate / 2))
   // Otherwise C's caller has a timeout of its own, or the calls fail before it matters.
-  const showsBudget = rules === 'own' && timeouts === 'equal' && !chain.isFailing
+  const showsBudget = rules === 'own' && timeouts === 'equal' && !chain.isFailing && !runsCode(params)
   const summary =
     `C is processing ${formatCount(countBusy(last), 'calls')}, ${formatNumber(last.wasted)} of them too late. ` +
     `Its queue holds ${formatCount(countQueued(last), 'calls')}, ${formatNumber(last.abandoned)} of them abandoned.`

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react'
 import { formatCount, formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
+import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { StatusGridPicker } from '../../../view/StatusGrid.tsx'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
@@ -58,7 +59,7 @@ function RequestTrace(props: Props) {
         <p>
           {busy} busy, {wasted} wasted
         </p>
-        <WorstCases worst={traced.worst} />
+        {!runsCode(params) && <WorstCases worst={traced.worst} />}
       </div>
     </SystemLayout>
   )

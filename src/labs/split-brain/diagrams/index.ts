@@ -25,10 +25,10 @@ export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
   {
     key: 'decision',
     tab: 'Log entry',
-    highlight: ({ ledger, minQuorums }) => ({
+    highlight: ({ code, ledger, minQuorums }) => ({
       current: [],
       population: { ...ledger.population },
-      unreachable: hasSafeQuorums(minQuorums) ? ['lost'] : [],
+      unreachable: !code && hasSafeQuorums(minQuorums) ? ['lost'] : [],
     }),
     omits: ({ fencing }) => (fencing ? [] : ['fences']),
   },

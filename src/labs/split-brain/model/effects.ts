@@ -4,6 +4,7 @@ import type { RoleEdge } from '../../../engines/raft/machine.ts'
 import { isLeader, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
 import { checkElection } from '../../../engines/raft/safety.ts'
 import { sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { decideCommit, decideVote, type VoteRequest } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { completeRequest, recordMessage, type StepContext } from './clients.ts'
 import { type LedgerObserver, recordCommit, recordOverwrite, recordSnapshot } from './ledger.ts'
@@ -70,6 +71,14 @@ export class ClusterEffects implements StepContext, LedgerObserver {
 
   onSnapshot(node: RaftNode, from: number): void {
     recordSnapshot(this.world.ledger, node, from, this)
+  }
+
+  decideVote(node: RaftNode, request: VoteRequest): boolean | undefined {
+    return this.world.code && decideVote(this.world, node, request, this.ctx)
+  }
+
+  decideCommit(leader: RaftNode): number | undefined {
+    return this.world.code && decideCommit(this.world, leader, this.ctx)
   }
 
   random(): number {

@@ -1,5 +1,6 @@
 import { table } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
+import type { HasCode } from '../../../design/code/project.ts'
 import { isLeader, type RaftConfig, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
 import { createCluster } from '../../../engines/raft/raft.ts'
 import { createSafetyChecker } from '../../../engines/raft/safety.ts'
@@ -119,7 +120,11 @@ export function createWorld({ params, random }: ClusterContext) {
   }
 }
 
-export type ClusterWorld = ReturnType<typeof createWorld>
+export type ClusterWorld = ReturnType<typeof createWorld> &
+  HasCode & {
+    /** The write quorum that the decisions of the learner's class imply. */
+    observedQuorum?: number
+  }
 
 /** Returns the nodes that consider themselves leader, highest term first. */
 export const findLeaders = ({ nodes }: ClusterWorld): RaftNode[] =>

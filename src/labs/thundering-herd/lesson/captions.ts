@@ -33,6 +33,8 @@ function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Capt
       tone: 'failed',
       text: `Readers get **version ${version} of ${current}**, which was queried before the last write.`,
     }
+  if (world.code && queries.used === 0 && readers.used > 0 && state !== 'fresh' && cache.state.length === 1)
+    return { tone: 'failed', text: `Your code lets **no reader refresh**, and ${waiting}.` }
   if (rules.database === 'down')
     return world.failing
       ? { tone: 'failed', text: 'The database is **down**, so cache misses fail.' }

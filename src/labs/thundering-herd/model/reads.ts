@@ -8,6 +8,7 @@ import { recordActivity } from '../../../kits/activity-log.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { stepValue } from '../../../machine/trail.ts'
+import { decideRead } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { HerdParams } from '../params.ts'
 import { setAlarm } from './alarms.ts'
@@ -85,8 +86,15 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
   if (cache.trail.count > 0) syncEntry(world, entry, ctx)
   if (readers.follows[row] === 1) recordReadStep(world, ctx, flow.looksAgain, readers.read[row]!)
   if (readers.follows[row] === 1 && entry === world.watched) ctx.recordPart(refresh.again)
-  recordReadStep(world, ctx, lookupParts[found], readers.read[row]!)
-  if (found !== 'fresh') {
+  const decision = world.code && decideRead(world, entry, ctx)
+  const isEarly = found === 'fresh' && decision !== undefined && decision !== 'serve'
+  recordReadStep(world, ctx, lookupParts[isEarly ? 'early' : found], readers.read[row]!)
+  if (decision === 'wait') return waitForRefresh(world, row, NONE, ctx)
+  if (decision === 'refresh') {
+    startQuery(world, row, NONE, true, ctx)
+    return NONE
+  }
+  if (found !== 'fresh' && decision === undefined) {
     const key = readers.key[row]!
     const server = readers.server[row]!
     const lock = !isLockRequired(rules, found)
@@ -99,11 +107,13 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
       startQuery(world, row, lock, true, ctx)
       if (!servable || !rules.background) return lock
     } else if (!servable) return waitForRefresh(world, row, lock, ctx)
+  }
+  if (found !== 'fresh') {
     recordReadStep(world, ctx, flow.getsOld, readers.read[row]!)
     if (entry === world.watched) ctx.recordPart(refresh.old)
   }
   if (now > cache.storedAt[entry]! + world.audit.maxTtl + rules.grace) world.violations.age += 1
-  serveCached(world, row, found === 'stale', ctx)
+  serveCached(world, row, found === 'stale' || found === 'expired', ctx)
   return NONE
 }
 

@@ -4,6 +4,7 @@ import { recordRefreshEnd, store } from '../../../engines/cache/cache.ts'
 import { canStore, releaseRefreshLock } from '../../../engines/cache/refresh-locks.ts'
 import { resetLock } from '../../../engines/lock/service-operations.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
+import { reportRefresh } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { lookUpKey, syncEntry } from './reads.ts'
 import { serveRead, serveStaleOrFail } from './responses.ts'
@@ -40,6 +41,7 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
   recordRefreshEnd(cache, rules, entry, now)
   syncEntry(world, entry, ctx)
   if (readers.generation[reader] === queries.readerGeneration[row]) respond(reader)
+  if (world.code && result !== 'died') reportRefresh(world, entry, succeeded, ctx)
   if (lock === NONE) return
   // The Rails profile models race_condition_ttl as a lock, which stays held after a failed refresh.
   const staysLocked = result === 'died' || (result === 'error' && rules.extendsGrace)

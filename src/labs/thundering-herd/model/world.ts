@@ -2,6 +2,7 @@ import { createLinkedLists } from '../../../base/linked-list.ts'
 import { intRingBuffer } from '../../../base/ring-buffer.ts'
 import { table } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
+import type { HasCode } from '../../../design/code/project.ts'
 import { createCache } from '../../../engines/cache/cache.ts'
 import { createRefreshLocks } from '../../../engines/cache/refresh-locks.ts'
 import { createActivityLog } from '../../../kits/activity-log.ts'
@@ -120,6 +121,6 @@ export function createWorld(values: HerdParams) {
   }
 }
 
-export type HerdWorld = ReturnType<typeof createWorld>
+export type HerdWorld = ReturnType<typeof createWorld> & HasCode
 
 export const countServedReads = ({ reads }: HerdWorld): number => reads.fresh + reads.stale + reads.waited
