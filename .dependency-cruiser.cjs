@@ -5,7 +5,7 @@ const { parseFileSync } = swc
 swc.parseFileSync = (path, options) => parseFileSync(path, { ...options, tsx: path.endsWith('.tsx') })
 
 /** The builder's searches run systems through sweeps, so the page and the API can load them without the model. */
-const systemSearches = 'system/analysis/(weak-points|fixes|judge)'
+const systemSearches = 'system/analysis/(weak-points|fixes|judge|review)'
 
 /**
  * What each folder of src may import; docs/contributing/architecture.md explains the layers. Some of these imports must be
@@ -155,7 +155,7 @@ const featureImports = {
   traces: ['inspect'],
   symptoms: ['navigation'],
   'weak-points': ['sweep'],
-  system: ['challenges', 'import', 'parameters', 'summary'],
+  system: ['challenges', 'import', 'parameters', 'summary', 'sweep', 'weak-points'],
 }
 
 /** The only source files that may import each library. */

@@ -37,6 +37,11 @@ export class Execution {
     this.#report()
   }
 
+  /** Ends a call that needed fewer runs than it announced. */
+  finish(): void {
+    if (this.#total > this.#completed) this.plan(this.#completed)
+  }
+
   completeRun(): void {
     this.#completed += 1
     this.#report()
@@ -59,7 +64,7 @@ export class Execution {
   }
 
   #report(fraction = 0): void {
-    this.#options.onProgress?.({ completed: this.#completed + fraction, total: this.#total })
+    this.#options.onProgress?.({ completed: this.#completed + fraction, total: Math.max(this.#total, this.#completed) })
     this.#options.signal?.throwIfAborted()
   }
 }

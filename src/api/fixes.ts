@@ -1,38 +1,27 @@
 import type { AnyLab } from '../contract/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Sweep } from '../scenario/sweep/sweep.ts'
 import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../system/analysis/fixes/search.ts'
 import { describeAssumption, describeCosts, describeGain, summarizeFixes } from '../system/analysis/fixes/text.ts'
-import { runBatch } from './batch.ts'
 import type { Execution } from './execution.ts'
-import { countRuns } from './worker-protocol.ts'
-
-class OutOfTime extends Error {}
+import { runSearch } from './search.ts'
 
 /** Searches for fixes. At the time limit, it returns the report so far, whose stage is not `done`. */
 export async function findFixes(lab: AnyLab, scenario: Scenario, options: FixOptions, execution: Execution) {
   let latest: FixReport | undefined
-  async function runSweep(sweep: Sweep, onRun: () => void) {
-    const results = await runBatch(lab, sweep, execution)
-    if (results.length < countRuns(sweep)) throw new OutOfTime()
-    for (const _ of results) onRun()
-    return results
-  }
   function onUpdate(report: FixReport): void {
     if (report.total !== latest?.total) execution.plan(report.total)
     latest = report
     options.onUpdate?.(report)
   }
-  try {
-    return await searchFixes(lab, scenario, runSweep, { ...options, onUpdate, pause: () => execution.pause() })
-  } catch (error) {
-    if (error instanceof OutOfTime) return latest!
-    throw error
-  }
+  const pause = () => execution.pause()
+  const report = await runSearch(lab, execution, (runSweep) =>
+    searchFixes(lab, scenario, runSweep, { ...options, onUpdate, pause }),
+  )
+  return report ?? latest!
 }
 
-const withSummary = (fix: Fix, report: FixReport) => ({
+export const withSummary = (fix: Fix, report: FixReport) => ({
   ...fix,
   summary: [...describeAssumption(fix), describeGain(fix, report), ...describeCosts(fix)].join(' '),
 })

@@ -18,6 +18,8 @@ import { linkTo } from './link.ts'
 import type { Notation } from './notation.ts'
 import { runParameterSweep, toRecords } from './parameter-sweep.ts'
 import { listActiveWarnings, listGuessNotes, type RunRequest, resolveRequest } from './request.ts'
+import { createReview } from './review.ts'
+import type { ReviewOptions, ReviewResult } from './review-types.ts'
 import {
   answerFile,
   answerSources,
@@ -58,7 +60,9 @@ export type * from './answer-types.ts'
 // biome-ignore lint/performance/noBarrelFile: this is the package's entry point
 export { SetpointError, type SetpointErrorCode } from './error.ts'
 export type * from './import-types.ts'
+export type * from './review-types.ts'
 export type * from './types.ts'
+export type * from './weakness-types.ts'
 
 /**
  * Runs a scenario with its goals and comparison, and returns what `setpoint-sim --json` prints. A missed goal or a
@@ -133,6 +137,14 @@ export async function suggestFixes(input: Input, options: FixOptions = {}): Prom
   return asJson<FixResult>(
     toFixesJson(lab, await findFixes(lab, shared.scenario, { screen, seeds, until, onUpdate }, execution)),
   )
+}
+
+/** Writes a resilience review of a system as Markdown, with its figures, as `setpoint-sim --review --json` does. */
+export async function reviewSystem(input: Input, options: ReviewOptions = {}): Promise<ReviewResult> {
+  const checked = validate(optionSchemas.reviewSystem, options, 'options') as ReviewOptions
+  const execution = new Execution(checked)
+  const request = requireSystem(await prepare(input, checked, execution), 'reviewSystem')
+  return asJson<ReviewResult>((await createReview(request, execution))!)
 }
 
 function requireSystem(request: RunRequest, name: string): RunRequest {

@@ -137,6 +137,9 @@ export const optionSchemas = {
       ...executionOptions,
     }),
   ),
+  reviewSystem: fields(
+    optional({ set: settings, seed, site: text, onWarning: callback<string>(), ...executionOptions }),
+  ),
   importSystem: fields(
     optional({ system: text, samplingRate: number, keepPaths: v.boolean('true or false'), omit: list(text) }),
   ),

@@ -1,3 +1,5 @@
+import type { BreakingPoint, Weakness } from './weakness-types.ts'
+
 // The package's public types. They are published as they are, so this file must not import anything.
 
 /** Parameter values by key. Durations are in milliseconds, and ratios range from 0 to 1. */
@@ -289,6 +291,9 @@ export interface WeakPointResult {
   }
   /** Worst first. */
   readonly weakPoints: readonly WeakPoint[]
+  readonly weaknesses: readonly Weakness[]
+  /** Empty without `screen`. */
+  readonly breakingPoints: readonly BreakingPoint[]
 }
 
 export interface FixOptions extends ScenarioOptions, ExecutionOptions {

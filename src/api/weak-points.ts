@@ -4,12 +4,25 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { encodeShortLink } from '../scenario/sharing/codec.ts'
 import { trialScenario } from '../scenario/sweep/trial.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
-import { planConfirmation, rankWeakPoints, type WeakPoint } from '../system/analysis/weak-points/report.ts'
-import { createWeakPointSearch, type WeakPointTrial } from '../system/analysis/weak-points/search.ts'
+import type { BreakingPoint } from '../system/analysis/weak-points/breaking-point.ts'
+import { concludeSearch, countRaisedRuns, type FoundWeakness } from '../system/analysis/weak-points/conclusion.ts'
+import { describeBreakingPoint } from '../system/analysis/weak-points/conclusion-text.ts'
+import {
+  hasRecovered,
+  planConfirmation,
+  rankWeakPoints,
+  type WeakPoint,
+} from '../system/analysis/weak-points/report.ts'
+import {
+  createWeakPointSearch,
+  type WeakPointSearch,
+  type WeakPointTrial,
+} from '../system/analysis/weak-points/search.ts'
 import { describeUntried, isBaselineUnhealthy, summarizeWeakPoints } from '../system/analysis/weak-points/text.ts'
 import { runBatch } from './batch.ts'
 import { SetpointError } from './error.ts'
 import type { Execution } from './execution.ts'
+import { runSearch } from './search.ts'
 import { countRuns } from './worker-protocol.ts'
 
 /** What messages call the search and its options. */
@@ -36,10 +49,11 @@ export async function searchWeakPoints(
     throw new SetpointError(
       `The faults end at ${formatDuration(end)}, which leaves no time to recover. Increase ${names.until}, or omit it.`,
     )
-  execution.plan(countRuns(search.sweep))
+  const raised = trial.screen ? countRaisedRuns(search) : 0
+  execution.plan(countRuns(search.sweep) + raised)
   const first = await runBatch(lab, search.sweep, execution)
   const sweep = planConfirmation(search, first)
-  if (sweep) execution.plan(first.length + countRuns(sweep))
+  if (sweep) execution.plan(first.length + countRuns(sweep) + raised)
   const confirmation = sweep && { sweep, results: await runBatch(lab, sweep, execution) }
   const stages = [{ sweep: search.sweep, results: first }, ...(confirmation ? [confirmation] : [])]
   const results = stages.flatMap((stage) => stage.results)
@@ -47,18 +61,47 @@ export async function searchWeakPoints(
   const notices = skipped > 0 ? [`Ignored ${formatCount(skipped, 'scheduled actions')}: each run has one fault.`] : []
   const report = rankWeakPoints(search, first, confirmation)
   const summary = [summarizeWeakPoints(search, report), describeGuesses(lab, scenario.params) ?? []].flat().join(' ')
-  return { lab, trial, search, stages, results, notices, report, summary }
+  const conclusion = await runSearch(lab, execution, (runSweep) =>
+    concludeSearch(lab, search, report, trial.screen ? runSweep : undefined),
+  )
+  if (!execution.isOverdue()) execution.finish()
+  return { lab, trial, search, conclusion, stages, results, notices, report, summary }
 }
 
 export type Findings = Awaited<ReturnType<typeof searchWeakPoints>>
 
 export const linkOf = (lab: AnyLab, { worst }: WeakPoint): string => `#${encodeShortLink(worst, lab)}`
 
-export function toWeakPointsJson({ lab, trial: { screen = false, seeds }, search, report, summary }: Findings) {
+export const toWeaknessJson = ({ advice, assumptions, findings, isAssumed, kind, parts, title }: FoundWeakness) => ({
+  kind,
+  title,
+  parts,
+  faults: findings.map(({ fault }) => fault),
+  advice,
+  assumed: isAssumed,
+  assumptions,
+})
+
+export function toBreakingPointJson(lab: AnyLab, search: WeakPointSearch, found: BreakingPoint) {
+  const { assumptions, bound, breaks = null, fault, holds = null, part = null, point } = found
+  const { additionalLost, recoveryTime } = point
+  const outcome = { additionalLost, recovered: hasRecovered(point), recoveryTime }
+  const summary = describeBreakingPoint(search, found)
+  return { fault, bound, holds, breaks, part, ...outcome, assumptions, summary, link: linkOf(lab, point) }
+}
+
+export function toWeakPointsJson({
+  lab,
+  conclusion,
+  trial: { screen = false, seeds },
+  search,
+  report,
+  summary,
+}: Findings) {
   const { at, duration, sweep, response } = search
   const { baseline, points } = report
   const weakPoints = points.map((point) => {
-    const { worst, ...fields } = point
+    const { amplifiers, worst, worstTime, ...fields } = point
     return { ...fields, worstSeed: worst.scenario.seed, link: linkOf(lab, point) }
   })
   return {
@@ -74,5 +117,7 @@ export function toWeakPointsJson({ lab, trial: { screen = false, seeds }, search
     notTried: describeUntried(search),
     baseline: { ...baseline, unhealthy: isBaselineUnhealthy(baseline) },
     weakPoints,
+    weaknesses: conclusion?.weaknesses.map(toWeaknessJson) ?? [],
+    breakingPoints: conclusion?.breakingPoints.map((found) => toBreakingPointJson(lab, search, found)) ?? [],
   }
 }

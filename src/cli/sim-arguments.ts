@@ -64,7 +64,10 @@ Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
   --suggest-fixes   Try standard remedies against a system's faults and rank those that help.
                     Defaults: as for --weak-points. --json has the complete YAML of each fix.
   --screen          Make either search much faster. --weak-points repeats only the worst faults on
-                    further seeds. --suggest-fixes checks a fix only under faults of the parts it changes.
+                    further seeds, and raises spikes and bursts until something breaks.
+                    --suggest-fixes checks a fix only under faults of the parts it changes.
+  --review          Print a resilience review of --system or --import as Markdown: the graph, the
+                    headroom, and up to five risks with tested fixes. Default: --within 10m.
   --drill seed      Plant a weakness and a trigger in a generated system, or in that of --system,
                     and print the answer key. Default: --within 10m. --json has the YAML.
   --level 1|2|3     With --drill: make it an exercise with an alert, and print the link for a class.
@@ -86,7 +89,7 @@ Output:
   --log             Print the event log.
   --json            Print JSON.
   --csv, --jsonl    Print a sweep, map, series, log or weak points as CSV or JSON Lines.
-  --site address    The playground's address, for the link to a seed that missed a goal.
+  --site address    The playground's address, for links in a review or to a missed goal.
                     Default: http://localhost:4173/, where setpoint and npm start serve it.
 
 Without running:
@@ -106,7 +109,7 @@ Exit status: 0 all invariants held, 1 an invariant was violated, 2 invalid input
 
 /** The default for `--within`. */
 const DEFAULT_TIME_LIMIT: Millis = 60_000
-const searches = ['--weak-points', '--suggest-fixes', '--drill']
+const searches = ['--weak-points', '--suggest-fixes', '--review', '--drill']
 /** The default for `--within` in a search, which can take hundreds of runs. */
 const SEARCH_TIME_LIMIT: Millis = 600_000
 
@@ -150,7 +153,7 @@ export interface CliArguments {
   readonly jobs?: number
   readonly site?: string
   /** The table to print instead of the run summary. */
-  readonly prints: 'sweep' | 'map' | 'series' | 'log' | 'weak-points' | 'suggest-fixes' | undefined
+  readonly prints: 'sweep' | 'map' | 'series' | 'log' | 'weak-points' | 'suggest-fixes' | 'review' | undefined
   /** Undefined for human-readable text. */
   readonly format: 'json' | 'csv' | 'jsonl' | undefined
   /** What to print instead of running the scenario. */
@@ -205,6 +208,7 @@ const options = {
   link: flag,
   'weak-points': flag,
   'suggest-fixes': flag,
+  review: flag,
   screen: flag,
   schema: flag,
   version: flag,
@@ -223,6 +227,8 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     checkOption(token, input.has(`--${token.name}`))
     input.add(`--${token.name}`)
   }
+  const isBareImport = input.has('--import') && !input.has('--system') && parsed.tokens[0]?.kind === 'option'
+  if (input.has('--review') && isBareImport) parsed.values['lab'] ??= 'system'
   // A lab excludes a link or scenario file, so the other arguments of a system's import are further files.
   const importsAll = parsed.values['lab'] === 'system' && input.has('--import')
   const [source, extra] = importsAll || input.has('--check') ? [] : parsed.positionals
@@ -289,6 +295,18 @@ const inapplicableOptions = {
   log: ['--probe', '--best', '--versus', '--versus-system', '--goal', '--seeds'],
   'weak-points': ['--probe', '--best', '--versus', '--versus-system', '--goal', '--act'],
   'suggest-fixes': ['--probe', '--best', '--versus', '--versus-system', '--goal', '--csv', '--jsonl'],
+  review: [
+    '--probe',
+    '--best',
+    '--versus',
+    '--versus-system',
+    '--goal',
+    '--csv',
+    '--jsonl',
+    '--act',
+    '--seeds',
+    '--until',
+  ],
 }
 
 function rejectOtherThanCheckOptions(input: ReadonlySet<string>): void {
@@ -309,7 +327,7 @@ function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'sh
     rejectOtherThanCheckOptions(input)
     return { prints: undefined, shows: undefined, format: oneOf('json', 'csv', 'jsonl') }
   }
-  const prints = oneOf('sweep', 'map', 'series', 'log', 'weak-points', 'suggest-fixes')
+  const prints = oneOf('sweep', 'map', 'series', 'log', 'weak-points', 'suggest-fixes', 'review')
   const idle = inapplicableOptions[prints ?? 'figures'].find((option) => input.has(option))
   if (idle)
     throw new UsageError(`${idle} has no effect on ${prints ? `--${prints}` : 'a single run’s summary'}; see --help.`)

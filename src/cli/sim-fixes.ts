@@ -1,13 +1,13 @@
 import type { Execution } from '../api/execution.ts'
 import { findFixes, toFixesJson } from '../api/fixes.ts'
 import type { RunRequest } from '../api/request.ts'
-import type { WrittenValue } from '../contract/system/remedies.ts'
 import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
 import {
   describeAssumption,
   describeCosts,
   describeFixMethod,
   describeGain,
+  listChanges,
   summarizeFixes,
 } from '../system/analysis/fixes/text.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'
@@ -36,12 +36,6 @@ export async function reportFixes(
   }
 }
 
-function formatValue(value: WrittenValue): string {
-  if (typeof value !== 'object') return String(value)
-  const pairs = Object.entries(value).map(([key, inner]) => `${key}: ${formatValue(inner)}`)
-  return `{ ${pairs.join(', ')} }`
-}
-
 function describeFix(fix: Fix, marker: string, report: FixReport): string {
   const details = [
     ...describeAssumption(fix),
@@ -49,7 +43,7 @@ function describeFix(fix: Fix, marker: string, report: FixReport): string {
     fix.reason,
     ...describeCosts(fix),
     ...fix.tradeOffs.map((text) => `Trade-off: ${text}`),
-    ...Object.entries(fix.set).map(([key, value]) => `  ${key}: ${value === null ? '(removed)' : formatValue(value)}`),
+    ...listChanges(fix).map((line) => `  ${line}`),
   ]
   return [`${marker} ${fix.label}${fix.verdict === 'improves' ? ' (partial fix)' : ''}`, ...details].join('\n   ')
 }

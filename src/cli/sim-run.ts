@@ -24,6 +24,7 @@ import { reportFixes } from './sim-fixes.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
 import type { ProgressListener } from './sim-progress.ts'
 import { type CliReport, formatRows, formatRunJson, formatRunText } from './sim-report.ts'
+import { reportReview } from './sim-review.ts'
 import { loadSandboxForArguments, resolveArguments } from './sim-scenario.ts'
 import { reportWeakPoints } from './sim-weak-points.ts'
 
@@ -47,7 +48,7 @@ export async function simulate(
     if (args.help) return { stdout: usage, stderr: '', status: 0 }
     if (args.drill === undefined) await loadSandboxForArguments(args, labs, imported)
     const end = wall() + args.within
-    const isSearch = args.drill !== undefined || args.prints === 'weak-points' || args.prints === 'suggest-fixes'
+    const isSearch = args.drill !== undefined || ['weak-points', 'suggest-fixes', 'review'].includes(args.prints ?? '')
     const onProgress: ProgressListener | undefined = isSearch
       ? (progress) => listener?.(progress, 'Searching', 'runs', true)
       : listener
@@ -61,6 +62,7 @@ export async function simulate(
       log: reportSeriesOrLog,
       'weak-points': reportWeakPoints,
       'suggest-fixes': reportFixes,
+      review: reportReview,
       figures: reportRunSummary,
     }[args.prints ?? 'figures']
     return toResult(await print(request, args, execution), request.notices)

@@ -4,7 +4,14 @@ import { type Findings, linkOf, searchWeakPoints, toWeakPointsJson } from '../ap
 import { formatCount } from '../base/units.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import { describeFailedRuns } from '../scenario/sweep/sweep-analysis.ts'
-import { groupWeakPoints } from '../system/analysis/weak-points/report.ts'
+import { isLoad } from '../system/analysis/weak-points/breaking-point.ts'
+import {
+  describeBasis,
+  describeBounds,
+  describeBreakingPoint,
+  describeWeakness,
+} from '../system/analysis/weak-points/conclusion-text.ts'
+import { groupWeakPoints, type WeakPoint } from '../system/analysis/weak-points/report.ts'
 import { DEFAULT_WEAK_POINT_TRIAL } from '../system/analysis/weak-points/search.ts'
 import {
   describeGroup,
@@ -55,6 +62,9 @@ export async function reportWeakPoints(
     stopped: [
       ...describeFailedRuns(results),
       ...stages.flatMap((stage) => describeShortfall(stage.sweep, stage.results)),
+      ...(findings.conclusion
+        ? []
+        : ['The search for breaking points did not finish. Increase the time limit with --within.']),
     ],
   }
 }
@@ -92,7 +102,48 @@ const toRows = ({ lab, report }: Findings): readonly (readonly CsvField[])[] => 
   ]),
 ]
 
-function toText({ lab, trial, search, report, summary }: Findings): string {
+function describeConclusion({ conclusion, search }: Findings): readonly string[] {
+  const { breakingPoints = [], weaknesses = [] } = conclusion ?? {}
+  const listed = weaknesses.map((weakness, index) =>
+    [`${index + 1}. ${weakness.title}`, describeWeakness(search, weakness), describeBasis(weakness) ?? []]
+      .flat()
+      .join('\n     '),
+  )
+  const limits = breakingPoints.map((found) => describeBreakingPoint(search, found))
+  return [
+    ...(listed.length > 0 ? [['Weaknesses, by remedy:', ...listed].join('\n  ')] : []),
+    ...(limits.length > 0
+      ? [['Breaking points:', ...limits, describeBounds(search, breakingPoints)].join('\n  ')]
+      : []),
+  ]
+}
+
+const toTable = ({ report, trial }: Findings, points: readonly WeakPoint[]): string =>
+  formatTable([
+    [
+      'Fault',
+      'Lost work',
+      'Additional failed',
+      'Additional hung',
+      'Additional latency (ms)',
+      recoveryHeading(report),
+      'Worst seed',
+      ...(trial.screen ? ['Description'] : []),
+    ],
+    ...points.map((point) => [
+      point.fault,
+      Math.round(point.additionalLost),
+      Math.round(point.additionalFailed),
+      Math.round(point.additionalHung),
+      Math.round(point.additionalLatency),
+      describeRecovery(point),
+      String(point.worst.scenario.seed),
+      ...(trial.screen ? [point.label] : []),
+    ]),
+  ])
+
+function toText(findings: Findings): string {
+  const { lab, trial, search, report, summary } = findings
   const groups = trial.screen ? groupWeakPoints(report.points) : report.points.map((point) => [point])
   const points = groups.map(([first]) => first!)
   const similar = groups
@@ -104,34 +155,17 @@ function toText({ lab, trial, search, report, summary }: Findings): string {
           .map(({ fault }) => fault)
           .join(', ')}`,
     )
-  const table = formatTable([
-    [
-      'Fault',
-      'Lost work',
-      'Additional failed',
-      'Additional hung',
-      'Additional latency (ms)',
-      recoveryHeading(report),
-      'Worst seed',
-    ],
-    ...points.map((point) => [
-      point.fault,
-      Math.round(point.additionalLost),
-      Math.round(point.additionalFailed),
-      Math.round(point.additionalHung),
-      Math.round(point.additionalLatency),
-      describeRecovery(point),
-      String(point.worst.scenario.seed),
-    ]),
-  ])
   const [worst] = report.points
   const reactions = points.flatMap(({ effects, fault }) =>
     effects.length > 0 ? `  ${fault}: ${effects.join(' ')}` : [],
   )
+  const loads = search.faults.filter(isLoad).map(({ fault, label }) => `${fault} is ${label}`)
   const paragraphs = [
     summary,
+    ...describeConclusion(findings),
     `${describeWeakPointSearch(search)} Values are means of ${trial.screen ? 'up to ' : ''}${formatCount(trial.seeds, 'seeds')}.`,
-    table,
+    toTable(findings, points),
+    ...(trial.screen ? [] : [`Strengths of the added load: ${loads.join('; ')}.`]),
     ...(similar.length > 0 ? [['Rows that stand for several faults:', ...similar].join('\n')] : []),
     ...(reactions.length > 0 ? [['How the system reacted, on the worst seed:', ...reactions].join('\n')] : []),
     describeUntried(search),

@@ -16,6 +16,7 @@ import type { FaultResponse } from './system/fault-response.ts'
 import type { RemedyRules } from './system/remedies.ts'
 import type { SpecImporter } from './system/spec-import.ts'
 import type { Tracer } from './system/tracing.ts'
+import type { WeaknessRules } from './system/weakness.ts'
 import type { Theory } from './theory.ts'
 
 /** A user action, such as injecting a fault. The scenario records it with its virtual time. */
@@ -262,6 +263,8 @@ export interface Lab<
   readonly faultResponse?: (params: Values<P>) => FaultResponse
   /** Derived labs only: loads the rules for suggested fixes. */
   readonly loadRemedies?: () => Promise<RemedyRules>
+  /** Derived labs only: loads the rules that explain the results of a search for weak points. */
+  readonly loadWeaknessRules?: (params: Values<P>) => Promise<WeaknessRules>
   /** Loads the published results that the simulation is compared with. */
   readonly loadTheory?: () => Promise<readonly Theory[]>
   readonly exporters: readonly Exporter<P>[]

@@ -53,6 +53,8 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     overdue: createOverdue(system),
     faultResponse: (params) => describeFaultResponse(system.planOf(params)),
     loadRemedies: async () => (await import('./analysis/remedies/index.ts')).remedyRules,
+    loadWeaknessRules: async (params) =>
+      (await import('./analysis/weaknesses/index.ts')).createWeaknessRules(system, params),
     charts: titled.list(createCharts(system)),
     metrics: createMetrics(system),
     layout: {

@@ -55,7 +55,9 @@ export async function bundleServeCommand(outDir) {
  */
 export async function bundleApi(outDir) {
   await bundleChunks({ index: 'src/api/index.ts', ...commandEntries }, outDir)
-  const sources = ['index', 'types', 'answer-types', 'import-types', 'error'].map((name) => `src/api/${name}.ts`)
+  const sources = ['index', 'types', 'answer-types', 'import-types', 'review-types', 'weakness-types', 'error'].map(
+    (name) => `src/api/${name}.ts`,
+  )
   const flags = ['--ignoreConfig', '--noResolve', '--noCheck', '--declaration', '--emitDeclarationOnly']
   const { code } = await runTool('typescript tsc', [...flags, '--outDir', outDir, ...sources])
   if (code !== 0) throw new Error('The type declarations could not be generated. See the error above.')

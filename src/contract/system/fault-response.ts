@@ -6,6 +6,8 @@ export type Curves = (probe: string) => Float64Array
 /** A harmful reaction to a fault, such as restarts, that is recognised by comparing a run with its baseline. */
 export interface SideEffect {
   readonly probes: readonly string[]
+  /** The mechanism that made the fault worse: `api.livenessProbe`, or `retry` for the retries of any call. */
+  readonly amplifier?: string
   /** Returns a sentence, or undefined if the run does not show the effect. `fault` is the key of its act. */
   readonly describe: (run: Curves, baseline: Curves, fault: string) => string | undefined
 }

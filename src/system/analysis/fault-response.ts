@@ -10,6 +10,7 @@ import { DEFAULT_GRACE_PERIOD } from '../mechanisms/termination/settings.ts'
 import { expectedLatencies, operationLatency } from '../model/expected.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../model/plan.ts'
 import { listWorkloads, observationTime, ratesOf } from '../model/run-length.ts'
+import { edgeSpec } from '../model/topology.ts'
 
 const serviceReactions = (plan: Plan, service: ServicePlan): readonly Reaction[] =>
   serviceMechanismsOf(plan.spec, service).flatMap(({ reactions }) => reactions?.(plan, service) ?? [])
@@ -26,11 +27,12 @@ const countUnserved = (curves: Curves): number =>
   last(curves('failed')) + last(curves('late')) + last(curves('overdue'))
 
 function edgeEffects(plan: Plan, edge: EdgePlan): readonly SideEffect[] {
+  const has = edgeSpec(plan.spec, edge).guessed?.includes('timeout') ? 'is assumed to have' : 'has'
   const noTimeout: SideEffect = {
     probes: ['failed', 'late', 'overdue'],
     describe: (run, baseline, fault) =>
       fault === `${edge.key}.cut` && countUnserved(run) > countUnserved(baseline)
-        ? `The call has no timeout, so requests waited for it${edge.optional ? ' although it is optional' : ''}.`
+        ? `The call ${has} no timeout, so requests waited for it${edge.optional ? ' although it is optional' : ''}.`
         : undefined,
   }
   return [

@@ -9,6 +9,7 @@ import {
   recoveryHeading,
 } from '../../../system/analysis/weak-points/text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { RunButtons } from './RunButtons.tsx'
 
 interface WeakPointTableProps {
   readonly report: WeakPointReport
@@ -30,11 +31,10 @@ function recoveryTone(point: WeakPoint): Tone {
 
 type GroupProps = Omit<WeakPointTableProps, 'report'> & {
   readonly group: readonly WeakPoint[]
-  readonly isWorst: boolean
 }
 
 /** Shows the worst of some similar faults, and the others on request. */
-function GroupRows({ group, isWorst, onOpen, onSuggest }: GroupProps) {
+function GroupRows({ group, ...handlers }: GroupProps) {
   const [isOpen, setIsOpen] = useState(false)
   return (isOpen ? group : group.slice(0, 1)).map((point, position) => {
     const notes = [...(point.mostHarmed ? [`It does most harm to ${point.mostHarmed}.`] : []), ...point.effects]
@@ -60,22 +60,7 @@ function GroupRows({ group, isWorst, onOpen, onSuggest }: GroupProps) {
           <ToneShape tone={recoveryTone(point)} /> {describeRecovery(point)}
         </td>
         <td>
-          <button
-            type="button"
-            className="button small"
-            aria-label={`Open run: ${point.label}`}
-            onClick={() => onOpen(point)}
-          >
-            Open run
-          </button>{' '}
-          <button
-            type="button"
-            className={isWorst && position === 0 ? 'button small primary' : 'button small'}
-            aria-label={`Suggest fixes: ${point.label}`}
-            onClick={() => onSuggest(point)}
-          >
-            Suggest fixes
-          </button>
+          <RunButtons point={point} name={point.label} {...handlers} />
         </td>
       </tr>
     )
@@ -98,8 +83,8 @@ export function WeakPointTable({ report, ...handlers }: WeakPointTableProps) {
           </tr>
         </thead>
         <tbody>
-          {groupWeakPoints(report.points).map((group, index) => (
-            <GroupRows key={group[0]!.fault} group={group} isWorst={index === 0} {...handlers} />
+          {groupWeakPoints(report.points).map((group) => (
+            <GroupRows key={group[0]!.fault} group={group} {...handlers} />
           ))}
         </tbody>
       </table>

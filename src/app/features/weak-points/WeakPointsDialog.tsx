@@ -25,6 +25,7 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { GuessNote } from '../sweep/GuessNote.tsx'
 import { SweepProgress } from '../sweep/SweepProgress.tsx'
 import { LabelledNumber } from '../sweep/TrialFields.tsx'
+import { Conclusions } from './Conclusions.tsx'
 import { useSearchRuns, useWeakPointRuns, useWeakPointTrial } from './store.ts'
 import { WeakPointTable } from './WeakPointTable.tsx'
 import '../sweep/study.css'
@@ -110,8 +111,8 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
   useEffect(() => {
     if (isComplete) finishStep('weak-points')
   }, [isComplete])
-  const open = ({ worst }: WeakPoint): void => {
-    openScenario(worst.scenario, false, { position: worst.position })
+  const open = ({ worst, worstTime }: WeakPoint): void => {
+    openScenario(worst.scenario, false, { position: { ...worst.position!, time: worstTime } })
     onClose()
   }
   const suggest = (point: WeakPoint): void => {
@@ -121,7 +122,7 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
   }
   return (
     <Dialog onClose={onClose} title="Find weak points" shape="wide">
-      <p>Each fault is injected alone into a run of its own, and ranked by the harm that it does.</p>
+      <p>Each fault is injected alone into a run of its own, and those that lose work are grouped by their remedy.</p>
       <div className="sweep-form weak-points-form">
         <details className="weak-points-settings">
           <summary>Settings and method</summary>
@@ -151,7 +152,15 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
           )}
         </div>
         <GuessNote lab={lab} />
-        {report && report.points.length > 0 && <WeakPointTable report={report} onOpen={open} onSuggest={suggest} />}
+        {report && isComplete && (
+          <Conclusions lab={lab} search={search} report={report} runs={stage.sweep} onOpen={open} onSuggest={suggest} />
+        )}
+        {report && report.points.length > 0 && (
+          <details className="weak-points-settings">
+            <summary>Table of faults</summary>
+            <WeakPointTable report={report} onOpen={open} onSuggest={suggest} />
+          </details>
+        )}
       </div>
     </Dialog>
   )

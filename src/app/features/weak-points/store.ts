@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
-import { isSameSweep } from '../../../scenario/sweep/sweep.ts'
+import { isSameSweep, type Sweep, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { planConfirmation, rankWeakPoints } from '../../../system/analysis/weak-points/report.ts'
 import {
   DEFAULT_WEAK_POINT_TRIAL,
@@ -22,6 +22,12 @@ function cancelRuns(): void {
   useWeakPointRuns.getState().cancel()
   useConfirmationRuns.getState().cancel()
 }
+
+/** Returns the results of a sweep if the dialog has already finished it. */
+export const findFinishedRuns = (wanted: Sweep): readonly SweepRunResult[] | undefined =>
+  [useWeakPointRuns.getState(), useConfirmationRuns.getState()].find(
+    ({ results, sweep }) => results.length === wanted.scenarios.length && isSameSweep(sweep, wanted),
+  )?.results
 
 /** Follows a search through both of its stages. There is no report until it has been started with these settings. */
 export function useSearchRuns(search: WeakPointSearch) {

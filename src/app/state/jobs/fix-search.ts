@@ -4,9 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { FixReport } from '../../../system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../../../system/analysis/fixes/search.ts'
-import type { SweepRunner } from '../../../system/analysis/judge/runs.ts'
-import { keepIdleWorkersAlive } from '../../../worker/client.ts'
-import { runSweepOnAllCores } from './sweep.ts'
+import { startSearch } from './search-job.ts'
 
 export interface FixSearchState {
   /** What was searched, to tell whether the report still describes the current run. */
@@ -22,8 +20,6 @@ export interface FixSearchState {
   readonly cancel: () => void
 }
 
-const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
-
 /** Runs one search for fixes at a time, with one worker per core. */
 export const useFixSearch = create<FixSearchState>()((set, get) => ({
   scenario: undefined,
@@ -34,24 +30,14 @@ export const useFixSearch = create<FixSearchState>()((set, get) => ({
   cancel: () => undefined,
   start(lab, scenario, options) {
     get().cancel()
-    const controller = new AbortController()
-    const { signal } = controller
     const startedAt = performance.now()
-    const release = keepIdleWorkersAlive()
-    function end(failure?: string): void {
-      if (signal.aborted) return
-      controller.abort()
-      release()
-      set({ running: false, failure })
-    }
-    function onUpdate(report: FixReport): void {
-      if (!signal.aborted) set({ report, elapsed: performance.now() - startedAt })
-    }
-    const runSweep: SweepRunner = (sweep, onRun) => runSweepOnAllCores(sweep, onRun, signal)
-    set({ scenario, report: undefined, running: true, failure: undefined, cancel: () => end() })
-    searchFixes(lab, scenario, runSweep, { ...options, screen: true, onUpdate, pause }).then(
-      () => end(),
-      (failure: unknown) => end(failure instanceof Error ? failure.message : String(failure)),
+    set({ scenario, report: undefined, running: true, failure: undefined })
+    const cancel = startSearch<FixReport, FixReport>(
+      ({ onProgress, pause, runSweep }) =>
+        searchFixes(lab, scenario, runSweep, { ...options, screen: true, onUpdate: onProgress, pause }),
+      (report) => set({ report, elapsed: performance.now() - startedAt }),
+      ({ failure }) => set({ running: false, failure }),
     )
+    set({ cancel })
   },
 }))

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import { useSession } from '../session/session.ts'
 
-/** A step on the way from a system's files to its improved configuration. */
-export type JourneyStep = 'import' | 'check' | 'guesses' | 'weak-points' | 'fix' | 'export'
+/** A step on the way from a system's files to its review. */
+export type JourneyStep = 'import' | 'check' | 'guesses' | 'weak-points' | 'fix' | 'export' | 'review'
 
 /** The steps that the user has finished, by the ID of their system. Like the searches' results, they last until a reload. */
 const useJourneys = create<Readonly<Record<string, readonly JourneyStep[]>>>()(() => ({}))

@@ -16,6 +16,8 @@ const STEPS = [3, 3, 1.7, 1.3]
 /** Each of the best `PAIR_BASES` single changes is combined with up to `PARTNERS` other changes to form pairs. */
 const PAIR_BASES = 2
 const PARTNERS = 7
+const BRIEF_BATCH = 4
+const MAX_BRIEF_TRIALS = 16
 export const MAX_TRIALS = BATCH * BATCHES + (ADJUSTED + 1) * STEPS.length + PAIR_BASES * (1 + PARTNERS)
 
 /** Differences between scores below this are not worth a further change. */
@@ -182,6 +184,22 @@ function isPadded(candidate: Candidate, others: readonly Candidate[]): boolean {
     const isPart = own.length < keys.length && own.every((key) => keys.includes(key))
     return isPart && other.score < candidate.score + MARGIN && resolves(other) >= resolves(candidate)
   })
+}
+
+/**
+ * A brief search: the remedies that change `setting`, or else small batches until one remedy resolves the incident.
+ * Returns those that help, best first.
+ */
+export async function screenBriefly(screening: Screening, setting: string | undefined): Promise<readonly Candidate[]> {
+  const { healthy, incident, observed } = screening
+  const screen = new Screen(screening)
+  const remedies = incident.inspection.propose({ healthy, incident: observed, until: incident.until })
+  const apt = remedies.filter(({ set }) => Object.keys(set).some((key) => key.endsWith(`.${setting}`)))
+  await screen.try(apt, BRIEF_BATCH)
+  if (screen.helpful.length > 0) return screen.helpful
+  for (let tried = 0; tried < MAX_BRIEF_TRIALS && !screen.candidates.some(resolves); tried += BRIEF_BATCH)
+    await screen.try(remedies, BRIEF_BATCH)
+  return screen.helpful
 }
 
 /** Tries single remedies, adjusts the best, and tries pairs unless one is enough. Returns those that help, best first. */

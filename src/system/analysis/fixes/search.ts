@@ -1,12 +1,13 @@
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import type { Finding, Weakness } from '../../../contract/system/weakness.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { describeIncident, type Incident } from '../judge/incident.ts'
 import { Judge } from '../judge/judge.ts'
 import { toOutcome } from '../judge/measure.ts'
 import { createSimulate, type SweepRunner } from '../judge/runs.ts'
 import { planIncident, type Trial } from '../judge/trials.ts'
-import { MAX_TRIALS, screenRemedies, touches } from './candidates.ts'
+import { MAX_TRIALS, screenBriefly, screenRemedies, touches } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
 import { isProblem, listUnservable, type Observation, observe } from './observe.ts'
 import { type Fix, type FixReport, listOffered } from './report.ts'
@@ -108,4 +109,43 @@ export async function searchFixes(
     update(fix === fallback ? { fallback: checked } : { fixes: report.fixes.with(i, checked) })
   }
   return update({ stage: 'done' }, 0)
+}
+
+/** The most candidates of a brief search that are judged. */
+const BRIEF_FINALISTS = 2
+
+/**
+ * Finds one fix at a fraction of the cost of `searchFixes`: the weakness's usual remedy if that helps, or else the best of
+ * a brief search. The same judge tests it, on one further seed.
+ */
+export async function findOneFix(
+  named: AnyLab,
+  scenario: Scenario,
+  runSweep: SweepRunner,
+  { pause, remedy, setting }: Pick<FixOptions, 'pause'> & Pick<Weakness<Finding>, 'remedy' | 'setting'>,
+): Promise<FixReport> {
+  const simulateFor = (incident: Incident) => createSimulate(incident, runSweep, () => undefined)
+  const observation = await observe(
+    await describeIncident(named, scenario, undefined),
+    scenario.seed,
+    simulateFor,
+    true,
+  )
+  const { before, incident } = observation
+  const simulate = simulateFor(incident)
+  const report = { ...createReport(incident, scenario.seed, 1), stage: 'done', hasProblem: isProblem(before) } as const
+  const judge = new Judge(incident, report.seeds, simulate)
+  async function* listCandidates() {
+    if (!report.hasProblem) return
+    const edit = remedy && incident.rules.apply(incident.spec, remedy.set)
+    if (edit) yield { edit, remedy }
+    yield* (await screenBriefly({ ...observation, simulate, fixed: [], pause }, setting)).slice(0, BRIEF_FINALISTS)
+  }
+  for await (const candidate of listCandidates()) {
+    const confirmed = await confirm(judge, candidate)
+    if (!confirmed) continue
+    const fix = await addSideEffects(judge, confirmed.fix, await judge.planOpposites(candidate.edit.mechanisms))
+    return { ...report, incident: toOutcome(await judge.measure(incident.spec, planIncident(incident))), fixes: [fix] }
+  }
+  return { ...report, incident: toOutcome(before) }
 }

@@ -6,6 +6,8 @@ import {
   formatPercent,
   type Millis,
 } from '../../../base/units.ts'
+import { formatList } from '../../../base/word-list.ts'
+import type { WrittenValue } from '../../../contract/system/remedies.ts'
 import { MIN_LOSS } from '../judge/measure.ts'
 import type { Outcome } from '../judge/outcome.ts'
 import type { Fix, FixReport } from './report.ts'
@@ -13,8 +15,6 @@ import type { Fix, FixReport } from './report.ts'
 const whole = (count: number): string => formatNumber(Math.round(count))
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
 const roughly = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
-const list = (names: readonly string[]): string =>
-  names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names[0]!
 
 const words = {
   requests: { noun: 'requests', lost: 'fail or take too long' },
@@ -55,7 +55,7 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
     before.stalledReplicas > 0 && outcome.stalledReplicas === 0 && 'The rollout no longer stalls.',
     `${capitalize(describeRecovery(outcome))}${isSooner ? ` instead of in ${seconds(before.recoveryTime)}` : ''}.`,
     before.restarts >= 1 && outcome.restarts === 0 && `Avoids ${formatCount(Math.round(before.restarts), 'restarts')}.`,
-    protects.length > 0 && `Protects ${list(protects)}.`,
+    protects.length > 0 && `Protects ${formatList(protects)}.`,
     describeSaving(outcome, before, words[work].noun),
     outcome.lostWork >= 0.5 &&
       whole(outcome.hung) !== whole(before.hung) &&
@@ -66,7 +66,7 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
       2 * outcome.meanLatency < before.meanLatency &&
       `The mean latency falls from ${roughly(before.meanLatency)} to ${roughly(outcome.meanLatency)}.`,
     describeStall(outcome),
-    needs.length > 0 && `Needs ${list(needs)}.`,
+    needs.length > 0 && `Needs ${formatList(needs)}.`,
     needs.length === 0 &&
       replicas >= 0.5 &&
       `${addedReplicas > 0 ? 'Adds' : 'Saves'} ${formatCount(replicas, 'replicas')} on average.`,
@@ -91,6 +91,16 @@ export function describeCosts({ checkedFaults, worse }: Fix): readonly string[] 
 export const describeAssumption = ({ assumes }: Fix): readonly string[] =>
   assumes ? [`This changes the application. Use it only if ${assumes}.`] : []
 
+function formatValue(value: WrittenValue): string {
+  if (typeof value !== 'object') return String(value)
+  const pairs = Object.entries(value).map(([key, inner]) => `${key}: ${formatValue(inner)}`)
+  return `{ ${pairs.join(', ')} }`
+}
+
+/** Lists a fix's settings: "api.replicas: 2". */
+export const listChanges = ({ set }: Fix): readonly string[] =>
+  Object.entries(set).map(([key, value]) => `${key}: ${value === null ? '(removed)' : formatValue(value)}`)
+
 const activities = {
   observing: 'Running the system with and without its faults.',
   trying: 'Trying settings and remedies along the path to the cause.',
@@ -103,7 +113,8 @@ export function summarizeFixes(report: FixReport): string {
   const { fixes, hasProblem, incident, neededUntil, stage, tried, unobserved, unservable, until } = report
   if (stage !== 'done' || !incident) return activities[stage === 'done' ? 'observing' : stage]
   const tooLittle =
-    unobserved.length > 0 && `In ${formatDuration(until)}, the search saw too few ${list(unobserved)} to judge them.`
+    unobserved.length > 0 &&
+    `In ${formatDuration(until)}, the search saw too few ${formatList(unobserved)} to judge them.`
   const advice = neededUntil
     ? `Use a run of at least ${formatDuration(neededUntil)}.`
     : 'Use a longer run or more traffic.'
@@ -124,7 +135,7 @@ export function summarizeFixes(report: FixReport): string {
   return [
     `Without a change, ${incident.lostWork >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
     tooLittle,
-    unservable.length > 0 && `Nothing can serve ${list(unservable)}.`,
+    unservable.length > 0 && `Nothing can serve ${formatList(unservable)}.`,
     fixes.length === 0 && `${attempt} The search never removes a fault or reduces the traffic.`,
     fixes.length > 0 &&
       fixes.every(({ verdict }) => verdict === 'improves') &&

@@ -31,6 +31,10 @@ export interface WeakPoint extends Fault {
   readonly recoveryTime: Millis
   /** How the system's own mechanisms reacted in the worst run, as sentences. */
   readonly effects: readonly string[]
+  /** The mechanisms behind those effects that made the fault worse: `api.livenessProbe` or `retry`. */
+  readonly amplifiers: readonly string[]
+  /** When the worst run had lost half of its work, or the middle of the fault if it lost none. */
+  readonly worstTime: Millis
   /** Why a run could not finish, such as a queue that outgrew the memory limit. */
   readonly stopped?: string
   /** The worst seed's run, positioned at its end. */
@@ -119,6 +123,16 @@ function addedHarm({ response }: WeakPointSearch, run: Reading, baseline: Readin
 
 const mostHarmed = ({ workloads }: Harm): string => workloads.toSorted(descending(({ share }) => share))[0]!.name
 
+function findWorstTime({ at, duration, response, sweep }: WeakPointSearch, run: Curves, baseline: Curves): Millis {
+  const curves = response.workloads.map(({ key }) => [run(`${key}.lostWork`), baseline(`${key}.lostWork`)] as const)
+  const lost = run('requests').map((_, i) => curves.reduce((sum, [own, usual]) => sum + own[i]! - usual[i]!, 0))
+  const half = Math.max(...lost) / 2
+  if (!(half > 0)) return at + duration / 2
+  const after = lost.findIndex((value) => value >= half)
+  const sample = after - (lost[after]! - half) / (lost[after]! - lost[after - 1]!)
+  return Math.min(sweep.until, 1000 * Math.ceil((sample * sweep.until) / (lost.length - 1) / 1000))
+}
+
 /** Compares the run of one fault with its baseline. */
 function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRunResult, baseline: Reading) {
   const { cumulative, response, sweep } = search
@@ -131,6 +145,7 @@ function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRu
   const recovery = hasEnded ? measureRecovery(curves, baseline.curves, response.queues, times) : 'none'
   return {
     scenario,
+    run,
     stopped,
     recovery,
     harm: addedHarm(search, run, baseline),
@@ -138,7 +153,11 @@ function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRu
     hung: run.hung - baseline.hung,
     latency: run.latency - baseline.latency,
     listEffects: () =>
-      response.sideEffects.flatMap((effect) => effect.describe(curves, baseline.curves, scenario.acts[0]!.do!) ?? []),
+      response.sideEffects.flatMap((effect) => {
+        const text = effect.describe(curves, baseline.curves, scenario.acts[0]!.do!)
+        return text === undefined ? [] : { amplifier: effect.amplifier, text }
+      }),
+    findWorstTime: () => findWorstTime(search, curves, baseline.curves),
   }
 }
 
@@ -155,6 +174,7 @@ function summarizeRuns(
     ),
   )[0]!
   const stopped = runs.find((run) => run.stopped !== undefined)?.stopped
+  const effects = worst.stopped === undefined ? worst.listEffects() : []
   const seedsOf = (some: typeof runs): readonly number[] => some.map(({ scenario }) => scenario.seed)
   return {
     ...fault,
@@ -168,10 +188,25 @@ function summarizeRuns(
     notRecovered: seedsOf(runs.filter(({ recovery }) => typeof recovery !== 'number')),
     recovering: seedsOf(runs.filter(({ recovery }) => recovery === 'underway')),
     recoveryTime: Math.max(...runs.map(({ recovery }) => Number(recovery))),
-    effects: worst.stopped === undefined ? worst.listEffects() : [],
+    effects: effects.map(({ text }) => text),
+    amplifiers: effects.flatMap(({ amplifier }) => amplifier ?? []),
+    worstTime: worst.findWorstTime(),
     ...(stopped !== undefined && { stopped }),
     worst: { scenario: worst.scenario, position: { time: search.sweep.until, event: LAST_EVENT }, breakpoints: [] },
   }
+}
+
+/** Compares one further run with a baseline of the same seed. `search.sweep` must be the sweep of both. */
+export function assessRun(
+  search: WeakPointSearch,
+  fault: Fault,
+  scenario: Scenario,
+  result: SweepRunResult,
+  baseline: SweepRunResult,
+) {
+  const usual = readRun(search, readCurves(search.sweep, baseline))
+  const compared = compareRun(search, scenario, result, usual)
+  return { point: summarizeRuns(search, fault, [compared]), run: compared.run, usual }
 }
 
 /** Ranks the faults by the harm in the runs finished so far. The order of `results` does not matter. */
@@ -238,8 +273,8 @@ export function planConfirmation(search: WeakPointSearch, results: readonly Swee
   return { ...sweep, scenarios: laterSeeds.flatMap((seed) => repeated.map((scenario) => ({ ...scenario, seed }))) }
 }
 
-const kindOf = ({ fault }: WeakPoint): string => fault.slice(fault.lastIndexOf('.') + 1)
-const hasRecovered = ({ notRecovered }: WeakPoint): boolean => notRecovered.length === 0
+export const kindOf = ({ fault }: Fault): string => fault.slice(fault.lastIndexOf('.') + 1)
+export const hasRecovered = ({ notRecovered }: WeakPoint): boolean => notRecovered.length === 0
 
 export const isHarmless = (point: WeakPoint): boolean =>
   point.additionalLost < 1 && point.harm < 0.001 && hasRecovered(point)

@@ -9,7 +9,7 @@ const SLOW_RECOVERY: Millis = 30_000
 const whole = (count: number): string => formatNumber(Math.round(count))
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
 
-function describeLoss({ response: { addends, workloads } }: WeakPointSearch): string {
+export function describeLoss({ response: { addends, workloads } }: WeakPointSearch): string {
   const bounds = workloads.map(({ bound }) => bound)
   const range = [...new Set([Math.min(...bounds), Math.max(...bounds)].map((bound) => formatDuration(bound)))]
   const each = range.length > 1 ? ', depending on the traffic source or queue' : ''

@@ -22,6 +22,7 @@ function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
     last(run(probeFailures)) > last(baseline(probeFailures))
   const restarting: SideEffect = {
     probes: [restarts, probeFailures],
+    amplifier: `${service.name}.livenessProbe`,
     describe(run, baseline) {
       const count = last(run(restarts)) - last(baseline(restarts))
       return count > 0 && failedProbes(run, baseline)
@@ -31,6 +32,7 @@ function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
   }
   const unready: SideEffect = {
     probes: [ready, probeFailures],
+    amplifier: `${service.name}.readinessProbe`,
     describe: (run, baseline) =>
       failedProbes(run, baseline) && run(ready).includes(0) && !baseline(ready).includes(0)
         ? `Failed probes left ${name} without a ready replica.`

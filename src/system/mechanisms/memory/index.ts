@@ -38,6 +38,7 @@ function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
   const kills = `${service.name}.oomKills`
   const killing: SideEffect = {
     probes: [kills],
+    amplifier: `${service.name}.memory`,
     describe(run, baseline) {
       const count = last(run(kills)) - last(baseline(kills))
       const times = count === 1 ? 'once' : `${formatNumber(count)} times`

@@ -25,6 +25,7 @@ export function retryEffect(plan: Plan): SideEffect {
   const retried = plan.edges.filter(({ attempts }) => attempts > 1)
   return {
     probes: retried.flatMap(({ key }) => [`${key}.requests`, `${key}.retries`]),
+    amplifier: 'retry',
     describe(run, baseline) {
       const factors = retried.map((edge) => measureAmplification(edge, run, baseline))
       const factor = Math.max(...factors)

@@ -5,7 +5,7 @@ const example: JourneyFacts = { finished: [], hasGuesses: false, isObserved: fal
 const traced: JourneyFacts = { finished: ['import'], hasGuesses: true, isObserved: true, isOwn: true }
 
 test('a system without traces or guesses has no steps for them', () => {
-  expect(planJourney(example).steps.map(({ key }) => key)).toEqual(['import', 'weak-points', 'fix', 'export'])
+  expect(planJourney(example).steps.map(({ key }) => key)).toEqual(['import', 'weak-points', 'fix', 'export', 'review'])
 })
 
 test.each<[string, JourneyFacts, string | undefined]>([
@@ -18,5 +18,6 @@ test.each<[string, JourneyFacts, string | undefined]>([
   ['all confirmed guesses', { ...traced, finished: ['import', 'check', 'guesses'], hasGuesses: false }, 'weak-points'],
   ['a search that skipped the guesses', { ...traced, finished: ['import', 'weak-points'] }, 'fix'],
   ['an early export', { ...traced, finished: ['import', 'export'] }, 'check'],
-  ['an exported fix', { ...traced, finished: ['import', 'fix', 'export'] }, undefined],
+  ['an exported fix', { ...traced, finished: ['import', 'fix', 'export'] }, 'review'],
+  ['a review', { ...traced, finished: ['import', 'review'] }, undefined],
 ])('the next step for %s', (_, facts, next) => expect(planJourney(facts).next).toBe(next))

@@ -72,7 +72,7 @@ export const builderKeywords =
   'build a system, own system, architecture, topology, service graph, microservices, capstone, sandbox, ' +
   'Mermaid, flowchart, import Mermaid, import a flowchart, import a diagram, architecture diagram, ' +
   'Kubernetes manifests, k8s manifests, import manifests, Kubernetes YAML, system YAML, ' +
-  'traces, tracing, request traces, distributed tracing, spans, waterfall, weak points, chaos engineering'
+  'traces, tracing, request traces, distributed tracing, spans, waterfall, weak points, chaos engineering, resilience review'
 
 /**
  * Names that occur in many unrelated problems. They find their entry when typed alone, but in a sentence they only

@@ -15,8 +15,9 @@ import { useDoubts } from './use-doubts.ts'
 
 const CheckDialog = lazyComponent('The comparison', () => import('./CheckDialog.tsx'))
 const GuessDialog = lazyComponent('The guesses', () => import('./GuessDialog.tsx'))
+const ReviewDialog = lazyComponent('The review', () => import('../review/ReviewDialog.tsx'))
 
-/** The steps from an import to an export, with the one notice of how far the system's results can be trusted. */
+/** The steps from an import to a review, with the one notice of how far the system's results can be trusted. */
 export default function JourneyBar({ lab }: { readonly lab: AnyLab }) {
   const { hasGuesses, notice } = useDoubts(lab)
   const isObserved = useMemo(() => parseSystem(specOfLab(lab)).spec!.traffic.some(({ observed }) => observed), [lab])
@@ -70,6 +71,7 @@ export default function JourneyBar({ lab }: { readonly lab: AnyLab }) {
       </nav>
       {shown === 'check' && <CheckDialog next={hasGuesses ? 'guesses' : 'weak-points'} onNext={open} onClose={close} />}
       {shown === 'guesses' && <GuessDialog lab={lab} onNext={() => open('weak-points')} onClose={close} />}
+      {shown === 'review' && <ReviewDialog lab={lab} onClose={close} />}
     </>
   )
 }

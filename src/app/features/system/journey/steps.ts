@@ -27,7 +27,7 @@ export const stepTexts: Readonly<Record<JourneyStep, StepText>> = {
   'weak-points': {
     label: 'Find weak points',
     short: 'Weak points',
-    hint: 'Inject each fault into each service, and rank the harm that it does.',
+    hint: 'Inject each fault into each service, and raise the load until something breaks.',
   },
   fix: {
     label: 'Suggest fixes',
@@ -38,6 +38,11 @@ export const stepTexts: Readonly<Record<JourneyStep, StepText>> = {
     label: 'Export',
     short: 'Export',
     hint: 'Download the system as YAML, or the configuration of a service or call.',
+  },
+  review: {
+    label: 'Review',
+    short: 'Review',
+    hint: 'Write up the headroom and the main risks, with tested fixes, as Markdown for your team.',
   },
 }
 

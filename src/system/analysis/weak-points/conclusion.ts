@@ -1,0 +1,62 @@
+import { labOf } from '../../../contract/derive.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { Finding, Outline, Weakness } from '../../../contract/system/weakness.ts'
+import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
+import { MIN_LOSS } from '../judge/measure.ts'
+import { type BreakingPoint, findBreakingPoints, isLoad, listLoads, RUNS_PER_LOAD } from './breaking-point.ts'
+import { exceedsNoise } from './recovery.ts'
+import { hasRecovered, type WeakPoint, type WeakPointReport } from './report.ts'
+import type { WeakPointSearch } from './search.ts'
+import { isBaselineUnhealthy } from './text.ts'
+
+/** Every system breaks at some load. Beyond this traffic factor, that is a weakness only if it does not recover. */
+const AMPLE_HEADROOM = 5
+/** Where work is rare, even the loss of one request matters if it does this much harm. */
+const MIN_HARM = 0.01
+
+export type FoundWeakness = Weakness<WeakPoint & Finding>
+
+/** What the faults of a search say about the system. Both lists are empty if it is unhealthy without a fault. */
+export interface Conclusion {
+  readonly outline: Outline
+  readonly breakingPoints: readonly BreakingPoint[]
+  /** Those that the system declares come first, then assumed ones, then those that nearly every system has. */
+  readonly weaknesses: readonly FoundWeakness[]
+}
+
+/** The most runs that `concludeSearch` makes. */
+export const countRaisedRuns = (search: WeakPointSearch): number =>
+  1 + RUNS_PER_LOAD * listLoads(search, search.faults).length
+
+function tierOf({ findings, isAssumed, prevalence }: FoundWeakness): number {
+  if (prevalence === 'inherent') return 3
+  return prevalence === 'common' && findings[0]!.hasRecovered ? 2 : Number(isAssumed)
+}
+
+/** Groups the faults of a finished search by remedy. With `runAll`, it first raises spikes and bursts. */
+export async function concludeSearch(
+  named: AnyLab,
+  search: WeakPointSearch,
+  { baseline, points }: WeakPointReport,
+  runAll?: (sweep: Sweep) => Promise<readonly SweepRunResult[]>,
+): Promise<Conclusion> {
+  const { params } = search.sweep.scenarios[0]!
+  const lab = labOf(named, params)
+  const rules = await lab.loadWeaknessRules!(params as never)
+  const { outline } = rules
+  if (isBaselineUnhealthy(baseline) || !(baseline.requests > 0)) return { outline, breakingPoints: [], weaknesses: [] }
+  const breakingPoints = runAll ? await findBreakingPoints(lab, search, listLoads(search, points), rules, runAll) : []
+  const usual = baseline.failed + baseline.hung
+  const losesWork = ({ additionalLost, harm }: WeakPoint): boolean =>
+    usual >= MIN_LOSS ? exceedsNoise(usual + additionalLost, usual) : additionalLost >= MIN_LOSS || harm >= MIN_HARM
+  const raised = breakingPoints.flatMap(({ bottleneck, breaks, kind, point }) => {
+    const isWeak = breaks !== undefined && (kind === 'burst' || breaks <= AMPLE_HEADROOM || !hasRecovered(point))
+    return isWeak && point.stopped === undefined ? { ...point, bottleneck } : []
+  })
+  const findings = points
+    .filter((point) => !(runAll && isLoad(point)) && (losesWork(point) || !hasRecovered(point)))
+    .concat(raised)
+    .map((point) => ({ ...point, hasRecovered: hasRecovered(point) }))
+    .toSorted((a, b) => Number(a.hasRecovered) - Number(b.hasRecovered) || (b.harm || 0) - (a.harm || 0))
+  return { outline, breakingPoints, weaknesses: rules.group(findings).toSorted((a, b) => tierOf(a) - tierOf(b)) }
+}

@@ -1,0 +1,158 @@
+import { formatDuration } from '../../../base/units.ts'
+import type { Remedy } from '../../../contract/system/remedies.ts'
+import type { Finding } from '../../../contract/system/weakness.ts'
+import { describeGuess } from '../../format/assumptions.ts'
+import type { Guess } from '../../format/guesses.ts'
+import { inferKinds } from '../../format/kinds.ts'
+import { serviceName } from '../../mechanisms/names.ts'
+import { edgesTo, isCall } from '../../mechanisms/remedy.ts'
+import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
+import { plainTitle } from '../../model/titles.ts'
+import { edgeSpec } from '../../model/topology.ts'
+import type { KindName } from './kinds.ts'
+import {
+  addGenerousTimeout,
+  addRedundancy,
+  addRetries,
+  getsTrafficEarly,
+  makeReleaseSafe,
+  stopsAllReplicas,
+  stopsEarly,
+} from './standard-fixes.ts'
+
+/** Why a fault lost work. */
+export interface Explanation {
+  readonly kind: KindName
+  readonly part: string
+  /** The guesses without which there would be no weakness, as clauses. */
+  readonly premises: readonly string[]
+  readonly remedy?: Remedy
+}
+
+/** A finding, with the place where its fault acts and the guesses behind it. */
+interface Case extends Finding {
+  readonly plan: Plan
+  /** The last step of the fault's key. */
+  readonly act: string
+  readonly service: ServicePlan
+  readonly edge: EdgePlan | undefined
+  readonly guesses: readonly Guess[]
+}
+
+const premisesOf = ({ guesses }: Case, key?: string): readonly string[] =>
+  guesses.filter((guess) => key === undefined || guess.key === key).map(describeGuess)
+
+/** By default, a weakness is an outcome of the simulation, which any of the guesses can change. */
+const atService = (found: Case, kind: KindName, premises = premisesOf(found)): Explanation => ({
+  kind,
+  part: plainTitle(found.service),
+  premises,
+})
+
+const isStore = ({ plan, service }: Case): boolean => inferKinds(plan.spec)[service.index] !== 'service'
+
+function explainCrash(found: Case): Explanation {
+  const { autoscaler, name, replicas } = found.service.spec
+  if (Math.max(replicas, autoscaler?.min ?? 0) > 1) return atService(found, 'failover')
+  const premises = [
+    ...premisesOf(found, `${name}.replicas`),
+    ...(autoscaler && autoscaler.max > 1 ? [`the autoscaler of ${plainTitle(found.service)} is at its minimum`] : []),
+  ]
+  return {
+    ...atService(found, isStore(found) ? 'single-store' : 'single-replica', premises),
+    remedy: addRedundancy(found.service, isStore(found)),
+  }
+}
+
+function explainRelease(found: Case): Explanation {
+  const { hasRecovered, service } = found
+  const { spec } = service
+  // Two instances of a data store cannot overlap in a release unless it is replicated.
+  if (isStore(found) && spec.replicas === 1) return explainCrash(found)
+  if (!hasRecovered) return atService(found, 'release')
+  const fixable = (kind: KindName, premises: readonly string[]): Explanation => ({
+    ...atService(found, kind, premises),
+    remedy: makeReleaseSafe(service),
+  })
+  if (stopsAllReplicas(spec)) return fixable('release-downtime', [])
+  // Of the imported files, only a Kubernetes workload gives a strategy, and says whether there is a probe.
+  const unstated = spec.rollingUpdate ? [] : ['a release is a rolling update that waits for no health check']
+  if (getsTrafficEarly(spec)) return fixable('no-readiness-probe', unstated)
+  if (!stopsEarly(spec)) return atService(found, 'release')
+  return fixable('no-pre-stop', [
+    'the process stops accepting requests at SIGTERM',
+    `callers drop an endpoint only after ${formatDuration(spec.endpointDelay!)}`,
+  ])
+}
+
+function explainErrors(found: Case): Explanation {
+  const { plan, service } = found
+  const calls = edgesTo(plan, service).filter((edge) => isCall(edge) && !edge.optional)
+  if (calls.length === 0 || found.amplifiers.includes('retry') || calls.some(({ attempts }) => attempts > 1))
+    return atService(found, 'dependency')
+  const isUnknown = calls.some((edge) => edgeSpec(plan.spec, edge).guessed ?? plan.services[edge.from]!.spec.guessed)
+  const premises = isUnknown ? ['neither the callers’ code nor their client libraries retry'] : []
+  return { ...atService(found, 'no-retry', premises), remedy: addRetries(service, calls) }
+}
+
+function explainCut(found: Case): Explanation {
+  const { from, key, timeout, to } = found.edge!
+  if (timeout < Infinity) return atService(found, 'dependency')
+  const part = `${serviceName(found.plan, from)} → ${serviceName(found.plan, to)}`
+  const premises = premisesOf(found, `${key}.timeout`)
+  return {
+    kind: 'no-timeout',
+    part,
+    premises,
+    ...(premises.length > 0 && { remedy: addGenerousTimeout(found.plan, found.edge!) }),
+  }
+}
+
+/** Finds the system's own mechanisms that made a fault worse. */
+function explainAmplifiers(found: Case): readonly Explanation[] {
+  const { act, amplifiers, hasRecovered, plan } = found
+  return amplifiers.flatMap((amplifier) => {
+    if (amplifier === 'retry') return hasRecovered ? [] : atService(found, 'retry-storm')
+    const [name, mechanism] = amplifier.split('.') as [string, 'memory' | 'livenessProbe' | 'readinessProbe']
+    const service = plan.services.find((other) => other.name === name)!
+    const there = { ...found, service }
+    if (mechanism === 'memory') return atService(there, 'memory')
+    const isFaulty = service === found.service
+    if (!isFaulty && service.spec[mechanism]!.checkDependencies) return atService(there, 'deep-probe', [])
+    // A liveness probe is meant to restart a replica that is itself broken.
+    const isIntended = isFaulty && hasRecovered && ['crash', 'errors', 'badRelease'].includes(act)
+    if (mechanism !== 'livenessProbe' || isIntended) return []
+    const shared = service.spec.guessed && !service.spec.livenessProbe!.separatePort && !isFaulty
+    const waits = shared ? ['probes wait for the same workers as requests'] : []
+    return atService(there, 'liveness-probe', [...waits, ...premisesOf(found)])
+  })
+}
+
+const byAct: Readonly<Record<string, (found: Case) => Explanation>> = {
+  crash: explainCrash,
+  deploy: explainRelease,
+  errors: explainErrors,
+  cut: explainCut,
+  badRelease: (found) => atService(found, 'bad-release'),
+  slow: (found) => atService(found, 'slowdown'),
+  flush: (found) => atService(found, 'cold-cache'),
+}
+
+/** These describe only the trigger, so a mechanism that amplified it is the better explanation. */
+const triggers: readonly KindName[] = ['overload', 'slowdown', 'failover', 'release', 'dependency']
+
+/** Lists the weaknesses that a finding shows. `guesses` are those behind it. */
+export function explain(plan: Plan, finding: Finding, guesses: readonly Guess[]): readonly Explanation[] {
+  const steps = finding.fault.split('.')
+  const act = steps.pop()!
+  const scope = steps.join('.')
+  const edge = plan.edges.find(({ key }) => key === scope)
+  const isLoad = !Object.hasOwn(byAct, act)
+  const index = edge?.to ?? plan.operations.find(({ key }) => key === scope)?.service
+  const service = isLoad ? plan.services.find(({ name }) => name === finding.bottleneck) : plan.services[index!]
+  if (!service) return [{ kind: 'overload', part: 'the system', premises: guesses.map(describeGuess) }]
+  const found = { ...finding, plan, act, service, edge, guesses }
+  const direct = isLoad ? atService(found, 'overload') : byAct[act]!(found)
+  const amplified = explainAmplifiers(found)
+  return amplified.length > 0 && triggers.includes(direct.kind) ? amplified : [direct, ...amplified]
+}
