@@ -52,7 +52,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --planted the diagnosis, weak points and first fix of a planted incident for each seed: 1..40 or 3,7
   --drills  the verdicts on a drill's solution and on fixes that need no diagnosis, for each seed: 5001..5100
   --keep    stores each planted incident, drill and score in a folder, and continues with those that are missing
-  --weak-points a screened search on 10 and 25 services, against the full search of another checkout
+  --weak-points a screened search and a review on 10 and 25 services, against the full search of another checkout
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --release this checkout against another: a visit among 100 services, the packaged CLI's start-up, and two jobs
   --playback the main thread's CPU time and the frame rate during playback, against another built checkout

@@ -25,13 +25,18 @@ function tree(count: number): string {
 }
 
 /** Runs a search with a checkout's own API in a new process, on one thread. Loading the code is not timed. */
-function search(checkout: string, system: string, options: object): { seconds: number; result: WeakPointResult } {
+function search(
+  checkout: string,
+  system: string,
+  options: object,
+  name = 'findWeakPoints',
+): { seconds: number; result: WeakPointResult } {
   const script = `
-    const { findWeakPoints, run } = await import(${JSON.stringify(pathToFileURL(resolve(checkout, 'src/api/index.ts')).href)})
+    const { ${name}, run } = await import(${JSON.stringify(pathToFileURL(resolve(checkout, 'src/api/index.ts')).href)})
     const input = { system: ${JSON.stringify(system)} }
     await run(input, { until: 1000 })
     const start = process.cpuUsage()
-    const result = await findWeakPoints(input, ${JSON.stringify({ ...options, jobs: 1 })})
+    const result = await ${name}(input, ${JSON.stringify({ ...options, jobs: 1 })})
     const { user, system } = process.cpuUsage(start)
     console.log(JSON.stringify({ seconds: (user + system) / 1e6, result }))`
   // The checkout's own command for its CLI names the loaders that its source needs.
@@ -42,17 +47,33 @@ function search(checkout: string, system: string, options: object): { seconds: n
 
 const worstOf = ({ weakPoints }: WeakPointResult): readonly string[] => weakPoints.slice(0, 5).map(({ fault }) => fault)
 
-/** Compares a screened search in this checkout with the full search of another. */
+/** Compares a screened search in this checkout with the full search of another, and with a review. */
 export function reportWeakPoints(checkout: string): void {
   const rows = [10, 25].map((count) => {
     const full = search(checkout, tree(count), {})
     const screened = search('.', tree(count), { screen: true })
+    const review = search('.', tree(count), {}, 'reviewSystem').seconds
     const missed = worstOf(full.result).filter((fault) => !worstOf(screened.result).includes(fault))
     const figures = [count, full.result.weakPoints.length, full.seconds, screened.seconds]
-    return [...figures.map(plain), (screened.seconds / full.seconds).toFixed(2), missed.join(', ') || 'none']
+    return [
+      ...figures.map(plain),
+      (screened.seconds / full.seconds).toFixed(2),
+      missed.join(', ') || 'none',
+      plain(review),
+      (review / screened.seconds).toFixed(1),
+    ]
   })
   printTable(`Weak points: the full search of ${checkout} against screening here, in CPU time`, [
-    ['Services', 'Faults', 'Full (s)', 'Screened (s)', 'Ratio', 'Missing from the five worst'],
+    [
+      'Services',
+      'Faults',
+      'Full (s)',
+      'Screened (s)',
+      'Ratio',
+      'Missing from the five worst',
+      'Review (s)',
+      'Review / screened',
+    ],
     ...rows,
   ])
 }

@@ -29,8 +29,8 @@ export interface Weakness<Found extends Finding> {
   readonly prevalence: 'specific' | 'common' | 'inherent'
   /** The usual change for the worst finding, if it needs no search. */
   readonly remedy?: Remedy | undefined
-  /** The setting that a search should try first, such as `timeout`. */
-  readonly setting?: string | undefined
+  /** The settings that a search should try first, such as `timeout`. */
+  readonly settings?: readonly string[] | undefined
 }
 
 /** A system's structure, for a reader. */

@@ -16,8 +16,7 @@ const STEPS = [3, 3, 1.7, 1.3]
 /** Each of the best `PAIR_BASES` single changes is combined with up to `PARTNERS` other changes to form pairs. */
 const PAIR_BASES = 2
 const PARTNERS = 7
-const BRIEF_BATCH = 4
-const MAX_BRIEF_TRIALS = 16
+const BRIEF_BATCH = 8
 export const MAX_TRIALS = BATCH * BATCHES + (ADJUSTED + 1) * STEPS.length + PAIR_BASES * (1 + PARTNERS)
 
 /** Differences between scores below this are not worth a further change. */
@@ -187,18 +186,22 @@ function isPadded(candidate: Candidate, others: readonly Candidate[]): boolean {
 }
 
 /**
- * A brief search: the remedies that change `setting`, or else small batches until one remedy resolves the incident.
- * Returns those that help, best first.
+ * A brief search: one batch of the remedies that change `settings`, and further batches only until one helps. If the best
+ * adds capacity, smaller sizes are tried too. Returns those that help, best first.
  */
-export async function screenBriefly(screening: Screening, setting: string | undefined): Promise<readonly Candidate[]> {
+export async function screenBriefly(screening: Screening, settings: readonly string[]): Promise<readonly Candidate[]> {
   const { healthy, incident, observed } = screening
   const screen = new Screen(screening)
   const remedies = incident.inspection.propose({ healthy, incident: observed, until: incident.until })
-  const apt = remedies.filter(({ set }) => Object.keys(set).some((key) => key.endsWith(`.${setting}`)))
+  const apt = settings.flatMap((setting) =>
+    remedies.filter(({ set }) => Object.keys(set).some((key) => key.endsWith(`.${setting}`))).slice(0, BRIEF_BATCH / 2),
+  )
   await screen.try(apt, BRIEF_BATCH)
-  if (screen.helpful.length > 0) return screen.helpful
-  for (let tried = 0; tried < MAX_BRIEF_TRIALS && !screen.candidates.some(resolves); tried += BRIEF_BATCH)
+  for (let batch = 0; batch < BATCHES && screen.helpful.length === 0; batch += 1)
     await screen.try(remedies, BRIEF_BATCH)
+  const [best] = screen.helpful
+  if (best && best.edit.growth.length > 0)
+    await screen.try([1 / 5, 1 / 2].flatMap((factor) => best.remedy.scale?.(factor) ?? []))
   return screen.helpful
 }
 

@@ -116,13 +116,13 @@ const BRIEF_FINALISTS = 2
 
 /**
  * Finds one fix at a fraction of the cost of `searchFixes`: the weakness's usual remedy if that helps, or else the best of
- * a brief search. The same judge tests it, on one further seed.
+ * a brief search. The same judge tests it, on the scenario's seed: near a breaking point, another may lose nothing.
  */
 export async function findOneFix(
   named: AnyLab,
   scenario: Scenario,
   runSweep: SweepRunner,
-  { pause, remedy, setting }: Pick<FixOptions, 'pause'> & Pick<Weakness<Finding>, 'remedy' | 'setting'>,
+  { pause, remedy, settings = [] }: Pick<FixOptions, 'pause'> & Pick<Weakness<Finding>, 'remedy' | 'settings'>,
 ): Promise<FixReport> {
   const simulateFor = (incident: Incident) => createSimulate(incident, runSweep, () => undefined)
   const observation = await observe(
@@ -133,19 +133,24 @@ export async function findOneFix(
   )
   const { before, incident } = observation
   const simulate = simulateFor(incident)
-  const report = { ...createReport(incident, scenario.seed, 1), stage: 'done', hasProblem: isProblem(before) } as const
+  const report = {
+    ...createReport(incident, scenario.seed, 1),
+    seeds: [scenario.seed],
+    stage: 'done',
+    hasProblem: isProblem(before),
+  } as const
   const judge = new Judge(incident, report.seeds, simulate)
   async function* listCandidates() {
     if (!report.hasProblem) return
     const edit = remedy && incident.rules.apply(incident.spec, remedy.set)
     if (edit) yield { edit, remedy }
-    yield* (await screenBriefly({ ...observation, simulate, fixed: [], pause }, setting)).slice(0, BRIEF_FINALISTS)
+    yield* (await screenBriefly({ ...observation, simulate, fixed: [], pause }, settings)).slice(0, BRIEF_FINALISTS)
   }
   for await (const candidate of listCandidates()) {
     const confirmed = await confirm(judge, candidate)
     if (!confirmed) continue
     const fix = await addSideEffects(judge, confirmed.fix, await judge.planOpposites(candidate.edit.mechanisms))
-    return { ...report, incident: toOutcome(await judge.measure(incident.spec, planIncident(incident))), fixes: [fix] }
+    return { ...report, incident: toOutcome(before), fixes: [fix] }
   }
   return { ...report, incident: toOutcome(before) }
 }

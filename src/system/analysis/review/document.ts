@@ -127,7 +127,8 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
       'Not tried: combined faults, node and zone failures, data loss, and the faults that the system file schedules.',
     ...(risks.length > 0
       ? [
-          'Each fix was tested alone, on one seed, against the worst fault of its risk. Its settings use Setpoint’s system format.',
+          'A risk names only the parts whose faults lost work. Its fix was chosen and tested on one seed, for the worst of them. ' +
+            'Settings use Setpoint’s system format.',
         ]
       : []),
     ...(risks.some(({ links }) => !links.before) ? ['This system is too large for replay links.'] : []),
@@ -136,10 +137,14 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
 
 function summarize({ outline, report, risks }: Review): Block {
   const services = outline.nodes.filter(({ kind }) => kind !== 'clients' && kind !== 'queue').length
+  const hasCalls = outline.links.some(({ from }) => outline.nodes[from]!.kind !== 'clients')
   const assumed = risks.filter(({ weakness }) => weakness.isAssumed).length
   return paragraph(
     `Setpoint simulated ${formatCount(report.points.length, 'faults')} in a model of ${formatCount(services, 'services')}.`,
     `This review lists ${formatCount(risks.length, 'risks')}${assumed > 0 ? `, with ${assumed} marked as an assumption to check first` : ''}.`,
+    ...(services > 1 && !hasCalls
+      ? ['The model has no calls between services, so it cannot show how a failure spreads.']
+      : []),
     outline.guesses.length > 0
       ? 'All figures rest on guessed values: use them to compare, not to predict.'
       : 'All figures come from the model, not from the real system.',

@@ -112,7 +112,7 @@ export async function reviewSystem(
     })
     const [fix] = found.fixes
     const time = Math.min(found.until, point?.worstTime ?? Infinity)
-    const link = (spec: string) => linkTo(site, lab, spec, fix ? found.seeds[0]! : found.seed, time)
+    const link = (spec: string) => linkTo(site, lab, spec, found.seed, time)
     risks.push({ weakness, point, report: found, links: { before: link(found.spec), after: fix && link(fix.spec) } })
   }
   begin('The review is ready.', 0)

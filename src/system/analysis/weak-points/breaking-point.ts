@@ -111,7 +111,7 @@ export async function findBreakingPoints(
       const result = await simulate(scenario)
       const assessed = assessRun(
         search,
-        { fault, target, label: describeAct(lab, act, scenario.params) },
+        { fault, target, label: (kind === 'burst' ? 'a burst of ' : '') + describeAct(lab, act, scenario.params) },
         scenario,
         result,
         baseline,
@@ -137,6 +137,11 @@ export async function findBreakingPoints(
   }
 
   const found: BreakingPoint[] = []
-  for (const load of loads) found.push(await raise(load))
+  for (const load of loads) {
+    // A system that withstands a spike of all traffic also withstands that of one source.
+    const isCovered =
+      kindOf(load) === 'spike' && found.some(({ breaks, fault }) => fault === 'spike' && breaks === undefined)
+    if (!isCovered) found.push(await raise(load))
+  }
   return found
 }

@@ -34,7 +34,8 @@ function listAssumptions(assumptions: readonly string[]): string {
 /** States the strength at which a load breaks the system, the part that breaks first, and whether it recovers. */
 export function describeBreakingPoint(search: WeakPointSearch, found: BreakingPoint): string {
   const { assumptions, breaks, holds, kind, part, point } = found
-  const load = `${kind === 'burst' ? 'a burst of ' : ''}${point.label}`
+  const load = point.label
+  const isOneSource = kind === 'spike' && found.fault !== 'spike'
   const subject = assumptions.length > 0 ? 'With guessed values, the model' : 'The system'
   if (breaks === undefined) return `${subject} withstands ${load}, the most that was tried.`
   const held = holds && (kind === 'burst' ? formatCount(holds, 'messages') : `${holds}×`)
@@ -45,7 +46,7 @@ export function describeBreakingPoint(search: WeakPointSearch, found: BreakingPo
       : `${subject} ${verb} at ${load}, the least that was tried.`,
     ...(part ? [`The first part to break is ${part}.`] : []),
     describeLoss(search, point),
-    ...(assumptions.length > 0 ? [`This assumes ${listAssumptions(assumptions)}.`] : []),
+    ...(assumptions.length > 0 && !isOneSource ? [`This assumes ${listAssumptions(assumptions)}.`] : []),
   ].join(' ')
 }
 

@@ -49,7 +49,11 @@ const atService = (found: Case, kind: KindName, premises = premisesOf(found)): E
   premises,
 })
 
-const isStore = ({ plan, service }: Case): boolean => inferKinds(plan.spec)[service.index] !== 'service'
+/** Brokers and object stores are drawn as services, but hold data too. */
+const STATEFUL = /(?:^|[-_])(?:kafka|rabbitmq|activemq|nats|zookeeper|etcd|minio)$/i
+
+const isStore = ({ plan, service }: Case): boolean =>
+  inferKinds(plan.spec)[service.index] !== 'service' || STATEFUL.test(service.name)
 
 function explainCrash(found: Case): Explanation {
   const { autoscaler, name, replicas } = found.service.spec
@@ -69,7 +73,7 @@ function explainRelease(found: Case): Explanation {
   const { spec } = service
   // Two instances of a data store cannot overlap in a release unless it is replicated.
   if (isStore(found) && spec.replicas === 1) return explainCrash(found)
-  if (!hasRecovered) return atService(found, 'release')
+  if (!hasRecovered || edgesTo(found.plan, service).length === 0) return atService(found, 'release')
   const fixable = (kind: KindName, premises: readonly string[]): Explanation => ({
     ...atService(found, kind, premises),
     remedy: makeReleaseSafe(service),

@@ -22,9 +22,9 @@ const distinct = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(
 
 function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): Weakness<Found> {
   const { kind, premises, remedy } = members[0]!
-  const { advice, assumedTitle, noun = 'services', prevalence = 'specific', setting, title } = kinds[kind]
+  const { advice, assumedTitle, noun = 'services', prevalence = 'specific', settings, title } = kinds[kind]
   const parts = distinct(members.map(({ part }) => part))
-  const isAssumed = premises.length > 0
+  const isAssumed = members.some((member) => member.premises.length > 0)
   // Whether a call is required decides whether a fault behind it does any harm.
   const guesses = members.flatMap((member) => member.guesses)
   const isRequired = guesses.some(({ name, value }) => name === 'optional' && !value)
@@ -41,7 +41,7 @@ function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): W
     assumptions: distinct([...premises, ...required, ...guesses.map(describeGuess)]),
     prevalence,
     remedy,
-    setting,
+    settings,
   }
 }
 

@@ -18,6 +18,7 @@ function summarizeGuesses(guesses: readonly Guess[]): readonly string[] {
     const { field, text } = own[0]!
     const value = own.every((guess) => guess.text === text) ? ` (${text}${name === 'rate' ? '/s' : ''})` : ''
     const label = field.label.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())
+    if (own[0]!.scope === 'traffic' && name === 'rate') return `the entry points and their ${label}${value}`
     return callGuesses[name]?.(formatCount(own.length, 'calls')) ?? `${label}${value}`
   })
 }

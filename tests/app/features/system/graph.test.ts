@@ -153,6 +153,7 @@ test('a title that does not fit loses a common prefix and “service”, unless 
   expect([...short.values()]).toEqual(['order', 'order-mongo', 'ts-user-service', 'ts-user'])
   expect(fitTitle('ts-order-mongo', 'order-mongo', 200, 2)).toEqual(['ts-order-mongo'])
   expect(fitTitle('ts-order-mongo', 'order-mongo', 50, 2)).toEqual(['order-', 'mongo'])
+  expect(fitTitle('recommendation', 'recommendation', 75, 2)).toEqual([expect.stringMatching(/^recom.*….*ion$/)])
 })
 
 const failing = `traffic: { to: web, rate: 50, timeout: 1s }

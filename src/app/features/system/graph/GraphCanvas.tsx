@@ -11,6 +11,7 @@ import { GraphNode } from './GraphNode.tsx'
 import { GraphSearch } from './GraphSearch.tsx'
 import { type Box, enclose, type GraphLayout, inflate, midpointOf } from './geometry.ts'
 import { GraphOptionsContext } from './graph-options.ts'
+import { LargeGraphButtons } from './LargeGraphButtons.tsx'
 import { placeLabels } from './layout/labels.ts'
 import { type LiveGraph, LiveGraphContext, type Selection, useLiveGraph } from './live-graph.ts'
 import { shortenTitles } from './short-titles.ts'
@@ -111,6 +112,7 @@ function useLive(
   layout: GraphLayout,
   subject: string | undefined,
   zoom: number,
+  folded: readonly string[],
 ): LiveGraph {
   const { chain } = useContext(GraphOptionsContext)
   const resolution = resolutionAt(layout, zoom)
@@ -130,10 +132,11 @@ function useLive(
       labels,
       shortTitles,
       resolution,
+      folded,
       selection: { scope, onSelect },
       emphasis: subject === undefined ? emphasizeChain(data, chain ?? []) : emphasizeNeighbours(data, subject),
     }),
-    [data, hasFigures, layout, labels, shortTitles, resolution, scope, onSelect, subject, chain],
+    [data, hasFigures, layout, labels, shortTitles, resolution, scope, onSelect, subject, chain, folded],
   )
 }
 
@@ -208,7 +211,8 @@ export function GraphCanvas(props: GraphCanvasProps) {
   const edges = useMemo(() => toEdges(layout.topology), [layout.topology])
   const camera = useViewport(settled, frame)
   const { subject, handlers, attend } = useAttention(layout, camera, scope)
-  const live = useLive(props, layout, subject, camera.viewport.zoom)
+  const [folded, fold] = useState<readonly string[]>([])
+  const live = useLive(props, layout, subject, camera.viewport.zoom, folded)
   const view = toViewOptions(settled, camera, frame)
   const isLarge = layout.nodes.size > MAX_SMALL
   const choose = (id: string): void => {
@@ -235,6 +239,7 @@ export function GraphCanvas(props: GraphCanvasProps) {
       >
         <GraphFooter camera={camera} focus={boxOf(layout, scope ?? findCause(data))} onArrange={editing?.onArrange}>
           {isLarge && <GraphSearch onPreview={attend} onChoose={choose} />}
+          {(isLarge || folded.length > 0) && <LargeGraphButtons hasColumns={editing !== undefined} onFold={fold} />}
         </GraphFooter>
         {isLarge && view.panOnDrag && <Minimap />}
         {editing?.inside}

@@ -13,7 +13,7 @@ interface SelectableProps {
 
 /** A toggle button in the drawing. Its name is stable, and the live figures are its description. */
 export function Selectable({ part, name, status, tone, children }: SelectableProps) {
-  const { emphasis, hasFigures, selection } = useLiveGraph()
+  const { emphasis, folded, hasFigures, selection } = useLiveGraph()
   const { scope } = part
   const { onSelect } = selection
   const onKeyDown = (event: React.KeyboardEvent): void => {
@@ -35,11 +35,14 @@ export function Selectable({ part, name, status, tone, children }: SelectablePro
       ? { className: 'graph-call', 'data-call': part.key }
       : { className: 'graph-node', 'data-node': scope, 'data-object': scope }
   const relation = emphasis && (('key' in part ? emphasis.calls.get(part.key) : emphasis.nodes.get(scope)) ?? 'none')
+  const isFolded =
+    'key' in part && folded.includes(part.to) && part.role.kind === 'fine' && !emphasis?.calls.has(part.key)
   return (
     <g
       data-tone={tone}
       data-role={part.role.kind}
       data-relation={relation}
+      data-folded={isFolded || undefined}
       aria-label={name}
       {...identity}
       {...behaviour}

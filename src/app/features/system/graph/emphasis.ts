@@ -1,4 +1,5 @@
 import type { GraphData } from '../../../../system/view-data.ts'
+import type { Topology } from './geometry.ts'
 
 /** How a part relates to the one that the user points at. `both` is a caller that is also a callee. */
 export type Relation = 'subject' | 'caller' | 'callee' | 'both' | 'chain'
@@ -36,3 +37,12 @@ export function emphasizeChain({ clients, calls }: GraphData, chain: readonly st
   const nodes = [...chain, ...arrows.flatMap(({ from = clients.scope, to }) => [from, to])]
   return { nodes: new Map(nodes.map((id) => [id, 'chain'])), calls: new Map(arrows.map(({ key }) => [key, 'chain'])) }
 }
+
+/** A node with this many callers is a hub, whose arrows merge into a band. */
+const HUB_CALLERS = 5
+
+/** Lists the scopes of the nodes whose incoming arrows can be folded. */
+export const findHubs = ({ edges, nodes }: Topology): readonly string[] =>
+  nodes.flatMap(({ id }) =>
+    new Set(edges.flatMap(({ from, to }) => (to === id ? from : []))).size >= HUB_CALLERS ? id : [],
+  )

@@ -28,6 +28,8 @@ export interface LiveGraph {
   readonly resolution: number
   readonly selection: Selection
   readonly emphasis: Emphasis | undefined
+  /** The nodes whose incoming arrows are drawn only while they are emphasised or part of a failure. */
+  readonly folded: readonly string[]
 }
 
 export const LiveGraphContext = createContext<LiveGraph | undefined>(undefined)

@@ -3,6 +3,8 @@ import { textWidth, truncate } from './text-width.ts'
 const SERVICE_SUFFIX = /(?<=.{2})[-_. ]?(?:service|svc)$/i
 /** A prefix is dropped if this share of the titles have it. */
 const COMMON_SHARE = 0.7
+/** A single word is elided instead of broken if this share of it fits. */
+const MIN_KEPT = 0.65
 
 /** Drops a prefix that most titles share, and the suffix “service”. Titles that would become equal are kept whole. */
 export function shortenTitles(titles: readonly string[]): ReadonlyMap<string, string> {
@@ -21,6 +23,7 @@ export function shortenTitles(titles: readonly string[]): ReadonlyMap<string, st
 /** Fits a title into at most `rows` lines: whole, or else shortened, or else broken after separators or within a word. */
 export function fitTitle(title: string, short: string, width: number, rows: number): readonly string[] {
   if (textWidth(title) <= width) return [title]
+  if (!/[-_./ ]/.test(short) && MIN_KEPT * textWidth(short) <= width) return [truncate(short, width)]
   const lines: string[] = []
   let rest = short
   while (lines.length < rows - 1 && textWidth(rest) > width) {

@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { specScenario } from '../src/scenario/scenario.ts'
+import { encodeLink } from '../src/scenario/sharing/codec.ts'
+import { derive } from '../tests/system/shop.ts'
+import { button, collectErrors, findViolations, openAt } from './page.ts'
+
+const compose = 'services:\n  web: { build: ., ports: ["80:80"], depends_on: [db] }\n  db: { image: postgres }'
+
+test('an import ends in a downloaded review, whose links replay its risks', async ({ page }) => {
+  const errors = collectErrors(page)
+  await openAt(page, '/system/scratch', 1000)
+  await button(page, 'Import').click()
+  await page.getByLabel('Text to import').fill(compose)
+  await button(page, 'Create system').click()
+  await button(page, 'Fill in guesses').waitFor()
+  await button(page, 'Review').click()
+  await expect(page.getByRole('progressbar', { name: 'Review' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: /web has one replica$/ })).toBeVisible({ timeout: 60_000 })
+  expect(await findViolations(page, '.dialog')).toEqual([])
+
+  const download = page.waitForEvent('download')
+  await button(page, 'Download Markdown').click()
+  const markdown = readFileSync(await (await download).path(), 'utf8')
+  expect(markdown).toContain('```mermaid')
+  expect(markdown).toContain('No timeout is known for web → db (assumption)')
+  expect(markdown).toContain('web.replicas: 2')
+
+  await page.keyboard.press('Escape')
+  await page.goto(/^\[run-1\]: (.*)$/m.exec(markdown)![1]!)
+  await expect(page.locator('.graph-causes')).toContainText('crashed')
+  expect(errors).toEqual([])
+})
+
+test('a crowded graph can be widened, and the arrows to its hub folded', async ({ page }) => {
+  const names = Array.from({ length: 12 }, (_, index) => `s${index}`)
+  const callers = names.map((name) => `${name}: { calls: [flags] }`)
+  const lab = derive(`traffic: { to: web, rate: 1 }\nservices: { web: { calls: [${names}] }, ${callers}, flags: {} }`)
+  await openAt(page, encodeLink({ scenario: specScenario(lab), breakpoints: [] }, lab), 1000)
+  const graph = page.getByRole('group', { name: 'System graph' })
+  await button(page, 'Widen graph').click()
+  await expect.poll(async () => (await graph.boundingBox())!.width).toBeGreaterThan(0.9 * page.viewportSize()!.width)
+  await button(page, 'Fold arrows to hubs').click()
+  await expect(graph.locator('[data-folded]')).toHaveCount(names.length)
+  await graph.locator('[data-node="s0"]').hover()
+  await expect(graph.locator('[data-folded]')).toHaveCount(names.length - 1)
+})

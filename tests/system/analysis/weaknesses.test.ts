@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest'
+import { findWeakPoints, importSystem, run } from '../../../src/api/index.ts'
+import { busyCache, deepReadiness, messageBurst, recreatedReplica } from './operator-cases.ts'
+
+const screen = (system: string, options = {}) =>
+  findWeakPoints({ system }, { screen: true, seeds: 1, jobs: 1, ...options })
+
+test('a spike is raised to the cliff just beyond its default strength', async () => {
+  const { breakingPoints, weaknesses, weakPoints } = await screen(busyCache)
+  expect(weakPoints.find(({ fault }) => fault === 'spike')!.additionalLost).toBe(0)
+  // One worker at 25 ms serves 40 lookups per second, which is four times the traffic.
+  expect(breakingPoints).toMatchObject([{ holds: 3, breaks: 4, bound: 20, part: 'redis', recovered: true }])
+  expect(weaknesses[0]).toMatchObject({ kind: 'overload', parts: ['redis'], assumed: false })
+  expect((await run(breakingPoints[0]!.link)).probes['lostWork']).toBe(breakingPoints[0]!.additionalLost)
+})
+
+test('a burst is raised until its consumers overload the database', async () => {
+  const burst = (await screen(messageBurst)).breakingPoints.find(({ fault }) => fault === 'jobs.burst')!
+  expect(burst).toMatchObject({ holds: 300, breaks: 500, part: 'db', recovered: true })
+})
+
+test('a load is lowered if its default breaks the system, and a lasting overload is blamed on the retries', async () => {
+  const { breakingPoints, weaknesses } = await screen(`
+traffic: { to: api, rate: 8, arrivals: constant, timeout: 2s, retry: { attempts: 3 } }
+services: { api: { workers: 1, queue: 500, serviceTime: 80ms, distribution: constant } }`)
+  expect(breakingPoints).toMatchObject([{ holds: 1.5, breaks: 2, part: 'api', recovered: false }])
+  expect(weaknesses[0]!.kind).toBe('retry-storm')
+})
+
+test('background errors are no breaking point, and the full search raises nothing', async () => {
+  const system = 'traffic: { to: api, rate: 5 }\nservices: { api: { errorRate: 3% } }'
+  expect((await screen(system)).breakingPoints).toMatchObject([{ holds: 20, breaks: null, part: null }])
+  expect((await screen(system, { screen: false })).breakingPoints).toEqual([])
+})
+
+test('faults are grouped by remedy, with the current settings and without the parts that do no harm', async () => {
+  const system = `
+traffic: { to: web, rate: 3, timeout: 2s }
+services:
+  web: { calls: { cart: {}, pay: { timeout: 1s }, mail: { timeout: 1s }, ads: { optional: true, timeout: 50ms } } }
+  cart: { calls: { db: { timeout: 1s } } }
+  pay: {}
+  mail: {}
+  ads: {}
+  db: {}`
+  const { weaknesses } = await screen(system, { set: { 'web.replicas': 2 } })
+  expect(Object.fromEntries(weaknesses.map(({ parts, title }) => [title, parts.toSorted()]))).toMatchObject({
+    '3 services have one replica': ['cart', 'mail', 'pay'],
+    'db runs as a single instance': ['db'],
+    'web → cart has no timeout': ['web → cart'],
+  })
+  expect(weaknesses.flatMap(({ assumptions }) => assumptions)).toEqual([])
+})
+
+test.each([
+  ['deep-probe', deepReadiness],
+  ['release-downtime', recreatedReplica],
+])('the search names the weakness %s', async (kind, system) => {
+  expect((await screen(system, { faultDuration: 60_000 })).weaknesses).toContainEqual(expect.objectContaining({ kind }))
+})
+
+test('what a Compose file cannot say is an assumption', async () => {
+  const text = 'services:\n  web: { build: ., ports: ["80:80"], depends_on: [db] }\n  db: { image: postgres }'
+  const { system } = await importSystem([{ name: 'compose.yaml', text }])
+  const { weaknesses, weakPoints } = await screen(system, { set: { 'traffic.rate': 3 } })
+  expect(Object.fromEntries(weaknesses.map(({ assumed, kind }) => [kind, assumed]))).toMatchObject({
+    'single-replica': false,
+    'single-store': false,
+    'no-timeout': true,
+    'no-readiness-probe': true,
+    'no-retry': true,
+  })
+  expect(weaknesses.find(({ kind }) => kind === 'single-store')!.assumptions).toContain('the call web → db is required')
+  expect(weakPoints.find(({ fault }) => fault.endsWith('.cut'))!.effects[0]).toContain('is assumed to have no timeout')
+})
