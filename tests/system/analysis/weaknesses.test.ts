@@ -73,3 +73,13 @@ test('what a Compose file cannot say is an assumption', async () => {
   expect(weaknesses.find(({ kind }) => kind === 'single-store')!.assumptions).toContain('the call web → db is required')
   expect(weakPoints.find(({ fault }) => fault.endsWith('.cut'))!.effects[0]).toContain('is assumed to have no timeout')
 })
+
+test('a store that is declared beside its replica is not stated to be a single instance', async () => {
+  const text = `services:
+  web: { build: ., ports: ["80:80"], depends_on: [db-primary] }
+  db-primary: { image: postgres }
+  db-replica: { image: postgres }`
+  const { system } = await importSystem([{ name: 'compose.yaml', text }])
+  const { weaknesses } = await screen(system, { set: { 'traffic.rate': 1 } })
+  expect(weaknesses.find(({ kind }) => kind === 'single-store')).toMatchObject({ assumed: true })
+})

@@ -186,7 +186,7 @@ function isPadded(candidate: Candidate, others: readonly Candidate[]): boolean {
 }
 
 /**
- * A brief search: one batch of the remedies that change `settings`, and further batches only until one helps. If the best
+ * A brief search: one batch of the remedies that change `settings`, and further batches only if none helps. If the best
  * adds capacity, smaller sizes are tried too. Returns those that help, best first.
  */
 export async function screenBriefly(screening: Screening, settings: readonly string[]): Promise<readonly Candidate[]> {
@@ -197,7 +197,8 @@ export async function screenBriefly(screening: Screening, settings: readonly str
     remedies.filter(({ set }) => Object.keys(set).some((key) => key.endsWith(`.${setting}`))).slice(0, BRIEF_BATCH / 2),
   )
   await screen.try(apt, BRIEF_BATCH)
-  for (let batch = 0; batch < BATCHES && screen.helpful.length === 0; batch += 1)
+  const isAnswered = screen.helpful.length > 0
+  for (let batch = 0; batch < BATCHES && !isAnswered && !screen.candidates.some(resolves); batch += 1)
     await screen.try(remedies, BRIEF_BATCH)
   const [best] = screen.helpful
   if (best && best.edit.growth.length > 0)

@@ -127,7 +127,8 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
       'Not tried: combined faults, node and zone failures, data loss, and the faults that the system file schedules.',
     ...(risks.length > 0
       ? [
-          'A risk names only the parts whose faults lost work. Its fix was chosen and tested on one seed, for the worst of them. ' +
+          'A risk names only the parts whose faults lost work. ' +
+            'Its fix was chosen and tested on one seed, for the worst of them. ' +
             'Settings use Setpoint’s system format.',
         ]
       : []),
@@ -141,7 +142,8 @@ function summarize({ outline, report, risks }: Review): Block {
   const assumed = risks.filter(({ weakness }) => weakness.isAssumed).length
   return paragraph(
     `Setpoint simulated ${formatCount(report.points.length, 'faults')} in a model of ${formatCount(services, 'services')}.`,
-    `This review lists ${formatCount(risks.length, 'risks')}${assumed > 0 ? `, with ${assumed} marked as an assumption to check first` : ''}.`,
+    `This review lists ${formatCount(risks.length, 'risks')}.`,
+    ...(assumed > 0 ? [`Your files do not confirm the ${assumed} marked “assumption”, so check the code first.`] : []),
     ...(services > 1 && !hasCalls
       ? ['The model has no calls between services, so it cannot show how a failure spreads.']
       : []),

@@ -71,7 +71,7 @@ export function describeBounds({ duration, faults }: WeakPointSearch, found: rea
 export const describeParts = ({ kind, parts, title }: FoundWeakness): readonly string[] =>
   title.includes(formatList(parts))
     ? []
-    : [`Worst first: ${formatList(parts, kind === 'no-timeout' ? MAX_CALLS : MAX_PARTS)}.`]
+    : [`By simulated harm: ${formatList(parts, kind === 'no-timeout' ? MAX_CALLS : MAX_PARTS)}.`]
 
 export const describeWeakness = (search: WeakPointSearch, weakness: FoundWeakness): string =>
   [
@@ -87,5 +87,5 @@ export function describeBasis({
   isAssumed,
 }: Pick<FoundWeakness, 'assumptions' | 'isAssumed'>): string | undefined {
   if (assumptions.length === 0) return undefined
-  return `${isAssumed ? 'This is unconfirmed. It rests on guesses:' : 'The harm rests on guesses:'} ${listAssumptions(assumptions)}.`
+  return `${isAssumed ? 'This is unconfirmed. It' : 'The harm'} rests on guesses: ${listAssumptions(assumptions)}.`
 }

@@ -55,11 +55,23 @@ const STATEFUL = /(?:^|[-_])(?:kafka|rabbitmq|activemq|nats|zookeeper|etcd|minio
 const isStore = ({ plan, service }: Case): boolean =>
   inferKinds(plan.spec)[service.index] !== 'service' || STATEFUL.test(service.name)
 
+/** Files often declare each member of a cluster as a service: `redis-leader` and `redis-follower`, or `es01` and `es02`. */
+const clusterOf = (name: string): string =>
+  name.replace(/(?:[-_](?:master|primary|leader|slave|replicas?|secondary|follower|standby))?(?:[-_]v?\d+|\d*)$/i, '')
+
 function explainCrash(found: Case): Explanation {
-  const { autoscaler, name, replicas } = found.service.spec
-  if (Math.max(replicas, autoscaler?.min ?? 0) > 1) return atService(found, 'failover')
+  const { autoscaler, guessed, name, replicas } = found.service.spec
+  if (Math.max(replicas, autoscaler?.min ?? 0) > 1)
+    return atService(
+      found,
+      'failover',
+      guessed ? ['no library or proxy retries on another replica'] : premisesOf(found),
+    )
+  const peer =
+    guessed && found.plan.services.find((other) => other.name !== name && clusterOf(other.name) === clusterOf(name))
   const premises = [
     ...premisesOf(found, `${name}.replicas`),
+    ...(peer ? [`${plainTitle(peer)} cannot take over from ${plainTitle(found.service)}`] : []),
     ...(autoscaler && autoscaler.max > 1 ? [`the autoscaler of ${plainTitle(found.service)} is at its minimum`] : []),
   ]
   return {

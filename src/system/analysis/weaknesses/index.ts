@@ -28,7 +28,7 @@ function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): W
   // Whether a call is required decides whether a fault behind it does any harm.
   const guesses = members.flatMap((member) => member.guesses)
   const isRequired = guesses.some(({ name, value }) => name === 'optional' && !value)
-  const required = isRequired && parts.length > 1 ? ['the calls involved are made, and have no fallback'] : []
+  const required = isRequired && parts.length > 1 ? ['requests need every call involved'] : []
   return {
     kind,
     title: (isAssumed ? assumedTitle : title)
