@@ -22,6 +22,8 @@ interface BackendsProps {
   readonly place: PlaceMarkers
 }
 
+const roadWidth = (percent: number): number => Math.min(22, 1.5 + 0.3 * percent)
+
 const wireTo = ({ layout, traffic }: BackendsProps, y: number): readonly Point[] => [
   [layout.gate(traffic.gates.length - 1), layout.road],
   ...bend([layout.right, layout.road], [layout.elbow, y]),
@@ -46,7 +48,7 @@ export function Backends(props: BackendsProps) {
       {rest.count > 0 && (
         <>
           <Route
-            look="wire"
+            width={roadWidth(rest.percent)}
             points={wireTo(props, y)}
             markers={place([LEG, LEG], { rate: (forwarded * rest.percent) / 100 })}
           />
@@ -77,16 +79,15 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
   const condition = values[param as 'backend1']
   const guard = (values.guard === 'breaker' ? backendBreakerMachine : backendMachine).states[state]!
   const wire = wireTo(props, y)
+  // Streams share one phase, but the balancer sends to one backend after another.
+  const sent = place([LEG, LEG], attempts).map((marker) =>
+    marker.duration ? marker : { ...marker, at: (marker.at + 0.38 * row) % 1 },
+  )
   const queue = elbow + (values.guard === 'none' || isNarrow ? 0 : 26)
   const note = tone === 'fine' ? connections !== undefined && `${connections} connections` : status
   return (
     <>
-      {state === 'used' && percent > 0 && <Route points={wire} width={Math.min(22, 0.32 * percent)} markers={[]} />}
-      <Route
-        look={state === 'used' && percent > 5 ? 'bare' : 'wire'}
-        points={wire}
-        markers={place([LEG, LEG], attempts)}
-      />
+      <Route points={wire} width={roadWidth(percent)} markers={sent} />
       <Route look="bare" points={wire.toReversed()} markers={place([2 * LEG, LEG], { ...failures, tone: 'failed' })} />
       {values.guard !== 'none' && (
         <i className="gateway-switch" style={{ left: elbow, top: y }} data-state={state} data-tone={guard.tone} />

@@ -72,7 +72,7 @@ export function Feedback({
         className="queue-signal"
         object="signal"
       >
-        {!usesCredit && signalsInTransit.length === 0 && chip(isGreen)}
+        {!usesCredit && signalsInTransit.length === 0 && <div>{chip(isGreen)}</div>}
         <span>{describeFeedback(view)}</span>
       </Place>
     </>

@@ -93,6 +93,7 @@ export function QueueSystem({ compact, compared, data, params, speed }: LabViewP
 function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly view: QueueViewData }) {
   const { capacity, depth, isLosing, late, signal } = view
   const usesSignal = usesWatermarks(view)
+  const signalTone = signal === 'green' ? undefined : signals[signal][0]
   return (
     <Queue
       label={
@@ -123,7 +124,7 @@ function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly
           </>
         )
       }
-      tone={isLosing ? 'failed' : usesSignal && signal !== 'green' ? signals[signal][0] : undefined}
+      tone={usesSignal ? signalTone : isLosing ? 'failed' : undefined}
     />
   )
 }

@@ -41,14 +41,6 @@ export function listSenders(
       action: { act: 'mislabel', label: 'Impersonate' },
     },
     {
-      type: MISLABELLED,
-      object: 'mislabelled',
-      Icon: VenetianMask,
-      count: values.mislabelled === 'none' ? 0 : 1,
-      result: ['plain', gets(MISLABELLED)],
-      action: { act: 'repair', label: 'Stop' },
-    },
-    {
       type: VIDEO,
       object: 'video',
       Icon: Video,
@@ -65,6 +57,14 @@ export function listSenders(
       note: formatCount(uploads, 'files'),
       result: ['plain', gets(UPLOADS)],
       action: values.uploads ? { act: 'stop', label: 'Stop' } : { act: 'upload', label: 'Start' },
+    },
+    {
+      type: MISLABELLED,
+      object: 'mislabelled',
+      Icon: VenetianMask,
+      count: values.mislabelled === 'none' ? 0 : 1,
+      result: ['plain', gets(MISLABELLED)],
+      action: { act: 'repair', label: 'Stop' },
     },
   ]
 }
