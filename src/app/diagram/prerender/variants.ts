@@ -1,5 +1,6 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Param, ParamValues } from '../../../contract/param.ts'
+import { PLAY } from '../../../contract/play.ts'
 import { listHiddenEdges } from '../hidden-edges.ts'
 import { type DiagramVariant, getDefaultParams, getDiagramDefinition, type LabDiagram, variantKey } from '../source.ts'
 
@@ -19,6 +20,15 @@ function nearbySettings(lab: AnyLab): ParamValues[] {
         param.kind === 'choice' ? Object.keys(param.options) : param.kind === 'switch' ? [true, false] : []
       return options.map((option) => ({ ...values, [name]: option }))
     }),
+  )
+}
+
+/** Lists Play's settings with its load or its fault slider at the maximum. */
+function raisedDialSettings(lab: AnyLab): ParamValues[] {
+  const values = presetSettings(lab)[lab.presets.findIndex(({ key }) => key === PLAY)]
+  const params: Readonly<Record<string, Param>> = lab.params
+  return Object.entries(params).flatMap(([name, param]) =>
+    values && 'max' in param && lab.dials?.includes(name) ? [{ ...values, [name]: param.max }] : [],
   )
 }
 
@@ -42,6 +52,8 @@ export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVa
   }
   cover(presets.map(initial), 1)
   cover([...nearbySettings(lab).map(initial), ...later], MAX_HIDDEN_PARTS)
+  // A much larger drawing would take the picture's place as soon as a slider moves.
+  cover(raisedDialSettings(lab).map(initial), 1)
   const forms = getDiagramDefinition(lab, diagram).kind === 'machine' ? [true, false] : [false]
   const variants = omissions.flatMap((omit) => forms.map((compact) => ({ omit, compact })))
   const { reserves } = diagram
