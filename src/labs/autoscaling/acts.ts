@@ -80,7 +80,20 @@ export const acts = {
     icon: 'power',
     key: 'k',
     flag: 'one instance lost',
-    event: () => ({ type: 'kill' }),
+    args: {
+      position: {
+        kind: 'number',
+        group: 'faults',
+        label: 'Instance',
+        help: 'Which instance crashes, counted from the oldest. 0 picks a serving one at random.',
+        unit: '',
+        min: 0,
+        max: 100,
+        step: 1,
+        default: 0,
+      },
+    },
+    event: ({ position = 0 }) => ({ type: 'kill', position }),
   },
   outage: {
     label: 'Fail a zone',

@@ -68,6 +68,7 @@ const lab = defineLab({
     ],
     overviewDiagram: ({ policy }) => policyDiagrams[policy],
     systemHeight: 184,
+    isScene: true,
     inactive: {
       matrix: { when: ({ policy }) => policy !== 'matrix', preset: 'morning', set: { policy: 'matrix' } },
       hpa: { when: ({ policy }) => policy !== 'hpa', preset: 'hpa' },

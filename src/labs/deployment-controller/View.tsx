@@ -1,17 +1,19 @@
 import { formatNumber, formatPercent, formatQuantity } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
-import { ServiceBox, SystemLayout } from '../../view/system/Boxes.tsx'
+import { Place, Scene } from '../../view/scene/Scene.tsx'
+import { People } from '../../view/scene/shapes.tsx'
 import { Crowd } from '../../view/system/Crowd.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
-import { ControllerBox } from './view/ControllerBox.tsx'
+import { ControlLinks, ControllerBox } from './view/ControllerBox.tsx'
 import type { readHistoryView, SystemData } from './view/data.ts'
 import { History } from './view/History.tsx'
-import { TrafficSplit } from './view/TrafficSplit.tsx'
+import { arrangeRelease } from './view/layout.ts'
+import { ManualWeight, TrafficSplit } from './view/TrafficSplit.tsx'
 import { VersionBox } from './view/VersionBox.tsx'
 import './view/view.css'
 
-/** The least number of affected users that fills their box. */
-const FULL_CROWD = 400
+/** The least number of affected users that fills their space. */
+const FULL_CROWD = 100
 
 /** Renders the System view (users, traffic split, both versions and the controller) or the pod history. */
 export default function View({ compact = false, compared, data, onAct, speed, view }: LabViewProps) {
@@ -20,38 +22,54 @@ export default function View({ compact = false, compared, data, onAct, speed, vi
   const { excessErrors, handle, hurt, rate, versions } = system
   const failing = excessErrors < 0.005 ? '<1%' : `+${formatPercent(excessErrors)}`
   return (
-    <SystemLayout
-      className="release"
+    <Scene
       summary={`Version 2 has ${formatQuantity(versions[1].share, 'share')} of the traffic.`}
-      dense
+      controls={
+        compact && (
+          <>
+            <Gauge param="weight1" />
+            <Gauge param="pause" />
+            <Gauge param="leakAfter" zero="never" />
+          </>
+        )
+      }
     >
-      <ServiceBox
-        title="Users"
-        state={excessErrors > 0 ? ['failed', `${failing} fail`] : undefined}
-        note={formatQuantity(Math.round(rate), '/s')}
-        object="users"
-      >
-        <Crowd
-          count={hurt}
-          capacity={Math.max(FULL_CROWD, hurt, (compared as SystemData | undefined)?.hurt ?? 0)}
-          tone="failed"
-        />
-        <b data-object="affected">{hurt > 0 && `${formatNumber(hurt)} affected`}</b>
-      </ServiceBox>
-      <div className="release-split" data-object="traffic">
-        <TrafficSplit {...system} handle={compact ? undefined : handle} speed={speed} onAct={onAct} />
-      </div>
-      {versions.map((pods) => (
-        <VersionBox key={pods.version} system={system} pods={pods} compact={compact} />
-      ))}
-      <ControllerBox {...system} />
-      {compact && (
-        <div className="gauge-row" data-object="plan">
-          <Gauge param="weight1" label="Version 2 first gets" />
-          <Gauge param="pause" label="Each step lasts" />
-          <Gauge param="leakAfter" label="Leak starts after" zero="never" />
-        </div>
-      )}
-    </SystemLayout>
+      {(size) => {
+        const layout = arrangeRelease(size)
+        const { height, middle, users } = layout
+        return (
+          <div className="release">
+            <Place box={[0, middle - 76, users, 98]} className="release-users" object="users">
+              {excessErrors > 0 && <b data-tone="failed">{failing} fail</b>}
+              {formatQuantity(Math.round(rate), '/s')}
+              <h2>Users</h2>
+              <People />
+            </Place>
+            <Place box={[0, middle + 26, users + 20, height - middle - 30]} tone="failed" object="affected">
+              <Crowd
+                count={hurt}
+                capacity={Math.max(FULL_CROWD, hurt, (compared as SystemData | undefined)?.hurt ?? 0)}
+                tone="failed"
+              />
+              <b>{hurt > 0 && `${formatNumber(hurt)} affected`}</b>
+            </Place>
+            <TrafficSplit system={system} layout={layout} speed={speed} />
+            <ControlLinks system={system} layout={layout} speed={speed} />
+            {!compact && handle !== undefined && (
+              <Place box={[0, 2, users + 30]}>
+                <ManualWeight value={handle} onAct={onAct} />
+              </Place>
+            )}
+            {versions.map((pods, index) => (
+              <VersionBox key={pods.version} system={system} pods={pods} box={layout.versions[index]!} />
+            ))}
+            <Place box={layout.controller} className="release-controller">
+              <h2>Controller</h2>
+              <ControllerBox {...system} />
+            </Place>
+          </div>
+        )
+      }}
+    </Scene>
   )
 }

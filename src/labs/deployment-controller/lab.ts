@@ -52,6 +52,7 @@ const lab = defineLab({
           ],
     overviewDiagram: () => 'machine',
     systemHeight: 205,
+    isScene: true,
     inactive: { judge: { when: (values) => !hasCanaryAnalysis(values), preset: 'caught' } },
   },
   play,

@@ -45,6 +45,7 @@ const lab = defineLab({
         : ['liveTimeout', 'liveFall', 'liveReads', 'readyReads', 'checkMode'],
     overviewDiagram: () => 'container',
     systemHeight: 200,
+    isScene: true,
   },
   play,
   dials: ['arrivalRate', 'hungShare'],

@@ -39,6 +39,7 @@ export const hierarchicalControl = defineLab({
     mainSettings: ({ way }) => (way === 'handed' ? ['way', 'reportEvery', 'lease'] : ['way']),
     overviewDiagram: ({ way }) => (way === 'handed' ? 'report' : 'call'),
     systemHeight: 240,
+    isScene: true,
     statusOnly: ['budget'],
     inactive: { budget: leasedOnly, lease: leasedOnly, report: leasedOnly },
   },

@@ -43,6 +43,7 @@ export const pushOrPull = defineLab({
     },
     overviewDiagram: ({ way }) => (way === 'pull' ? 'reconcile' : way),
     systemHeight: 250,
+    isScene: true,
     statusOnly: ['controller'],
   },
   play,

@@ -1,4 +1,3 @@
-import type { TileVariant } from './Tiles.tsx'
 import './tiles.css'
 import './pieces.css'
 
@@ -22,7 +21,7 @@ interface WorkersProps {
 export function Workers(props: WorkersProps) {
   const { blocked = 0, columns = 5, down = false, max = 10, object = 'workers', total, wasted = 0, working } = props
   const shown = Math.min(max, total)
-  const lookOf = (tile: number): TileVariant => {
+  const lookOf = (tile: number) => {
     const worker = (tile * total) / shown
     if (down) return 'gone'
     if (worker < wasted) return 'wasted'

@@ -28,8 +28,6 @@ const SHORT_LANE_RATIO = 0.4
 /** Above this many requests per wall-clock second, each marker represents several requests. */
 const MAX_MARKER_RATE = 12
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
-/** Possible values for the requests per second that one stream marker represents. */
-const RATES_PER_MARKER = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 100_000]
 /** Above this playback speed markers would flicker, so lanes show a rate instead. */
 export const MAX_ANIMATED_SPEED = 10
 
@@ -54,23 +52,6 @@ export function computeLaneAnimation(speed: number, rate: number, maxMarkerRate 
 
 /** Lane slots in fill order. Fixed slots keep the other markers from jumping when the rate changes. */
 const SLOTS = [0, 6, 3, 9, 1, 7, 4, 10, 2, 8, 5, 11]
-
-/** Markers for traffic too dense to animate per request, and the request rate that each represents. */
-export interface MarkerStream {
-  readonly markers: readonly LaneMarker[]
-  readonly perMarker: number
-}
-
-/** Positions markers for `rate` requests per second at virtual time `now`. Higher rates produce more markers. */
-export function computeMarkerStream(rate: number, now: Millis, speed: number): MarkerStream {
-  const perMarker = RATES_PER_MARKER.find((step) => rate / step <= SLOTS.length) ?? 1_000_000
-  const progress = (now / (STREAM_PERIOD * speed)) % 1
-  const markers = SLOTS.slice(0, Math.round(rate / perMarker)).map((slot) => ({
-    key: slot,
-    at: (slot / SLOTS.length + progress) % 1,
-  }))
-  return { markers, perMarker }
-}
 
 /** One kind of traffic on a lane: first attempts, retries or responses with one status. */
 export interface LaneTraffic extends Pick<LaneMarker, 'tone' | 'retry' | 'content'> {

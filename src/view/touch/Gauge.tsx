@@ -27,7 +27,7 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
   return (
     <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
       <span aria-hidden>
-        {label ?? setting.label} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
+        {label ?? `${setting.label}:`} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
       </span>
       {controls.hasSliders ? (
         level !== undefined &&

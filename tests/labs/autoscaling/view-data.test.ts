@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { readSystem } from '../../../src/labs/autoscaling/view/data/system.ts'
+import { describeAutoscaler } from '../../../src/labs/autoscaling/view/status.ts'
 import { play } from './run.ts'
 
-test('the system view reports desired and ready instances and recent changes', () => {
+test('the system view reports desired and ready instances', () => {
   const run = play(300_000, {
     loadShape: 'steady',
     rate: 1000,
@@ -12,11 +13,10 @@ test('the system view reports desired and ready instances and recent changes', (
     startInstances: 5,
     maxInstances: 30,
   })
-  const { actions, counts, desired, history, load } = readSystem(run.world, run.params, run.now)
+  const { counts, desired, instances, load } = readSystem(run.world, run.params, run.now)
   expect(load).toBe(1000)
   expect(counts.ready + counts.starting + counts.warming + counts.pending).toBe(desired)
-  expect(history.slice(1).filter((count, step) => count !== history[step])).toHaveLength(actions)
-  expect([history[0], history.at(-1)]).toEqual([5, desired])
+  expect(instances).toHaveLength(desired + counts.terminating)
 })
 
 test('a fixed fleet has no autoscaler, and its overload shows as late and failed requests', () => {
@@ -32,4 +32,17 @@ test('the picture keeps the CPU reading behind a recent action, as the caption d
   const { change, reading } = readSystem(run.world, run.params, run.now)
   expect(run.world.traffic.utilisation).toBeLessThan(0.8)
   expect([change, reading]).toEqual([1, expect.stringMatching(/^CPU 9\d%$/)])
+})
+
+test('the instance that is pressed crashes in its place, and a replacement starts', () => {
+  const run = play(2000, { startInstances: 3 }, [{ at: 1000, do: 'kill', with: { position: 2 } }])
+  const { instances } = readSystem(run.world, run.params, run.now)
+  expect(instances.map(({ phase }) => phase)).toEqual(['ready', 'crashed', 'ready', 'starting'])
+})
+
+test('the picture names the state that the diagram highlights, also just after an action', () => {
+  const run = play(20_000, { loadShape: 'steady', rate: 700, startInstances: 3, startUp: 1000, evaluatePeriod: 5000 })
+  const system = readSystem(run.world, run.params, run.now)
+  expect([system.change, run.world.autoscaler.scaler.state]).toEqual([1, 'cooldown.waiting'])
+  expect(describeAutoscaler(system)).toEqual([expect.stringMatching(/^Cooldown/), 'idle'])
 })

@@ -88,31 +88,30 @@ test('the status history shows how long each state has lasted', () => {
   expect(levels('Rotation')?.at(-1)).toBe(3)
 })
 
-/** Renders the System view without a width, so that pods with the same status share a column. */
-function listColumns({ now, params, world }: HealthRun): readonly (readonly string[])[] {
-  const data = structuredClone(readSystemFrame(world, params, now))
-  act(() => root.render(<View view="system" data={data} params={params} {...viewProps} />))
-  return [...page.querySelectorAll('.replica-row > div')].map(({ children }) =>
-    [...children].map(({ textContent }) => textContent.trim()),
-  )
+const readFrame = ({ now, params, world }: HealthRun) => readSystemFrame(world, params, now)
+
+function summarize(run: HealthRun): string | undefined {
+  act(() => root.render(<View view="system" data={readFrame(run)} params={run.params} {...viewProps} />))
+  return page.querySelector('.system-words')?.textContent
 }
 
-test('the System view shows a hung pod beside what Kubernetes believes, and its probes', () => {
+test('a hung pod collects requests until its probes time out', () => {
   const hang = [{ at: 1000, do: 'hang', with: { replica: 4 } }]
-  expect(listColumns(play(40_000, { liveReads: 'none', readyReads: 'none' }, hang))).toEqual([
-    ['', 'Actual', 'Kubernetes sees', 'Requests'],
-    ['8 pods', 'healthy', 'Ready', 'arriving'],
-    ['orders-2', 'hung', 'Ready', 'failing'],
-  ])
-  const probed = listColumns(play(40_000, { liveReads: 'none' }, hang))
-  expect(probed.at(-1)).toEqual(['orders-2', 'hung', 'NotReady', 'none', expect.stringMatching(/^\d failed$/)])
+  const unprobed = play(50_000, { liveReads: 'none', readyReads: 'none' }, hang)
+  expect(summarize(unprobed)).toContain('orders-2 is hung and Ready.')
+  expect(readFrame(unprobed).pods.filter(({ traffic }) => traffic.failed.length > 0)).toMatchObject([{ host: 4 }])
+  const probed = play(50_000, { liveReads: 'none' }, hang)
+  expect(summarize(probed)).toContain('orders-2 is hung and NotReady.')
+  const { runs, traffic } = readFrame(probed).pods.find(({ host }) => host === 4)!
+  expect(traffic.sent).toEqual([])
+  expect(runs[0]!.filter(({ outcome }) => outcome === 'timedOut').length).toBeGreaterThanOrEqual(3)
 })
 
-test('the System view lists failed dependencies and the probes that check them', () => {
-  const columns = listColumns(playPreset('restart-storm', 14_600))
-  expect(columns.flat()).not.toContain('Ready')
-  expect(columns.find((column) => column.includes('Stopping'))?.[5]).toBe('3 failed')
-  expect(page.querySelector('.health-needs')?.textContent).toMatch(
-    /Database down.*Dependencies checked by readiness and liveness/,
-  )
+test('in a restart storm, a killed pod keeps its failed probes and requests turn back at the load balancer', () => {
+  const run = playPreset('restart-storm', 14_600)
+  expect(summarize(run)).toMatch(/^0 of 9 pods ready.*Database is down/)
+  const { pods, unrouted } = readFrame(run)
+  const liveness = pods.find(({ state }) => state === 'stopping')!.runs[1]!
+  expect(liveness.slice(-3).map(({ outcome }) => outcome)).toEqual(['failed', 'failed', 'failed'])
+  expect(unrouted.failed.length).toBeGreaterThan(0)
 })

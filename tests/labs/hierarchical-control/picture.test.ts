@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { listHiddenEdges } from '../../../src/app/diagram/hidden-edges.ts'
 import { hierarchicalControl as lab } from '../../../src/labs/hierarchical-control/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { startRun } from '../../contract/running.ts'
 
 /** The total rate that the picture sends to the database, and the rate that the run admits over the next second. */
@@ -40,4 +41,16 @@ test('the picture marks the old and the new hotspot until the quota has followed
   }
   expect(movesWith(8000)).toEqual(['to', undefined, undefined, 'from'])
   expect(movesWith(1500)).toEqual([undefined, undefined, undefined, undefined])
+})
+
+test('the picture turns requests back exactly while the caption reports rejections', () => {
+  const run = startRun(lab, withSettings(presetScenario(lab, 'play'), { crowd: 5 }))
+  const seen = new Set()
+  for (let time = 500; time < 25_000; time += 500) {
+    run.advance({ time, event: Infinity })
+    const isDrawn = lab.views[0].read(run.world, run.params, run.now).cells.some(({ isRejecting }) => isRejecting)
+    expect(readCaption(lab, run).text.includes('reject'), `at ${time} ms`).toBe(isDrawn)
+    seen.add(isDrawn)
+  }
+  expect(seen.size).toBe(2)
 })

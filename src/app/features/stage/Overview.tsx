@@ -53,7 +53,7 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const open = hasSystemView && (override ?? (natural || height >= systemHeight + needed.min))
   const spare = natural ? 0 : Math.max(0, height - systemHeight - needed.preferred)
   const sceneHeight = natural
-    ? NATURAL_SCENE_HEIGHT
+    ? Math.max(systemHeight, NATURAL_SCENE_HEIGHT)
     : Math.max(systemHeight, Math.min(Math.round(height * SCENE_SHARE), height - needed.min))
   const { pictureHeight, pictureStyle } = lab.layout.isScene
     ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }

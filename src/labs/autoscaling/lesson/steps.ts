@@ -37,7 +37,7 @@ export const lesson: Lesson<P> = {
       title: 'Instances share the load',
       text:
         '[Users](users) send requests to {startInstances} **[instances](instances)**, identical copies of a service. ' +
-        'Each is drawn as a bar that fills with its CPU use, and can serve {capacity} at 100%. Requests that they ' +
+        'Each fills up with its CPU use, and can serve {capacity} at 100%. Requests that they ' +
         'cannot serve at once wait in a [queue](queue).',
       scenario: ramp({ ...fixedCount, loadShape: 'steady', rate: 400 }),
       speed: 10,
@@ -192,7 +192,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'cooldownUp', min: 0, max: 180_000, step: 15_000 }],
       turn: {
         goal:
-          'Drag the [autoscaler’s](autoscaler) cooldown until it settles at 6 instances after a ' +
+          'Drag the [scale-up cooldown](rules) until the count settles at 6 instances after a ' +
           'single scaling action.',
         hint: 'CPU stays high until the new instance is ready and the next reading includes it.',
         solution: { set: { cooldownUp: 90_000 } },
@@ -261,7 +261,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'perInstance', min: 80, max: 300, step: 10 }],
       turn: {
         goal:
-          'Drag the line across the [instances](instances) to use at most 0.7 instance-hours, with fewer than 1% of ' +
+          'Drag the line on the [CPU meter](meter) to use at most 0.7 instance-hours, with fewer than 1% of ' +
           'requests slow or failed.',
         hint: 'Busier instances cost less, but they need some spare capacity while the next ones start.',
         solution: { set: { perInstance: 190 } },

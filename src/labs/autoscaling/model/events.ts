@@ -6,8 +6,9 @@ export type ScalingEvent =
   | { readonly type: 'tick' }
   /** Timers for metric collection, policy evaluation and random crashes. */
   | TimerTick<'sample' | 'evaluate' | 'crash'>
-  /** An instance phase change, cooldown expiry, or the user killing an instance. */
-  | { readonly type: 'stage' | 'timer' | 'kill' }
+  /** An instance phase change or cooldown expiry. */
+  | { readonly type: 'stage' | 'timer' }
+  | { readonly type: 'kill'; readonly position: number }
   | { readonly type: 'sendOne' }
   | { readonly type: 'surge'; readonly factor: number; readonly lasts: Millis }
   /** Crashes a fraction of the instances. */

@@ -27,14 +27,17 @@ export function rescale(world: ScalingWorld, ctx: ScalingContext, desired: numbe
   onFleetChanged(world, ctx)
 }
 
-/** Crashes `amount` random serving instances, or starting instances if none is serving. */
-export function crashInstances(world: ScalingWorld, ctx: ScalingContext, amount: number): void {
+/** Crashes `amount` random serving instances, or starting instances if none is serving. A `position` from 1 picks one. */
+export function crashInstances(world: ScalingWorld, ctx: ScalingContext, amount: number, position = 0): void {
   processTraffic(world, ctx)
   const { fleet, instanceHistory } = world
   for (let i = 0; i < amount; i += 1) {
     const serving = fleet.instances.filter(({ phase }) => phase === 'ready' || phase === 'warming')
     const candidates = serving.length > 0 ? serving : fleet.instances.filter(({ phase }) => phase === 'starting')
-    const victim = candidates[candidates.length > 0 ? ctx.random.victims.below(candidates.length) : 0]
+    const victim =
+      position > 0
+        ? fleet.instances[position - 1]
+        : candidates[candidates.length > 0 ? ctx.random.victims.below(candidates.length) : 0]
     if (!victim) break
     world.marks.crashAt = ctx.now
     markCrashed(instanceHistory, victim.id)

@@ -63,7 +63,7 @@ const handle = createDispatcher<ScalingWorld, ScalingEvent, ScalingContext>({
     world.marks.surge = ctx.number
   },
   sendOne: (world, _, { now }) => sendOne(world, now),
-  kill: (world, _, ctx) => crashInstances(world, ctx, 1),
+  kill: (world, { position }, ctx) => crashInstances(world, ctx, 1, position),
   outage: (world, { share }, ctx) => crashInstances(world, ctx, Math.round(world.fleet.instances.length * share)),
   byHand(world, { instances }, ctx) {
     const { min, max } = instanceLimits(ctx.params)

@@ -1,112 +1,147 @@
-import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
-import type { Tone } from '../../../machine/part.ts'
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { Link } from '../../../view/scene/Link.tsx'
+import { across, Route } from '../../../view/scene/Route.tsx'
+import { Place, Scene } from '../../../view/scene/Scene.tsx'
+import { useTraffic } from '../../../view/scene/traffic.ts'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Crowd } from '../../../view/system/Crowd.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
-import { Lane } from '../../../view/system/Lane.tsx'
-import { computeMarkerStream, computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
-import type { TileVariant } from '../../../view/system/Tiles.tsx'
-import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { ScalingParams } from '../params/index.ts'
-import { AutoscalerBox, describeAutoscaler, formatTimeLeft } from './AutoscalerBox.tsx'
+import { Autoscaler, Meter } from './Autoscaler.tsx'
 import type { ScalingSystemData } from './data/system.ts'
 import { Fleet } from './Fleet.tsx'
+import { arrangeScaling } from './layout.ts'
+import { describeAutoscaler, describeCapacity, formatTimeLeft } from './status.ts'
 import './system.css'
 
-/** Requests per second that fill the Users box. */
+/** Requests per second that fill the crowd of users, and that one marker represents. */
 const FULL_CROWD = 2000
+const RATE_PER_MARKER = 250
 
 const formatRate = (rate: number): string => `${formatNumber(Math.round(rate))}/s`
 
-/** Instances count as mostly idle below this utilization. */
-const IDLE_BELOW = 0.4
-
-function describeCapacity({ capacity, isOverloaded, load }: ScalingSystemData): readonly [Tone, string] | undefined {
-  if (isOverloaded) return ['failed', capacity < load ? 'too few' : 'catching up']
-  return load < capacity * IDLE_BELOW ? ['caution', 'mostly idle'] : undefined
+function describePhases({ counts, startupLeft }: ScalingSystemData): string {
+  const phases = [
+    [counts.ready, 'ready'],
+    [counts.warming, 'warming up'],
+    [counts.starting, `starting (${formatTimeLeft(startupLeft)})`],
+    [counts.pending, 'pending'],
+    [counts.terminating, 'terminating'],
+  ] as const
+  return (
+    phases.flatMap(([count, phase]) => (count > 0 ? `${formatNumber(count)} ${phase}` : [])).join(', ') ||
+    'none running'
+  )
 }
 
-/** Draws the load, the queue with its failed requests, the instances by phase, and the autoscaler if it can act. */
+/** Requests pass through a queue to the instances. The autoscaler reads their CPU use and changes their number. */
 export function ScalingSystem({ compact, data, params, speed }: LabViewProps) {
   const system = data as ScalingSystemData
-  const { canScale, capacity, change, counts, desired, failed, isOverloaded, late, load, now, queued, startupLeft } =
-    system
-  const { perMarker } = computeMarkerStream(load, now, speed)
-  const markers = mixMarkers([{ rate: load }], perMarker, computeStreamPhase(now, speed, useReducedMotion()))
-  const phases: readonly (readonly [TileVariant, number, string])[] = [
-    ['works', counts.ready, 'ready'],
-    [
-      'starts',
-      counts.starting + counts.warming,
-      startupLeft > 0 ? `starting, ${formatTimeLeft(startupLeft)} left` : 'warming up',
-    ],
-    ['waits', counts.pending, 'pending'],
-    ['leaves', counts.terminating, 'terminating'],
-  ]
-  const fleet = phases.flatMap(([, count, phase]) => (count > 0 ? `${formatNumber(count)} ${phase}` : []))
+  const { canScale, desired, load, queued, stride } = system
+  const phases = describePhases(system)
   const summary =
     `${formatNumber(Math.round(load))} requests/s, ${formatNumber(queued)} queued. ` +
-    `${formatCount(desired, 'instances')} desired: ${fleet.join('; ')}. ` +
+    `${formatCount(desired, 'instances')} desired: ${phases}. ` +
     `Autoscaler: ${canScale ? describeAutoscaler(system)[0] : 'none'}.`
   return (
-    <SystemLayout className="scaling" summary={summary} dense>
-      <ServiceBox title="Users" note={`send ${system.isSteady ? 'a steady ' : ''}${formatRate(load)}`} object="users">
-        {compact && <Gauge param="rate" label="Base load" />}
-        <Crowd count={Math.ceil(load)} capacity={FULL_CROWD} />
-      </ServiceBox>
-      <Lane markers={markers} idle={load === 0} />
-      <Queue
-        label={
+    <Scene
+      summary={summary}
+      controls={
+        compact && (
           <>
-            Queue: {formatNumber(queued)}
-            <QueueKey look="late" count={late}>
-              <span>over {formatDuration(Number(params['latencyGoal']))}</span>
-            </QueueKey>
+            <Gauge param="rate" />
+            <Gauge param="cooldownUp" />
           </>
-        }
-        groups={[
-          ['late', late],
-          ['waiting', queued - late],
-        ]}
-        capacity={system.queueCapacity}
-        tone={isOverloaded ? 'failed' : undefined}
+        )
+      }
+    >
+      {(scene) => {
+        const layout = arrangeScaling(scene, canScale)
+        const { bottom, isLow, isNarrow, left, meter, middle, right, top, y } = layout
+        // In a narrow box, the status wraps below the title.
+        const heading = right - left < 150 ? 37 : 28
+        return (
+          <>
+            <Requests system={system} layout={layout} params={params} speed={speed} />
+            <Link from={[right, y]} to={[meter, y]} />
+            <Place box={[left, top, right - left, bottom - top]} className="scaling-fleet">
+              <ServiceBox
+                title="Instances"
+                state={describeCapacity(system)}
+                note={stride > 1 ? `${phases}; 1 in ${stride} shown` : phases}
+                object="instances"
+              />
+            </Place>
+            <Fleet system={system} box={[left + 4, top + heading, right - left - 8, bottom - top - heading - 24]} />
+            <Meter
+              system={system}
+              params={params as ScalingParams}
+              box={[meter, top, isNarrow ? 20 : 30, bottom - top - 18]}
+            />
+            {canScale && (
+              <Autoscaler
+                system={system}
+                at={[middle, isLow ? 22 : 34]}
+                size={isLow ? 30 : 46}
+                meter={[meter + (isNarrow ? 10 : 15), top]}
+                fleet={[middle, top]}
+                speed={speed}
+              />
+            )}
+          </>
+        )
+      }}
+    </Scene>
+  )
+}
+
+interface RequestsProps extends Pick<LabViewProps, 'params' | 'speed'> {
+  readonly system: ScalingSystemData
+  readonly layout: ReturnType<typeof arrangeScaling>
+}
+
+/** The users, and the queue in which their requests wait or fail. */
+function Requests({ layout, params, speed, system }: RequestsProps) {
+  const { capacity, failed, isOverloaded, late, load, now, queued } = system
+  const { half, isNarrow, left, queue, queueEnd, users, y } = layout
+  const place = useTraffic(now, speed, load, RATE_PER_MARKER)
+  return (
+    <>
+      <Place box={[0, y - half - 28, users, 2 * half + 56]} object="users">
+        <Crowd count={Math.ceil(load)} capacity={FULL_CROWD} />
+        <h2>Users</h2>
+
+        {formatRate(load)}
+      </Place>
+      <Route points={across(users + 12, queue, y)} markers={place([0, 0], { rate: load })} />
+      <Route
+        points={across(queueEnd, left, y)}
+        markers={place([0, 0], { rate: queued > 0 ? capacity : Math.min(load, capacity) })}
       />
-      <DroppedWork count={failed} label="failed" object="failed" />
-      <ServiceBox
-        title="Instances"
-        state={describeCapacity(system)}
-        note={
-          capacity > 0 ? (
+      <Place box={[queue, y - half - 17, queueEnd - queue, 2 * half + 17]}>
+        <Queue
+          label={
             <>
-              <b>CPU {formatPercent(system.cpu)}</b>, full at {formatRate(capacity)}
+              <span className="scene-name">Queue</span>: {formatNumber(queued)}
             </>
-          ) : (
-            'none is serving'
-          )
-        }
-        object="instances"
-      >
-        <Fleet system={system} params={params as ScalingParams} phases={phases} />
-        <div className="scaling-phases">
-          {fleet.map((phase) => (
-            <span key={phase}>{phase}</span>
-          ))}
-        </div>
-      </ServiceBox>
-      {canScale && (
-        <>
-          <div className="scaling-ways">
-            <Lane />
-            <Lane direction="back" idle={change === 0}>
-              {change !== 0 && <b>{change > 0 ? `+${change}` : `−${-change}`}</b>}
-            </Lane>
-          </div>
-          <AutoscalerBox system={system} compact={compact === true} />
-        </>
-      )}
-    </SystemLayout>
+          }
+          groups={[
+            ['late', late],
+            ['waiting', queued - late],
+          ]}
+          capacity={system.queueCapacity}
+          tone={isOverloaded ? 'failed' : undefined}
+        />
+      </Place>
+      <Place box={[users, y + half + 4, left - users - 4]}>
+        <QueueKey look="late" count={late}>
+          {isNarrow ? 'slow' : `over ${formatDuration(Number(params['latencyGoal']))}`}
+        </QueueKey>
+        <DroppedWork count={failed} label="failed" object="failed" />
+      </Place>
+    </>
   )
 }

@@ -116,7 +116,7 @@ export const lesson: Lesson<P> = {
       screen: { ...beside('With a canary at {weight1}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'weight1', min: 0.05, max: 0.5, step: 0.05 }],
       turn: {
-        goal: 'Drag the [weight](plan) until fewer than 60 users are affected just before the third check.',
+        goal: 'Drag the [weight](rules) until fewer than 60 users are affected just before the third check.',
         hint: 'The checks take the same time at any weight, so the number of affected users is proportional to it.',
         solution: { set: { weight1: 0.05 } },
         misses: [
@@ -275,7 +275,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'leakAfter', min: 30_000, max: 420_000, step: 30_000 }],
       turn: {
         goal:
-          'Drag the [start of the leak](plan) later, until the canary misses it and ' +
+          'Drag the [start of the leak](rules) later, until the canary misses it and ' +
           'version 2 gets all the traffic.',
         hint: '[Checks](checks) run only during the release. Add up its pauses, and the time that pods need to start.',
         solution: { set: { leakAfter: 300_000 } },
@@ -327,7 +327,7 @@ export const lesson: Lesson<P> = {
       },
       controls: [{ param: 'pause', min: 30_000, max: 300_000, step: 30_000 }],
       turn: {
-        goal: 'Drag the [length of each pause](plan) until the canary rolls the leak back.',
+        goal: 'Drag the [length of each pause](rules) until the canary rolls the leak back.',
         hint: 'The three pauses must outlast the leak’s onset and three checks, which take {interval} each.',
         solution: { set: { pause: 180_000 } },
         misses: [

@@ -1,8 +1,14 @@
+import { Check, Undo2, X } from 'lucide-react'
 import { formatCount, formatPercent, formatQuantity } from '../../../base/units.ts'
+import { Link } from '../../../view/scene/Link.tsx'
+import { type Message, Messages } from '../../../view/scene/Messages.tsx'
+import { Chip } from '../../../view/scene/Node.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import type { SystemData } from './data.ts'
+import type { ReleasePartProps } from './layout.ts'
 
 /** The least error rate that fills the plot of checks. */
 const MIN_SCALE = 0.2
@@ -10,7 +16,9 @@ const MIN_SCALE = 0.2
 /** A bar for the error rate that each check measured, against the limit. */
 function CheckPlot({ limit, measured }: Pick<SystemData, 'limit' | 'measured'>) {
   const scale = Math.max(MIN_SCALE, 1.25 * (limit ?? 0))
-  const percent = (rate: number): string => `${Math.min(100, (100 * rate) / scale)}%`
+  // The root keeps a limit of 1% clear of the axis.
+  const place = (rate: number): number => Math.sqrt(rate / scale)
+  const percent = (rate: number): string => `${Math.min(100, 100 * place(rate))}%`
   return (
     <div className="release-plot" data-object="checks limit">
       {measured.map(({ at, errorRate, isFailure }) => (
@@ -19,13 +27,7 @@ function CheckPlot({ limit, measured }: Pick<SystemData, 'limit' | 'measured'>) 
       {limit !== undefined && (
         <>
           <u style={{ bottom: percent(limit) }} />
-          <Grip
-            param="limit"
-            label="A check fails above"
-            vertical
-            place={(rate) => rate / scale}
-            style={{ left: 'calc(100% - 24px)' }}
-          />
+          <Grip param="limit" vertical place={place} style={{ left: 'calc(100% - 24px)' }} />
         </>
       )}
     </div>
@@ -54,5 +56,33 @@ export function ControllerBox({ checks, checkSummary, duration, extraPods, limit
         </div>
       )}
     </MechanismBox>
+  )
+}
+
+/** Checks travel from version 2 to the controller, whose link to the router shows a rollback. */
+export function ControlLinks({ layout: { controller, left, middle, right, router }, speed, system }: ReleasePartProps) {
+  const { isRolledBack, measured, now } = system
+  const ends = { from: [right, 1.5 * middle], to: [controller[0], 1.5 * middle] } as const
+  const checks = measured.map(
+    ({ at, isFailure }): Message => ({
+      ...ends,
+      key: at,
+      sentAt: at,
+      content: <Chip tone={isFailure ? 'failed' : 'fine'}>{isFailure ? <X /> : <Check />}</Chip>,
+    }),
+  )
+  return (
+    <>
+      {measured.length > 0 && <Link {...ends} />}
+      <Link from={[router, middle]} to={[controller[0], middle]} tone={isRolledBack ? 'idle' : undefined} />
+      <Messages messages={checks} now={now} speed={speed} />
+      {isRolledBack && (
+        <Place box={[left - 30, middle - 10, 26]}>
+          <Chip>
+            <Undo2 aria-hidden />
+          </Chip>
+        </Place>
+      )}
+    </>
   )
 }

@@ -1,23 +1,24 @@
+import { Bug, Minus, Plus } from 'lucide-react'
 import { formatCount, formatQuantity } from '../../../base/units.ts'
+import { arrangeGrid } from '../../../view/scene/geometry.ts'
+import { Node } from '../../../view/scene/Node.tsx'
+import { type Box, Place } from '../../../view/scene/Scene.tsx'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
-import { InstanceTiles } from '../../../view/system/Tiles.tsx'
-import { ToneShape } from '../../../view/ToneShape.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import type { SystemData } from './data.ts'
 
 interface VersionBoxProps {
   readonly system: SystemData
   readonly pods: SystemData['versions'][number]
-  /** Omits the latest responses. */
-  readonly compact: boolean
+  readonly box: Required<Box>
 }
 
-/** More tiles than this do not fit in the box. */
-const MAX_TILES = 20
+/** In a larger service, each drawn pod stands for several. */
+const MAX_PODS = 20
 
-/** Draws a version's pods and its true error rate. Ready pods of a faulty version are crossed. */
-export function VersionBox({ system, pods, compact }: VersionBoxProps) {
-  const { answers: responses, isRolledBack, replicas } = system
+/** Draws a version's pods and its true error rate. Ready pods of a faulty version carry a bug. */
+export function VersionBox({ system, pods, box }: VersionBoxProps) {
+  const { isRolledBack, replicas } = system
   const { available, badGateway, desired, errors, isFaulty, overload, present, share, version } = pods
   const isUnused = available > 0 || (version === 2 && isRolledBack)
   const tone =
@@ -30,36 +31,46 @@ export function VersionBox({ system, pods, compact }: VersionBoxProps) {
         : `${formatQuantity(errors, 'share')} fail`
   const ready = formatCount(available, share === 0 && available > 0 ? 'idle pods' : 'ready pods')
   const verdict = isFaulty ? 'faulty, rolled back' : 'healthy, yet rolled back'
-  const tiles = (
-    <InstanceTiles
-      max={MAX_TILES}
-      groups={[
-        [isFaulty ? 'fails' : 'works', available],
-        ['starts', desired - available],
-        ['leaves', present - desired],
-        ['gone', Math.max(0, replicas - present)],
-      ]}
-    />
+  const [left, top, width, height] = box
+  // In a narrow box, the status wraps below the title.
+  const heading = width < 160 ? 35 : 27
+  const places = Math.max(replicas, present)
+  const each = Math.ceil(places / MAX_PODS)
+  const phases = [
+    [
+      available,
+      { tone: isFaulty || overload > 0 ? 'failed' : share > 0 ? 'fine' : 'idle' },
+      isFaulty ? Bug : undefined,
+    ],
+    [desired - available, { tone: 'caution', state: 'pending' }, Plus],
+    [present - desired, { tone: 'idle', state: 'pending' }, Minus],
+  ] as const
+  const drawn = phases.flatMap(([count, look, Icon]) =>
+    Array.from({ length: Math.ceil(count / each) }, () => ({ look, Icon })),
+  )
+  const { pitch, points } = arrangeGrid(
+    Math.max(drawn.length, Math.ceil(places / each)),
+    [left + 4, top + heading, width - 8, Math.max(10, height - heading - 19)],
+    48,
   )
   return (
-    <ServiceBox
-      title={`Version ${version}`}
-      state={[tone, status]}
-      note={version === 2 && isRolledBack ? verdict : ready}
-      object={`version${version}`}
-    >
-      {tiles}
-      <Press name={`Version ${version}`} act="kill" args={{ pods: 1, version }} label="Kill a pod" quiet />
-      {!compact && version === 2 && responses.length > 0 && (
-        <div
-          className="release-answers"
-          data-hint={`Last ${responses.length} responses: ${responses.filter(Boolean).length} failed`}
-        >
-          {[...responses.entries()].map(([index, failed]) => (
-            <ToneShape key={index} tone={failed ? 'failed' : 'fine'} />
-          ))}
-        </div>
-      )}
-    </ServiceBox>
+    <>
+      <Place box={box} className="release-version">
+        <ServiceBox
+          title={`Version ${version}`}
+          state={[tone, status]}
+          note={version === 2 && isRolledBack ? verdict : ready}
+          object={`version${version}`}
+        />
+      </Place>
+      {[...drawn.entries()].map(([index, { Icon, look }]) => (
+        <Node key={index} at={points[index]!} size={pitch * 0.8} name="Pod" label="none" {...look}>
+          {Icon && <Icon size={pitch / 2} aria-hidden />}
+        </Node>
+      ))}
+      <Place box={box}>
+        <Press name={`Version ${version}`} act="kill" args={{ pods: 1, version }} label="Kill a pod" quiet />
+      </Place>
+    </>
   )
 }

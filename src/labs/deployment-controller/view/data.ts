@@ -20,7 +20,6 @@ import {
 } from '../model/world.ts'
 import { params, type ReleaseParams } from '../params/index.ts'
 
-const SHOWN_RESPONSES = 50
 const PLOTTED_CHECKS = 24
 const SHOWN_SECONDS = 600
 const wholeSeconds = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000)) * 1000)
@@ -52,19 +51,6 @@ export function formatStep({ config, rollout }: ReleaseWorld, now: Millis): stri
       ? `step ${Math.min(steps.length, rollout.step + 1)}/${steps.length}`
       : `${rollout.canary.available}/${config.replicas} pods`
   return left > 0 ? `${index}, ${wholeSeconds(left)} left` : index
-}
-
-/**
- * Returns a failure flag for each recent response of version 2, oldest first. Failures are spread evenly within a
- * second.
- */
-function latestResponses({ seconds }: ReleaseWorld): readonly boolean[] {
-  const responses: boolean[] = []
-  for (const { 2: served } of seconds.slice(-SHOWN_SECONDS).reverse()) {
-    for (let nth = 0; nth < served.total && responses.length < SHOWN_RESPONSES; nth += 1)
-      responses.unshift(((nth + 0.5) * served.failed + served.total / 2) % served.total < served.failed)
-  }
-  return responses
 }
 
 /** Says how many checks have failed and how many may, or why there are none. */
@@ -143,7 +129,6 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
           : rollout.weight
         : undefined,
     versions,
-    answers: latestResponses(world),
     checks: listShownChecks(world).map((check) => describeCheck(check, set)),
     /** The error rate that each recent check measured. */
     measured: world.checks

@@ -37,8 +37,8 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 6000 },
       screen: { diagram: false, pictureHeight: 260, metrics: ['served', 'failed'] },
       result:
-        'All {available} pods are healthy and Ready, and no request has failed. The picture shows each pod twice: ' +
-        '**how it actually is, and what Kubernetes sees**. So far the two agree.',
+        'All {available} pods are healthy and Ready, and no request has failed. Each pod is drawn **as it actually is, ' +
+        'above [what Kubernetes sees](kubernetes)**. So far the two agree.',
       claims: [
         { value: 'available', equals: 9 },
         { value: 'failed', equals: 0 },
@@ -107,7 +107,7 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'without probes', set: { readyReads: 'none' } },
       screen: {
         compare: 'With a readiness probe',
-        pictureHeight: 140,
+        pictureHeight: 170,
         metrics: ['failed'],
         chart: 'requests',
         series: ['replicaErrors'],
@@ -206,7 +206,7 @@ export const lesson: Lesson<P> = {
         { param: 'readyFall', min: 1, max: 6 },
       ],
       turn: {
-        goal: 'Drag the [probe’s handles](controls) to remove the hung pod within 10 s, and never a healthy one.',
+        goal: 'Drag the [probe’s handles](rules) to remove the hung pod within 10 s, and never a healthy one.',
         hint: 'Detection takes about period × threshold. Only one of the two protects against lost probes.',
         solution: { set: { readyPeriod: 2000, readyFall: 4 } },
         misses: [
@@ -307,7 +307,7 @@ export const lesson: Lesson<P> = {
       ],
       turn: {
         goal:
-          'Below the pods, choose [what each probe checks](controls) to keep serving every request that does ' +
+          'Below the pods, choose [what each probe checks](rules) to keep serving every request that does ' +
           'not need the database.',
         hint: 'A restart repairs only the pod’s own process, and removing a pod helps only if another can do better.',
         solution: { set: { liveReads: 'own', readyReads: 'own' } },

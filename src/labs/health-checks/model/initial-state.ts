@@ -25,6 +25,7 @@ import {
   NOT_FAULTY,
   probeSources,
   type Replica,
+  trafficCode,
 } from './world.ts'
 
 /** Minimum uptime of every replica at the start of a run. */
@@ -48,7 +49,7 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     checkLatencies: Array.from({ length: CHECK_COUNT }, () => createLatencies()),
     longRequests: createLongRequests(),
     detections: createLatencies(),
-    passing: createActivityLog(),
+    passing: createActivityLog(trafficCode(hosts, 0)),
     maxDetectionTime: NEVER,
     results: createResultLog(hosts),
     strips: createStatusHistory(),
@@ -107,6 +108,7 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
     undetected: false,
     overloadedAt: NaN,
     inFlight: 0,
+    probeRuns: {},
   }
   startContainer(replica.container, rules.container, startedAt)
   for (let source = 0; source < CHECK_AND_PROBE_COUNT; source += 1) {

@@ -22,6 +22,8 @@ import {
   type HealthContext,
   type HealthWorld,
   HUNG,
+  PROBE_RUNS_KEPT,
+  type ProbeRun,
   type Replica,
   sourceIndex,
 } from './world.ts'
@@ -101,6 +103,10 @@ function send(world: HealthWorld, ctx: HealthContext, host: number, source: numb
   ctx.after(responseTime, { type: 'probed', host, source, run, outcome, subject })
 }
 
+function keepRun({ probeRuns }: Replica, source: number, run: ProbeRun): void {
+  probeRuns[source] = [...(probeRuns[source] ?? []), run].slice(-PROBE_RUNS_KEPT)
+}
+
 /** Applies a probe's response unless the run has already ended. */
 export function handleProbeResponse(world: HealthWorld, event: ProbeResponse, ctx: HealthContext): void {
   const { host, source, run, outcome, subject } = event
@@ -112,6 +118,7 @@ export function handleProbeResponse(world: HealthWorld, event: ProbeResponse, ct
   const passed = outcome === HEALTHY || outcome === DEGRADED
   const { startedAt } = check
   recordResult(world.results, sourceIndex(host, source), ctx.number, ctx.now, passed ? PASSED : FAILED)
+  keepRun(replica, source, { sentAt: startedAt, outcome: passed ? 'passed' : 'failed' })
   let deferredRun = 0
   if (source === BALANCER_CHECK) completeRun(replica.balancer, world.rules.balancer, run, passed, ctx.now)
   else {
@@ -132,6 +139,7 @@ export function handleProbeTimeout(world: HealthWorld, event: ProbeTimeout, ctx:
   const { startedAt } = check
   ctx.recordPart(flow.silent, subject, host)
   recordResult(world.results, sourceIndex(host, source), ctx.number, ctx.now, TIMED_OUT)
+  keepRun(replica, source, { sentAt: startedAt, outcome: 'timedOut' })
   let deferredRun = 0
   if (source === BALANCER_CHECK) timeOutRun(replica.balancer, world.rules.balancer, run, ctx.now)
   else deferredRun = timeOutProbe(replica.container, world.rules.container, getProbeKind(source), run, ctx.now)

@@ -17,10 +17,12 @@ import {
   HUNG,
   hasBooted,
   LEAKING,
+  NO_HOST,
   REQUEST_FAILED,
   REQUEST_SENT,
   REQUEST_SUCCEEDED,
   type Replica,
+  trafficCode,
 } from './world.ts'
 
 /** Request outcomes: served, failed at a dependency, or failed at the replica. */
@@ -54,7 +56,6 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
   const { params, random } = ctx
   world.totals.requests += 1
   world.requests += 1
-  recordActivity(world.passing, REQUEST_SENT, ctx.now)
   const service = random.requests.below(SERVICE_COUNT)
   const cached = random.requests.bernoulli(params.cacheHits) && isDependencyUsable(world, params, service, CACHE)
   const needsApi = random.requests.bernoulli(params.needsApi)
@@ -63,10 +64,12 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
     (!needsApi || isDependencyUsable(world, params, service, API))
   const rotation = world.rotations[service] as Rotation
   const index = nextHost(rotation)
-  if (index < 0) {
+  const host = index < 0 ? NO_HOST : getHostId(service, index)
+  recordActivity(world.passing, trafficCode(host, REQUEST_SENT), ctx.now)
+  if (host === NO_HOST) {
     world.totals.refused += 1
     world.failedAt = ctx.now
-    recordActivity(world.passing, REQUEST_FAILED, ctx.now)
+    recordActivity(world.passing, trafficCode(host, REQUEST_FAILED), ctx.now)
     if (possible) world.totals.needless += 1
     if (world.tracking.id === world.requests) {
       const text = `was rejected because ${serviceNames[service]} has no pod in rotation`
@@ -74,7 +77,6 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
     }
     return
   }
-  const host = getHostId(service, index)
   if (!rotation.panic && !allowed(world, params, service, index)) world.audit.misrouted += 1
   const replica = world.replicas[host] as Replica
   world.audit.requestsInFlight += 1
@@ -144,7 +146,7 @@ export function handleRequestCompletion(world: HealthWorld, event: RequestComple
     outcome = REPLICA
     avoidable = true
   }
-  recordActivity(world.passing, outcome === SERVED ? REQUEST_SUCCEEDED : REQUEST_FAILED, ctx.now)
+  recordActivity(world.passing, trafficCode(host, outcome === SERVED ? REQUEST_SUCCEEDED : REQUEST_FAILED), ctx.now)
   if (outcome === SERVED) totals.served += 1
   else if (outcome === DEPENDENCY) totals.dependency += 1
   else totals.replica += 1

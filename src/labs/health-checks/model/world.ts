@@ -30,6 +30,15 @@ export const LEAKING = 2
 /** Gray failure: checks pass but requests fail. */
 export const GRAY_FAILURE = 3
 
+/** One run of a probe. */
+export interface ProbeRun {
+  readonly sentAt: Millis
+  readonly outcome: 'pending' | 'passed' | 'failed' | 'timedOut'
+}
+
+/** How many runs of each probe the picture can show. */
+export const PROBE_RUNS_KEPT = 6
+
 /** One instance of a service, with its container and health checks. */
 export interface Replica {
   readonly host: number
@@ -38,6 +47,8 @@ export interface Replica {
   readonly checks: readonly Check[]
   /** The load balancer's active check of this replica. */
   readonly balancer: Check
+  /** The latest finished runs by probe source, oldest first. Frequent checks soon displace them from the shared log. */
+  readonly probeRuns: Record<number, readonly ProbeRun[]>
   /** When the process finishes starting. */
   bootedAt: Millis
   /** NOT_FAULTY, HUNG, LEAKING or GRAY_FAILURE. */
@@ -56,6 +67,11 @@ export interface Replica {
 export const REQUEST_SENT = 0
 export const REQUEST_SUCCEEDED = 1
 export const REQUEST_FAILED = 2
+/** The host of a request that found no pod in rotation. */
+export const NO_HOST = -1
+
+/** Returns the code of a host's traffic event in the activity log. */
+export const trafficCode = (host: number, kind: number): number => 3 * (host + 1) + kind
 
 /** Cumulative counters for the run. */
 export interface HealthTotals {

@@ -1,125 +1,187 @@
-import { useRef } from 'react'
-import { formatCount, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Tone } from '../../../machine/part.ts'
+import { Heart } from 'lucide-react'
+import { formatCount, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { containerMachine } from '../../../engines/health/container-machine.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { SystemLayout } from '../../../view/system/Boxes.tsx'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { across, bend, Route } from '../../../view/scene/Route.tsx'
+import { Place, Scene } from '../../../view/scene/Scene.tsx'
+import { People } from '../../../view/scene/shapes.tsx'
+import { useTraffic } from '../../../view/scene/traffic.ts'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
-import { Lane } from '../../../view/system/Lane.tsx'
-import { computeLaneAnimation, MAX_ANIMATED_SPEED, positionMarkers } from '../../../view/system/lane-animation.ts'
-import { Replicas } from '../../../view/system/Replicas.tsx'
-import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
-import { ToneShape } from '../../../view/ToneShape.tsx'
-import { usePictureControls } from '../../../view/touch/controls.ts'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
-import { Press } from '../../../view/touch/Press.tsx'
-import { useWidth } from '../../../view/use-width.ts'
-import { dependencies as dependencyParams } from '../model/topology.ts'
-import type { HealthSystemFrame, Pod } from './data/system.ts'
-import { listPodColumns } from './pod-columns.ts'
+import { dependencies as dependencyParams, serviceNames } from '../model/topology.ts'
+import type { HealthSystemFrame, Traffic } from './data/system.ts'
+import { arrangePods, type PodLayout } from './layout.ts'
+import { conditions, PodNode } from './PodNode.tsx'
+import { Probes } from './Probes.tsx'
 
 const names = ['Database', 'API', 'Cache', 'Queue'] as const
-const tones: Readonly<Record<HealthSystemFrame['dependencies'][number], Tone>> = {
-  up: 'fine',
-  slow: 'caution',
-  down: 'failed',
+const tones = { up: 'plain', slow: 'caution', down: 'failed' } as const
+const scopes = { none: 'Off', own: 'Process', critical: 'Critical', all: 'All' }
+
+/** Requests per second that one marker of a stream represents. */
+const RATE_PER_MARKER = 5
+
+function summarize({ dependencies, pods, ready, restarts, total }: HealthSystemFrame): string {
+  return [
+    `${formatNumber(ready)} of ${formatCount(total, 'pods')} ready, ${formatCount(restarts, 'restarts')}.`,
+    ...pods
+      .filter(({ condition, state }) => condition !== 'healthy' || state !== 'ready')
+      .map(
+        ({ condition, name, state }) =>
+          `${name} is ${conditions[condition].word} and ${containerMachine.states[state]!.label}.`,
+      ),
+    ...dependencies.flatMap((state, index) => (state === 'up' ? [] : `${names[index]} is ${state}.`)),
+  ].join(' ')
 }
 
-const scopes = { none: 'nothing', own: 'the process', critical: 'critical dependencies', all: 'everything' }
-
-/** The widths of the row headings with the margins, and of the narrowest legible column, in CSS pixels. */
-const HEADINGS_WIDTH = 112
-const COLUMN_WIDTH = 55
-
-/** Shows each pod's actual condition above what Kubernetes believes, with its traffic and probe results. */
+/** Requests reach the pods from above, and probes from below. */
 export function HealthSystem({ compact = false, data, params, speed }: LabViewProps) {
   const frame = data as HealthSystemFrame
-  const { failed, now, passages, pods, probes, rate, restarts } = frame
-  const root = useRef<HTMLElement>(null)
-  const width = useWidth(root)
-  const still = useReducedMotion() || speed > MAX_ANIMATED_SPEED
-  const { back, there } = positionMarkers(still ? [] : passages, now, computeLaneAnimation(speed, rate, 5))
-  const controls = usePictureControls()
-  const hasFault = ({ name }: Pod): boolean => controls.action({ object: name, label: name }) !== undefined
-  const columns = listPodColumns(pods, (width - HEADINGS_WIDTH) / COLUMN_WIDTH, restarts > 0, hasFault)
-  const ready = pods.filter(({ state }) => state === 'ready').length
-  const summary = `${formatNumber(ready)} of ${formatCount(pods.length, 'pods')} ready, ${formatCount(restarts, 'restarts')}.`
+  const { pods, probes } = frame
+  const controls = compact && (
+    <>
+      <Gauge param="readyPeriod" />
+      <Gauge param="readyFall" />
+      <Options param="readyReads" label="Readiness scope" current={String(params['readyReads'])} options={scopes} />
+      <Options param="liveReads" label="Liveness scope" current={String(params['liveReads'])} options={scopes} />
+    </>
+  )
   return (
-    <SystemLayout className="health" summary={summary} ref={root}>
-      <div className="health-traffic" data-object="requests">
-        <b data-object="users">Users</b>
-        <div>
-          <Lane markers={there} />
-          <Lane direction="back" markers={back} />
-        </div>
-        <b className="health-balancer" data-object="balancer">
-          Load balancer
-        </b>
-        {failed === 0 && <span data-tone="fine">No request failed</span>}
-        <DroppedWork count={failed} label={`${pluralize(failed, 'request', 'requests')} failed`} object="failed" />
-      </div>
-      <Replicas
-        object="pods"
-        observer="Kubernetes sees"
-        headings={['Requests', ...probes, ...(restarts > 0 ? ['Restarts'] : [])]}
-        replicas={columns.map(({ pod: { host, name }, ...column }) => ({
-          ...column,
-          control: <Press object={name} name={name} act="kill" args={{ replica: host }} label="Crash" quiet />,
-        }))}
-      />
-      <Conditions frame={frame} compact={compact} />
-      {compact && (
-        <div className="health-controls" data-object="controls">
-          <Gauge param="readyPeriod" label="Probe every" />
-          <Gauge param="readyFall" label="Failures until NotReady" />
-          <Options
-            param="readyReads"
-            label="Readiness checks"
-            current={String(params['readyReads'])}
-            options={scopes}
-          />
-          <Options param="liveReads" label="Liveness checks" current={String(params['liveReads'])} options={scopes} />
-        </div>
-      )}
-    </SystemLayout>
+    <Scene summary={summarize(frame)} controls={controls}>
+      {(scene) => {
+        const layout = arrangePods(scene, pods.length, probes.length)
+        const { columnOf, isLabelled, left, right, row, size } = layout
+        const serviceWidth = (right - left) / serviceNames.length
+        return (
+          <div className="health-scene">
+            <Place box={[left, row - size / 2 - 6, right - left, size + 26]} object="pods" />
+            {serviceNames.map((name, service) => (
+              <Place
+                key={name}
+                box={[left + service * serviceWidth + 1, row - size / 2 - 6, serviceWidth - 2, size + 26]}
+                className="health-group"
+              >
+                {!isLabelled && <b className="scene-name">{name}</b>}
+              </Place>
+            ))}
+            <Dependencies frame={frame} layout={layout} compact={compact} />
+            <Requests frame={frame} layout={layout} speed={speed} />
+            {pods.map((pod, index) => (
+              <PodNode key={pod.host} pod={pod} x={columnOf(index)} layout={layout} />
+            ))}
+            <Probes frame={frame} layout={layout} speed={speed} />
+          </div>
+        )
+      }}
+    </Scene>
   )
 }
 
-/** Lists the dependencies and what else affects probes and routing. A compact list omits dependencies that are up. */
-function Conditions({ compact, frame }: { readonly compact: boolean; readonly frame: HealthSystemFrame }) {
-  const { dependencies, panics, probeLoss, probesOfDependencies } = frame
-  const shown = names
-    .map((name, index) => ({ name, param: dependencyParams[index]!, state: dependencies[index] ?? 'up' }))
-    .filter(({ state }) => !compact || state !== 'up')
-  if (shown.length + panics.length + probesOfDependencies.length === 0 && probeLoss === 0) return null
+interface PartProps {
+  readonly frame: HealthSystemFrame
+  readonly layout: PodLayout
+}
+
+/** The users, and the load balancer that leads each of their requests to a pod or turns it back. */
+function Requests({ frame, layout, speed }: PartProps & { readonly speed: number }) {
+  const { failed, now, panics, pods, probeLoss, rate, total, unrouted } = frame
+  const { columnOf, left, right, road, row } = layout
+  const place = useTraffic(now, speed, rate, RATE_PER_MARKER)
+  const rateOf = (events: Traffic['sent']): number => events.filter(([, , at]) => now - at < 2000).length / 2
+  const drawTraffic = (
+    { failed: errors, sent, served }: Traffic,
+    x: number,
+    y: number | undefined,
+    isRouted: boolean,
+  ) => {
+    const path = (side: number): readonly Point[] => [...across(left - 8, x, road + side), [x, y ?? road]]
+    const crossing = 400 + x - left
+    const responses = place(
+      [crossing, crossing],
+      { events: served, rate: 0, tone: 'fine' },
+      { events: errors, rate: rateOf(errors), tone: 'failed' },
+    )
+    return (
+      <div key={x}>
+        <Route
+          look="bare"
+          points={path(6)}
+          markers={place([0, crossing], { events: sent, rate: isRouted ? rateOf(sent) : 0 })}
+        />
+        <Route look="bare" points={path(-6).toReversed()} markers={responses} />
+      </div>
+    )
+  }
+  const notes = [
+    panics.length > 0 && `Panic mode: ${panics.join(', ')}`,
+    probeLoss > 0 && `${formatQuantity(probeLoss, 'share')} of probes are lost`,
+    pods.length < total && `${pods.length} of ${formatCount(total, 'pods')} shown`,
+  ]
   return (
-    <ul className="health-needs" data-object="dependencies">
-      {shown.map(({ name, param, state }) => (
-        <li key={name} className="health-dependency" data-tone={tones[state]}>
-          <ToneShape tone={tones[state]} /> {state === 'up' ? name : <b>{`${name} ${state}`}</b>}
-          <Press
-            name={name}
-            param={param}
-            quiet
-            {...(state === 'up' ? { value: 'down', label: 'Take down' } : { value: 'up', label: 'Restore' })}
-          />
-        </li>
-      ))}
-      {probesOfDependencies.length > 0 && (
-        <li className={compact ? undefined : 'health-scopes'}>
-          Dependencies checked by {probesOfDependencies.join(' and ')}
-        </li>
-      )}
-      {probeLoss > 0 && (
-        <li data-tone="caution">
-          <b>The network loses {formatQuantity(probeLoss, 'share')} of probes</b>
-        </li>
-      )}
-      {panics.length > 0 && (
-        <li data-tone="caution">
-          <b>Panic mode: {panics.join(', ')}</b>
-        </li>
-      )}
-    </ul>
+    <>
+      <Place box={[0, road - 30, left - 12]} object="users">
+        <h2>Users</h2>
+        <People />
+        <DroppedWork count={failed} label="failed" object="failed" />
+      </Place>
+      <Place box={[left, road - 30, layout.width - left, 16]} className="health-heading">
+        <h2>Load balancer</h2>
+        <b data-tone="caution">{notes.filter(Boolean).join('. ')}</b>
+      </Place>
+      <Place box={[left, road - 11, right - left, 22]} object="requests balancer" />
+      <Route points={across(left + 2, right - 12, road)} markers={[]} width={24} />
+      {pods.map(({ serves, traffic }, index) => drawTraffic(traffic, columnOf(index), row, serves))}
+      {drawTraffic(unrouted, left + 90, undefined, true)}
+    </>
   )
+}
+
+/** What the pods share. A compact picture has only the database and whatever is in trouble. */
+function Dependencies({ compact, frame: { dependencies, probes }, layout }: PartProps & { readonly compact: boolean }) {
+  const { height, right, row, width } = layout
+  const shown = [...dependencies.entries()].filter(([index, state]) => !compact || index === 0 || state !== 'up')
+  const pitch = Math.min(66, height / shown.length)
+  const top = Math.max(pitch / 2 - 6, row - (pitch * (shown.length - 1)) / 2)
+  const isProbed = probes.some(({ scope }) => scope !== 'own')
+  return shown.map(([index, state], position) => {
+    const x = width - 26
+    const y = top + position * pitch
+    return (
+      <div key={index}>
+        <Route
+          look="wire"
+          points={bend([right, row], [x - 14, y])}
+          markers={[]}
+          tone={state === 'up' ? undefined : tones[state]}
+        />
+        <Node
+          at={[x, y]}
+          size={pitch / 2}
+          kind={names[index] === 'API' ? 'server' : 'store'}
+          name={names[index]!}
+          label="below"
+          note={state === 'slow' && state}
+          tone={tones[state]}
+          state={state === 'down' ? state : undefined}
+          badge={
+            compact &&
+            isProbed &&
+            index === 0 && (
+              <Chip>
+                <Heart fill="currentColor" aria-hidden />
+              </Chip>
+            )
+          }
+          object="dependencies"
+          press={{
+            param: dependencyParams[index]!,
+            ...(state === 'up' ? { value: 'down', label: 'Take down' } : { value: 'up', label: 'Restore' }),
+          }}
+        />
+      </div>
+    )
+  })
 }

@@ -4,6 +4,7 @@ import { addFailureNotice, isRecentFailure } from '../../../kits/failure-notice.
 import { partRegistry } from '../diagrams/parts.ts'
 import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate } from '../model/index.ts'
 import type { params } from '../params.ts'
+import { listCells } from '../view/data.ts'
 
 const { exceeds, limitNo, parentNo, quarterNo } = partRegistry.parts.call
 
@@ -17,12 +18,14 @@ export function caption(state: RunState<typeof params, BudgetWorld>): Caption {
     return addFailureNotice(summary, now - last(quarterNo), 'Some requests were just rejected.')
   if (isRecentFailure(now - last(exceeds)))
     return { tone: 'failed', text: `${summary.text} Together, the cells overload the database.` }
-  const { hotspotCell, leases } = state.world
-  const short = leases.findIndex(({ limit }, cell) => limit < cellArrivalRate(cell, hotspotCell, state.params))
+  const { hotspotCell } = state.world
+  const short = listCells(state.world, state.params, now).findIndex(
+    ({ admitted, demand, isRejecting }) => isRejecting && admitted < demand,
+  )
   const which = state.params.crowd === 1 ? 'A' : short === hotspotCell ? 'The busiest' : 'A quieter'
   const notice =
     short < 0
-      ? 'Some requests were just rejected, but every quota now covers its load.'
+      ? 'Some requests were just rejected, by a cell whose quota now covers its load.'
       : `${which} cell rejects the requests above its quota.`
   const needsNotice = summary.tone !== 'failed' && isRecentFailure(now - last(limitNo))
   return needsNotice ? { tone: 'caution', text: `${summary.text} ${notice}` } : summary

@@ -5,7 +5,7 @@ type P = typeof params
 
 const staticQuotas = { title: 'with static quotas', set: { way: 'own' } } as const
 const single = { pictureHeight: 290 }
-const paired = { pictureHeight: 168, diagram: 'budget' } as const
+const paired = { pictureHeight: 180, diagram: 'budget' } as const
 const leasesAndStatic: StepScreen<P> = {
   ...paired,
   compare: 'With leases',
@@ -157,7 +157,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'reportEvery', min: 500, max: 8000, step: 500 }],
       turn: {
         goal:
-          'Drag the [parent’s](parent) interval to reach a throughput of 90% with at most 6 ' +
+          'Drag the [report interval](rules) to reach a throughput of 90% with at most 6 ' +
           'control messages per second.',
         hint: 'Four cells exchange eight messages with the parent in each interval. The hotspot stays for {moveEvery}.',
         solution: { set: { reportEvery: 1500 } },

@@ -26,6 +26,15 @@ export type BudgetEvent =
   /** Partitions the first `cells` cells from the parent. 0 heals the partition. */
   | { readonly type: 'cuts'; readonly cells: number }
 
+export interface Report {
+  readonly id: number
+  readonly sentAt: Millis
+  readonly isLost: boolean
+}
+
+/** How many reports of each cell the picture can show in flight. */
+const REPORTS_KEPT = 4
+
 type BudgetContext = SimContext<BudgetParams, BudgetEvent, 'calls' | 'cells' | 'loss'>
 
 /** Number of cells that share the budget. */
@@ -79,6 +88,11 @@ function createWorld({ budget: all, lease, rate, reportEvery }: BudgetParams) {
     reportedAt: cells.map(() => 0),
     /** The demand in each cell's last report, whether or not it arrived. */
     demands: cells.map(() => rate),
+    /** Each cell's latest reports, and when it last rejected a request under each strategy. NaN if it never has. */
+    latest: cells.map(() => ({
+      reports: [] as readonly Report[],
+      rejectedAt: { handed: NaN, own: NaN, central: NaN },
+    })),
     /** The path of the latest message that the user sent by hand. */
     stops: [] as readonly TrackedStop[],
     buckets: {
@@ -114,6 +128,7 @@ const reachesParent = ({ cut }: BudgetWorld, cell: number, { params, random }: B
 function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission {
   const { now, params } = ctx
   const { buckets, seconds, served } = world
+  const { rejectedAt } = world.latest[cell]!
   while (seconds.total * 1000 <= now) {
     const at = push(seconds)
     seconds.possible[at] = world.possible
@@ -130,17 +145,22 @@ function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission
     if (hasCapacity) served.handed += 1
     else world.over += 1
     ctx.recordPart(hasCapacity ? callEdges.limitYes : callEdges.exceeds, world.calls)
-  } else ctx.recordPart(callEdges.limitNo, world.calls)
+  } else {
+    rejectedAt.handed = now
+    ctx.recordPart(callEdges.limitNo, world.calls)
+  }
 
   ctx.recordPart(callEdges.asksQuarter, world.calls)
   const own = tryAcquire(params.budget / CELL_COUNT, buckets.own[cell]!, now)
   if (own) served.own += 1
+  else rejectedAt.own = now
   ctx.recordPart(own ? callEdges.quarterYes : callEdges.quarterNo, world.calls)
 
   ctx.recordPart(callEdges.asksParent, world.calls)
   const reachedParent = reachesParent(world, cell, ctx)
   const central = reachedParent && tryAcquire(params.budget, buckets.central, now)
   if (central) served.central += 1
+  else rejectedAt.central = now
   ctx.recordPart(central ? callEdges.parentYes : callEdges.parentNo, world.calls)
   return { own, central, reachedParent }
 }
@@ -158,7 +178,10 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   const { now, params } = ctx
   world.reports += 1
   world.demands[cell] = wants
-  if (!reachesParent(world, cell, ctx)) {
+  const latest = world.latest[cell]!
+  const isLost = !reachesParent(world, cell, ctx)
+  latest.reports = [...latest.reports, { id: world.reports, sentAt: now, isLost }].slice(-REPORTS_KEPT)
+  if (isLost) {
     ctx.recordPart(reportEdges.unheard, world.reports)
     return undefined
   }

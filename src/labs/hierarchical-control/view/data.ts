@@ -1,7 +1,8 @@
 import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
-import { type BudgetWorld, CELL_COUNT, cellArrivalRate } from '../model/index.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
+import { type BudgetWorld, CELL_COUNT, cellArrivalRate, type Report } from '../model/index.ts'
 import type { BudgetParams, params, QuotaStrategy } from '../params.ts'
 import { messageRate, servedRatio } from '../probes.ts'
 
@@ -16,12 +17,19 @@ export interface CellAllocation {
   readonly limit: number | undefined
   readonly isConnected: boolean
   readonly isExpired: boolean
+  /** Whether it has just rejected a request, as the caption reports. */
+  readonly isRejecting: boolean
+  /** The part of its lease that is left, and the quota that the parent reserves for it. */
+  readonly leaseLeft: number
+  readonly reserved: number
+  readonly reports: readonly Report[]
   /** Set for the two cells between which the hotspot has moved, until the quota has followed. */
   readonly move: 'from' | 'to' | undefined
 }
 
 /** Data for the budget allocation view. */
 export interface AllocationData {
+  readonly now: Millis
   readonly cells: readonly CellAllocation[]
   /** Index of the cell to which the hotspot multiplier applies. */
   readonly hotspot: number
@@ -34,7 +42,7 @@ export const unallocatedBudget = ({ leases }: BudgetWorld, { budget }: BudgetPar
   Math.max(0, Math.round(budget - sum(leases.map(({ held }) => held))))
 
 /** Returns each cell's load and the part of it that the selected strategy admits. */
-export function listCells(world: BudgetWorld, values: BudgetParams): readonly CellAllocation[] {
+export function listCells(world: BudgetWorld, values: BudgetParams, now: Millis): readonly CellAllocation[] {
   const demands = world.leases.map((_, cell) => cellArrivalRate(cell, world.hotspotCell, values))
   const centralRatio = Math.min(1 - values.loss, values.budget / sum(demands.slice(world.cut)))
   const isBehind = values.way === 'handed' && values.crowd > 1 && world.behind
@@ -45,12 +53,27 @@ export function listCells(world: BudgetWorld, values: BudgetParams): readonly Ce
     const admitted = Math.min(demand, limit ?? (isConnected ? demand * centralRatio : 0))
     const isExpired = values.way === 'handed' && world.states[cell] === 'alone'
     const move = isBehind && cell === world.hotspotCell ? 'to' : isBehind && cell === previous ? 'from' : undefined
-    return { number: cell + 1, demand, admitted, limit, isConnected, isExpired, move }
+    const { rejectedAt, reports } = world.latest[cell]!
+    const { held, until } = world.leases[cell]!
+    return {
+      number: cell + 1,
+      demand,
+      admitted,
+      limit,
+      isConnected,
+      isExpired,
+      move,
+      reports,
+      isRejecting: isRecentFailure(now - rejectedAt[values.way]),
+      leaseLeft: (until - now) / (values.lease * values.reportEvery),
+      reserved: values.way === 'handed' ? held : (limit ?? admitted),
+    }
   })
 }
 
 const read = (world: BudgetWorld, values: BudgetParams, now: Millis): AllocationData => ({
-  cells: listCells(world, values),
+  now,
+  cells: listCells(world, values, now),
   hotspot: world.hotspotCell,
   results: strategies.map((strategy) => ({
     strategy,

@@ -162,7 +162,7 @@ const controller = defineMachine({
     there: {
       label: 'Controller up',
       description: 'The controller sends commands and responds to requests.',
-      tone: 'fine',
+      tone: 'idle',
     },
     away: {
       label: 'Down',

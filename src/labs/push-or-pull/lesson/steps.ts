@@ -52,7 +52,7 @@ export const lesson: Lesson<P> = {
       screen: drift,
       controls: [{ param: 'loss', min: 0, max: 0.3 }],
       turn: {
-        goal: 'Drag the network’s [message loss](loss) until at least 10 [agents](agents) are out of sync at 10 s.',
+        goal: 'Drag the network’s [message loss](rules) until at least 10 [agents](agents) are out of sync at 10 s.',
         hint: 'Each lost command leaves one of the {agents} agents behind, however long you wait.',
         solution: { set: { loss: 0.15 } },
         misses: [
@@ -223,10 +223,10 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 60_000 },
       speed: 20,
       baseline: { title: 'without a resync', set: { resyncEvery: 0 } },
-      screen: { ...compareCost('With your resync timer'), pictureHeight: 170, chart: 'drift', series: ['wrong'] },
+      screen: { ...compareCost('With your resync interval'), pictureHeight: 170, chart: 'drift', series: ['wrong'] },
       controls: [{ param: 'resyncEvery', min: 0, max: 30_000, step: 1000 }],
       turn: {
-        goal: 'Drag the [agents’](agents) resync timer until at most 1% of them are out of sync on average.',
+        goal: 'Drag the [resync interval](rules) until at most 1% of the agents are out of sync on average.',
         hint: 'On average, a dead worker waits half a resync interval for its replacement.',
         solution: { set: { resyncEvery: 2000 } },
         misses: [

@@ -3,12 +3,13 @@ import { isCompacted, setDesiredWorkers } from '../../../engines/reconciliation/
 import { restartConvergence, setAgentWorkers } from '../../../engines/reconciliation/fleet.ts'
 import { DISCONNECTED, LISTING, WATCHING } from '../../../engines/reconciliation/watch.ts'
 import { createDispatcher } from '../../../kits/events.ts'
-import { healNetwork, type NetworkConfig, partitionNetwork, sendDatagram } from '../../../kits/network.ts'
+import { healNetwork, partitionNetwork } from '../../../kits/network.ts'
 import { startTracking } from '../../../kits/tracking.ts'
 import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { FleetParams } from '../params.ts'
 import { isTracked, trackAtController, trackDelivery } from './tracking.ts'
+import { transmit } from './transmit.ts'
 import {
   ACK,
   createWorld,
@@ -32,35 +33,6 @@ const REVISION_BITS = 30
 
 /** The revision of an agent with an empty cache. It predates any retained history. */
 const NO_REVISION = -1000
-
-const linkConfig = ({ latency, loss }: FleetParams): NetworkConfig => ({
-  latencyDistribution: 'constant',
-  latency,
-  latencyVariation: 1,
-  jitter: 0,
-  loss,
-  duplication: 0,
-})
-
-/** Sends a message between an agent and the controller. Schedules `event` and returns true unless it is lost. */
-function transmit(
-  world: FleetWorld,
-  strategy: number,
-  agent: number,
-  toController: boolean,
-  event: FleetEvent,
-  ctx: FleetContext,
-): boolean {
-  const node = world.network.nodes - 1
-  const [from, to] = toController ? [agent, node] : [node, agent]
-  world.fleets[strategy]!.messages += 1
-  const arrives = sendDatagram(world.network, linkConfig(ctx.params), from, to, ctx.random[strategies[strategy]!]) > 0
-  // A watch stream delivers in order, even if the latency setting changes.
-  const due = Math.max(ctx.now + ctx.params.latency, strategy === WATCH ? world.lastDeliveryAt[agent]! : 0)
-  if (strategy === WATCH && arrives) world.lastDeliveryAt[agent] = due
-  if (arrives) ctx.at(due, event)
-  return arrives
-}
 
 const setWorkers = (world: FleetWorld, strategy: number, agent: number, workers: number, now: Millis): void =>
   setAgentWorkers(world.fleets[strategy]!, agent, workers, world.desired.workers, world.changedAt, now)

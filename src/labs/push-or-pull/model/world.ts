@@ -6,6 +6,7 @@ import { createNetwork } from '../../../kits/network.ts'
 import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { FleetParams } from '../params.ts'
+import { createMessageLog } from './message-log.ts'
 
 /** The delivery strategies in display order. `world.fleets` uses the same order. */
 export const strategies = ['push', 'ack', 'pull', 'watch'] as const
@@ -71,6 +72,7 @@ export function createWorld({ agents }: FleetParams) {
     /** The change that the user sent, identified by its revision. */
     tracked: createTracking(),
     fleets: strategies.map(() => createFleet(agents, INITIAL_WORKERS)),
+    messageLogs: strategies.map(createMessageLog),
     /** Agents are nodes 0 to n − 1, and the controller is node n. */
     network: createNetwork(agents + 1),
     controllerDown: false,

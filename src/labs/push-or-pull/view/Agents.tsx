@@ -11,7 +11,7 @@ interface AgentsProps {
 
 /** Smaller agents, in pixels, are drawn as status shapes without their workers. */
 const MIN_PITCH = 14
-const tones = { o: 'fine', '!': 'caution', x: 'failed' }
+export const tones = { o: 'fine', '!': 'caution', x: 'failed' } as const
 
 /** Fills its box with agents. Each shows a dot per running worker, so that a missing worker leaves a gap. */
 export function Agents({ desired, signs, workers }: AgentsProps) {
@@ -47,5 +47,21 @@ export function Agents({ desired, signs, workers }: AgentsProps) {
         </svg>
       )}
     </div>
+  )
+}
+
+/** A dot for each worker, as on a die. */
+export function Workers({ count, size }: { readonly count: number; readonly size: number }) {
+  const across = count <= 4 ? Math.min(2, count) : Math.ceil(Math.sqrt(count))
+  const rows = Math.ceil(count / across)
+  const span = Math.max(2, across)
+  const dots = Array.from(
+    { length: count },
+    (_, dot) => `M${(dot % across) - (across - 1) / 2} ${Math.floor(dot / across) - (rows - 1) / 2}h0`,
+  )
+  return (
+    <svg width={size} height={size} viewBox={`${-span / 2} ${-span / 2} ${span} ${span}`} aria-hidden="true">
+      <path d={dots.join('')} stroke="currentColor" strokeWidth={0.72} strokeLinecap="round" />
+    </svg>
   )
 }

@@ -1,30 +1,25 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
-import { Lane } from '../../../view/system/Lane.tsx'
-import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
-import { usePictureControls } from '../../../view/touch/controls.ts'
-import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Check, Eye } from 'lucide-react'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { Link } from '../../../view/scene/Link.tsx'
+import { type Message, Messages } from '../../../view/scene/Messages.tsx'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { Place, type SceneSize } from '../../../view/scene/Scene.tsx'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { strategies } from '../model/world.ts'
 import type { FleetParams } from '../params.ts'
-import { Agents } from './Agents.tsx'
+import { Agents, tones, Workers } from './Agents.tsx'
 import type { FleetViewData, StrategySummary } from './data.ts'
+import { arrangeFleet, type Wire } from './layout.ts'
 
 interface FleetProps {
   readonly fleet: FleetViewData
   readonly settings: FleetParams
+  readonly scene: SceneSize
   readonly speed: number
 }
 
-/** A lane's label, and the messages per second on it. */
-type Traffic = readonly [label: string, rate: number]
-
-const RATE_PER_MARKER = 8
-/** How long the messages of a change stay on the lanes. */
-const BURST: Millis = 1000
-
 /** Names the reasons why agents are out of sync, with their counts. */
-export function describeDrift({ crashed, outOfSync }: StrategySummary): readonly string[] {
+function describeDrift({ crashed, outOfSync }: StrategySummary): readonly string[] {
   const missed = outOfSync - crashed
   return [
     ...(missed > 0 ? [`${formatNumber(missed)} missed the change`] : []),
@@ -32,29 +27,16 @@ export function describeDrift({ crashed, outOfSync }: StrategySummary): readonly
   ]
 }
 
-/** Returns the traffic from the controller and, if the strategy has any, the traffic to it. */
-function listTraffic(fleet: FleetViewData, settings: FleetParams): readonly [Traffic, Traffic?] {
-  const { controller, disconnected, sinceChange, unacknowledged } = fleet
-  const { agents, pullEvery, way } = settings
-  const isUp = controller !== 'down'
-  const burst = isUp && sinceChange < BURST ? agents : 0
-  if (way === 'push') return [['commands, sent once', burst]]
-  if (way === 'ack')
-    return [
-      ['commands, retried', burst || unacknowledged],
-      ['acks', burst || unacknowledged],
-    ]
-  const polls = (agents * 1000) / pullEvery
-  if (way === 'pull')
-    return [
-      ['desired state', isUp ? polls : 0],
-      [`${formatNumber(Math.round(polls))} polls/s`, polls],
-    ]
-  return [
-    ['stream of changes', burst],
-    [disconnected > 0 ? `${formatNumber(disconnected)} reconnecting` : 'no polls', disconnected],
-  ]
-}
+const describeTraffic = ({ disconnected }: FleetViewData, { agents, pullEvery, way }: FleetParams): string =>
+  ({
+    push: 'Commands are sent once',
+    ack: 'Commands are retried until acked',
+    pull: `Agents send ${formatNumber(Math.round((agents * 1000) / pullEvery))} polls/s`,
+    watch: disconnected > 0 ? `${formatCount(disconnected, 'streams')} reconnecting` : 'Changes are streamed',
+  })[way]
+
+export const describeSync = ({ outOfSync }: StrategySummary): string =>
+  outOfSync === 0 ? 'all in sync' : `${formatNumber(outOfSync)} out of sync`
 
 function describeRepair({ pullEvery, resyncEvery, way }: FleetParams, hasLastingDrift: boolean): string {
   if (way === 'pull') return `repair every ${formatDuration(pullEvery)}`
@@ -63,63 +45,123 @@ function describeRepair({ pullEvery, resyncEvery, way }: FleetParams, hasLasting
 }
 
 /** Draws the controller, its messages and the agents under the selected strategy. */
-export function Fleet({ fleet, settings, speed }: FleetProps) {
-  const { controller, desiredWorkers, now, summaries } = fleet
-  const { agents, loss, way } = settings
+export function Fleet({ fleet, scene, settings, speed }: FleetProps) {
+  const { desiredWorkers, isDown, links, summaries, workers } = fleet
+  const { loss, way } = settings
   const summary = summaries[strategies.indexOf(way)]!
   const { outOfSync, signs } = summary
   const hasLastingDrift = signs.includes('x')
-  const phase = computeStreamPhase(now, speed, useReducedMotion())
-  const markers = (rate: number) => mixMarkers([{ rate }], RATE_PER_MARKER, phase)
-  const [delivery, replies] = listTraffic(fleet, settings)
-  const hasLossGauge = usePictureControls().number('loss') !== undefined
-  const desired = formatCount(desiredWorkers, 'workers')
-  const status = outOfSync === 0 ? 'all in sync' : `${formatNumber(outOfSync)} out of sync`
+  const tone = outOfSync === 0 ? 'fine' : hasLastingDrift ? 'failed' : 'caution'
+  const { agents, controller, nodes, size, wires } = arrangeFleet(scene, signs.length, links.length)
+  const isSmall = nodes.length > 0
+  const side = scene.isNarrow ? scene.width * 0.21 : 150
   return (
-    <SystemLayout className="fleet" summary={`The controller wants ${desired} on each agent. Agents: ${status}.`} dense>
-      <ServiceBox
-        title="Controller"
-        state={controller === 'down' ? ['failed', 'down'] : undefined}
-        note={controller === 'restarted' ? 'restarted after a crash' : undefined}
+    <>
+      <Network fleet={fleet} settings={settings} wires={wires} speed={speed} />
+      <Place
+        box={isSmall ? [scene.width - side, 0, side, scene.height] : [0, 4, agents[0] - 4, agents[3]]}
+        className={isSmall ? 'fleet-side' : 'fleet-network'}
+        object="delivery replies"
+      >
+        <span>{describeTraffic(fleet, settings)}</span>
+        {loss > 0 && <span data-tone="failed">{formatQuantity(loss, 'share')} message loss</span>}
+      </Place>
+      <Node
+        at={controller}
+        size={size * 1.5}
+        name="Controller"
+        label={isSmall ? 'left' : 'below'}
+        note={isDown ? 'is down' : `${scene.isNarrow ? '' : 'wants '}${formatCount(desiredWorkers, 'workers')}`}
+        state={isDown ? 'down' : undefined}
         object="controller"
+        press={{ act: 'away', label: 'Stop' }}
       >
-        <span>
-          Desired state: <b>{desired}</b> per agent
-        </span>
-        <Agents signs="o" workers={[desiredWorkers]} desired={desiredWorkers} />
-      </ServiceBox>
-      <div className="fleet-lanes">
-        <Lane markers={markers(delivery[1])} idle={delivery[1] === 0} object="delivery">
-          {delivery[0]}
-        </Lane>
-        {replies && (
-          <Lane
-            direction="back"
-            markers={markers(replies[1]).map((marker) => ({ ...marker, at: 1 - marker.at }))}
-            idle={replies[1] === 0}
-            object="replies"
+        <Workers count={desiredWorkers} size={size} />
+      </Node>
+      {[...nodes.entries()].map(([agent, at]) => (
+        <Node
+          key={agent}
+          at={at}
+          size={size}
+          name="Agent"
+          label="none"
+          tone={tones[signs[agent] as keyof typeof tones]}
+          state={signs[agent] === 'o' ? undefined : 'active'}
+          object={agent === nodes.length - 1 ? `agents agents-${way}` : 'agents'}
+        >
+          <Workers count={workers[agent]!} size={size * 0.62} />
+        </Node>
+      ))}
+      {isSmall ? (
+        <Place box={[0, 0, side, scene.height]} className="fleet-side">
+          <h2>Agents</h2>
+          <b data-tone={tone}>{describeSync(summary)}</b>
+        </Place>
+      ) : (
+        <Place box={agents} className="fleet-block">
+          <ServiceBox
+            title={formatCount(signs.length, 'agents')}
+            state={[tone, describeSync(summary)]}
+            note={[...describeDrift(summary), describeRepair(settings, hasLastingDrift)].filter(Boolean).join(' · ')}
+            object={`agents agents-${way}`}
           >
-            {replies[0]}
-          </Lane>
-        )}
-        {hasLossGauge ? (
-          <div data-object="loss">
-            <Gauge param="loss" label="Network drops" />
-          </div>
-        ) : (
-          <p>{loss > 0 && `${formatQuantity(loss, 'share')} message loss`}</p>
-        )}
-      </div>
-      <ServiceBox
-        title={formatCount(agents, 'agents')}
-        state={[outOfSync === 0 ? 'fine' : hasLastingDrift ? 'failed' : 'caution', status]}
-        note={[...describeDrift(summary), describeRepair(settings, hasLastingDrift)].filter(Boolean).join(' · ')}
-        object="agents"
-      >
-        <Agents signs={signs} workers={fleet.workers} desired={desiredWorkers} />
-        {way === 'pull' && <Gauge param="pullEvery" label="Time between polls" />}
-        {way === 'watch' && <Gauge param="resyncEvery" label="Resync timer" zero="off" />}
-      </ServiceBox>
-    </SystemLayout>
+            <Agents signs={signs} workers={workers} desired={desiredWorkers} />
+          </ServiceBox>
+        </Place>
+      )}
+    </>
+  )
+}
+
+/** The links and their messages. Only a watch keeps its connection open. */
+function Network({
+  fleet,
+  settings: { latency, way },
+  speed,
+  wires,
+}: Omit<FleetProps, 'scene'> & { readonly wires: readonly Wire[] }) {
+  const { links, now } = fleet
+  const upward =
+    way === 'ack' ? (
+      <Chip tone="fine">
+        <Check />
+      </Chip>
+    ) : (
+      <Chip tone="idle">
+        <Eye />
+      </Chip>
+    )
+  const messages = fleet.messages.map(({ link, workers, ...message }): Message => {
+    const { from, to } = wires[link]!
+    const timed = { ...message, arrivesAt: message.sentAt + latency }
+    if (workers === 0) return { ...timed, from: to, to: from, hop: way === 'ack' ? 1 : 0, content: upward }
+    return {
+      ...timed,
+      from,
+      to,
+      hop: way === 'pull' ? 1 : 0,
+      content: (
+        <Chip>
+          <Workers count={workers} size={12} />
+        </Chip>
+      ),
+    }
+  })
+  return (
+    <>
+      {[...links.entries()].map(([link, { isCut }]) => (
+        <Link
+          key={link}
+          {...wires[link]!}
+          state={isCut ? 'cut' : way === 'watch' ? undefined : 'unused'}
+          press={
+            link === links.length - 1 && !isCut
+              ? { name: 'Half of the fleet', act: 'cut', label: 'Cut half' }
+              : undefined
+          }
+        />
+      ))}
+      <Messages messages={messages} now={now} speed={speed} />
+    </>
   )
 }

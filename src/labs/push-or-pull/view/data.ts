@@ -2,6 +2,7 @@ import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
+import { agentsPerLink, listMessages } from '../model/message-log.ts'
 import { type FleetWorld, strategies } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
 
@@ -19,12 +20,10 @@ export interface StrategySummary {
 export interface FleetViewData {
   readonly now: Millis
   readonly desiredWorkers: number
-  /** Time since the desired state last changed, or Infinity if it never has. */
-  readonly sinceChange: Millis
-  readonly controller: 'up' | 'down' | 'restarted'
-  readonly isPartitioned: boolean
-  /** Agents whose command awaits an acknowledgement. */
-  readonly unacknowledged: number
+  readonly isDown: boolean
+  /** The links that are drawn, and their latest messages, under the selected strategy. */
+  readonly links: readonly { readonly isCut: boolean }[]
+  readonly messages: ReturnType<typeof listMessages>
   /** Agents without an open watch stream. */
   readonly disconnected: number
   /** Running workers per agent under the selected strategy. */
@@ -33,20 +32,11 @@ export interface FleetViewData {
 }
 
 function read(
-  {
-    changeArrivesAt,
-    changedAt,
-    controllerDown,
-    desired,
-    fleets,
-    generations,
-    partitioned,
-    unacked,
-    stream,
-  }: FleetWorld,
+  { changeArrivesAt, messageLogs, controllerDown, desired, fleets, partitioned, unacked, stream }: FleetWorld,
   { resyncEvery, way }: FleetParams,
   now: number,
 ): FleetViewData {
+  const stride = agentsPerLink(stream.length)
   const willRecover = [
     () => now < changeArrivesAt,
     (agent: number) => unacked[agent] !== 0,
@@ -56,10 +46,12 @@ function read(
   return {
     now,
     desiredWorkers: desired.workers,
-    sinceChange: desired.revision > 0 ? now - changedAt : Infinity,
-    controller: controllerDown ? 'down' : generations.controllerDown > 0 ? 'restarted' : 'up',
-    isPartitioned: partitioned,
-    unacknowledged: unacked.filter(Boolean).length,
+    isDown: controllerDown,
+    links: Array.from({ length: Math.ceil(stream.length / stride) }, (_, link) => ({
+      isCut:
+        (partitioned && link * stride >= stream.length >> 1) || (way === 'watch' && stream[link * stride] !== WATCHING),
+    })),
+    messages: listMessages(messageLogs[strategies.indexOf(way)]!),
     disconnected: stream.filter((state) => state !== WATCHING).length,
     workers: Array.from(fleets[strategies.indexOf(way)]!.workers),
     summaries: fleets.map(({ drifted, messages, workers, outOfSync: count }, strategy) => ({

@@ -1,11 +1,22 @@
 import type { Millis } from '../../../../base/units.ts'
-import { countByPhase } from '../../../../engines/autoscaling/fleet.ts'
-import { hasSharedCooldown, instanceLimits } from '../../model/config.ts'
+import { countByPhase, type InstancePhase } from '../../../../engines/autoscaling/fleet.ts'
+import type { ScalerState } from '../../../../engines/autoscaling/machine.ts'
+import { instanceLimits } from '../../model/config.ts'
 import { actionsSince, type DecisionRecord, decisionAt, lastDecision } from '../../model/decision-log.ts'
 import { describeMetric } from '../../model/metric-units.ts'
 import { offeredLoad } from '../../model/service.ts'
 import type { ScalingWorld } from '../../model/world.ts'
 import type { ScalingParams } from '../../params/index.ts'
+
+/** An instance, or one that has just crashed. */
+export interface DrawnInstance {
+  readonly id: number
+  /** Counted from 1, oldest first. */
+  readonly position: number
+  readonly phase: InstancePhase | 'crashed'
+  /** The part of the phase that has passed. */
+  readonly progress: number
+}
 
 /** Data for the system overview. */
 export interface ScalingSystemData {
@@ -17,8 +28,6 @@ export interface ScalingSystemData {
   readonly cpu: number
   /** Whether the user's design scales the fleet, with thresholds of its own. */
   readonly isDesigned: boolean
-  /** Whether the load has stayed the same over the evaluations shown. */
-  readonly isSteady: boolean
   readonly desired: number
   readonly counts: Readonly<Record<'pending' | 'starting' | 'warming' | 'ready' | 'terminating', number>>
   /** Time until the next starting instance is up, or NaN if none is starting. */
@@ -37,20 +46,23 @@ export interface ScalingSystemData {
   /** The change in instance count and the reading behind the decision that the caption reports. */
   readonly change: number
   readonly reading: string
-  /** The desired count before the recent evaluations and after each of them. */
-  readonly history: readonly number[]
+  readonly state: ScalerState
+  /** When the autoscaler last read a metric, and when it last scaled. NaN if it has not. */
+  readonly readAt: Millis
+  readonly actedAt: Millis
+  /** In a large fleet, each of these stands for `stride` instances. */
+  readonly instances: readonly DrawnInstance[]
+  readonly stride: number
   /** Total number of scaling actions. */
   readonly actions: number
   /** Remaining cooldown, or NaN if none is active. */
   readonly cooldownLeft: Millis
-  /** The cooldown after scaling up, or NaN if the policy has no such setting or is the user's. */
+  /** The full length of that cooldown. */
   readonly cooldown: Millis
 }
 
-/** Number of recent evaluations shown. */
-const EVALUATIONS_SHOWN = 64
-/** The load is called steady only after this many evaluations. */
-const STEADY_EVALUATIONS = 8
+const MAX_DRAWN = 60
+const CRASH_DISPLAY_DURATION: Millis = 15_000
 /** How long a scaling action is reported. */
 const ACTION_DISPLAY_DURATION: Millis = 20_000
 /** Number of direction reversals within the window below that counts as flapping. */
@@ -88,23 +100,36 @@ function describeReading({ designSlot }: ScalingWorld, record: DecisionRecord | 
   return designSlot && record && !Number.isNaN(record.cpu) ? describeMetric('cpu', record.cpu) : 'no metric'
 }
 
+/** Lists every `stride`th instance, oldest first. One that crashed keeps its place for a while. */
+function listInstances(
+  { fleet, instanceHistory: history }: ScalingWorld,
+  stride: number,
+  now: Millis,
+): DrawnInstance[] {
+  const live = fleet.instances.map(({ due, id, phase, since }, index) => ({
+    id,
+    position: index + 1,
+    phase,
+    progress: (now - since) / (due - since),
+  }))
+  const crashed = [...history.id]
+    .filter((_, row) => history.lost[row] === 1 && now - history.endedAt[row]! < CRASH_DISPLAY_DURATION)
+    .map((id): DrawnInstance => ({ id, position: 0, phase: 'crashed', progress: 0 }))
+  return [...live, ...crashed].sort((a, b) => a.id - b.id).filter((_, index) => index % stride === 0)
+}
+
 export function readSystem(world: ScalingWorld, params: ScalingParams, now: Millis): ScalingSystemData {
   const { autoscaler, fleet, decisionLog, traffic } = world
   const { scaler } = autoscaler
-  const first = Math.max(0, decisionLog.total - EVALUATIONS_SHOWN)
-  const decisions = Array.from({ length: decisionLog.total - first }, (_, i) => decisionAt(decisionLog, first + i))
   const reported = findRecentAction(world, now) ?? lastDecision(decisionLog)
   const load = offeredLoad(world, params, now)
+  const stride = Math.ceil(fleet.instances.length / MAX_DRAWN) || 1
   return {
     now,
     load,
     capacity: traffic.capacity * params.burstCpu * 1000,
     cpu: traffic.utilisation,
     isDesigned: world.designSlot !== undefined,
-    isSteady:
-      world.surge.until <= 0 &&
-      decisions.length >= STEADY_EVALUATIONS &&
-      decisions.every(({ at }) => offeredLoad(world, params, at) === load),
     desired: fleet.desired,
     counts: { ...countByPhase(fleet) },
     startupLeft: (fleet.instances.find(({ phase }) => phase === 'starting')?.due ?? NaN) - now,
@@ -117,9 +142,13 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     isFlapping: isFlapping(world, now),
     change: reported ? reported.desired - reported.current : 0,
     reading: describeReading(world, reported),
-    history: [decisions[0]?.current ?? fleet.desired, ...decisions.map(({ desired }) => desired)],
+    state: scaler.state,
+    readAt: params.metricFault === 'gone' ? NaN : (lastDecision(decisionLog)?.at ?? NaN),
+    actedAt: findRecentAction(world, now)?.at ?? NaN,
+    instances: listInstances(world, stride, now),
+    stride,
     actions: decisionLog.actions,
     cooldownLeft: scaler.state === 'cooldown.waiting' ? scaler.since + scaler.cooldown - now : NaN,
-    cooldown: hasSharedCooldown(params) && !world.designSlot ? params.cooldownUp : NaN,
+    cooldown: scaler.cooldown,
   }
 }

@@ -1,8 +1,8 @@
 import type { Millis } from '../../../../base/units.ts'
+import { isInFlight } from '../../../../engines/health/check.ts'
 import type { ContainerState } from '../../../../engines/health/container-machine.ts'
 import type { CheckScope } from '../../../../engines/health/endpoint.ts'
-import { recentActivity } from '../../../../kits/activity-log.ts'
-import { findRecentResults, PASSED } from '../../model/results.ts'
+import { type ActivityEntry, recentActivity } from '../../../../kits/activity-log.ts'
 import { isAvailable } from '../../model/rotation.ts'
 import {
   BALANCER_CHECK,
@@ -21,15 +21,21 @@ import {
   HUNG,
   hasBooted,
   LEAKING,
+  NO_HOST,
+  type ProbeRun,
   REQUEST_FAILED,
   REQUEST_SENT,
+  REQUEST_SUCCEEDED,
   type Replica,
-  sourceIndex,
+  trafficCode,
 } from '../../model/world.ts'
 import type { HealthParams } from '../../params/index.ts'
 
 /** What is true of a pod's process, whatever its probes say. */
 export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'full' | 'booting' | 'down'
+
+/** Recent requests and their responses, newest first. */
+export type Traffic = Readonly<Record<'sent' | 'served' | 'failed', readonly ActivityEntry[]>>
 
 /** One pod in the System view. */
 export interface Pod {
@@ -40,10 +46,12 @@ export interface Pod {
   /** Whether the pod receives traffic. */
   readonly serves: boolean
   readonly restarts: number
-  /** The consecutive failures of each of the frame's `probes`, or undefined before its first result. */
-  readonly probeFailures: readonly (number | undefined)[]
-  /** Whether each of the latest runs of those probes passed, oldest first. */
-  readonly probeResults: readonly (readonly boolean[])[]
+  readonly inFlight: number
+  /** The part of its startup time that has passed. */
+  readonly startup: number
+  readonly traffic: Traffic
+  /** The latest runs of each of the frame's `probes` against the current container, oldest first. */
+  readonly runs: readonly (readonly ProbeRun[])[]
 }
 
 /** Data for one frame of the System view. */
@@ -51,11 +59,12 @@ export interface HealthSystemFrame {
   readonly now: Millis
   /** User requests per second. */
   readonly rate: number
-  /** Ordered by service. */
+  /** Ordered by service. A large service is represented by some of its pods, those in trouble first. */
   readonly pods: readonly Pod[]
-  /** The names of the probes that are turned on, and the kinds of those that also check dependencies. */
-  readonly probes: readonly string[]
-  readonly probesOfDependencies: readonly string[]
+  readonly ready: number
+  readonly total: number
+  /** The probes that are turned on. */
+  readonly probes: readonly ProbeRow[]
   /** The fraction of probes that the network loses. */
   readonly probeLoss: number
   /** The services that are in panic mode. */
@@ -64,27 +73,29 @@ export interface HealthSystemFrame {
   readonly failed: number
   /** States of the database, API, cache and queue, in that order. */
   readonly dependencies: readonly HealthParams['db'][]
-  readonly passages: readonly { readonly at: Millis; readonly nth: number; readonly tone?: 'fine' | 'failed' }[]
+  /** Requests that found no pod in rotation. */
+  readonly unrouted: Traffic
 }
 
-const RESULTS_SHOWN = 4
+const MAX_PODS_PER_SERVICE = 8
 /** Threads free up many times a second, so the instantaneous status would flicker. */
 const FULL_SHOWN_FOR: Millis = 1000
 
 interface ProbeRow {
   readonly name: string
-  readonly kind: string
+  readonly threshold: number
   readonly source: number
   readonly scope: CheckScope | 'none'
 }
 
 function listProbes({ rules }: HealthWorld, { liveReads, readyReads, rotationBy }: HealthParams): readonly ProbeRow[] {
-  const routing: ProbeRow =
+  const routing =
     rotationBy === 'active'
-      ? { name: 'Active check', kind: 'the load balancer', source: BALANCER_CHECK, scope: rules.endpoints.ready }
-      : { name: 'Readiness probe', kind: 'readiness', source: READINESS_PROBE, scope: readyReads }
-  const liveness: ProbeRow = { name: 'Liveness probe', kind: 'liveness', source: LIVENESS_PROBE, scope: liveReads }
-  return [routing, liveness].filter(({ scope }) => scope !== 'none')
+      ? { name: 'Active check', source: BALANCER_CHECK, scope: rules.endpoints.ready }
+      : { name: 'Readiness', source: READINESS_PROBE, scope: readyReads }
+  return [routing, { name: 'Liveness', source: LIVENESS_PROBE, scope: liveReads }]
+    .filter(({ scope }) => scope !== 'none')
+    .map((probe) => ({ ...probe, threshold: getCheckConfig(rules, probe.source)?.fall ?? 1 }))
 }
 
 const faults: Readonly<Record<number, PodCondition>> = { [HUNG]: 'hung', [LEAKING]: 'leaking', [GRAY_FAILURE]: 'gray' }
@@ -95,27 +106,38 @@ function conditionOf(replica: Replica, { sharedThreads }: HealthParams, now: Mil
   return faults[replica.fault] ?? (hasBooted(replica, now) ? running : 'booting')
 }
 
-function countFailures({ results, rules }: HealthWorld, replica: Replica, source: number): number | undefined {
-  // A kill resets the liveness probe, but its failures are the reason for the kill.
-  if (source === LIVENESS_PROBE && replica.container.state === 'stopping') {
-    const [latest = -1] = findRecentResults(results, sourceIndex(replica.host, source), 1)
-    const isCause = (results.at[latest] ?? -1) >= replica.container.startedAt && results.outcome[latest] !== PASSED
-    return isCause ? getCheckConfig(rules, source)?.fall : undefined
-  }
-  const { consecutive, last } = getCheckState(replica, source)
-  if (last === 'none') return undefined
-  return last === 'pass' ? 0 : consecutive || undefined
+function listRuns(replica: Replica, source: number): readonly ProbeRun[] {
+  const runs = (replica.probeRuns[source] ?? []).filter(
+    ({ sentAt }) => source === BALANCER_CHECK || sentAt >= replica.container.startedAt,
+  )
+  const check = getCheckState(replica, source)
+  return isInFlight(check) ? [...runs, { sentAt: check.startedAt, outcome: 'pending' }] : runs
+}
+
+const isTroubled = ({ container, fault }: Replica): boolean => fault in faults || container.state !== 'ready'
+
+const listDrawnReplicas = ({ replicas }: HealthWorld, service: number): readonly Replica[] =>
+  replicas
+    .filter(({ host }) => getServiceIndex(host) === service)
+    .sort((a, b) => Number(isTroubled(b)) - Number(isTroubled(a)))
+    .slice(0, MAX_PODS_PER_SERVICE)
+    .sort((a, b) => a.host - b.host)
+
+function readTraffic(activity: readonly ActivityEntry[], host: number): Traffic {
+  const list = (kind: number) => activity.filter(([code]) => code === trafficCode(host, kind))
+  return { sent: list(REQUEST_SENT), served: list(REQUEST_SUCCEEDED), failed: list(REQUEST_FAILED) }
 }
 
 /** Builds a view frame from the simulation state. */
 export function readSystemFrame(world: HealthWorld, params: HealthParams, now: Millis): HealthSystemFrame {
-  const { passing, replicas, results, rotations, totals } = world
+  const { passing, replicas, rotations, totals } = world
   const probes = listProbes(world, params)
+  const activity = recentActivity(passing, now)
   return {
     now,
     rate: params.arrivalRate,
-    pods: replicas
-      .toSorted((a, b) => getServiceIndex(a.host) - getServiceIndex(b.host))
+    pods: serviceNames
+      .flatMap((_, service) => listDrawnReplicas(world, service))
       .map((replica) => ({
         host: replica.host,
         name: hostName(replica.host),
@@ -123,22 +145,19 @@ export function readSystemFrame(world: HealthWorld, params: HealthParams, now: M
         state: replica.container.state,
         serves: rotations[getServiceIndex(replica.host)]?.panic === true || isAvailable(world, replica.host),
         restarts: replica.container.restarts,
-        probeFailures: probes.map(({ source }) => countFailures(world, replica, source)),
-        probeResults: probes.map(({ source }) =>
-          findRecentResults(results, sourceIndex(replica.host, source), RESULTS_SHOWN)
-            .map((at) => results.outcome[at] === PASSED)
-            .reverse(),
-        ),
+        inFlight: replica.inFlight,
+        startup: (now - replica.container.startedAt) / (replica.bootedAt - replica.container.startedAt),
+        traffic: readTraffic(activity, replica.host),
+        runs: probes.map(({ source }) => listRuns(replica, source)),
       })),
-    probes: probes.map(({ name }) => name),
-    probesOfDependencies: probes.filter(({ scope }) => scope !== 'own').map(({ kind }) => kind),
+    ready: replicas.filter(({ container }) => container.state === 'ready').length,
+    total: replicas.length,
+    probes,
     probeLoss: probes.length > 0 ? params.probeLoss : 0,
     panics: serviceNames.filter((_, service) => rotations[service]?.panic),
     restarts: totals.restarts,
     failed: totals.dependency + totals.refused + totals.replica,
     dependencies: dependencies.map((name) => params[name]),
-    passages: recentActivity(passing, now).map(([what, nth, at]) =>
-      what === REQUEST_SENT ? { at, nth } : { at, nth, tone: what === REQUEST_FAILED ? 'failed' : 'fine' },
-    ),
+    unrouted: readTraffic(activity, NO_HOST),
   }
 }

@@ -1,0 +1,29 @@
+import type { Box, SceneSize } from '../../../view/scene/Scene.tsx'
+import type { SystemData } from './data.ts'
+
+/** Positions in the picture, in pixels. The controller's link to the router runs between the two versions. */
+export function arrangeRelease({ height, isNarrow, width }: SceneSize) {
+  const middle = height / 2
+  const left = width * (isNarrow ? 0.35 : 0.39)
+  const right = width * 0.67
+  const margin = height < 240 ? 4 : 12
+  const boxHeight = middle - 2 * margin
+  const gap = isNarrow ? 12 : 48
+  return {
+    height,
+    isNarrow,
+    middle,
+    left,
+    right,
+    users: isNarrow ? 50 : 70,
+    router: width * 0.215,
+    versions: [margin, middle + margin].map((top): Required<Box> => [left, top, right - left, boxHeight]),
+    controller: [right + gap, margin / 2, width - right - gap, height - 1.5 * margin] as const,
+  }
+}
+
+export interface ReleasePartProps {
+  readonly system: SystemData
+  readonly layout: ReturnType<typeof arrangeRelease>
+  readonly speed: number
+}

@@ -1,0 +1,77 @@
+import { RotateCw, TriangleAlert } from 'lucide-react'
+import type { ComponentProps } from 'react'
+import { Link } from '../../../view/scene/Link.tsx'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import type { Pod, PodCondition } from './data/system.ts'
+import type { PodLayout } from './layout.ts'
+
+export const conditions: Readonly<
+  Record<PodCondition, Pick<ComponentProps<typeof Node>, 'tone' | 'state'> & { readonly word: string }>
+> = {
+  healthy: { tone: 'fine', word: 'healthy' },
+  hung: { tone: 'failed', state: 'paused', word: 'hung' },
+  leaking: { tone: 'failed', word: 'OOM' },
+  gray: { tone: 'failed', word: 'faulty' },
+  full: { tone: 'caution', word: 'full' },
+  booting: { tone: 'caution', state: 'pending', word: 'booting' },
+  down: { tone: 'idle', state: 'down', word: 'down' },
+}
+
+const MAX_STUCK = 6
+
+interface PodNodeProps {
+  readonly pod: Pod
+  readonly x: number
+  readonly layout: PodLayout
+}
+
+/** A pod as it actually is. Its link to the load balancer is cut while it is out of rotation. */
+export function PodNode({ layout: { isLabelled, isLow, road, row, size }, pod, x }: PodNodeProps) {
+  const { condition, host, inFlight, name, restarts, serves, startup } = pod
+  const { state, tone, word } = conditions[condition]
+  const isHealthy = condition === 'healthy'
+  const top = row - size / 2
+  const stuck = condition === 'hung' || condition === 'full' ? Math.min(MAX_STUCK, inFlight) : 0
+  return (
+    <>
+      <Link
+        from={[x, road + 12]}
+        to={[x, top]}
+        state={serves ? undefined : 'cut'}
+        tone={isHealthy ? 'fine' : 'failed'}
+      />
+      <Place box={[x - 22, top - 30, 18, 27]} className="health-stuck">
+        {[...new Array(stuck).keys()].map((request) => (
+          <i key={request} />
+        ))}
+      </Place>
+      <Node
+        at={[x, row]}
+        size={size}
+        name={name}
+        label={isLabelled ? 'below' : 'none'}
+        note={!(isHealthy || isLow) && word}
+        tone={tone}
+        state={state}
+        ring={condition === 'booting' ? { fraction: startup, tone } : undefined}
+        badge={
+          restarts > 0 && (
+            <Chip tone="caution">
+              <RotateCw aria-hidden />
+              {isLabelled && restarts}
+            </Chip>
+          )
+        }
+        object={isHealthy === serves ? name : `${name} mistaken`}
+        press={{
+          object: name,
+          args: { replica: host },
+          ...(isHealthy ? { act: 'hang', label: 'Hang' } : { act: 'kill', label: 'Crash' }),
+        }}
+      >
+        {tone === 'failed' ? <TriangleAlert size={size / 2} aria-hidden /> : undefined}
+      </Node>
+    </>
+  )
+}

@@ -1,0 +1,93 @@
+import { Heart } from 'lucide-react'
+import { containerMachine } from '../../../engines/health/container-machine.ts'
+import { Link } from '../../../view/scene/Link.tsx'
+import { type Message, Messages } from '../../../view/scene/Messages.tsx'
+import { Chip } from '../../../view/scene/Node.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { PROBE_RUNS_KEPT, type ProbeRun } from '../model/world.ts'
+import type { HealthSystemFrame, Pod } from './data/system.ts'
+import type { PodLayout } from './layout.ts'
+
+const drawProbe = (tone?: 'fine' | 'failed') => (
+  <Chip tone={tone}>
+    <Heart fill="currentColor" />
+  </Chip>
+)
+
+/** A pod's latest probes and their responses. A probe of a healthy pod that timed out is drawn as lost. */
+function listMessages({ condition, runs }: Pod, from: Point, to: Point): readonly Message[] {
+  return runs.flatMap((each, row) =>
+    each.slice(-3).flatMap(({ outcome, sentAt }) => {
+      const key = `${row} ${sentAt}`
+      const probe = { key, from, to, sentAt, content: drawProbe() }
+      if (outcome === 'pending' || outcome === 'timedOut')
+        return { ...probe, isLost: outcome === 'timedOut' && condition === 'healthy' }
+      return [
+        probe,
+        {
+          key: `${key} response`,
+          from: to,
+          to: from,
+          sentAt,
+          hop: 1,
+          content: drawProbe(outcome === 'passed' ? 'fine' : 'failed'),
+        },
+      ]
+    }),
+  )
+}
+
+/** The latest results, with a place for each failure that the threshold needs. */
+function Results({ places, runs }: { readonly places: number; readonly runs: readonly ProbeRun[] }) {
+  const tones = runs.flatMap(({ outcome }) => (outcome === 'pending' ? [] : outcome === 'passed' ? 'fine' : 'failed'))
+  return (
+    <span>
+      {[...new Array(places).keys()].map((place) => (
+        <ToneShape key={place} tone={tones.at(place - places) ?? 'idle'} />
+      ))}
+    </span>
+  )
+}
+
+interface ProbesProps {
+  readonly frame: HealthSystemFrame
+  readonly layout: PodLayout
+  readonly speed: number
+}
+
+/** What Kubernetes knows of each pod, and the probes from which it learns that. */
+export function Probes({ frame: { now, pods, probes }, layout, speed }: ProbesProps) {
+  const { columnOf, isLabelled, pitch, results, right, row, size } = layout
+  const height = 22 + 14 * probes.length
+  const room = Math.max(1, Math.min(PROBE_RUNS_KEPT, Math.floor((pitch - 1) / (layout.isNarrow ? 8 : 12))))
+  return (
+    <>
+      <Place box={[0, results, right + 2, height]} className="health-prober" object="kubernetes">
+        <b className="scene-name">Kubernetes</b>
+        {probes.map(({ name }) => (
+          <span key={name} className="scene-name">
+            {name}
+          </span>
+        ))}
+      </Place>
+      {pods.map((pod, index) => {
+        const x = columnOf(index)
+        const { label, tone } = containerMachine.states[pod.state]!
+        return (
+          <div key={pod.host}>
+            {probes.length > 0 && <Link from={[x, results]} to={[x, row]} state="unused" />}
+            <Messages messages={listMessages(pod, [x, results], [x, row + size / 2 + 12])} now={now} speed={speed} />
+            <Place box={[x - pitch / 2 + 1, results + 3, pitch - 2, height - 6]} className="health-verdict" tone={tone}>
+              <b>{isLabelled ? label : <ToneShape tone={tone} />}</b>
+              {probes.map(({ name, threshold }, probe) => (
+                <Results key={name} runs={pod.runs[probe]!} places={Math.min(room, threshold)} />
+              ))}
+            </Place>
+          </div>
+        )
+      })}
+    </>
+  )
+}

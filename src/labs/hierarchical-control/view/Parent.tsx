@@ -1,0 +1,124 @@
+import { Gauge, Lock } from 'lucide-react'
+import { formatDuration } from '../../../base/units.ts'
+import { Link } from '../../../view/scene/Link.tsx'
+import { type Message, Messages } from '../../../view/scene/Messages.tsx'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { Route } from '../../../view/scene/Route.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import type { PlaceMarkers } from '../../../view/scene/traffic.ts'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import type { Report } from '../model/index.ts'
+import type { BudgetParams } from '../params.ts'
+import type { AllocationData } from './data.ts'
+import type { CellLayout } from './layout.ts'
+
+/** A cell's report, and the lease that came back. */
+function listMessages({ id, isLost, sentAt }: Report, from: Point, to: Point): readonly Message[] {
+  const report = {
+    key: id,
+    from,
+    to,
+    sentAt,
+    isLost,
+    content: (
+      <Chip>
+        <Gauge />
+      </Chip>
+    ),
+  }
+  return isLost
+    ? [report]
+    : [
+        report,
+        {
+          key: `${id} lease`,
+          from: to,
+          to: from,
+          sentAt,
+          hop: 1,
+          content: (
+            <Chip tone="fine">
+              <Lock />
+            </Chip>
+          ),
+        },
+      ]
+}
+
+interface ParentProps {
+  readonly allocation: AllocationData
+  readonly layout: CellLayout
+  readonly settings: BudgetParams
+  readonly place: PlaceMarkers
+  readonly speed: number
+}
+
+/** The parent, its links, and the budget with a slice for each cell. */
+export function Parent({ allocation: { cells, now }, layout, place, settings, speed }: ParentProps) {
+  const { columnOf, isNarrow, parent, size, top, width } = layout
+  const { budget, reportEvery, way } = settings
+  const isDown = cells.every(({ isConnected }) => !isConnected)
+  const role = {
+    handed: `leases quotas every ${formatDuration(reportEvery)}`,
+    own: 'sets equal, fixed quotas',
+    central: 'checks every request',
+  }
+  const port: Point = [width / 2, parent + size / 2]
+  return (
+    <>
+      {cells.map((cell, index) => {
+        const end: Point = [columnOf(index), top]
+        const press = {
+          name: 'Link of cell 1',
+          ...(cell.isConnected ? { act: 'cut', label: 'Cut' } : { act: 'heal', label: 'Reconnect' }),
+        }
+        return (
+          <div key={cell.number}>
+            <Link
+              from={port}
+              to={end}
+              state={cell.isConnected ? (way === 'own' ? 'unused' : undefined) : 'cut'}
+              press={index === 0 && !isDown ? press : undefined}
+            />
+            {way === 'handed' && (
+              <Messages
+                messages={cell.reports.flatMap((report) => listMessages(report, end, port))}
+                now={now}
+                speed={speed}
+              />
+            )}
+            {way === 'central' && cell.isConnected && (
+              <Route look="bare" points={[end, port, end]} markers={place([0, 0], { rate: 2 * cell.demand })} />
+            )}
+          </div>
+        )
+      })}
+      <Node
+        at={[width / 2, parent]}
+        size={size}
+        name="Parent"
+        label="left"
+        note={isDown ? 'is down' : role[way]}
+        state={isDown ? 'down' : undefined}
+        object="parent"
+        press={isDown ? { act: 'heal', label: 'Restore' } : { act: 'cutAll', label: 'Take down' }}
+      />
+      <Place
+        box={[(width + size) / 2 + 10, parent - 12, isNarrow ? width / 2 - size : 260]}
+        className="hierarchy-budget"
+      >
+        <b className="scene-name">Budget</b>
+        <div aria-hidden>
+          {cells.map(
+            ({ number, reserved }) =>
+              reserved > 0 && (
+                <span key={number} style={{ width: `${(100 * reserved) / budget}%` }}>
+                  {number}
+                </span>
+              ),
+          )}
+        </div>
+      </Place>
+    </>
+  )
+}

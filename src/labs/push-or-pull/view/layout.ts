@@ -1,0 +1,45 @@
+import type { Box, SceneSize } from '../../../view/scene/Scene.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { MAX_LINKS } from '../model/message-log.ts'
+
+/** A link from the controller to an agent. */
+export type Wire = Readonly<Record<'from' | 'to', Point>>
+
+interface FleetLayout {
+  readonly controller: Point
+  readonly wires: readonly Wire[]
+  /** The centres and the size of agents that are drawn one by one. */
+  readonly nodes: readonly Point[]
+  readonly size: number
+  readonly agents: Required<Box>
+}
+
+/** A small fleet stands in two rows around its controller. A large one is a block beside it. */
+export function arrangeFleet({ height, isNarrow, width }: SceneSize, agents: number, links: number): FleetLayout {
+  if (agents > MAX_LINKS) {
+    const left = width * (isNarrow ? 0.5 : 0.46)
+    const controller: Point = [isNarrow ? 36 : 48, height / 2]
+    const ports = Array.from({ length: links }, (_, link): Point => [left, 24 + ((height - 48) * (link + 0.5)) / links])
+    return {
+      controller,
+      wires: ports.map((to) => ({ from: controller, to })),
+      nodes: [],
+      size: 32,
+      agents: [left, 4, width - left, height - 8],
+    }
+  }
+  const columns = Math.ceil(agents / 2)
+  const size = Math.min(36, width / columns - 10, height / 6)
+  const place = (inset: number) =>
+    Array.from(
+      { length: agents },
+      (_, agent): Point => [(width * ((agent % columns) + 0.5)) / columns, agent < columns ? inset : height - inset],
+    )
+  return {
+    controller: [width / 2, height / 2],
+    wires: place(size + 8).map((to, agent) => ({ from: [width / 2, height / 2 + (agent < columns ? -14 : 14)], to })),
+    nodes: place(size / 2 + 8),
+    size,
+    agents: [0, 4, width, height - 8],
+  }
+}
