@@ -27,7 +27,17 @@ test('pressing P pauses the holder, and every view renders', async ({ page }) =>
   await page.keyboard.press('p')
   await button(page, 'Play').click()
   await expect(page.getByText(/is paused for another/).first()).toBeVisible()
-  for (const tab of ['Overview', 'Fencing', 'Acquisition', 'Holding', 'Life cycle', 'Clients', 'Storage', 'Messages']) {
+  for (const tab of [
+    'Overview',
+    'Timeline',
+    'Fencing',
+    'Acquisition',
+    'Holding',
+    'Life cycle',
+    'Clients',
+    'Storage',
+    'Messages',
+  ]) {
     await openView(page, tab)
     await expect(page.locator('#view svg').first()).toBeVisible()
   }

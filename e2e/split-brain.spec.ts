@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { button, collectErrors, openAt, playPast } from './page.ts'
 
-const node = (page: Page, name: string) => page.locator('.partition-node', { hasText: new RegExp(`^${name} `) })
+const node = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}\\b.*, term`) })
 
 test('a leader dragged into a minority loses its quorum, and the majority elects a new one', async ({ page }) => {
   const errors = collectErrors(page)
@@ -15,19 +15,19 @@ test('a leader dragged into a minority loses its quorum, and the majority elects
   await expect(node(page, 'B')).toBeFocused()
   await button(page, 'Play').click()
   await playPast(page, 8000)
-  await expect(page.locator('.partition-node', { hasText: /^[A-E] (isolated )?leader/ })).toHaveText(/^[CDE] /)
+  await expect(node(page, '[A-E] (isolated )?leader')).toHaveAccessibleName(/^[CDE] /)
   expect(errors).toEqual([])
 })
 
 test('a link is cut by a click and restored by keyboard, and a double click crashes a node', async ({ page }) => {
   await openAt(page, '/split-brain', 1000)
-  await page.locator('[data-link="AB"]').click()
-  await expect(node(page, 'A')).toContainText('cut to B')
+  await button(page, 'Cut (link A–B)').click()
+  await expect(node(page, 'A')).toHaveAccessibleName(/cut to B/)
   await node(page, 'A').press('Enter')
   await page.keyboard.press('Tab')
   await expect(page.getByRole('button', { name: 'Restore A–B' })).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect(node(page, 'A')).not.toContainText('cut to')
+  await expect(node(page, 'A')).not.toHaveAccessibleName(/cut to/)
   await expect(node(page, 'A')).toBeFocused()
   await node(page, 'C').dblclick()
   await expect(page.getByText('4 of 5: has quorum')).toBeVisible()
@@ -51,14 +51,13 @@ test('the state strip above the charts follows the selected node', async ({ page
   await expect(cursor).toHaveAttribute('aria-valuetext', /One leader/)
 })
 
-test('on a phone the sides of a partition are stacked', async ({ page }) => {
+test('on a phone a node’s menu moves it to the other side', async ({ page }) => {
   await openAt(page, '/split-brain', 8000)
   await page.setViewportSize({ width: 390, height: 844 })
-  await expect(page.locator('.partition')).toHaveAttribute('data-stacked', 'true')
   await node(page, 'B').click()
-  await page.getByRole('button', { name: 'Move down' }).click()
+  await page.getByRole('button', { name: 'Move right' }).click()
   const small = await page.getByText('1 of 5: no quorum').boundingBox()
   const large = await page.getByText('4 of 5: has quorum').boundingBox()
-  expect(large!.x).toBe(small!.x)
-  expect(large!.y).toBeGreaterThan(small!.y)
+  expect(large!.y).toBe(small!.y)
+  expect(large!.x).toBeGreaterThan(small!.x)
 })

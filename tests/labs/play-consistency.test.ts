@@ -6,8 +6,7 @@ import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import type { RequestPathData } from '../../src/labs/api-gateway/view/data.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
-import { clientLabels } from '../../src/labs/distributed-lock/view/bar-labels.ts'
-import type { HoldersTimeline } from '../../src/labs/distributed-lock/view/data/timeline.ts'
+import type { LockSystem } from '../../src/labs/distributed-lock/view/data/system.ts'
 import type { ShaperViewData } from '../../src/labs/traffic-shaper/view/data.ts'
 import { encodeResults } from '../../src/labs/without-consensus/view/result-grid.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
@@ -69,10 +68,7 @@ test('hung pods are said to outlast a restart only after one', async () => {
 
 test('a paused client that is said to think it holds the lock is counted as a holder', async () => {
   const counts = (await watch('distributed-lock', { pauseRate: 0.5 }, 60)).map(({ picture, probes }) => {
-    const timeline = picture as HoldersTimeline
-    const { length } = timeline.spans.filter(
-      (span) => span.ongoing && clientLabels(span, timeline)[0]?.includes('thinks'),
-    )
+    const { length } = (picture as LockSystem).clients.filter(({ isPaused, status }) => isPaused && status === 'stale')
     expect(length).toBeLessThanOrEqual(probes['holding']!)
     return length
   })

@@ -13,12 +13,12 @@ export const lockMachine = defineMachine({
     available: {
       label: 'Available',
       description: 'The lock is free and will be granted to the next request.',
-      tone: 'fine',
+      tone: 'idle',
     },
     acquired: {
       label: 'Acquired',
       description: 'A client holds the lock until it releases it or the time to live (TTL) expires.',
-      tone: 'caution',
+      tone: 'fine',
       initial: 'active',
       inner: {
         active: { label: 'Active', description: 'The TTL is counting down.' },
@@ -31,7 +31,7 @@ export const lockMachine = defineMachine({
     extended: {
       label: 'Extended',
       description: 'The holder has extended the deadline. Otherwise this state behaves like Acquired.',
-      tone: 'caution',
+      tone: 'fine',
       initial: 'active',
       inner: {
         active: { label: 'Active', description: 'The TTL is counting down from the last extension.' },

@@ -138,7 +138,7 @@ export function smallClusterActs(
     move: act(
       'faults',
       'Move a node',
-      'Moves C to the other side of a partition. You can also drag any node in the Network view.',
+      'Moves C to the other side of a partition. You can also drag any node in the Overview.',
       {
         icon: 'shuffle',
         key: 'm',
@@ -157,7 +157,7 @@ export function smallClusterActs(
     link: act(
       'faults',
       'Cut a link',
-      'Cuts or restores the link between A and C. You can also click any link in the Network view.',
+      'Cuts or restores the link between A and C. You can also press a link in the Overview.',
       {
         icon: 'unlink',
         key: 'x',

@@ -45,6 +45,7 @@ const lab = defineLab({
     mainSettings: ['ttl', 'leaseDuration', 'renewDeadline', 'heartbeat', 'fencing'],
     overviewDiagram: ({ service }) => (service === 'election' ? 'election' : 'life'),
     systemHeight: 216,
+    isScene: true,
     inactive: {
       election: { when: ({ service }) => service !== 'election', preset: 'election' },
       client: { when: ({ service }) => service === 'election', preset: 'contention' },

@@ -44,6 +44,7 @@ const lab = defineLab({
         : ['watch', 'probeInterval', 'suspicionMultiplier', 'heartbeatInterval', 'suspectAfter', 'phiThreshold'],
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),
     systemHeight: 220,
+    isScene: true,
     inactive: { rumor: { when: ({ rumors }) => !rumors, preset: 'rumor' } },
   },
   play,

@@ -16,7 +16,7 @@ const steps = { stepped: true, floor: 2 }
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
   bars('decisions', 'Writes', 'per second', EMPTY, decisions, { tall: true }),
-  lines('leaders', 'Concurrent leaders', 'nodes', EMPTY, [series('leaders', 'leaders')], {
+  lines('leaders', 'Concurrent leaders', '', EMPTY, [series('leaders', 'leaders')], {
     ...steps,
     marks: [referenceLine('one', () => 1)],
   }),

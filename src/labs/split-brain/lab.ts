@@ -44,6 +44,7 @@ const lab = defineLab({
     mainSettings: ['votesNeeded', 'copiesNeeded', 'electionTimeout', 'checkQuorum'],
     overviewDiagram: () => 'roles',
     systemHeight: 212,
+    isScene: true,
     statusOnly: ['leaders'],
   },
   play,

@@ -40,14 +40,15 @@ const localValueLabels: Readonly<Record<ShopParams['shared'], string>> = {
 
 const ROW = 15
 
-/** Compares the replication strategies, showing each shop's local value and the overall result. A lesson shows only one. */
-export default function View({ compact, data, onSet, params, view }: LabViewProps) {
+/** Draws the shops that share a count. For other data, and in a tab of its own, it compares all strategies. */
+export default function View({ compact = false, data, onSet, params, speed, view }: LabViewProps) {
   const shops = data as ShopsViewData
   if (view === 'counters') return <MergeTable shops={shops} />
   const shared = params['shared'] as ShopParams['shared']
   const tickets = shared === 'tickets'
   const [wrong, signs] = kinds[shared]
-  if (compact && (tickets || shared === 'likes')) return <Shops shops={shops} settings={params as ShopParams} />
+  if (view === 'shops' && (tickets || shared === 'likes'))
+    return <Shops shops={shops} settings={params as ShopParams} speed={speed} compact={compact} />
   // Oversold tickets follow the stock, and all strategies share one scale.
   const scale = Math.max(...shops.columns.map(({ all, incorrect }) => all + incorrect))
   const unit = tickets && scale > MAX_CELLS ? `Square: ${(scale / MAX_CELLS).toFixed(1)} tickets. ` : ''

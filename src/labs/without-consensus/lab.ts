@@ -40,6 +40,7 @@ export const withoutConsensus = defineLab({
         : ['shared', 'way', 'gossipEvery', 'writeAnswers', 'readAnswers'],
     overviewDiagram,
     systemHeight: 250,
+    isScene: true,
     inactive: {
       replica: { when: ({ shared }) => shared === 'price', preset: 'tickets' },
       meet: { when: ({ shared }) => shared === 'price', preset: 'tickets' },

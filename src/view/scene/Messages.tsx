@@ -19,6 +19,8 @@ export interface Message extends Pick<LaneMarker, 'key' | 'tone' | 'retry' | 'co
   readonly hop?: number | undefined
   /** Stops halfway and turns into a cross. */
   readonly isLost?: boolean | undefined
+  /** The fraction of the way at which a lost message stops instead. */
+  readonly lostAt?: number | undefined
 }
 
 interface MessagesProps {
@@ -31,19 +33,21 @@ interface MessagesProps {
 /** Draws messages in flight, placed by virtual time. With reduced motion, each rests near its receiver. */
 export function Messages({ messages, now, speed }: MessagesProps) {
   const isStill = useReducedMotion()
-  const flights = messages.flatMap(({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, ...look }) => {
-    const actual = (arrivesAt - sentAt) / speed
-    const duration = Math.max(MIN_CROSSING, actual)
-    const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
-    if (at < (isStill ? 0 : -0.4) || at >= (isLost ? 1.5 : 1)) return []
-    const end = isLost ? between(from, to) : to
-    const share = isLost ? 0.5 : 1
-    const marker: LaneMarker =
-      at >= share
-        ? { key: look.key, at: 0.99, duration, tone: 'failed', isHeld: true }
-        : { ...look, at: isStill ? 0.7 : at / share, duration: duration * share }
-    return [{ marker, points: [from, end] }]
-  })
+  const flights = messages.flatMap(
+    ({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5, ...look }) => {
+      const actual = (arrivesAt - sentAt) / speed
+      const duration = Math.max(MIN_CROSSING, actual)
+      const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
+      if (at < (isStill ? 0 : -0.4) || at >= (isLost ? 1.5 : 1)) return []
+      const end = isLost ? between(from, to, lostAt) : to
+      const share = isLost ? lostAt : 1
+      const marker: LaneMarker =
+        at >= share
+          ? { key: look.key, at: 0.99, duration, tone: 'failed', isHeld: true }
+          : { ...look, at: isStill ? 0.7 : at / share, duration: duration * share }
+      return [{ marker, points: [from, end] }]
+    },
+  )
   return (
     <div className="scene-messages" aria-hidden>
       {flights.slice(0, MAX_MESSAGES).map(({ marker, points }) => (
@@ -51,4 +55,15 @@ export function Messages({ messages, now, speed }: MessagesProps) {
       ))}
     </div>
   )
+}
+
+type Traced = Readonly<Record<'from' | 'to' | 'kind' | 'sentAt', number>>
+
+/** Of messages that are oldest first, keeps about one of each kind on a link at a time, which stands for the others. */
+export function thinMessages<T extends Traced>(messages: readonly T[], speed: number): readonly T[] {
+  const taken = new Set<string>()
+  return messages.filter(({ from, kind, sentAt, to }) => {
+    const slot = `${kind} ${from} ${to} ${Math.floor(sentAt / speed / MIN_CROSSING)}`
+    return !taken.has(slot) && taken.add(slot)
+  })
 }

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import type { ComponentType, ReactNode } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import type { Point } from '../system/LaneMarkers.tsx'
 import type { PressRequest } from '../touch/controls.ts'
@@ -124,9 +124,16 @@ const RingPath = ({ fraction, isRound }: { readonly fraction: number; readonly i
   />
 )
 
+interface ChipProps {
+  readonly icon?: ComponentType
+  readonly tone?: Tone | undefined
+  readonly children?: ReactNode
+}
+
 /** A small filled label with an icon or a number, such as a fencing token. It sits on a node or travels as a message. */
-export const Chip = ({ children, tone }: { readonly children: ReactNode; readonly tone?: Tone | undefined }) => (
+export const Chip = ({ children, icon: Icon, tone }: ChipProps) => (
   <span className="scene-chip" data-tone={tone}>
+    {Icon && <Icon />}
     {children}
   </span>
 )

@@ -22,8 +22,9 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
   const { stops, value } = setting
   const text = noun ? formatCount(value, noun) : setting.text
   const longest = noun ? formatCount(stops.valueAt(stops.last), noun) : setting.longestText
-  // The bar starts one stop early, so that a level below the lowest value can be told from one that reaches it.
-  const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + 1) / (stops.last + 1))
+  // With a level, the bar starts one stop early, so that one below the lowest value can be told from one that reaches it.
+  const lead = level === undefined && stops.last > 0 ? 0 : 1
+  const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + lead) / (stops.last + lead))
   return (
     <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
       <span aria-hidden>

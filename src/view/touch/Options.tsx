@@ -7,14 +7,18 @@ interface OptionsProps {
   readonly label: string
   /** A few words for each value. */
   readonly options: Readonly<Record<string, string>>
-  readonly current: string
+  readonly current: string | boolean
 }
 
 /** A row of buttons for a rule that an object follows. Empty if the screen does not offer the setting. */
 export function Options({ current, label, options, param }: OptionsProps) {
   const controls = usePictureControls()
   const offered = Object.entries(options).flatMap(([value, words]) => {
-    const action = controls.action({ param, value, label: words })
+    const action = controls.action({
+      param,
+      value: typeof current === 'boolean' ? value === 'true' : value,
+      label: words,
+    })
     return action ? [{ value, ...action }] : []
   })
   if (offered.length === 0) return null
@@ -26,7 +30,7 @@ export function Options({ current, label, options, param }: OptionsProps) {
           key={value}
           type="button"
           className="press"
-          aria-current={value === current}
+          aria-current={value === String(current)}
           data-changes={param}
           value={value}
           onClick={run}

@@ -59,7 +59,7 @@ export const lesson: Lesson<P> = {
       screen: { diagram: false, metrics: [validWrites, 'longestWait'], chart: 'clients', pictureHeight: 280 },
       turn: {
         goal:
-          'Press a [client](clients) to crash it: client 3 at the start, ' +
+          'Press a [client](clients) to crash it: client 2 or 3 at the start, ' +
           'or client 1 at 2 s. Stop all work with a single crash.',
         faults: [
           {
@@ -68,9 +68,15 @@ export const lesson: Lesson<P> = {
             on: { object: 'client-3', label: 'Crash' },
             acts: [{ at: 0, do: 'crash', with: { client: 3 } }],
           },
+          {
+            key: 'second',
+            label: 'Crash client 2 before its first job',
+            on: { object: 'client-2', label: 'Crash' },
+            acts: [{ at: 0, do: 'crash', with: { client: 2 } }],
+          },
           { key: 'holder', label: 'Crash the holder', on: { object: 'client-1', label: 'Crash' }, acts: [crash] },
         ],
-        hint: 'Look at the Lock row. At 2 s, which client has something that all the others need?',
+        hint: 'Follow the lock. At 2 s, which client has something that all the others need?',
         solution: { faults: ['holder'] },
         misses: [
           {
@@ -85,7 +91,7 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'count.client.crashes', above: 1 }],
-            text: 'All work has stopped, but you crashed two clients. One of the crashes is enough.',
+            text: 'All work has stopped, but you crashed more than one client. One of the crashes is enough.',
             example: { faults: ['idle', 'holder'] },
           },
         ],
@@ -105,8 +111,8 @@ export const lesson: Lesson<P> = {
       title: 'A lease expires by itself',
       text:
         'A **lease** is a lock that [expires](life.expires) after a time to live (**TTL**), here {ttl}. The ' +
-        'holder [extends](life.extended) it with a **heartbeat** message every {heartbeat}. At 2 s the ' +
-        'holder crashes again.',
+        'holder [extends](life.extended) it with a **heartbeat** message every {heartbeat}, which refills the ' +
+        '[ring](lock). At 2 s the holder crashes again.',
       scenario: clients({}, crash),
       pauseAt: { at: 7500 },
       baseline: { title: 'without expiry', set: noExpiry },
@@ -154,7 +160,7 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'Other clients took over while the [paused client](paused) still thought that it held the lock. The storage ' +
+        'Other clients took over while the [paused client](client-1) still thought that it held the lock. The storage ' +
         'accepted its write at {last.storage.conflicts}. Such a [stale write](stale-write) overwrites newer data.',
       claims: [
         { value: 'conflictsSoFar', equals: 1 },
@@ -164,11 +170,13 @@ export const lesson: Lesson<P> = {
     {
       key: 'outlast',
       title: 'Outlast the pause',
-      text: 'The stale write happened because the lease [expired](life.expires) during the 4.5 s [pause](paused).',
+      text:
+        'The stale write happened because the lease [expired](life.expires) during the 4.5 s [pause](paused). ' +
+        'This timeline shows the same run.',
       scenario: clients({}, longPause),
       speed: 2,
       pauseAt: { at: 8000 },
-      screen: { pictureHeight: 260, metrics: ['conflictsSoFar', 'longestWait'] },
+      screen: { picture: 'timeline', diagram: 'life', pictureHeight: 260, metrics: ['conflictsSoFar', 'longestWait'] },
       controls: [{ param: 'ttl', min: 1000, max: 6000, step: 500 }],
       turn: {
         goal: 'Drag the end of the [TTL](ttl) until the paused holder keeps its lock.',
@@ -207,7 +215,13 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 11_500 },
       baseline: { title: 'with a TTL of 1.5 s', set: { ttl: 1500 } },
-      screen: { compare: 'With a TTL of {ttl}', pictureHeight: 140, metrics: [validWrites, 'longestWait'] },
+      screen: {
+        picture: 'timeline',
+        diagram: 'life',
+        compare: 'With a TTL of {ttl}',
+        pictureHeight: 140,
+        metrics: [validWrites, 'longestWait'],
+      },
       result:
         '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A ' +
         'longer TTL slows recovery from every crash, and a pause can still outlast it. Only the storage ' +

@@ -10,7 +10,7 @@ export const rumorMachine = defineMachine({
     silent: {
       label: 'Removed',
       description: 'The node has the rumor but has stopped spreading it.',
-      tone: 'caution',
+      tone: 'fine',
     },
     down: { label: 'Down', description: 'The node has crashed or left, and has lost its state.', tone: 'failed' },
   },

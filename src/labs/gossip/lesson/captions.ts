@@ -38,7 +38,7 @@ export const caption = (run: GossipRunState): Caption =>
 /** Describes the current round while a rumor is spreading, and otherwise the observer's latest membership change. */
 function describeCluster(run: GossipRunState): Caption {
   const { complete, number: rumors, rumor } = run.world
-  if (complete === NEVER && rumor.infective > 0) return roundCaption(run)
+  if (complete === NEVER && (rumor.infective > 0 || run.world.inFlight > 0)) return roundCaption(run)
   if (complete === NEVER && rumors > 0 && describeObstacle(run)) return residueCaption(run)
   const change = stateChangeCaption(run)
   if (change) return change
@@ -88,6 +88,10 @@ function roundCaption(run: GossipRunState): Caption {
     `${pluralize(rumor.informed, 'is', 'are')} informed`
   const obstacle = describeObstacle(run)
   const subject = world.number > 1 ? `Rumor ${formatNumber(world.number)} is spreading, and` : 'So far,'
+  if (world.lastMissed > 0) {
+    const miss = `Rumor ${formatNumber(world.number - 1)} missed ${nodes(world.lastMissed)}.`
+    return { tone: 'caution', text: `${miss} ${subject} ${share}. ${obstacle ?? ''}`.trim() }
+  }
   if (obstacle) return { tone: 'caution', text: `${subject} ${share}. ${obstacle}` }
   if (round.number === 0) return { tone: 'idle', text: `A rumor begins at ${name(source)}: ${share}.` }
   const peers = fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`
@@ -114,8 +118,7 @@ function residueCaption(run: GossipRunState): Caption {
   return {
     tone: 'caution',
     text:
-      'No node is spreading the rumor any more, ' +
-      `and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it.` +
+      `The rumor **missed ${nodes(missed)}**, and no node is spreading it any more.` +
       (obstacle ? ` ${obstacle}${traffic}` : ''),
   }
 }

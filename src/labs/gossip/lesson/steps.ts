@@ -11,6 +11,9 @@ const rumor = (set?: ScenarioRecipe<P>['set']): ScenarioRecipe<P> => ({
   keepActs: false,
 })
 
+/** A cluster that is small and slow enough to follow each message. */
+const dozen = { nodes: 12, roundPeriod: 1000, latency: 600 } as const
+
 /** Eight nodes that detect failures with SWIM. */
 const members = (set: ScenarioRecipe<P>['set'], ...acts: readonly PlannedAct[]): ScenarioRecipe<P> => ({
   preset: 'death',
@@ -34,19 +37,19 @@ export const lesson: Lesson<P> = {
   steps: [
     {
       key: 'parts',
-      title: 'One update, a thousand nodes',
+      title: 'One update, twelve nodes',
       text:
-        'Each dot in the [cluster](cluster) is a server, or **node**. One has an update, called a **rumor**, that ' +
+        'Each circle in the [cluster](cluster) is a server, or **node**. One has an update, called a **rumor**, that ' +
         'all {nodes} need. There is no leader. In each {roundPeriod} **round**, every node that has the rumor sends ' +
         'it to a random peer. This is **gossip**.',
-      scenario: rumor(),
-      speed: 0.25,
-      pauseAt: { at: 1900 },
+      scenario: rumor(dozen),
+      speed: 0.5,
+      pauseAt: { at: 3900 },
       screen: { pictureHeight: 280, metrics: ['informed'], chart: 'informed', series: ['informed'] },
       result:
         'After {round} rounds, **{informed} of the nodes are informed**. The diagram uses terms from epidemics: a ' +
         '[Susceptible](rumor.ignorant) node lacks the rumor, and an [Infective](rumor.telling) node spreads it.',
-      claims: [{ value: 'informed', above: 0.05, below: 0.6 }],
+      claims: [{ value: 'informed', above: 0.25, below: 1 }],
     },
     {
       key: 'relay',
@@ -54,7 +57,7 @@ export const lesson: Lesson<P> = {
       text:
         'Why not send each message only once? Here every node forwards the rumor to one peer and then stops, which ' +
         'the diagram calls [Removed](rumor.silent). The network loses {loss} of messages.',
-      scenario: rumor(stopAfter(1)),
+      scenario: rumor({ ...dozen, ...stopAfter(1) }),
       speed: 2,
       pauseAt: { at: 12_000 },
       baseline: { title: 'with repeated gossip', set: { interest: 'kept' } },
@@ -63,7 +66,7 @@ export const lesson: Lesson<P> = {
         '**The rumor died, and [{missed} nodes](missed) never got it.** It travelled along a single chain, which ' +
         'ends as soon as one message is lost or reaches a node that already has the rumor.',
       claims: [
-        { value: 'informed', below: 0.1 },
+        { value: 'informed', below: 0.75 },
         { value: 'count.rumor.tires', above: 'count.rumor.hears' },
         { value: 'against.informed', equals: 1 },
       ],
@@ -189,7 +192,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 9500 },
       baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
       screen: {
-        compare: 'With your repair interval',
+        compare: 'With your anti-entropy interval',
         pictureHeight: 190,
         metrics: ['missed', 'messagesPerNode'],
         chart: 'informed',
@@ -197,7 +200,7 @@ export const lesson: Lesson<P> = {
       },
       controls: [{ param: 'antiEntropy', min: 0, max: 8000, step: 500 }],
       turn: {
-        goal: 'Drag the [repair interval](controls) until every node is informed, with at most 8 messages per node.',
+        goal: 'Drag the [anti-entropy interval](controls) until every node is informed, with at most 8 messages per node.',
         hint: 'Once most nodes have the rumor, almost any peer can supply it. Two or three comparisons are enough.',
         solution: { set: { antiEntropy: 2000 } },
         misses: [

@@ -13,6 +13,7 @@ import { sendDatagram, sendReliable } from '../../../kits/network.ts'
 import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GossipEventOfType, RumorMessage } from './events.ts'
+import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { resetPrediction } from './prediction.ts'
 import { beginRounds } from './rounds.ts'
 import { checkTrackedRumor, endTracking, trackHop } from './tracking.ts'
@@ -33,6 +34,9 @@ const { rumor: parts } = partRegistry.parts
 export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number): void {
   endTracking(world, 'was replaced before it reached every node', 'caution', ctx)
   world.isOvertaking = world.complete === NEVER && world.rumor.infective > 0
+  world.lastMissed = world.number > 0 && world.complete === NEVER ? world.replicas.up - world.rumor.informed : 0
+  if (world.lastMissed > 0) world.incompleteRumors += 1
+  world.informedBy = {}
   world.totalsBefore = { ...world.totals }
   world.number += 1
   world.rumor = createRumor(world.replicas.capacity)
@@ -155,6 +159,7 @@ export function handleRumor(world: GossipWorld, event: GossipEventOfType<'tell'>
 function learn(world: GossipWorld, ctx: GossipContext, node: number, from: number): boolean {
   const { round, rumor, totals } = world
   if (!receiveRumor(rumor, node, ctx.now)) return false
+  if (world.replicas.nodes.used <= MAX_CIRCLE_NODES) world.informedBy[node] = from
   totals.news += 1
   world.learnt += 1
   round.news += 1

@@ -94,6 +94,11 @@ export interface GossipWorld extends HasDesignSlot {
   totalsBefore: RumorTotals
   /** Whether the previous rumor was replaced while it was still spreading to uninformed nodes. */
   isOvertaking: boolean
+  /** The running nodes that the previous rumor never reached, and the number of earlier rumors that missed any. */
+  lastMissed: number
+  incompleteRumors: number
+  /** In a cluster that is drawn as a ring, the node from which each one received the current rumor. */
+  informedBy: Record<number, number>
   /** The rumor that the user sent, identified by the latest node in its chain. */
   readonly tracked: Tracking
   /** Generation counters, incremented to invalidate pending timers. */
@@ -159,6 +164,9 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     totals: totals(),
     totalsBefore: totals(),
     isOvertaking: false,
+    lastMissed: 0,
+    incompleteRumors: 0,
+    informedBy: {},
     tracked: createTracking(),
     roundGeneration: 0,
     compareGeneration: 0,

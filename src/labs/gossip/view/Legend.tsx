@@ -1,8 +1,10 @@
+import { Heart } from 'lucide-react'
 import { formatNumber } from '../../../base/units.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
 import { MAX_CIRCLE_NODES } from '../model/geometry.ts'
 import { type NodeStatus, nodeStatuses, type PropagationFrame } from './data/propagation.ts'
 import { paints } from './dots.ts'
-import { MAX_NAMED_NODES } from './scene.ts'
+import { badges } from './Ring.tsx'
 
 interface LegendEntry {
   readonly shape: string
@@ -76,20 +78,24 @@ function Square({ status }: { readonly status: NodeStatus }) {
 
 /** Legend of node symbols, with the count for each state. */
 export function NodeLegend({ asPixels, frame }: NodeLegendProps) {
+  const isRing = !asPixels && frame.flags.length <= MAX_CIRCLE_NODES
+  const entries = legendEntries(frame).filter(({ shape }) => !isRing || shape !== 'fresh')
   return (
     <dl className="gossip-legend">
-      {legendEntries(frame).map(({ count, shape, text }) => (
+      {entries.map(({ count, shape, text }) => (
         <div key={shape} data-object={shape}>
           <dt>
-            <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden>
-              {asPixels && shape in paints ? <Square status={shape as NodeStatus} /> : shapes[shape]}
-            </svg>
+            {(isRing && badges[shape]) || (
+              <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden>
+                {asPixels && shape in paints ? <Square status={shape as NodeStatus} /> : shapes[shape]}
+              </svg>
+            )}
             {text}
           </dt>
           <dd>{formatNumber(count)}</dd>
         </div>
       ))}
-      {frame.rumor > 0 && frame.flags.length > MAX_NAMED_NODES && (
+      {frame.rumor > 0 && (
         <div className="gossip-source">
           <dt>
             <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden>
@@ -104,12 +110,22 @@ export function NodeLegend({ asPixels, frame }: NodeLegendProps) {
   )
 }
 
-/** Legend of the line styles of membership messages. */
+/** Legend of membership messages. */
 export function MessageLegend({ frame }: { readonly frame: PropagationFrame }) {
   return (
     <ul className="gossip-lines" aria-label="Messages">
-      {frame.flags.length <= MAX_CIRCLE_NODES && <li data-line="member">probe or gossip</li>}
-      <li data-line="lost">lost message</li>
+      {frame.flags.length <= MAX_CIRCLE_NODES ? (
+        <>
+          <li>
+            <Heart size={12} fill="currentColor" /> probe or gossip
+          </li>
+          <li>
+            <ToneShape tone="failed" /> lost message
+          </li>
+        </>
+      ) : (
+        <li data-line="lost">lost message</li>
+      )}
     </ul>
   )
 }

@@ -1,27 +1,21 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
-import { formatCount } from '../../../base/units.ts'
+import { formatCount, pluralize } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { useFrequentFrames } from '../../../view/motion.ts'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Options } from '../../../view/touch/Options.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import { getPointerPosition } from '../../../view/use-width.ts'
 import { ViewFrame } from '../../../view/ViewFrame.tsx'
 import { MAX_CIRCLE_NODES } from '../model/geometry.ts'
 import { Deliveries } from './Deliveries.tsx'
-import {
-  DECLARED_DEAD_FLAG,
-  type NodeStatus,
-  nodeStatuses,
-  type PropagationFrame,
-  SLOW_FLAG,
-  STATUS_MASK,
-  SUSPECTED_FLAG,
-} from './data/propagation.ts'
+import type { PropagationFrame } from './data/propagation.ts'
 import { MIN_ARC_RADIUS } from './dots.ts'
 import { MessageLegend, NodeLegend } from './Legend.tsx'
 import { type ColorResolver, computeLayout, type NodeLayout } from './layout.ts'
-import { NodeButtons } from './NodeButtons.tsx'
-import { drawMessages, drawNodeLabels, drawNodes } from './scene.ts'
+import { describeNode, pressNode } from './nodes.ts'
+import { Ring } from './Ring.tsx'
+import { drawMessages, drawNodes, drawSource } from './scene.ts'
 import { useSizeAndTheme } from './surface.ts'
 
 /** Hover radius around a node, in CSS pixels. */
@@ -46,14 +40,12 @@ function draw(canvas: HTMLCanvasElement, data: PropagationFrame, layout: NodeLay
   context.clearRect(0, 0, width, height)
   drawMessages(context, color, layout, data)
   drawNodes(context, color, layout, data)
-  drawNodeLabels(context, color, `600 12px ${color('--font-sans')}`, layout, data)
+  if (data.rumor > 0) drawSource(context, color, layout, data.source)
 }
 
-/** Whether redrawing can be skipped. Messages are animated only in small clusters. */
+/** Whether redrawing can be skipped. */
 function isSameFrame(previous: PropagationFrame, next: PropagationFrame): boolean {
-  const moves = previous.now !== next.now && previous.flags.length <= MAX_CIRCLE_NODES && previous.kinds.length > 0
   return (
-    !moves &&
     previous.source === next.source &&
     previous.rumor === next.rumor &&
     equal(previous.flags, next.flags) &&
@@ -74,27 +66,6 @@ interface Drawn {
   readonly theme: string
 }
 
-const statusText: Readonly<Record<NodeStatus, string>> = {
-  ignorant: 'has not received the rumor',
-  knows: 'has the rumor',
-  fresh: 'received the rumor in this round',
-  silent: 'has stopped spreading the rumor',
-  down: 'is down',
-  away: 'has left',
-  missed: 'has not received the rumor, and no node is spreading it',
-}
-
-/** Returns the tooltip text for a node. */
-function describeNode({ flags, observer, rumor }: PropagationFrame, node: number): string {
-  const mark = flags[node] as number
-  const status = nodeStatuses[mark & STATUS_MASK] ?? 'ignorant'
-  const parts = [rumor === 0 && status === 'knows' ? 'is up' : statusText[status]]
-  if ((mark & SLOW_FLAG) !== 0) parts.push('is slow or distant')
-  if ((mark & SUSPECTED_FLAG) !== 0) parts.push(`is suspected by n${observer}`)
-  if ((mark & DECLARED_DEAD_FLAG) !== 0) parts.push(`is marked dead by n${observer}`)
-  return `n${node} ${parts.join(', ')}`
-}
-
 /** Returns the nearest node within the hover radius, or −1. */
 function nearest({ radius, x, y }: NodeLayout, left: number, top: number): number {
   const reach = Math.max(REACH, radius * 2)
@@ -110,49 +81,56 @@ function nearest({ radius, x, y }: NodeLayout, left: number, top: number): numbe
 }
 
 /** Shows rumors and membership messages spreading through the cluster. */
-export function PropagationView({ compact = false, data, params }: LabViewProps) {
-  useFrequentFrames()
+export function PropagationView({ compact = false, data, params, speed }: LabViewProps) {
+  const frame = data as PropagationFrame
+  const side = (asPixels: boolean) => (
+    <div className="gossip-side">
+      <NodeLegend frame={frame} asPixels={asPixels} />
+      {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
+      {frame.convergedIn > 0 && (
+        <p className="gossip-converged">All informed in {formatCount(frame.convergedIn, 'rounds')}</p>
+      )}
+      {frame.incompleteRumors > 0 && (
+        <DroppedWork
+          count={frame.incompleteRumors}
+          label={`${pluralize(frame.incompleteRumors, 'rumor', 'rumors')} missed a node`}
+        />
+      )}
+      {frame.rumor === 0 && frame.falseDeaths > 0 && (
+        <p className="gossip-mistakes">A live node was declared dead {formatCount(frame.falseDeaths, 'times')}</p>
+      )}
+      {compact && (
+        <div className="gossip-controls" data-object="controls">
+          <Gauge param="antiEntropy" label="Anti-entropy interval" />
+          <Gauge param="indirectProbes" label="Indirect probes" />
+          <Options
+            param="suspicion"
+            label="Suspicion"
+            current={params['suspicion'] === true}
+            options={{ false: 'off', true: 'on' }}
+          />
+        </div>
+      )}
+    </div>
+  )
   return (
     <ViewFrame className="gossip-spreading">
-      <Nodes frame={data as PropagationFrame}>
-        {compact && (
-          <>
-            <Gauge param="antiEntropy" label="Repair interval" />
-            <Gauge param="indirectProbes" label="Also probe through" />
-            <div className="press-row">
-              <Press
-                name="after a failed probe"
-                param="suspicion"
-                value={!params['suspicion']}
-                label={params['suspicion'] ? 'Declare dead at once' : 'Suspect first'}
-              />
-            </div>
-          </>
-        )}
-      </Nodes>
+      {frame.flags.length > MAX_CIRCLE_NODES ? (
+        <Disc frame={frame} side={side} />
+      ) : (
+        <div className="gossip-picture">
+          {side(false)}
+          <div className="gossip-ring" data-object="cluster">
+            <Ring frame={frame} speed={speed} />
+          </div>
+        </div>
+      )}
     </ViewFrame>
   )
 }
 
-/** Gives each node on the canvas an element, at which the page can place the marker of a tracked rumor. */
-function NodeAnchors({ layout: { radius, x, y } }: { readonly layout: NodeLayout }) {
-  return [...x.keys()].map((node) => (
-    <i
-      key={node}
-      data-object={`n${node}`}
-      style={{
-        position: 'absolute',
-        left: x[node]! - radius,
-        top: y[node]! - radius,
-        width: 2 * radius,
-        height: 2 * radius,
-      }}
-    />
-  ))
-}
-
-/** Canvas that draws the nodes and the messages between them. */
-function Nodes({ children, frame }: { readonly children: ReactNode; readonly frame: PropagationFrame }) {
+/** A large cluster on a canvas. Its one button is on the node under the pointer, or else on the source. */
+function Disc({ frame, side }: { readonly frame: PropagationFrame; readonly side: (asPixels: boolean) => ReactNode }) {
   const { containerRef, width, height, theme } = useSizeAndTheme()
   const canvas = useRef<HTMLCanvasElement>(null)
   const [pointed, setPointed] = useState(-1)
@@ -168,6 +146,7 @@ function Nodes({ children, frame }: { readonly children: ReactNode; readonly fra
     drawn.current = { frame, layout, theme }
   }, [frame, layout, theme])
   const node = pointed < flags.length ? pointed : -1
+  const target = node >= 0 ? node : Math.max(0, frame.source)
   return (
     <div
       className="gossip-picture"
@@ -177,21 +156,21 @@ function Nodes({ children, frame }: { readonly children: ReactNode; readonly fra
       onPointerLeave={() => setPointed(-1)}
     >
       <canvas ref={canvas} aria-hidden />
-      {layout.circle && <NodeAnchors layout={layout} />}
-      {width > 0 && <NodeButtons frame={frame} layout={layout} pointed={node} />}
-      <div className="gossip-side">
-        <NodeLegend frame={frame} asPixels={layout.radius < MIN_ARC_RADIUS} />
-        {frame.convergedIn > 0 && (
-          <p className="gossip-converged">All informed in {formatCount(frame.convergedIn, 'rounds')}</p>
-        )}
-        {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
-        {frame.rumor === 0 && frame.falseDeaths > 0 && (
-          <p className="gossip-mistakes">A live node was declared dead {formatCount(frame.falseDeaths, 'times')}</p>
-        )}
-        <div className="gossip-controls" data-object="controls">
-          {children}
-        </div>
-      </div>
+      {width > 0 && (
+        <Press
+          name={`n${target}`}
+          quiet
+          {...pressNode(frame, target)}
+          style={{
+            left: layout.x[target]! - 12,
+            top: layout.y[target]! - 12,
+            width: 24,
+            height: 24,
+            borderRadius: '50%',
+          }}
+        />
+      )}
+      {side(layout.radius < MIN_ARC_RADIUS)}
       {node >= 0 && <p className="gossip-pointed">{describeNode(frame, node)}</p>}
     </div>
   )

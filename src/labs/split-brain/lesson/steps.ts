@@ -52,10 +52,10 @@ export const lesson: Lesson<P> = {
       title: 'Followers replace a silent leader',
       text:
         'The leader sends regular **heartbeats**, but A has just frozen. A [follower](roles.follower) that hears ' +
-        'nothing for its election timeout becomes a [candidate](roles.candidate) and asks for votes. It needs ' +
-        '{votesNeeded}, the **election quorum**.',
-      scenario: { keepActs: false, set: plain, acts: [{ at: 3000, do: 'stall' }] },
-      from: 3100,
+        'nothing until its [election timer](followers) runs out becomes a [candidate](roles.candidate) ' +
+        'and asks for votes. It needs {votesNeeded}, the **election quorum**.',
+      scenario: { keepActs: false, set: { ...plain, latency: 80, writeRate: 0 }, acts: [{ at: 3000, do: 'stall' }] },
+      from: 3200,
       speed: 0.25,
       pauseAt: { part: 'roles.wins' },
       screen: { metrics: ['term'], chart: 'term' },
@@ -85,20 +85,18 @@ export const lesson: Lesson<P> = {
         series: ['largeSide', 'smallSide', 'refused'],
       },
       turn: {
-        goal:
-          'Press a gap between the nodes to cut the network, so that two [leaders](leader) ' +
-          'commit writes at the same time.',
+        goal: 'Press B or E to cut off two nodes, so that two [leaders](leader) ' + 'commit writes at the same time.',
         faults: [
           {
             key: 'followers',
             label: 'Cut off D and E at 3 s',
-            on: { object: 'belowC', label: 'Cut here' },
+            on: { object: 'node-E', label: 'Cut off D, E' },
             acts: cutOff('DE'),
           },
           {
             key: 'leader',
             label: 'Cut off A and B at 3 s',
-            on: { object: 'belowB', label: 'Cut here' },
+            on: { object: 'node-B', label: 'Cut off A, B' },
             acts: cutOff('AB'),
           },
         ],
@@ -185,7 +183,7 @@ export const lesson: Lesson<P> = {
       }),
       controls: [{ param: 'copiesNeeded', min: 1, max: 5 }],
       turn: {
-        goal: 'Drag the [write quorum](quorums) until only the larger side commits writes.',
+        goal: 'Drag the [write quorum](rules) until only the larger side commits writes.',
         hint: 'Count the nodes that each leader can reach, including itself.',
         solution: { set: { copiesNeeded: 3 } },
         misses: [
@@ -323,7 +321,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'votesNeeded', min: 2, max: 5 }],
       turn: {
         goal:
-          'Drag the [election quorum](quorums) until no committed write is lost and there is still ' +
+          'Drag the [election quorum](rules) until no committed write is lost and there is still ' +
           'a leader after the crash.',
         hint: 'The two quorums must add up to more than five, but only four nodes are left to vote.',
         solution: { set: { votesNeeded: 4 } },

@@ -8,11 +8,13 @@ import { monotonicTime } from '../../../kits/clocks.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { canConnect, isInMinority } from '../../../kits/network.ts'
 import { sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { DELIVERED, traceMessage } from '../../../kits/tracing.ts'
 import { recordStop, startTracking } from '../../../kits/tracking.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { PARTITION_SIDE_COUNT } from '../params.ts'
 import { isMissingCommit, recordProposal } from './ledger.ts'
+import { outcomes, traced } from './message-kinds.ts'
 import { deferIfStalled, remainingStall, writeToDisk } from './stalls.ts'
 import {
   type ClusterContext,
@@ -75,7 +77,7 @@ export function handleArrival(step: StepContext, isTracked = false): void {
   requests.newest[row] = ledger.newest
   requests.rival[row] = ledger.rival
   world[write ? 'writes' : 'reads'].asked += 1
-  if (write) recordActivity(world.passing, replicas.network.side[node.id]!, now)
+  traceMessage(replicas.messages, node.id, node.id, write ? traced.write : traced.read, 0, now, now, DELIVERED)
   recordMessage(step, parts.asks, node.id)
   if (isTracked)
     startTracking(world.tracked, row, createStop(step, parts.asks, node.id, `arrived at ${nodeLetter(node.id)}`))
@@ -201,13 +203,11 @@ export function completeRequest(step: StepContext, handle: RequestHandle, outcom
   recent[0]!.sides[side]![outcome] += 1
   world[requests.write[row] ? 'writes' : 'reads'][outcome] += 1
   if (outcome === 'unanswered' || outcome === 'refused') world.failedAt[outcome] = now
+  recordActivity(world.passing, outcomes.indexOf(outcome) * PARTITION_SIDE_COUNT + side, now)
   if (outcome === 'decided') {
     recordLatency(world.writeTimes, now, now - requests.at[row]!)
-    recordActivity(world.passing, PARTITION_SIDE_COUNT + side, now)
     world.counts.minority += requests.minority[row]!
-  } else if (outcome === 'refused' && requests.write[row])
-    recordActivity(world.passing, 2 * PARTITION_SIDE_COUNT + side, now)
-  else if (outcome === 'fresh' || outcome === 'stale') recordLatency(world.readTimes, now, now - requests.at[row]!)
+  } else if (outcome === 'fresh' || outcome === 'stale') recordLatency(world.readTimes, now, now - requests.at[row]!)
   recordMessage(step, parts[outcome], requests.node[row]!)
   if (world.tracked.id === row) {
     const [text, tone] = writeOutcomes[outcome]!

@@ -3,16 +3,15 @@ import { commandAt } from '../../../engines/raft/log.ts'
 import type { RoleEdge } from '../../../engines/raft/machine.ts'
 import { isLeader, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
 import { checkElection } from '../../../engines/raft/safety.ts'
-import { sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { sendMessage } from '../../../kits/replicas/nodes.ts'
 import { decideCommit, decideVote, type VoteRequest } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { completeRequest, recordMessage, type StepContext } from './clients.ts'
 import { type LedgerObserver, recordCommit, recordOverwrite, recordSnapshot } from './ledger.ts'
+import { classifyMessage } from './message-kinds.ts'
 import { type ClusterContext, type ClusterWorld, findLeaders } from './world.ts'
 
 const { parts } = partRegistry
-/** The view shows every election message, but only one in this many other messages. */
-const SAMPLE_EVERY = 23
 
 /** Applies the callbacks of the Raft engine and the ledger to the simulation during one event. */
 export class ClusterEffects implements StepContext, LedgerObserver {
@@ -26,14 +25,15 @@ export class ClusterEffects implements StepContext, LedgerObserver {
 
   send(to: number, message: RaftMessage): void {
     const { replicas } = this.world
-    const { from, kind } = message
-    const shown =
-      kind === 'RequestVote' || kind === 'RequestVoteResponse'
-        ? 1
-        : replicas.network.sent % SAMPLE_EVERY === 0
-          ? 0
-          : UNTRACED
-    sendMessage(replicas, this.ctx, { type: 'message', to, message }, from, to, shown, this.ctx.random.network)
+    sendMessage(
+      replicas,
+      this.ctx,
+      { type: 'message', to, message },
+      message.from,
+      to,
+      classifyMessage(message),
+      this.ctx.random.network,
+    )
   }
 
   onTransition(node: RaftNode, edge: RoleEdge): void {

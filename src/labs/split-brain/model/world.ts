@@ -76,7 +76,7 @@ export function createWorld({ params, random }: ClusterContext) {
   const extraColumns = { timerAt: new Float64Array(), timerGeneration: new Int32Array() }
   return {
     config,
-    replicas: createReplicas({ nodes, sides: PARTITION_SIDE_COUNT, messages: 64, clocks: true, extraColumns }),
+    replicas: createReplicas({ nodes, sides: PARTITION_SIDE_COUNT, messages: 384, clocks: true, extraColumns }),
     nodes: createCluster(nodes, 0, config, () => random.timeouts.uniform(), LOG_SIZE),
     safety: createSafetyChecker(nodes),
     ledger: createWriteLedger(),

@@ -1,13 +1,16 @@
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
-import { isLeader, NO_NODE, pendingReplicaCount } from '../../../engines/raft/node.ts'
+import { isLeader, NO_NODE, type RaftNode } from '../../../engines/raft/node.ts'
 import { describeTimingDifference } from '../../../engines/raft/profiles.ts'
 import { nodesNeeded } from '../../../engines/raft/quorums.ts'
+import { quorumAckTime } from '../../../engines/raft/raft.ts'
 import { splitBrainResolvers } from '../../../engines/resolvers.ts'
 import { recentActivity } from '../../../kits/activity-log.ts'
+import { monotonicTime } from '../../../kits/clocks.ts'
 import { canConnect } from '../../../kits/network.ts'
-import { LOST, messagesBetween } from '../../../kits/tracing.ts'
+import { messagesBetween } from '../../../kits/tracing.ts'
 import { OUTCOME_HISTORY_SECONDS } from '../model/clients.ts'
+import { outcomes } from '../model/message-kinds.ts'
 import { remainingStall } from '../model/stalls.ts'
 import type { ClusterWorld, OutcomeCounts } from '../model/world.ts'
 import { type ClusterParams, PARTITION_SIDE_COUNT, type params } from '../params.ts'
@@ -16,8 +19,18 @@ import { mergeEntries, readEntries, readLostSpans } from './log-spans.ts'
 /** How many of the latest log entries are drawn one by one, and how many as bars. */
 const ENTRIES = 30
 const BAR_ENTRIES = 400
-/** Tones for the traffic kinds recorded in `model/clients.ts`: requested, committed and rejected. */
-const tones = [undefined, 'fine', 'refused'] as const
+const RESPONSES = 10
+/** How long a message stays available to the picture, which draws it for longer than it took. */
+const RECENT: Millis = 3000
+
+/** The fraction that is left of a leader's read lease or of another node's election timer, if it has one. */
+function readTimeLeft(world: ClusterWorld, params: ClusterParams, now: Millis, node: RaftNode): number | undefined {
+  if (node.role === 'down' || (isLeader(node) && params.reads !== 'lease')) return undefined
+  const [since, duration] = isLeader(node)
+    ? [quorumAckTime(node), params.leaseShare * params.electionTimeout]
+    : [params.periodicChecks ? node.lastCheckAt : node.timerResetAt, node.randomizedElectionTimeout]
+  return Math.max(0, 1 - (monotonicTime(world.replicas.clocks, node.id, now) - since) / duration)
+}
 
 function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: number) {
   const members = world.nodes.filter(({ id }) => world.replicas.network.side[id] === side)
@@ -28,8 +41,7 @@ function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: n
   const moves = recentActivity(world.passing, now).filter(([what]) => what % PARTITION_SIDE_COUNT === side)
   return {
     side,
-    /** Node IDs, with leaders first. */
-    members: members.toSorted((a, b) => Number(isLeader(b)) - Number(isLeader(a))).map(({ id }) => id),
+    members: members.map(({ id }) => id),
     running,
     quorum,
     canCommit: running.length >= quorum,
@@ -39,7 +51,10 @@ function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: n
       stale: sum('stale'),
       failed: sum('refused') + sum('unanswered'),
     },
-    passages: moves.map(([what, nth, at]) => ({ at, nth, tone: tones[Math.floor(what / PARTITION_SIDE_COUNT)] })),
+    /** The latest outcomes, newest first. */
+    responses: moves
+      .slice(0, RESPONSES)
+      .map(([what, nth]) => ({ nth, outcome: outcomes[Math.floor(what / PARTITION_SIDE_COUNT)]! })),
   }
 }
 
@@ -55,7 +70,7 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
   const whole = direct(groups[0] ?? []).length === params.nodes
   const firstShown = Math.max(BAR_ENTRIES, ...world.nodes.map(({ log }) => log.last)) - BAR_ENTRIES
   const nodes = world.nodes.map((node) => {
-    const { commitIndex, id, leader, log, role, term, votedFor } = node
+    const { id, leader, log, role, term, votedFor } = node
     const cutTo = world.nodes.map((other) => other.id).filter((to) => network.links.includes(id * network.nodes + to))
     const entries = readEntries(world, node, log.last - ENTRIES)
     return {
@@ -68,8 +83,8 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
       cutTo,
       entries,
       spans: mergeEntries(readEntries(world, node, firstShown)),
-      commit: commitIndex,
-      copies: pendingReplicaCount(node),
+      timeLeft: readTimeLeft(world, params, now, node),
+      votes: node.votes.filter((vote) => vote === 1).length,
       last: log.last,
       side: network.side[id]!,
       stalled: remainingStall(world, id, now) > 0,
@@ -90,7 +105,7 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
     lost: world.ledger.population.lost,
     lostSpans: readLostSpans(world, firstShown),
     profileDifference: describeTimingDifference(params.profile, params),
-    messages: messagesBetween(messages, 0, now).filter(({ fate }) => fate !== LOST),
+    messages: messagesBetween(messages, now - RECENT, now),
   }
 }
 

@@ -25,3 +25,9 @@ export function roleOf(node: NodeViewData): string {
 export const toneOf = ({ role, stalled }: NodeViewData): Tone => (stalled ? 'caution' : roles[role][1])
 
 export const isLeading = ({ role }: NodeViewData): boolean => role.startsWith('leader')
+
+/** Describes a node to screen readers. */
+export function describeNode(node: NodeViewData): string {
+  const cuts = node.cutTo.length > 0 ? `, cut to ${node.cutTo.map(nodeLetter).join(' ')}` : ''
+  return `${nodeLetter(node.id)} ${roleOf(node)}, term ${node.term}${cuts}`
+}

@@ -12,7 +12,8 @@ import { writeRegister } from '../../../engines/crdt/register.ts'
 import { randomIndexExcept } from '../../../engines/rng.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { ReplicaKit } from '../../../kits/replicas/kit.ts'
-import { isRunning, sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
+import { DELIVERED, traceMessage } from '../../../kits/tracing.ts'
 import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShopParams } from '../params.ts'
@@ -34,6 +35,7 @@ import {
   type ShopWorld,
   selectedStrategy,
   streams,
+  traced,
 } from './world.ts'
 
 const { buyer, line, meet, replica, rights } = partRegistry.parts
@@ -148,6 +150,18 @@ function handleCounterRequest(world: ShopWorld, shop: number, ctx: ShopContext):
   if (!used || left < params.asksBelow) requestQuota(world, shop, ctx)
 }
 
+/** Handles a sale or a like, and traces the selected strategy's response. Returns whether that accepted it. */
+function serveBuyer(world: ShopWorld, shop: number, ctx: ShopContext): boolean {
+  const { now, params } = ctx
+  const strategy = selectedStrategy(params)
+  const before = world.accepted[strategy]
+  handleCounterRequest(world, shop, ctx)
+  const isAccepted = world.accepted[strategy] > before
+  const sale = params.shared === 'tickets' && before >= params.stock ? traced.oversold : traced.accepted
+  traceMessage(world.replicas.messages, shop, shop, isAccepted ? sale : traced.rejected, 0, now, now, DELIVERED)
+  return isAccepted
+}
+
 /** A shop's local time. Only shop A has clock skew. */
 const clockOf = (shop: number, { now, params }: ShopContext): Millis => now + (shop === 0 ? params.clockAhead : 0)
 
@@ -196,12 +210,7 @@ function sendTrackedRequest(world: ShopWorld, ctx: ShopContext): void {
   } else if (ctx.params.shared === 'basket') {
     handleBasketRequest(world, shop, ctx)
     trackAtShop(world, ctx, [replica.accepts], 'updated the local replica', 'fine')
-  } else {
-    const strategy = selectedStrategy(ctx.params)
-    const before = world.accepted[strategy]
-    handleCounterRequest(world, shop, ctx)
-    trackDecision(world, shop, world.accepted[strategy] > before, ctx)
-  }
+  } else trackDecision(world, shop, serveBuyer(world, shop, ctx), ctx)
 }
 
 /** Gives every shop a fresh replica for a new stock. Network faults and closed shops stay as they are. */
@@ -216,7 +225,8 @@ function startNextSale(world: ShopWorld, event: ShopEvent, ctx: ShopContext): vo
 
 function sendGossip(world: ShopWorld, from: number, to: number, isResponse: boolean, ctx: ShopContext): void {
   const event = { type: 'gossip', from, to, copy: world.states[from]!, isResponse, sale: world.sale } as const
-  if (sendMessage(world.replicas, ctx, event, from, to, UNTRACED, ctx.random.travel) === 0)
+  const kind = isResponse ? traced.gossipResponse : traced.gossip
+  if (sendMessage(world.replicas, ctx, event, from, to, kind, ctx.random.travel) === 0)
     ctx.recordPart(replica.lost, from + 1)
 }
 
@@ -241,7 +251,7 @@ function requestQuota(world: ShopWorld, shop: number, ctx: ShopContext): void {
     { type: 'quotaRequest', from: shop, to: richest, requestId: number },
     shop,
     richest,
-    UNTRACED,
+    traced.quotaRequest,
     ctx.random.travel,
   )
   ctx.after(QUOTA_TIMEOUT, { type: 'quotaTimeout', shop, requestId: number })
@@ -301,7 +311,7 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       const { shared } = ctx.params
       if (shared === 'price') handlePriceRequest(world, shop, ctx)
       else if (shared === 'basket') handleBasketRequest(world, shop, ctx)
-      else handleCounterRequest(world, shop, ctx)
+      else serveBuyer(world, shop, ctx)
     },
     gossip(world, { isResponse, copy, from, sale, to }, ctx) {
       if (sale !== world.sale || !isRunning(world.replicas, to)) return
@@ -336,7 +346,7 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
         { type: 'quotaResponse', to: from, rights: transfer, requestId },
         to,
         from,
-        UNTRACED,
+        traced.quota,
         ctx.random.travel,
       )
     },

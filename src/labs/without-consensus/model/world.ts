@@ -89,6 +89,17 @@ export type ShopEvent =
 export const streams = ['arrivals', 'shops', 'things', 'partners', 'travel', 'acts'] as const
 export type ShopContext = SimContext<ShopParams, ShopEvent, (typeof streams)[number]>
 
+/** What the trace records for the picture. A response to a buyer has the shop at both ends. */
+export const traced = {
+  gossip: 0,
+  gossipResponse: 1,
+  quotaRequest: 2,
+  quota: 3,
+  accepted: 4,
+  oversold: 5,
+  rejected: 6,
+} as const
+
 /** The number of distinct items that a basket can hold. */
 export const ITEM_COUNT = 12
 
@@ -130,7 +141,7 @@ export function createWorld(params: ShopParams) {
     basket: createORSet(shared === 'basket' ? ITEM_COUNT : 0, shops),
   }
   return {
-    replicas: createReplicas({ nodes: shops, messages: 1, extraColumns: {} }),
+    replicas: createReplicas({ nodes: shops, messages: 256, extraColumns: {} }),
     /** Whether the network was partitioned after the last connectivity change. */
     wasPartitioned: false,
     states: zeros.map(() => copy),

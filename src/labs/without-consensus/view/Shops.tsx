@@ -1,152 +1,218 @@
-import { Fragment } from 'react'
+import { RefreshCw, ThumbsUp, Ticket } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { formatCount, formatNumber } from '../../../base/units.ts'
+import { LOST } from '../../../kits/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
-import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
-import { Column, type ColumnPart } from '../../../view/system/Column.tsx'
+import { Link } from '../../../view/scene/Link.tsx'
+import { type Message, Messages, thinMessages } from '../../../view/scene/Messages.tsx'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { findCrossing, Partition } from '../../../view/scene/Partition.tsx'
+import { Place, Scene } from '../../../view/scene/Scene.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { Pile } from '../../../view/system/Pile.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
-import { Press } from '../../../view/touch/Press.tsx'
 import { shopName } from '../lesson/captions.ts'
-import { demandWeights, selectedStrategy } from '../model/world.ts'
+import { demandWeights, selectedStrategy, traced } from '../model/world.ts'
 import type { ShopParams } from '../params.ts'
 import type { ShopsViewData, StrategyColumn } from './data.ts'
+import { arrangeShops, type ShopsLayout } from './layout.ts'
 
 interface ShopsProps {
   readonly shops: ShopsViewData
   readonly settings: ShopParams
+  readonly speed: number
 }
 
-type Segment = readonly [tone: Tone, count: number, label: string]
-
-/** Divides the likes that were sent, or the stock and the sales beyond it, by outcome. */
-function listSegments({ all, correct, incorrect }: StrategyColumn, isSale: boolean): readonly Segment[] {
-  const segments: readonly Segment[] = [
-    ['fine', correct, isSale ? 'sold' : 'counted once merged'],
-    ['failed', incorrect, isSale ? 'oversold' : 'lost'],
-    ['idle', isSale ? all - correct : 0, 'unsold'],
-  ]
-  return segments.filter(([, count]) => count > 0)
+interface PartProps extends ShopsProps {
+  readonly column: StrategyColumn
+  readonly layout: ShopsLayout
 }
 
-/** Returns a shop's problem, if it has one. */
-function findProblem({ all, correct, way }: StrategyColumn, value: number, isOpen: boolean): string | undefined {
-  if (!isOpen) return 'closed'
-  if (Number.isNaN(value)) return 'no majority'
-  return way === 'rights' && value === 0 && correct < all ? 'ran out' : undefined
-}
-
-/** Divides all likes or sales into those that a shop has counted and those that it has missed. */
-function listKnowledge(
-  { all, correct, incorrect }: StrategyColumn,
-  value: number,
-  isSale: boolean,
-): readonly ColumnPart[] {
-  if (Number.isNaN(value)) return []
-  if (!isSale)
-    return [
-      ['fine', value, 'counted'],
-      ['caution', correct - value, 'unseen'],
-      ['failed', incorrect, 'lost'],
-    ]
-  return [
-    ['fine', all - Math.max(0, value), 'sold'],
-    ['failed', -value, 'oversold'],
-    ['caution', correct + incorrect - (all - value), 'unseen'],
-  ]
-}
-
-const listQuota = (sold: number, left: number): readonly ColumnPart[] => [
-  ['fine', sold, `${formatNumber(sold)} sold`],
-  ['idle', left, 'unsold'],
-]
-
-/** A button that cuts or restores the link between the two sides. */
-function LinkPress({ isCut }: { readonly isCut: boolean }) {
+/** Draws the shops' replicas under the selected strategy, beside what has really happened. */
+export function Shops(props: ShopsProps & { readonly compact: boolean }) {
+  const { settings, shops } = props
+  const column = shops.columns.find(({ way }) => way === selectedStrategy(settings))!
+  const { all, correct, incorrect, rejected } = column
+  const rules =
+    column.way === 'rights' ? (
+      <Options
+        param="firstShare"
+        label="Initial quotas"
+        options={{ equal: 'equal', demand: 'by demand' }}
+        current={settings.firstShare}
+      />
+    ) : (
+      <Gauge param="gossipEvery" label="Gossip interval" />
+    )
+  const isSale = settings.shared === 'tickets'
+  const count = shops.open.length
+  const isCut = shops.together < count
+  const good = `${formatNumber(correct)} of ${formatNumber(all)}`
+  const bad = `${formatNumber(incorrect)} ${isSale ? 'oversold' : 'lost'}`
+  const title = isSale ? 'Tickets sold' : 'Likes counted'
+  // All strategies share one scale, so that paired runs can be compared.
+  const most = Math.max(...shops.columns.map((each) => each.correct + each.incorrect), isSale ? 1.5 * all : 1)
   return (
-    <Press
-      object="partition"
-      name="Link between the shops"
-      {...(isCut ? { act: 'heal', label: 'Reconnect' } : { act: 'cut', label: 'Cut link' })}
-    />
+    <Scene
+      controls={props.compact && rules}
+      summary={`${formatCount(count, 'shops')}, ${isCut ? 'partitioned' : 'connected'}. ${title}: ${good}, ${bad}.`}
+    >
+      {(size) => {
+        const layout = arrangeShops(size, count, isCut ? shops.together : count - settings.apart)
+        const parts = { ...props, column, layout }
+        return (
+          <>
+            <Traffic {...parts} />
+            <Partition
+              x={layout.partition}
+              height={size.height}
+              isCut={isCut}
+              press={isCut ? { act: 'heal', label: 'Heal' } : { act: 'cut', label: 'Partition' }}
+            />
+            <Replicas {...parts} />
+            <Place box={layout.outcome} className="shop-outcome" object="outcome">
+              <b className="scene-name">{title}</b>
+              <Pile
+                groups={[
+                  ['fine', correct],
+                  ['failed', incorrect],
+                  ['free', isSale ? all - correct : 0],
+                ]}
+                capacity={30 * Math.ceil(most / 30)}
+                limit={isSale ? all : 0}
+              />
+              <p>
+                {good} {incorrect > 0 && <b>{bad}</b>}
+              </p>
+              <DroppedWork count={rejected} label="rejected" tone="caution" object="rejected" />
+            </Place>
+          </>
+        )
+      }}
+    </Scene>
   )
 }
 
-/** Draws each shop's count of likes or tickets under the selected strategy, above what has really happened. */
-export function Shops({ settings, shops: { columns, open, soldFromQuota, together } }: ShopsProps) {
-  const column = columns.find(({ way }) => way === selectedStrategy(settings))!
+/** A replica that lacks more than this share of the updates is drawn as stale. */
+const STALE_SHARE = 0.15
+
+/** Says how a shop's value differs from the truth. */
+function describeShop(
+  { all, correct, incorrect, way }: StrategyColumn,
+  value: number,
+  isSale: boolean,
+): readonly [Tone, string] {
+  if (Number.isNaN(value)) return ['caution', 'no majority']
+  if (way === 'rights')
+    return value === 0 && correct < all ? ['caution', 'out of quota'] : ['fine', `${formatNumber(value)} in quota`]
+  const unseen = isSale ? correct + incorrect - (all - value) : correct - value
+  if (unseen <= 0) return [value < 0 ? 'failed' : 'fine', 'up to date']
+  const isOverselling = isSale && value > 0 && correct === all
+  return [
+    isOverselling || value < 0 ? 'failed' : unseen > STALE_SHARE * all ? 'caution' : 'fine',
+    `${formatNumber(unseen)} unseen`,
+  ]
+}
+
+/** Each shop is filled to the tickets that it thinks are left, or to the likes that it knows of. */
+function Replicas({ column, layout, settings, shops: { open } }: PartProps) {
   const isSale = settings.shared === 'tickets'
-  const segments = listSegments(column, isSale)
-  const unit = !isSale ? 'likes' : column.way === 'rights' ? 'in quota' : 'left'
-  const demands = settings.busier > 1 ? demandWeights(settings).map((weight) => `${formatNumber(weight)}× load`) : []
-  const total = isSale ? `Stock: ${formatCount(column.all, 'tickets')}` : `${formatCount(column.all, 'likes')} sent`
-  const isCut = together < open.length
-  const hasQuotas = column.way === 'rights'
-  const scale = hasQuotas
-    ? Math.max(1, ...column.localValues.map((left, shop) => left + soldFromQuota[shop]!))
-    : Math.max(1, column.all, column.correct + column.incorrect)
-  const outcomes = segments.map(([, count, label]) => `${formatNumber(count)} ${label}`)
-  return (
-    <SystemLayout className="shop-floor" summary={`${[total, ...outcomes].join(', ')}.`} dense>
-      <div className="shop-replicas" data-object="shops">
-        {column.localValues.map((value, shop) => {
-          const problem = findProblem(column, value, open[shop] === true)
-          return (
-            <Fragment key={shopName(shop)}>
-              {shop === (isCut ? together : open.length - settings.apart) && (
-                <span className="shop-link" data-object="partition" data-cut={isCut}>
-                  {isCut && <span className="shop-partition">partition</span>}
-                  <LinkPress isCut={isCut} />
-                </span>
-              )}
-              <div data-problem={problem !== undefined || undefined}>
-                <ServiceBox title={`Shop ${shopName(shop)}`} note={demands[shop]}>
-                  {problem ? (
-                    <strong>{problem}</strong>
-                  ) : (
-                    <span>
-                      <b>{formatNumber(value)}</b> {unit}
-                    </span>
-                  )}
-                  <Column
-                    parts={hasQuotas ? listQuota(soldFromQuota[shop]!, value) : listKnowledge(column, value, isSale)}
-                    scale={scale}
-                    limit={isSale && !hasQuotas ? column.all : undefined}
-                  />
-                </ServiceBox>
-              </div>
-            </Fragment>
-          )
-        })}
-      </div>
-      <div className="shop-rules">
-        {hasQuotas ? (
-          <Options
-            param="firstShare"
-            label="Divide the stock"
-            options={{ equal: 'evenly', demand: 'by load' }}
-            current={settings.firstShare}
-          />
-        ) : (
-          <Gauge param="gossipEvery" label="Shops gossip every" />
+  const Icon = isSale ? Ticket : ThumbsUp
+  const full = column.way === 'rights' ? Math.max(column.all / open.length, ...column.localValues) : column.all
+  const demands = demandWeights(settings)
+  return column.localValues.map((value, shop) => {
+    const [tone, note] = open[shop] ? describeShop(column, value, isSale) : (['failed', 'closed'] as const)
+    const { at, buyers } = layout.shops[shop]!
+    const letter = shopName(shop)
+    return (
+      <div key={letter}>
+        {layout.hasBuyers && (
+          <>
+            <Link from={buyers} to={at} state="unused" />
+            <Node
+              kind="client"
+              at={buyers}
+              size={26}
+              name="Buyers"
+              label="none"
+              badge={settings.busier > 1 && <Chip>{formatNumber(demands[shop]!)}×</Chip>}
+            />
+          </>
         )}
-      </div>
-      <div className="shop-totals">
-        <b>{total}</b>
-        <DroppedWork
-          count={column.rejected}
-          label={isSale ? 'buyers rejected' : 'rejected'}
-          tone="caution"
-          object="rejected"
-        />
-      </div>
-      <div className="shop-outcome" data-object="outcome">
-        {segments.map(([tone, count], index) => (
-          <span key={tone} data-tone={tone} style={{ flexGrow: count }}>
-            {outcomes[index]}
+        <Node
+          at={at}
+          size={layout.size}
+          name={layout.hasNotes ? `Shop ${letter}` : letter}
+          label={shop % 2 ? 'below' : 'above'}
+          note={layout.hasNotes && note}
+          tone={tone}
+          state={!open[shop] ? 'down' : Number.isNaN(value) ? 'pending' : undefined}
+          level={value / full || 0}
+          object={`shops ${column.way}-${letter}`}
+          press={{
+            args: { node: shop },
+            ...(open[shop] ? { act: 'crash', label: 'Close' } : { act: 'restart', label: 'Reopen' }),
+          }}
+        >
+          <span className="shop-value">
+            {layout.size >= 36 && <Icon size={layout.size / 3} />}
+            {formatNumber(value)}
           </span>
-        ))}
+        </Node>
       </div>
-    </SystemLayout>
+    )
+  })
+}
+
+const like = <Chip icon={ThumbsUp} tone="fine" />
+const contents: Readonly<Record<number, ReactNode>> = {
+  [traced.gossip]: <Chip icon={RefreshCw} />,
+  [traced.gossipResponse]: <Chip icon={RefreshCw} />,
+  [traced.quota]: <Chip icon={Ticket} />,
+  [traced.accepted]: <Chip icon={Ticket} tone="fine" />,
+  [traced.oversold]: <Chip icon={Ticket} tone="failed" />,
+}
+
+/** The links, the replicas and quota that cross them, and each buyer's ticket or like. A majority's votes take no time. */
+function Traffic({ column: { way }, layout, settings, shops: { messages, now, together }, speed }: PartProps) {
+  const isCut = (a: number, b: number): boolean => a < together !== b < together
+  const drawn = thinMessages(messages, speed).flatMap(
+    ({ arrivesAt, fate, kind, number, sentAt, ...ends }): Message[] => {
+      const { at, buyers } = layout.shops[ends.from]!
+      const message = { key: number, sentAt, arrivesAt, from: at, to: buyers }
+      if (kind === traced.rejected) return [{ ...message, tone: 'caution' }]
+      if (kind === traced.accepted && settings.shared === 'likes')
+        return [{ ...message, from: buyers, to: at, content: like }]
+      const content = contents[kind]
+      if (ends.from === ends.to) return [{ ...message, content }]
+      const isGossip = kind === traced.gossip || kind === traced.gossipResponse
+      if (way === 'majority' || (!isGossip && way !== 'rights')) return []
+      const to = layout.shops[ends.to]!.at
+      const lostAt = isCut(ends.from, ends.to) ? findCrossing(at, to, [layout.partition]) : undefined
+      return [
+        {
+          ...message,
+          to,
+          content,
+          hop: Number(kind === traced.gossipResponse || kind === traced.quota),
+          isLost: fate === LOST,
+          lostAt,
+        },
+      ]
+    },
+  )
+  return (
+    <>
+      {layout.hasNotes &&
+        layout.shops.flatMap(({ at: from }, a) =>
+          layout.shops
+            .slice(0, a)
+            .map(({ at: to }, b) => (
+              <Link key={`${from} ${to}`} from={from} to={to} state={isCut(a, b) ? 'unused' : undefined} />
+            )),
+        )}
+      <Messages messages={drawn} now={now} speed={speed} />
+    </>
   )
 }

@@ -1,8 +1,10 @@
+import type { Millis } from '../../../base/units.ts'
 import type { Point, XYPlot } from '../../../contract/chart.ts'
 import { xyPlot } from '../../../contract/declare.ts'
 import type { View } from '../../../contract/lab.ts'
 import { staleReadProbability } from '../../../engines/crdt/quorum.ts'
 import { isRunning } from '../../../kits/replicas/nodes.ts'
+import { messagesBetween, type TracedMessage } from '../../../kits/tracing.ts'
 import { exp } from '../../../sim/exact.ts'
 import { AGE_BUCKET_COUNT, AGE_BUCKET_WIDTH, PRIMARY_COUNT } from '../model/quorum.ts'
 import {
@@ -27,8 +29,8 @@ export interface StrategyColumn extends StrategyResult {
 
 export interface ShopsViewData {
   readonly columns: readonly StrategyColumn[]
-  /** Tickets that each shop has sold from its quota. */
-  readonly soldFromQuota: readonly number[]
+  readonly now: Millis
+  readonly messages: readonly TracedMessage[]
   readonly open: readonly boolean[]
   /** The number of shops on the first side of the partition, or all shops if there is none. */
   readonly together: number
@@ -36,7 +38,10 @@ export interface ShopsViewData {
   readonly counters: readonly (readonly number[])[]
 }
 
-function read(world: ShopWorld, params: ShopParams): ShopsViewData {
+/** How long a message stays available to the picture, which draws it for longer than it took. */
+const RECENT: Millis = 4000
+
+function read(world: ShopWorld, params: ShopParams, now: Millis): ShopsViewData {
   const { states, replicas } = world
 
   const side = replicas.network.side.indexOf(1)
@@ -46,7 +51,8 @@ function read(world: ShopWorld, params: ShopParams): ShopsViewData {
       const all = params.shared === 'tickets' ? params.stock : result.correct + result.incorrect + result.rejected
       return { way, ...result, all, localValues: states.map((_, shop) => localValue(world, way, shop, params)) }
     }),
-    soldFromQuota: states.map(({ rights }, shop) => rights.used[shop]!),
+    now,
+    messages: messagesBetween(replicas.messages, now - RECENT, now),
     open: states.map((_, shop) => isRunning(replicas, shop)),
     together: replicas.partitioned && side > 0 ? side : states.length,
     counters: [...states, states.reduce(mergeShopStates)].map(({ counter }) => counter),
@@ -79,9 +85,10 @@ function staleness(
   }
 }
 
-/** The two views rendered by `View.tsx`, and the stale read plot. */
+/** The views rendered by `View.tsx`, and the stale read plot. */
 export const views: readonly View<typeof params, ShopWorld>[] = [
   { key: 'shops', tab: 'Shops', read, first: true },
+  { key: 'strategies', tab: 'All strategies', read, first: true },
   { key: 'counters', tab: 'Counter merge', read },
   xyPlot('staleness', 'Stale reads', staleness),
 ]

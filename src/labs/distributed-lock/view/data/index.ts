@@ -3,11 +3,13 @@ import type { LockWorld } from '../../model/world.ts'
 import type { params } from '../../params/index.ts'
 import { readFencing } from './fencing.ts'
 import { readMessages } from './messages.ts'
+import { readLockSystem } from './system.ts'
 import { readHolders } from './timeline.ts'
 
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, LockWorld>[] = [
-  { key: 'holders', tab: 'Holders', read: readHolders, first: true },
+  { key: 'holders', tab: 'Holders', read: readLockSystem, first: true },
+  { key: 'timeline', tab: 'Timeline', read: readHolders, first: true },
   { key: 'fencing', tab: 'Fencing', read: readFencing, first: true },
   { key: 'messages', tab: 'Messages', read: readMessages },
 ]

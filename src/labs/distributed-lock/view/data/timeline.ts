@@ -26,7 +26,7 @@ export interface LockTimeline {
   readonly writes: readonly TimelineWrite[]
 }
 
-/** The timeline of the Holders view. `clients` and `locks` may be a selection. */
+/** The data of the Timeline view. `clients` and `locks` may be a selection. */
 export interface HoldersTimeline extends LockTimeline {
   readonly locks: readonly number[]
   readonly clientCount: number
@@ -35,7 +35,7 @@ export interface HoldersTimeline extends LockTimeline {
   readonly staleWrite: StaleWrite | undefined
 }
 
-/** The usual time window of the Holders view, the step in which it grows, and its maximum number of rows. */
+/** The usual time window of the Timeline view, the step in which it grows, and its maximum number of rows. */
 const WINDOW: Millis = 12_000
 const WINDOW_STEP: Millis = 4000
 const MAX_CLIENT_ROWS = 16
@@ -54,7 +54,7 @@ export function fitAxis(duration: Millis): Millis {
   return length
 }
 
-/** The time window of the Holders view. It grows to show a long hold whole, and is never much longer than the run. */
+/** The time window of the Timeline view. It grows to show a long hold whole, and is never much longer than the run. */
 function holdersWindow(spans: readonly TimelineSpan[], params: LockParams, now: Millis): Millis {
   if (params.service === 'election') return Math.min(fitAxis(now), 4 * params.leaseDuration)
   const recent = spans.filter(({ from, kind, to }) => kind === GRANTED && now - to <= to - from)

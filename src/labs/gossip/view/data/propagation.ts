@@ -3,9 +3,9 @@ import { ALIVE, DEAD, SUSPECT, stateOf } from '../../../../engines/gossip/member
 import { REMOVED, SUSCEPTIBLE } from '../../../../engines/gossip/rumor.ts'
 import { viewOf } from '../../../../engines/gossip/swim.ts'
 import { DEPARTED, RUNNING } from '../../../../kits/replicas/nodes.ts'
-import { LOST } from '../../../../kits/tracing.ts'
+import { LOST, messagesBetween, type TracedMessage } from '../../../../kits/tracing.ts'
 import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
-import { type GossipWorld, LOST_MESSAGE, NEVER, type RumorTotals } from '../../model/world.ts'
+import { type GossipWorld, LOST_MESSAGE, MEMBERSHIP_MESSAGE, NEVER, type RumorTotals } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
 /**
@@ -24,8 +24,9 @@ export const PARTITIONED_FLAG = 64
 
 /** Maximum number of messages drawn per frame. */
 const MAX_SHOWN = 1200
-/** How long a delivered message stays visible in a small cluster. */
-const LINGER_TIME: Millis = 250
+/** How long a delivered message stays available to the ring, which draws it for longer than it took. */
+const LINGER_TIME: Millis = 2000
+const MAX_RECENT = 300
 
 /** Data for one frame of the Propagation view. */
 export interface PropagationFrame {
@@ -51,11 +52,15 @@ export interface PropagationFrame {
   readonly deliveries: { readonly news: number; readonly known: number; readonly lost: number }
   /** The anti-entropy messages since the current rumor began. */
   readonly comparisons: number
-  /** Sender and receiver of each message, interleaved. */
+  /** The number of earlier rumors that missed a node. */
+  readonly incompleteRumors: number
+  /** A small cluster's messages. Membership messages are left out once there is a rumor. */
+  readonly recent: readonly TracedMessage[]
+  readonly tree: readonly (readonly [from: number, to: number])[]
+  /** Sender and receiver of each message in a large cluster, interleaved. */
   readonly pairs: Int32Array
   readonly kinds: Uint8Array
   readonly sent: Float64Array
-  readonly due: Float64Array
   readonly cutShare: number
 }
 
@@ -93,7 +98,15 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     deliveries: { news: count('news'), known: count('known'), lost: count('lost') },
     comparisons: count('comparisons'),
     cutShare: partitioned ? cutShare : 0,
-    ...messages(world, now),
+    incompleteRumors: world.incompleteRumors,
+    recent: messagesBetween(
+      world.replicas.messages,
+      now - LINGER_TIME,
+      now,
+      nodes.used <= MAX_CIRCLE_NODES ? MAX_RECENT : 0,
+    ).filter(({ kind, sentAt }) => world.number === 0 || (kind !== MEMBERSHIP_MESSAGE && sentAt >= world.began)),
+    tree: Object.entries(world.informedBy).map(([to, from]) => [from, Number(to)]),
+    ...messages(world),
   }
 }
 
@@ -114,32 +127,28 @@ function observedState({ designed, designSlot, heartbeats, swim, stats }: Gossip
   return heartbeats ? stateOf(heartbeats.views[stats.observer * heartbeats.members + node] as number) : ALIVE
 }
 
-function statusOf({ number, replicas, rumor, round }: GossipWorld, node: number): number {
+function statusOf({ inFlight, number, replicas, rumor, round }: GossipWorld, node: number): number {
   const state = replicas.nodes.state[node]
   if (state !== RUNNING) return state === DEPARTED ? GONE : FALLEN
   if (number === 0) return KNOWS
-  if (rumor.state[node] === SUSCEPTIBLE) return rumor.infective === 0 ? MISSED : UNINFORMED
+  if (rumor.state[node] === SUSCEPTIBLE) return rumor.infective === 0 && inFlight === 0 ? MISSED : UNINFORMED
   if (rumor.state[node] === REMOVED) return SILENT
   return round.number > 0 && (rumor.receivedAt[node] as number) >= round.at ? FRESH : KNOWS
 }
 
-type Messages = Pick<PropagationFrame, 'pairs' | 'kinds' | 'sent' | 'due'>
+type Messages = Pick<PropagationFrame, 'pairs' | 'kinds' | 'sent'>
 
-/**
- * Selects the messages to draw: in-flight and just-delivered ones in a small cluster, otherwise those of the current
- * round.
- */
-function messages({ replicas, round }: GossipWorld, now: Millis): Messages {
+/** Selects the messages of a large cluster's current round. */
+function messages({ replicas, round }: GossipWorld): Messages {
   const { messages: recent, nodes } = replicas
-  const small = nodes.used <= MAX_CIRCLE_NODES
+  const limit = nodes.used <= MAX_CIRCLE_NODES ? 0 : MAX_SHOWN
   const capacity = recent.fate.length
   const first = Math.max(0, recent.total - capacity)
   const slots: number[] = []
-  for (let i = recent.total - 1; i >= first && slots.length < MAX_SHOWN; i -= 1) {
+  for (let i = recent.total - 1; i >= first && slots.length < limit; i -= 1) {
     const at = i % capacity
-    const sent = recent.sentAt[at] as number
-    if (small ? (recent.arrivesAt[at] as number) + LINGER_TIME >= now : sent >= round.at) slots.push(at)
-    else if (!small || now - sent > 60_000) break
+    if (recent.sentAt[at]! < round.at) break
+    slots.push(at)
   }
   const pairs = new Int32Array(slots.length * 2)
   slots.forEach((at, i) => {
@@ -150,6 +159,5 @@ function messages({ replicas, round }: GossipWorld, now: Millis): Messages {
     pairs,
     kinds: Uint8Array.from(slots, (at) => (recent.fate[at] === LOST ? LOST_MESSAGE : (recent.kind[at] as number))),
     sent: Float64Array.from(slots, (at) => recent.sentAt[at] as number),
-    due: Float64Array.from(slots, (at) => recent.arrivesAt[at] as number),
   }
 }

@@ -5,7 +5,6 @@ import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
 import { usePictureControls } from '../../../view/touch/controls.ts'
-import { Options } from '../../../view/touch/Options.tsx'
 import { ASSUMED_HELD, DOWN, GRANTED, HELD, STALE, STORED } from '../model/spans.ts'
 import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
 import { clientLabels, lockLabels } from './bar-labels.ts'
@@ -14,6 +13,7 @@ import type { HoldersTimeline } from './data/timeline.ts'
 import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
 import { ClientButtons, TtlRuler } from './HolderControls.tsx'
 import { Legend, SHORT_LEGEND_WIDTH, ShortLegend, WriteMarker, type WriteOutcome } from './Marks.tsx'
+import './view.css'
 
 /** Sizes in CSS pixels: the rows, the time labels above them, the note below them and the names beside them. */
 const MIN_ROW_HEIGHT = 18
@@ -22,13 +22,6 @@ const AXIS_HEIGHT = 17
 const NOTE_HEIGHT = 17
 const NAME_WIDTH = 62
 const RULER_HEIGHT = 44
-
-const fencingOptions = {
-  none: 'off',
-  maxSeen: 'highest seen',
-  stamped: 'registered by holder',
-  published: 'registered by service',
-}
 
 /** Places the rows, below `reserved` pixels for the TTL. */
 function layOut({ clients, from, locks, to }: HoldersTimeline, width: number, height: number, reserved: number) {
@@ -41,7 +34,7 @@ function layOut({ clients, from, locks, to }: HoldersTimeline, width: number, he
 }
 
 /** A timeline of who holds the lock, what each client is doing, and whose value is stored. */
-export function Holders({ compact = false, data, params, playing }: LabViewProps) {
+export default function TimelineTab({ compact = false, data, params, playing }: LabViewProps) {
   const timeline = data as HoldersTimeline
   const { clientCount, clients, locks, resources, spans, staleWrite } = timeline
   const held = spans.find(({ ongoing, resource, kind }) => kind === GRANTED && ongoing && resource === 0)
@@ -70,16 +63,7 @@ export function Holders({ compact = false, data, params, playing }: LabViewProps
           <Chart timeline={timeline} hasKey={compact} layout={layOut(timeline, width, height, reserved)} />
         )}
       </Plot>
-      {compact ? (
-        <Options
-          param="fencing"
-          label="Fencing token check"
-          current={String(params['fencing'])}
-          options={fencingOptions}
-        />
-      ) : (
-        <Legend />
-      )}
+      {!compact && <Legend />}
       {(clients.length < clientCount || locks.length < resources) && (
         <p className="holders-selection">
           Showing {clients.length} of {formatCount(clientCount, 'clients')} and {locks.length} of{' '}

@@ -1,0 +1,80 @@
+import { Lock, LockOpen, Pencil, Shield, X } from 'lucide-react'
+import { formatNumber } from '../../../base/units.ts'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { Place } from '../../../view/scene/Scene.tsx'
+import { Crowd } from '../../../view/system/Crowd.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { STALE } from '../model/spans.ts'
+import type { LockSystem } from './data/system.ts'
+import type { LockPartProps } from './layout.ts'
+
+export const describeLock = ({ holder }: LockSystem): string => (holder > 0 ? `held by client ${holder}` : 'available')
+
+/** The lock on each server, inside a ring that runs down with its lease, above the clients that wait for it. */
+export function LockService({ layout: { margin, serverSize, servers }, system }: LockPartProps) {
+  const { isOrphaned, leases, waiting } = system
+  const held = isOrphaned ? 'failed' : 'fine'
+  return (
+    <>
+      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 37, 2 * margin + 12]}>
+        <h2>Lock service</h2>
+        {describeLock(system)}
+      </Place>
+      {leases.map(({ client, left }, server) => {
+        const Icon = client > 0 ? Lock : LockOpen
+        return (
+          <Node
+            key={servers[server]!.join()}
+            at={servers[server]!}
+            size={serverSize}
+            name="Lock service"
+            label="none"
+            tone={client > 0 ? held : 'idle'}
+            ring={left === undefined ? undefined : { fraction: left, tone: held }}
+            object={isOrphaned ? 'lock orphaned' : 'lock'}
+          >
+            <Icon size={serverSize / 2} />
+          </Node>
+        )
+      })}
+      <Place box={[margin - 33, servers.at(-1)![1] + serverSize * 0.65 + 2, 66, 34]} tone="caution" object="waits">
+        <Crowd count={waiting} capacity={1} tone="caution" />
+        {waiting > 0 && `${formatNumber(waiting)} waiting`}
+      </Place>
+    </>
+  )
+}
+
+/** The stored value above the latest writes, behind a gate that checks fencing tokens. */
+export function Storage({ layout: { gate, isLow, margin, size, storage }, system }: LockPartProps) {
+  const { highestToken, isFenced, rejected, staleWrite, values } = system
+  const [x, y] = storage
+  const value = values.at(-1)
+  const isStale = value !== undefined && (value.flags & STALE) !== 0
+  const gateTone = staleWrite?.accepted === false ? 'failed' : undefined
+  return (
+    <>
+      <Node kind="store" at={storage} size={size} name="Storage" object="storage" tone={isStale ? 'failed' : 'plain'}>
+        <small>{isStale ? 'stale, by' : value && 'value of'}</small>
+        {value ? `client ${value.client}` : 'empty'}
+      </Node>
+      {isFenced && (
+        <Place box={[gate[0] - 3, y - size / 2, 6, size]} className="lock-gate" tone={gateTone}>
+          <Chip tone={gateTone}>
+            <Shield /> {highestToken > 0 && `≥ ${highestToken}`}
+          </Chip>
+        </Place>
+      )}
+      <Place box={[x + margin - 2 * Math.max(50, margin), y + size / 2 + 5, 2 * Math.max(50, margin)]}>
+        <span aria-hidden>
+          {values.map(({ at, client, flags }) => (
+            <Chip key={`${at} ${client}`} tone={flags & STALE ? 'failed' : 'fine'}>
+              {flags & STALE ? <X /> : <Pencil />}
+            </Chip>
+          ))}
+        </span>
+        {!isLow && <DroppedWork count={rejected} label="rejected" object="rejected" />}
+      </Place>
+    </>
+  )
+}

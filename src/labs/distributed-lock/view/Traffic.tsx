@@ -1,0 +1,57 @@
+import { Heart, Lock, LockOpen, type LucideIcon, Pencil, Shield, X } from 'lucide-react'
+import { LOST } from '../../../kits/tracing.ts'
+import type { Tone } from '../../../machine/part.ts'
+import { Messages } from '../../../view/scene/Messages.tsx'
+import { Chip } from '../../../view/scene/Node.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import * as kinds from '../model/message-kinds.ts'
+import type { LockPartProps } from './layout.ts'
+
+interface Look {
+  readonly Icon?: LucideIcon
+  readonly tone?: Tone
+  readonly hasToken?: true
+  readonly hop?: number
+}
+
+/** Acknowledgements and the service's own token registrations appear only in the Messages view. */
+const looks: Readonly<Record<number, Look>> = {
+  [kinds.ACQUIRE]: {},
+  [kinds.RETRY]: {},
+  [kinds.CHECK]: {},
+  [kinds.READ]: {},
+  [kinds.HELD]: { tone: 'caution', hop: 1 },
+  [kinds.CONFLICT]: { tone: 'caution', hop: 1 },
+  [kinds.NOT_HOLDER]: { tone: 'refused', hop: 1 },
+  [kinds.GRANT]: { Icon: Lock, tone: 'fine', hasToken: true },
+  [kinds.HANDOFF]: { Icon: Lock, tone: 'fine', hasToken: true },
+  [kinds.EXTEND]: { Icon: Heart },
+  [kinds.UPDATE]: { Icon: Heart },
+  [kinds.RELEASE]: { Icon: LockOpen, tone: 'idle' },
+  [kinds.REGISTER_TOKEN]: { Icon: Shield, hasToken: true },
+  [kinds.WRITE]: { Icon: Pencil, hasToken: true },
+  [kinds.REJECTED]: { Icon: X, tone: 'refused', hasToken: true, hop: 1 },
+}
+
+/** The messages between the clients that are shown, the lock service and the storage. */
+export function Traffic({ layout, speed, system }: LockPartProps & { readonly speed: number }) {
+  const storage = system.clientCount + layout.servers.length
+  const locate = (node: number, peer: number): Point | undefined => {
+    if (node >= system.clientCount) return layout.servers[node - system.clientCount] ?? layout.gate
+    const at = layout.clients[system.clients.findIndex(({ number }) => number === node + 1)]
+    return at && peer === storage ? [at[0] + layout.labelWidth, at[1]] : at
+  }
+  const messages = system.messages.flatMap(({ about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends }) => {
+    const from = locate(ends.from, ends.to)
+    const to = locate(ends.to, ends.from)
+    if (!from || !to || !looks[kind]) return []
+    const { Icon, hasToken, hop, tone } = looks[kind]
+    const content = Icon && (
+      <Chip tone={isStale ? 'failed' : tone}>
+        <Icon /> {hasToken && system.isFenced && about}
+      </Chip>
+    )
+    return [{ key: number, from, to, sentAt, arrivesAt, hop, tone, content, isLost: fate === LOST }]
+  })
+  return <Messages messages={messages} now={system.now} speed={speed} />
+}

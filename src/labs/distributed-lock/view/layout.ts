@@ -1,0 +1,40 @@
+import { arrangeGrid } from '../../../view/scene/geometry.ts'
+import type { SceneSize } from '../../../view/scene/Scene.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import type { LockSystem } from './data/system.ts'
+
+/** The least height in pixels of a client with a label. */
+const MIN_ROW = 36
+
+/** Places the clients between the lock service and the storage. Too many for one column form a grid without labels. */
+export function arrangeLock({ height, isNarrow, width }: SceneSize, { clients, leases }: LockSystem) {
+  const y = height / 2
+  const isLow = height < 190
+  const size = isNarrow || isLow ? 50 : 76
+  const margin = isNarrow ? 42 : 64
+  const row = Math.min(88, (height - 22) / clients.length)
+  const hasLabels = row >= MIN_ROW
+  const grid = arrangeGrid(clients.length, [width * 0.3, 22, width * 0.36, height - 40], 60)
+  const column = (x: number, count: number, pitch: number): readonly Point[] =>
+    Array.from({ length: count }, (_, index) => [x, y + (index - (count - 1) / 2) * pitch])
+  const serverPitch = Math.min(40, (height - 80) / leases.length)
+  return {
+    isLow,
+    hasLabels,
+    size,
+    margin,
+    serverSize: leases.length > 1 ? serverPitch * 0.7 : size,
+    clientSize: hasLabels ? Math.min(isNarrow ? 38 : 48, row * 0.72) : Math.max(24, grid.pitch * 0.66),
+    servers: column(margin, leases.length, serverPitch),
+    clients: hasLabels ? column(width * (isNarrow ? 0.4 : 0.43), clients.length, row) : grid.points,
+    /** The distance from a client to the start of its link to the storage, which leaves room for its label. */
+    labelWidth: !hasLabels ? 0 : isNarrow ? 86 : 104,
+    gate: [width - margin - size / 2 - 12, y] as Point,
+    storage: [width - margin, y] as Point,
+  }
+}
+
+export interface LockPartProps {
+  readonly system: LockSystem
+  readonly layout: ReturnType<typeof arrangeLock>
+}

@@ -1,0 +1,134 @@
+import { CircleHelp, Heart, Hourglass, Mail, MailCheck, MailX, Skull } from 'lucide-react'
+import type { ComponentProps, ReactNode } from 'react'
+import { LOST } from '../../../kits/tracing.ts'
+import { arrangeRing } from '../../../view/scene/geometry.ts'
+import { Link } from '../../../view/scene/Link.tsx'
+import { Messages } from '../../../view/scene/Messages.tsx'
+import { Chip, Node } from '../../../view/scene/Node.tsx'
+import { findCrossing, Partition } from '../../../view/scene/Partition.tsx'
+import { Scene, type SceneSize } from '../../../view/scene/Scene.tsx'
+import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE, MEMBERSHIP_MESSAGE } from '../model/world.ts'
+import {
+  DECLARED_DEAD_FLAG,
+  type NodeStatus,
+  nodeStatuses,
+  PARTITIONED_FLAG,
+  type PropagationFrame,
+  SLOW_FLAG,
+  STATUS_MASK,
+  SUSPECTED_FLAG,
+} from './data/propagation.ts'
+import { describeNode, pressNode } from './nodes.ts'
+
+const looks: Readonly<Record<NodeStatus, Pick<ComponentProps<typeof Node>, 'tone' | 'state'>>> = {
+  ignorant: {},
+  knows: { tone: 'fine', state: 'active' },
+  fresh: { tone: 'fine', state: 'active' },
+  silent: { tone: 'fine' },
+  missed: { tone: 'failed' },
+  down: { state: 'down' },
+  away: { tone: 'idle', state: 'pending' },
+}
+
+/** What a node carries, by the key of its legend entry. */
+export const badges: Readonly<Record<string, ReactNode>> = {
+  silent: <Chip icon={MailCheck} tone="fine" />,
+  missed: <Chip icon={MailX} tone="failed" />,
+  suspect: <Chip icon={CircleHelp} tone="suspect" />,
+  condemned: <Chip icon={Skull} tone="failed" />,
+  slow: <Chip icon={Hourglass} tone="caution" />,
+}
+
+const contents: Readonly<Record<number, ReactNode>> = {
+  [FIRST_DELIVERY]: <Chip icon={Mail} />,
+  [DUPLICATE_DELIVERY]: <Mail size={13} className="gossip-duplicate" />,
+  [MEMBERSHIP_MESSAGE]: <Heart size={10} fill="currentColor" />,
+}
+
+/** The least size in pixels of a node that has a name and a button. */
+const MIN_NAMED = 24
+
+/** Arranges the nodes in a ring, or in one ring on each side of a partition. */
+function arrange({ height, width }: SceneSize, flags: Uint8Array) {
+  const nodes = [...flags.keys()]
+  const sides = [0, PARTITIONED_FLAG]
+    .map((side) => nodes.filter((node) => (flags[node]! & PARTITIONED_FLAG) === side))
+    .filter(({ length }) => length > 0)
+  const span = width / sides.length
+  const longest = Math.max(...sides.map(({ length }) => length))
+  const size = Math.max(7, Math.min(38, (2 * Math.min(span, height)) / longest, span / 3.5))
+  const radius = height / 2 - size / 2 - 10
+  const points = new Map(
+    sides.flatMap((side, nth) =>
+      arrangeRing(
+        side.length,
+        [span * (nth + 0.5), height / 2],
+        Math.min(1.6 * radius, span / 2 - size / 2 - 8),
+        radius,
+      ).map((point, rank) => [side[rank]!, point] as const),
+    ),
+  )
+  return { size, at: (node: number) => points.get(node)!, partitions: sides.length > 1 ? [span] : [] }
+}
+
+/** A small cluster with its messages. A line joins each informed node to the node that informed it. */
+export function Ring({ frame, speed }: { readonly frame: PropagationFrame; readonly speed: number }) {
+  const { flags, now, recent, rumor, source, tree } = frame
+  const nodes = [...flags.keys()]
+  return (
+    <Scene summary={`${nodes.map((node) => describeNode(frame, node)).join('. ')}.`}>
+      {(scene) => {
+        const { at, partitions, size } = arrange(scene, flags)
+        const messages = recent.map(({ fate, from, kind, number, to, ...times }) => ({
+          ...times,
+          key: number,
+          from: at(from),
+          to: at(to),
+          content: contents[kind],
+          isLost: fate === LOST || kind === LOST_MESSAGE,
+          lostAt: findCrossing(at(from), at(to), partitions) ?? (fate === LOST ? undefined : 0.85),
+        }))
+        return (
+          <>
+            {tree.map(([from, to]) => (
+              <Link key={to} from={at(from)} to={at(to)} />
+            ))}
+            {partitions.map((x) => (
+              <Partition key={x} x={x} height={scene.height} />
+            ))}
+            <Messages messages={messages} now={now} speed={speed} />
+            {nodes.map((node) => {
+              const mark = flags[node]!
+              const status = nodeStatuses[mark & STATUS_MASK]!
+              const belief = mark & DECLARED_DEAD_FLAG ? 'condemned' : mark & SUSPECTED_FLAG ? 'suspect' : undefined
+              const isNamed = size >= MIN_NAMED
+              return (
+                <Node
+                  key={node}
+                  kind="peer"
+                  at={at(node)}
+                  size={size}
+                  name={`n${node}`}
+                  label={
+                    status === 'down'
+                      ? at(node)[1] > scene.height / 2
+                        ? 'above'
+                        : 'below'
+                      : isNamed
+                        ? 'inside'
+                        : 'none'
+                  }
+                  {...looks[status]}
+                  ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
+                  object={status === 'down' || status === 'missed' ? `n${node} ${status}` : `n${node}`}
+                  badge={badges[belief ?? (mark & SLOW_FLAG ? 'slow' : isNamed ? status : '')]}
+                  press={isNamed || node === Math.max(0, source) ? pressNode(frame, node) : undefined}
+                />
+              )
+            })}
+          </>
+        )
+      }}
+    </Scene>
+  )
+}

@@ -1,0 +1,60 @@
+import { Check, Eye, Heart, Pencil, Vote } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { nodeLetter } from '../../../base/units.ts'
+import { LOST } from '../../../kits/tracing.ts'
+import { Link } from '../../../view/scene/Link.tsx'
+import { Messages, thinMessages } from '../../../view/scene/Messages.tsx'
+import { Chip } from '../../../view/scene/Node.tsx'
+import { findCrossing } from '../../../view/scene/Partition.tsx'
+import { traced } from '../model/message-kinds.ts'
+import { SLIDER_NODES } from '../params.ts'
+import type { ClusterPartProps } from './layout.ts'
+import { isLeading } from './roles.ts'
+
+const contents: Readonly<Record<number, ReactNode>> = {
+  [traced.heartbeat]: <Heart size={10} fill="currentColor" />,
+  [traced.entries]: <Chip icon={Pencil} />,
+  [traced.voteRequest]: <Chip icon={Vote} tone="caution" />,
+  [traced.vote]: <Chip icon={Check} tone="fine" />,
+  [traced.write]: <Chip icon={Pencil} />,
+  [traced.read]: <Chip icon={Eye} />,
+}
+
+/** The links within each side, and the messages on them. A leader's links can be cut. */
+export function Traffic({ cluster, layout, speed }: ClusterPartProps & { readonly speed: number }) {
+  const { nodes, now } = cluster
+  const { hasClients, hasNotes, partitions, points, regions } = layout
+  const messages = thinMessages(cluster.messages, speed).flatMap(({ fate, kind, number, ...message }) => {
+    const isRequest = message.from === message.to
+    if (isRequest && !hasClients) return []
+    const from = isRequest
+      ? regions.find(({ members }) => members.includes(message.to))!.clients
+      : points[message.from]!
+    const to = points[message.to]!
+    const loss = { isLost: fate === LOST, lostAt: findCrossing(from, to, partitions) }
+    return [{ ...message, ...loss, key: number, from, to, content: contents[kind], hop: Number(kind === traced.vote) }]
+  })
+  const pairs = nodes.flatMap((a) => nodes.filter((b) => b.id > a.id && b.side === a.side).map((b) => [a, b] as const))
+  return (
+    <>
+      {pairs.map(([a, b]) => {
+        const isCut = a.cutTo.includes(b.id) || b.cutTo.includes(a.id)
+        const isUsed = isCut || isLeading(a) || isLeading(b)
+        const name = `link ${nodeLetter(a.id)}–${nodeLetter(b.id)}`
+        const press = { name, act: 'link', args: { from: a.id, to: b.id }, label: isCut ? 'Restore' : 'Cut' }
+        return (
+          (isUsed || nodes.length <= SLIDER_NODES) && (
+            <Link
+              key={name}
+              from={points[a.id]!}
+              to={points[b.id]!}
+              state={isCut ? 'cut' : isUsed ? undefined : 'unused'}
+              press={isUsed && hasNotes ? press : undefined}
+            />
+          )
+        )
+      })}
+      <Messages messages={messages} now={now} speed={speed} />
+    </>
+  )
+}

@@ -1,0 +1,24 @@
+import type { Box, SceneSize } from '../../../view/scene/Scene.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
+
+/** Places the shops from left to right on two arcs, so that one line can cut off all but the first `together`. */
+export function arrangeShops({ height, isNarrow, width }: SceneSize, count: number, together: number) {
+  const outcomeWidth = isNarrow ? 92 : 150
+  const hasBuyers = !isNarrow && count <= 5
+  const margin = hasBuyers ? 88 : 34
+  const pitch = (width - outcomeWidth - 2 * margin - (isNarrow ? 0 : 12)) / (count - 1)
+  const hasNotes = pitch >= 34
+  const size = Math.max(16, Math.min(isNarrow ? 38 : 54, height / 4.6, 1.6 * pitch))
+  const radius = height / 2 - size / 2 - 39
+  const shops = Array.from({ length: count }, (_, shop) => {
+    const across = (2 * shop) / (count - 1) - 1
+    const x = margin + shop * pitch
+    const y = height / 2 + (shop % 2 ? 1 : -1) * radius * Math.sqrt(1 - (count > 7 ? 0.4 : 0.93) * across * across)
+    return { at: [x, y] as Point, buyers: [x + (across > 0 ? 1 : -1) * (hasBuyers ? 74 : 30), y] as Point }
+  })
+  const outcomeHeight = Math.min(250, height - 6)
+  const outcome: Box = [width - outcomeWidth, (height - outcomeHeight) / 2, outcomeWidth, outcomeHeight]
+  return { shops, size, hasBuyers, hasNotes, outcome, partition: margin + (Math.max(1, together) - 0.5) * pitch }
+}
+
+export type ShopsLayout = ReturnType<typeof arrangeShops>
