@@ -1,5 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { thinMessages } from '../../src/view/scene/Messages.tsx'
+import { findCrossing } from '../../src/view/scene/Partition.tsx'
 import { type Flow, useTraffic } from '../../src/view/scene/traffic.ts'
 
 function Markers({ flow, now, speed }: { flow: Flow; now: number; speed: number }) {
@@ -25,4 +27,15 @@ test('simultaneous messages do not hide each other', () => {
 
 test('at a high rate, a marker stands for several messages', () => {
   expect(positions([0], 500, 1, 100)).toHaveLength(4)
+})
+
+test('a busy link shows fewer messages at a higher speed, but still each kind', () => {
+  const messages = [0, 0, 0, 1, 0, 0].map((kind, nth) => ({ from: 0, to: 1, kind, sentAt: 100 * nth }))
+  expect(thinMessages(messages, 0.25)).toEqual(messages)
+  expect(thinMessages(messages, 1).map(({ sentAt }) => sentAt)).toEqual([0, 300, 400])
+})
+
+test('a message stops at the first partition on its way', () => {
+  expect(findCrossing([100, 0], [0, 50], [20, 75])).toBe(0.25)
+  expect(findCrossing([30, 0], [30, 50], [20, 75])).toBeUndefined()
 })

@@ -1,6 +1,7 @@
 import { formatCount } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Place, Scene } from '../../view/scene/Scene.tsx'
+import { MAX_ANIMATED_SPEED } from '../../view/system/lane-animation.ts'
 import { Options } from '../../view/touch/Options.tsx'
 import { Clients, describeClient } from './view/Clients.tsx'
 import type { LockSystem } from './view/data/system.ts'
@@ -44,7 +45,7 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
             </div>
             <LockService {...parts} />
             <Storage {...parts} />
-            <Traffic {...parts} speed={speed} />
+            {speed <= MAX_ANIMATED_SPEED && <Traffic {...parts} speed={speed} />}
             {(!parts.layout.hasLabels || lockCount > 1) && (
               <Place box={[0, 0, size.width]}>
                 {clients.length < clientCount && `${clients.length} of `}

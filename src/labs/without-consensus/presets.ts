@@ -37,7 +37,7 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: 'likes',
     title: 'Likes',
-    watch: 'Watch which likes are lost under each strategy.',
+    watch: 'Open All strategies to see which likes are lost.',
     description:
       'Likes have no limit to enforce, so a partition is harmless. ' +
       'With a CRDT, all replicas converge 2 s after the last like.',

@@ -8,7 +8,8 @@ import { STALE } from '../model/spans.ts'
 import type { LockSystem } from './data/system.ts'
 import type { LockPartProps } from './layout.ts'
 
-export const describeLock = ({ holder }: LockSystem): string => (holder > 0 ? `held by client ${holder}` : 'available')
+export const describeLock = ({ holder, isOrphaned }: LockSystem): string =>
+  isOrphaned ? 'holder crashed' : holder > 0 ? `held by client ${holder}` : 'available'
 
 /** The lock on each server, inside a ring that runs down with its lease, above the clients that wait for it. */
 export function LockService({ layout: { margin, serverSize, servers }, system }: LockPartProps) {
@@ -16,7 +17,7 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
   const held = isOrphaned ? 'failed' : 'fine'
   return (
     <>
-      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 37, 2 * margin + 12]}>
+      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 39, 2 * margin + 12]}>
         <h2>Lock service</h2>
         {describeLock(system)}
       </Place>

@@ -85,7 +85,7 @@ export function NodeLegend({ asPixels, frame }: NodeLegendProps) {
       {entries.map(({ count, shape, text }) => (
         <div key={shape} data-object={shape}>
           <dt>
-            {(isRing && badges[shape]) || (
+            {(isRing && shape !== 'knows' && badges[shape]) || (
               <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden>
                 {asPixels && shape in paints ? <Square status={shape as NodeStatus} /> : shapes[shape]}
               </svg>

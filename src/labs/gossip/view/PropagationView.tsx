@@ -101,8 +101,8 @@ export function PropagationView({ compact = false, data, params, speed }: LabVie
       )}
       {compact && (
         <div className="gossip-controls" data-object="controls">
-          <Gauge param="antiEntropy" label="Anti-entropy interval" />
-          <Gauge param="indirectProbes" label="Indirect probes" />
+          <Gauge param="antiEntropy" />
+          <Gauge param="indirectProbes" />
           <Options
             param="suspicion"
             label="Suspicion"

@@ -32,6 +32,8 @@ const looks: Readonly<Record<NodeStatus, Pick<ComponentProps<typeof Node>, 'tone
 
 /** What a node carries, by the key of its legend entry. */
 export const badges: Readonly<Record<string, ReactNode>> = {
+  knows: <Chip icon={Mail} tone="fine" />,
+  fresh: <Chip icon={Mail} tone="fine" />,
   silent: <Chip icon={MailCheck} tone="fine" />,
   missed: <Chip icon={MailX} tone="failed" />,
   suspect: <Chip icon={CircleHelp} tone="suspect" />,
@@ -121,7 +123,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
                   {...looks[status]}
                   ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
                   object={status === 'down' || status === 'missed' ? `n${node} ${status}` : `n${node}`}
-                  badge={badges[belief ?? (mark & SLOW_FLAG ? 'slow' : isNamed ? status : '')]}
+                  badge={badges[belief ?? (mark & SLOW_FLAG ? 'slow' : isNamed && rumor > 0 ? status : '')]}
                   press={isNamed || node === Math.max(0, source) ? pressNode(frame, node) : undefined}
                 />
               )

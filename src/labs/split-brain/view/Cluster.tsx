@@ -17,7 +17,7 @@ import { Traffic } from './Traffic.tsx'
 import './partition.css'
 
 /** Draws the nodes on their sides of the network, beside their logs. */
-export function Cluster({ compact, data, followed, onAct, onFollow, speed }: LabViewProps) {
+export function Cluster({ compact, data, followed, onAct, onFollow, params, speed }: LabViewProps) {
   const cluster = data as ClusterViewData
   const { lost, nodes } = cluster
   const controls = usePictureControls()
@@ -26,8 +26,8 @@ export function Cluster({ compact, data, followed, onAct, onFollow, speed }: Lab
   const canMove = controls.action({ act: 'move', label: 'Move' }) !== undefined
   const quorums = (
     <>
-      <Gauge param="copiesNeeded" label="Write quorum" />
-      <Gauge param="votesNeeded" label="Election quorum" />
+      <Gauge param="copiesNeeded" />
+      <Gauge param="votesNeeded" />
     </>
   )
   return (
@@ -44,7 +44,7 @@ export function Cluster({ compact, data, followed, onAct, onFollow, speed }: Lab
             {layout.partitions.map((x) => (
               <Partition key={x} x={x} height={size.height} />
             ))}
-            <Traffic {...parts} speed={speed} />
+            <Traffic {...parts} speed={speed} writeRate={Number(params['writeRate'])} />
             {nodes.map((node) => (
               <Member key={node.id} node={node} layout={layout} />
             ))}
@@ -57,7 +57,12 @@ export function Cluster({ compact, data, followed, onAct, onFollow, speed }: Lab
                 {nodes.map((node) => (
                   <NodeControl
                     key={node.id}
-                    {...{ ...parts, followed, node, onAct, onFollow, select }}
+                    {...parts}
+                    node={node}
+                    followed={followed}
+                    onAct={onAct}
+                    onFollow={onFollow}
+                    select={select}
                     open={selected === node.id}
                     tabStop={node.id === focused % nodes.length}
                     onFocus={() => setFocused(node.id)}

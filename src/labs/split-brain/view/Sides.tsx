@@ -1,5 +1,4 @@
 import { Check, Eye, Hourglass, X } from 'lucide-react'
-import { formatCount, formatNumber } from '../../../base/units.ts'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import type { SideViewData } from './data.ts'
@@ -20,10 +19,18 @@ const responses = {
   queued: <Chip icon={Hourglass} tone="caution" />,
 }
 
-/** Names the most serious outcome among a side's recent requests. */
-function describeOutcomes({ recent: { committed, failed, read, stale } }: SideViewData): string {
-  if (stale > 0) return formatCount(stale, 'stale reads')
-  return failed > 0 ? `${formatNumber(failed)} failed` : `${formatNumber(committed + read)} served`
+const severities = [
+  ['stale', 'stale'],
+  ['unanswered', 'timed out'],
+  ['refused', 'rejected'],
+  ['queued', 'queued'],
+] as const
+
+/** Names the most serious outcome among a side's latest responses. */
+function describeOutcomes({ responses: latest }: SideViewData): string {
+  const [worst, words] = severities.find(([kind]) => latest.some(({ outcome }) => outcome === kind)) ?? []
+  if (!worst) return latest.length > 0 ? `last ${latest.length} served` : ''
+  return `${latest.filter(({ outcome }) => outcome === worst).length} of last ${latest.length} ${words}`
 }
 
 /** The ground of each side, with its quorum above and its clients' latest responses below. */
@@ -34,7 +41,7 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
   return regions.map((region) => {
     const { canCommit, left, members, quorum, running, side, width } = region
     const isSplit = committing.length > 1
-    const tone = !canCommit || isSplit ? 'failed' : committing.includes(region) ? 'fine' : 'caution'
+    const tone = isSplit ? 'failed' : committing.includes(region) ? 'fine' : 'caution'
     const style = { left, width, height: height - 6 }
     if (members.length === 0)
       return (
@@ -59,7 +66,7 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
             <Node kind="client" at={region.clients} size={28} name="Clients" label="none" />
             <Place box={[left + 39, height - 42, width - 42]} className="brain-responses">
               <p>
-                <b className="scene-name">Clients</b> <span>{describeOutcomes(region)} in 5 s</span>
+                <b className="scene-name">Clients</b> <span>{describeOutcomes(region)}</span>
               </p>
               <div aria-hidden>
                 {region.responses.map(({ nth, outcome }) => (

@@ -20,8 +20,16 @@ const contents: Readonly<Record<number, ReactNode>> = {
   [traced.read]: <Chip icon={Eye} />,
 }
 
+/** Above this many writes per second of playback, a write is a plain dot. */
+const MAX_ICON_RATE = 8
+
+interface TrafficProps extends ClusterPartProps {
+  readonly speed: number
+  readonly writeRate: number
+}
+
 /** The links within each side, and the messages on them. A leader's links can be cut. */
-export function Traffic({ cluster, layout, speed }: ClusterPartProps & { readonly speed: number }) {
+export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
   const { nodes, now } = cluster
   const { hasClients, hasNotes, partitions, points, regions } = layout
   const messages = thinMessages(cluster.messages, speed).flatMap(({ fate, kind, number, ...message }) => {
@@ -31,8 +39,10 @@ export function Traffic({ cluster, layout, speed }: ClusterPartProps & { readonl
       ? regions.find(({ members }) => members.includes(message.to))!.clients
       : points[message.from]!
     const to = points[message.to]!
+    const isDot = (kind === traced.entries || kind === traced.write) && writeRate * speed > MAX_ICON_RATE
+    const content = isDot ? undefined : contents[kind]
     const loss = { isLost: fate === LOST, lostAt: findCrossing(from, to, partitions) }
-    return [{ ...message, ...loss, key: number, from, to, content: contents[kind], hop: Number(kind === traced.vote) }]
+    return [{ ...message, ...loss, key: number, from, to, content, hop: Number(kind === traced.vote) }]
   })
   const pairs = nodes.flatMap((a) => nodes.filter((b) => b.id > a.id && b.side === a.side).map((b) => [a, b] as const))
   return (

@@ -9,10 +9,9 @@ import { recentActivity } from '../../../kits/activity-log.ts'
 import { monotonicTime } from '../../../kits/clocks.ts'
 import { canConnect } from '../../../kits/network.ts'
 import { messagesBetween } from '../../../kits/tracing.ts'
-import { OUTCOME_HISTORY_SECONDS } from '../model/clients.ts'
 import { outcomes } from '../model/message-kinds.ts'
 import { remainingStall } from '../model/stalls.ts'
-import type { ClusterWorld, OutcomeCounts } from '../model/world.ts'
+import type { ClusterWorld } from '../model/world.ts'
 import { type ClusterParams, PARTITION_SIDE_COUNT, type params } from '../params.ts'
 import { mergeEntries, readEntries, readLostSpans } from './log-spans.ts'
 
@@ -35,8 +34,6 @@ function readTimeLeft(world: ClusterWorld, params: ClusterParams, now: Millis, n
 function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: number) {
   const members = world.nodes.filter(({ id }) => world.replicas.network.side[id] === side)
   const running = members.filter(({ role }) => role !== 'down').map(({ id }) => id)
-  const recent = world.recent.filter(({ second }) => second > now / 1000 - OUTCOME_HISTORY_SECONDS)
-  const sum = (outcome: keyof OutcomeCounts) => recent.reduce((total, { sides }) => total + sides[side]![outcome], 0)
   const quorum = nodesNeeded(params, members.some(isLeader))
   const moves = recentActivity(world.passing, now).filter(([what]) => what % PARTITION_SIDE_COUNT === side)
   return {
@@ -45,12 +42,6 @@ function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: n
     running,
     quorum,
     canCommit: running.length >= quorum,
-    recent: {
-      committed: sum('decided'),
-      read: sum('fresh'),
-      stale: sum('stale'),
-      failed: sum('refused') + sum('unanswered'),
-    },
     /** The latest outcomes, newest first. */
     responses: moves
       .slice(0, RESPONSES)

@@ -7,7 +7,7 @@ import type { ClusterViewData } from './data.ts'
 const GAP = 16
 const EMPTY_WIDTH = 24
 const TITLE = 26
-const CLIENTS = 36
+const CLIENTS = 40
 
 /** Puts the sides of the network next to each other, each with its nodes in a ring, and the logs on their right. */
 export function arrangeCluster(

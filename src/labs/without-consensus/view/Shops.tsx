@@ -43,7 +43,7 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
         current={settings.firstShare}
       />
     ) : (
-      <Gauge param="gossipEvery" label="Gossip interval" />
+      <Gauge param="gossipEvery" />
     )
   const isSale = settings.shared === 'tickets'
   const count = shops.open.length
@@ -51,8 +51,9 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   const good = `${formatNumber(correct)} of ${formatNumber(all)}`
   const bad = `${formatNumber(incorrect)} ${isSale ? 'oversold' : 'lost'}`
   const title = isSale ? 'Tickets sold' : 'Likes counted'
-  // All strategies share one scale, so that paired runs can be compared.
-  const most = Math.max(...shops.columns.map((each) => each.correct + each.incorrect), isSale ? 1.5 * all : 1)
+  // The CRDT's count is the least scale, so that a run can be compared with it.
+  const merged = shops.columns.find(({ way }) => way === 'merge')!
+  const most = Math.max(correct + incorrect, merged.correct + merged.incorrect, isSale ? 1.5 * all : 1)
   return (
     <Scene
       controls={props.compact && rules}
@@ -83,7 +84,12 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
                 limit={isSale ? all : 0}
               />
               <p>
-                {good} {incorrect > 0 && <b>{bad}</b>}
+                {good}
+                {incorrect > 0 && (
+                  <>
+                    , <b>{bad}</b>
+                  </>
+                )}
               </p>
               <DroppedWork count={rejected} label="rejected" tone="caution" object="rejected" />
             </Place>
@@ -106,6 +112,7 @@ function describeShop(
   if (Number.isNaN(value)) return ['caution', 'no majority']
   if (way === 'rights')
     return value === 0 && correct < all ? ['caution', 'out of quota'] : ['fine', `${formatNumber(value)} in quota`]
+  if (!isSale && incorrect > 0) return ['failed', `${formatNumber(all - value)} missing`]
   const unseen = isSale ? correct + incorrect - (all - value) : correct - value
   if (unseen <= 0) return [value < 0 ? 'failed' : 'fine', 'up to date']
   const isOverselling = isSale && value > 0 && correct === all
@@ -165,6 +172,9 @@ function Replicas({ column, layout, settings, shops: { open } }: PartProps) {
   })
 }
 
+/** Gossip that is more frequent than this, in milliseconds of playback, is drawn as plain dots. */
+const MIN_ICON_INTERVAL = 400
+
 const like = <Chip icon={ThumbsUp} tone="fine" />
 const contents: Readonly<Record<number, ReactNode>> = {
   [traced.gossip]: <Chip icon={RefreshCw} />,
@@ -189,12 +199,13 @@ function Traffic({ column: { way }, layout, settings, shops: { messages, now, to
       const isGossip = kind === traced.gossip || kind === traced.gossipResponse
       if (way === 'majority' || (!isGossip && way !== 'rights')) return []
       const to = layout.shops[ends.to]!.at
+      const isDot = isGossip && settings.gossipEvery / speed < MIN_ICON_INTERVAL
       const lostAt = isCut(ends.from, ends.to) ? findCrossing(at, to, [layout.partition]) : undefined
       return [
         {
           ...message,
           to,
-          content,
+          content: isDot ? undefined : content,
           hop: Number(kind === traced.gossipResponse || kind === traced.quota),
           isLost: fate === LOST,
           lostAt,
