@@ -82,10 +82,3 @@ function toKeyframes(points: readonly Point[], margin: number): Keyframe[] {
   const [first, last] = [moving[0], moving.at(-1)].map((frame) => ({ ...frame, opacity: 0 }))
   return [{ ...first, offset: 0 }, first!, ...moving, last!, { ...last, offset: 1 }]
 }
-
-/** Decorative icon shown next to a leader's label. */
-export const LeaderIcon = () => (
-  <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
-    <path d="M2 12 1 4l3.5 2.5L7 2l2.5 4.5L13 4l-1 8Z" fill="currentColor" />
-  </svg>
-)

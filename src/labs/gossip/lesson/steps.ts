@@ -43,8 +43,7 @@ export const lesson: Lesson<P> = {
         'all {nodes} need. There is no leader. In each {roundPeriod} **round**, every node that has the rumor sends ' +
         'it to a random peer. This is **gossip**.',
       scenario: rumor(dozen),
-      speed: 0.5,
-      pauseAt: { at: 3900 },
+      pauseAt: { at: 4900 },
       screen: { pictureHeight: 280, metrics: ['informed'], chart: 'informed', series: ['informed'] },
       result:
         'After {round} rounds, **{informed} of the nodes are informed**. The diagram uses terms from epidemics: a ' +

@@ -16,13 +16,7 @@ import { PARTITION_SIDE_COUNT } from '../params.ts'
 import { isMissingCommit, recordProposal } from './ledger.ts'
 import { outcomes, traced } from './message-kinds.ts'
 import { deferIfStalled, remainingStall, writeToDisk } from './stalls.ts'
-import {
-  type ClusterContext,
-  type ClusterWorld,
-  createOutcomeCounts,
-  type OutcomeCounts,
-  type RequestHandle,
-} from './world.ts'
+import type { ClusterContext, ClusterWorld, OutcomeCounts, RequestHandle } from './world.ts'
 
 /** The simulation state and Raft callbacks for the current event. */
 export interface StepContext extends RaftEffects {
@@ -32,8 +26,6 @@ export interface StepContext extends RaftEffects {
 
 const parts = partRegistry.parts.request
 const MAX_QUEUED = 100
-/** How many seconds of request outcomes are retained per partition side. */
-export const OUTCOME_HISTORY_SECONDS = 5
 
 const isOpen = ({ requests }: ClusterWorld, { generation, row }: RequestHandle): boolean =>
   requests.generation[row] === generation
@@ -192,15 +184,10 @@ export function proposeQueuedWrites(step: StepContext, node: RaftNode): void {
 export function completeRequest(step: StepContext, handle: RequestHandle, outcome: keyof OutcomeCounts): void {
   const { ctx, world } = step
   if (!isOpen(world, handle)) return
-  const { recent, requests } = world
+  const { requests } = world
   const { now } = ctx
   const { row } = handle
   const side = world.replicas.network.side[requests.node[row]!]!
-  const second = Math.floor(now / 1000)
-  if (recent[0]?.second !== second)
-    recent.unshift({ second, sides: Array.from({ length: PARTITION_SIDE_COUNT }, createOutcomeCounts) })
-  if (recent.length > OUTCOME_HISTORY_SECONDS) recent.pop()
-  recent[0]!.sides[side]![outcome] += 1
   world[requests.write[row] ? 'writes' : 'reads'][outcome] += 1
   if (outcome === 'unanswered' || outcome === 'refused') world.failedAt[outcome] = now
   recordActivity(world.passing, outcomes.indexOf(outcome) * PARTITION_SIDE_COUNT + side, now)

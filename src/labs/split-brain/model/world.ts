@@ -35,7 +35,7 @@ export const streams = ['users', 'network', 'timeouts', 'clocks', 'acts'] as con
 export type ClusterContext = SimContext<ClusterParams, ClusterEvent, (typeof streams)[number]>
 
 /** Creates a zeroed counter for each request outcome. */
-export const createOutcomeCounts = () => ({ decided: 0, fresh: 0, stale: 0, refused: 0, unanswered: 0, queued: 0 })
+const createOutcomeCounts = () => ({ decided: 0, fresh: 0, stale: 0, refused: 0, unanswered: 0, queued: 0 })
 export type OutcomeCounts = ReturnType<typeof createOutcomeCounts>
 
 /** Converts the lab's parameters to a Raft configuration. */
@@ -100,8 +100,6 @@ export function createWorld({ params, random }: ClusterContext) {
     writes: { asked: 0, ...createOutcomeCounts() },
     reads: { asked: 0, ...createOutcomeCounts() },
     counts: { minority: 0, changed: 0, staleConfirmed: 0, needless: 0 },
-    /** Recent request outcomes per second and partition side, newest first. */
-    recent: [] as { readonly second: number; readonly sides: readonly OutcomeCounts[] }[],
     writeTimes: createLatencies(),
     readTimes: createLatencies(),
     passing: createActivityLog(),
