@@ -28,6 +28,9 @@ export function Clients({ layout, system }: LockPartProps) {
     const args = { client: number }
     const hasLock = status === 'holding' || status === 'stale'
     const isLinked = hasLabels || hasLock || isCut || system.holder === number
+    const canCut =
+      layout.hasHandles ||
+      (hasLabels && number === (system.clients.find((each) => each.isCut)?.number ?? system.holder))
     const cut = isCut ? { act: 'heal', label: 'Heal' } : { act: 'cut', args, label: 'Cut' }
     return (
       <div key={number}>
@@ -39,9 +42,7 @@ export function Clients({ layout, system }: LockPartProps) {
               to={at}
               state={isCut ? 'cut' : undefined}
               tone={system.leases[nth]!.client !== number ? undefined : system.isOrphaned ? 'failed' : 'fine'}
-              press={
-                hasLabels && nth === servers.length >> 1 ? { ...cut, name: `link of client ${number}` } : undefined
-              }
+              press={canCut && nth === servers.length >> 1 ? { ...cut, name: `link of client ${number}` } : undefined}
             />
           ))}
         {isLinked && (

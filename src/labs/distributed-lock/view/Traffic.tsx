@@ -1,7 +1,7 @@
 import { Heart, Lock, LockOpen, type LucideIcon, Pencil, Shield, X } from 'lucide-react'
 import { LOST } from '../../../kits/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
-import { Messages } from '../../../view/scene/Messages.tsx'
+import { Messages, thinMessages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import * as kinds from '../model/message-kinds.ts'
@@ -41,7 +41,8 @@ export function Traffic({ layout, speed, system }: LockPartProps & { readonly sp
     const at = layout.clients[system.clients.findIndex(({ number }) => number === node + 1)]
     return at && peer === storage ? [at[0] + layout.labelWidth, at[1]] : at
   }
-  const messages = system.messages.flatMap(({ about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends }) => {
+  const shown = new Set([...system.messages.filter(({ isStale }) => isStale), ...thinMessages(system.messages, speed)])
+  const messages = [...shown].flatMap(({ about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends }) => {
     const from = locate(ends.from, ends.to)
     const to = locate(ends.to, ends.from)
     if (!from || !to || !looks[kind]) return []

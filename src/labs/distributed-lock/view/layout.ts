@@ -21,6 +21,8 @@ export function arrangeLock({ height, isNarrow, width }: SceneSize, { clients, l
   return {
     isLow,
     hasLabels,
+    /** Whether the handles of neighbouring links, which are half a row apart, have room. */
+    hasHandles: row >= 54,
     size,
     margin,
     serverSize: leases.length > 1 ? serverPitch * 0.7 : size,

@@ -65,7 +65,7 @@ function arrange({ height, width }: SceneSize, flags: Uint8Array) {
       arrangeRing(
         side.length,
         [span * (nth + 0.5), height / 2],
-        Math.min(1.6 * radius, span / 2 - size / 2 - 8),
+        Math.min(1.6 * radius, span / 2 - size / 2 - span / 40),
         radius,
       ).map((point, rank) => [side[rank]!, point] as const),
     ),

@@ -6,19 +6,27 @@ export function arrangeShops({ height, isNarrow, width }: SceneSize, count: numb
   const outcomeWidth = isNarrow ? 92 : 150
   const hasBuyers = !isNarrow && count <= 5
   const margin = hasBuyers ? 88 : 34
-  const pitch = (width - outcomeWidth - 2 * margin - (isNarrow ? 0 : 12)) / (count - 1)
+  const gap = isNarrow ? 20 : 28
+  const pitch = (width - gap - outcomeWidth - 2 * margin - (isNarrow ? 0 : 12)) / (count - 1)
   const hasNotes = pitch >= 34
   const size = Math.max(16, Math.min(isNarrow ? 38 : 54, height / 4.6, 1.6 * pitch))
   const radius = height / 2 - size / 2 - 39
   const shops = Array.from({ length: count }, (_, shop) => {
     const across = (2 * shop) / (count - 1) - 1
-    const x = margin + shop * pitch
+    const x = margin + shop * pitch + (shop < together ? 0 : gap)
     const y = height / 2 + (shop % 2 ? 1 : -1) * radius * Math.sqrt(1 - (count > 7 ? 0.4 : 0.93) * across * across)
     return { at: [x, y] as Point, buyers: [x + (across > 0 ? 1 : -1) * (hasBuyers ? 74 : 30), y] as Point }
   })
   const outcomeHeight = Math.min(250, height - 6)
   const outcome: Box = [width - outcomeWidth, (height - outcomeHeight) / 2, outcomeWidth, outcomeHeight]
-  return { shops, size, hasBuyers, hasNotes, outcome, partition: margin + (Math.max(1, together) - 0.5) * pitch }
+  return {
+    shops,
+    size,
+    hasBuyers,
+    hasNotes,
+    outcome,
+    partition: margin + gap / 2 + (Math.max(1, together) - 0.5) * pitch,
+  }
 }
 
 export type ShopsLayout = ReturnType<typeof arrangeShops>
