@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAt, openView } from './page.ts'
+import { button, clockOf, collectErrors, openAt } from './page.ts'
 
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code in TypeScript' })
 const verdict = (page: Page): Locator => page.locator('.task-verdict')
@@ -92,13 +92,13 @@ test('a project opens its failure in the picture, and its class goes on in Play'
   await page.goto('./#/deployment-controller?task=code')
   await button(page, 'Check').click()
   await expect(verdict(page)).toContainText('It must have exactly 6 ready stable pods.')
-  await expect.poll(() => clockOf(page)).toBe(32_000)
+  await expect.poll(() => clockOf(page)).toBe(33_000)
   await expect(page.getByRole('tabpanel', { name: 'System' }).locator('[data-object]').first()).toBeVisible()
   await button(page, 'Show reference').click()
   await button(page, 'Check').click()
   await expect(verdict(page)).toContainText('This answer passes')
   await button(page, 'Open in Play').click()
-  await openView(page, 'Code')
+  await button(page, 'Edit code').click()
   await expect(page.getByText('This code is running.')).toBeVisible()
   expect(errors).toEqual([])
 })

@@ -1,4 +1,5 @@
 import { DESIGN } from '../../../contract/design/design-slot.ts'
+import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
@@ -7,6 +8,7 @@ import { play } from '../../state/run/playback.ts'
 import { restartWithSettings, setParams, triggerAction } from '../../state/run/run.ts'
 import { useSelectedTab } from '../../state/run/use-view-tab.ts'
 import { useSession } from '../../state/session/session.ts'
+import { selectView } from '../../state/storage/preferences.ts'
 import { useSettings } from './use-settings.ts'
 
 /** Says that the lab's mechanism is off, with a button that turns it on. */
@@ -17,6 +19,7 @@ export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
   // A user's design takes the place of the mechanism.
   const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
+  if (lab.project?.isRunning && tab.kind === 'overview') return <CodeNotice lab={lab} />
   // Other views need their whole height, and have their own notice when they are inactive.
   if (!off || tab.kind !== 'overview') return null
   const set = off.set as ParamValues
@@ -37,6 +40,18 @@ export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
       </p>
       <button type="button" className="button small primary" onClick={turnOn}>
         {off.label}
+      </button>
+    </div>
+  )
+}
+
+/** A project keeps the lab's own picture, so nothing else tells that the built-in mechanism is off. */
+function CodeNotice({ lab }: { readonly lab: AnyLab }) {
+  return (
+    <div className="off-notice">
+      <p role="status">Your code makes the decisions.</p>
+      <button type="button" className="button small" onClick={() => selectView(lab.id, CODE)}>
+        Edit code
       </button>
     </div>
   )

@@ -1,9 +1,10 @@
 import { formatQuantity, pluralize } from '../../../base/units.ts'
+import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { type LimitPhase, limitsInPhase } from '../../../engines/gateway/limits.ts'
 
 import { type GatewayCounters, type GatewayWorld, pooledBackends, recentRate } from '../model/world.ts'
-import type { GatewayParams, params } from '../params/index.ts'
+import { backendValues, type GatewayParams, type params } from '../params/index.ts'
 
 const phases: readonly LimitPhase[] = ['before', 'after']
 const highlight = () => ({ current: [] })
@@ -82,12 +83,11 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
 ]
 
 /** Shows the filters while abusive clients are active, and otherwise whatever handles backend failures. */
-export function overviewDiagram({
-  accountsRate,
-  forgedRate,
-  guard,
-  noisyRate,
-}: GatewayParams): 'gates' | 'tries' | 'breaker' | 'backend' {
+export function overviewDiagram(values: GatewayParams): 'gates' | 'tries' | 'breaker' | 'backend' {
+  const { accountsRate, flaky, forgedRate, guard, noisyRate } = values
+  // While no backend fails, the filters are where a learner's class decides.
+  if (runsCode(values) && flaky === 0 && backendValues(values, 'backend').every((each) => each === 'healthy'))
+    return 'gates'
   if (accountsRate + forgedRate + noisyRate > 0) return 'gates'
   if (guard === 'none') return 'tries'
   return guard === 'breaker' ? 'breaker' : 'backend'

@@ -54,10 +54,11 @@ export function formatStep({ config, rollout }: ReleaseWorld, now: Millis): stri
 }
 
 /** Says how many checks have failed and how many may, or why there are none. */
-function summarizeChecks({ config, designSlot, rollout }: ReleaseWorld, set: ReleaseParams, now: Millis): string {
+function summarizeChecks({ code, config, designSlot, rollout }: ReleaseWorld, set: ReleaseParams, now: Millis): string {
   const { analysis, state } = rollout
   if (!config.analysed) return 'Errors are not checked'
   if (state === 'stable') return 'No checks are running'
+  if (code) return 'Your code judges errors'
   if (designSlot) return 'Checks for your design'
   if (analysis.failed === 0 && isChecking(rollout, config))
     return `Next check in ${wholeSeconds(nextCheckTime(analysis, config) - now)}`
@@ -97,7 +98,10 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
   return {
     now,
     state: {
-      title: rollout.state === 'stable' ? label : `${params.strategy.options[set.strategy].label}: ${label}`,
+      title:
+        rollout.state === 'stable'
+          ? label
+          : `${world.code ? 'Your code' : params.strategy.options[set.strategy].label}: ${label}`,
       tone: badGateway > 0 && tone === 'fine' ? 'caution' : tone,
       note: progressing
         ? formatStep(world, now)

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { View } from '../../../contract/lab.ts'
 import { type Bucket, tokensOf } from '../../../engines/scheduling/bucket.ts'
 import type { Packet, PacketHeader } from '../../../engines/scheduling/packet.ts'
@@ -85,7 +86,11 @@ function readDevices(
   const delaysVoice = ({ length }: { readonly length: Millis }) => calls.state !== 'good' && length > LONG_QUEUE
   return {
     router: {
-      scheduler: isShared ? 'Shared FIFO queue' : params.scheduler.options[values.scheduler].label,
+      scheduler: runsCode(values)
+        ? 'Your code'
+        : isShared
+          ? 'Shared FIFO queue'
+          : params.scheduler.options[values.scheduler].label,
       /** The shaper's rate in Mbit/s. */
       shapedTo: values.shapedTo > 0 ? rootRate(values) : undefined,
       lanes: [...limits, ...queues],
