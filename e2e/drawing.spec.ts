@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
 import { centerOf, drag, drawn, fillIn, finish, popoverOf, waitForDrawing } from './drawing.ts'
-import { button, collectErrors, findViolations } from './page.ts'
+import { button, clockOf, collectErrors, findViolations } from './page.ts'
 
 const TASK = './#/circuit-breaker?task=1.1'
 
@@ -9,6 +9,7 @@ test('task 1.1 is solved by dragging alone', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto(TASK)
   await drag(page, 'Closed', 'Open')
+  const place = await centerOf(drawn(page, 'HalfOpen'))
   await fillIn(page, { When: 'a call fails', 'Condition 1': '… failed in a row' })
   const picture = (await page.locator('.step-picture').boundingBox())!
   expect((await popoverOf(page).boundingBox())!.y).toBeGreaterThan(picture.y + picture.height)
@@ -21,6 +22,11 @@ test('task 1.1 is solved by dragging alone', async ({ page }) => {
     await fillIn(page, { When })
     await finish(page)
   }
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await button(page, 'Check').click()
+  await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
+  const { x, y } = await centerOf(drawn(page, 'HalfOpen'))
+  expect(Math.hypot(x - place.x, y - place.y)).toBeLessThan(10)
   await drag(page, 'HalfOpen to Closed: a call fails', 'Open')
   await expect(drawn(page, 'HalfOpen to Open: a call fails')).toBeVisible()
   await button(page, 'Check').click()

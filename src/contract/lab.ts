@@ -57,6 +57,8 @@ export interface Highlight {
   readonly unreachable?: readonly string[]
   /** Live annotations by node key. */
   readonly notes?: Readonly<Record<string, string>>
+  /** Designs only: the variables and the values that conditions compare, as text by name. */
+  readonly values?: Readonly<Record<string, string>>
   /** For a diagram shared by many nodes or requests: how many are in each state. */
   readonly population?: Readonly<Record<string, number>>
   /** Sequence diagrams only: keys of messages whose latest transmission was lost. */

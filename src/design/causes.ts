@@ -1,5 +1,6 @@
 import { formatQuantity } from '../base/units.ts'
 import type { DesignCause, MissedGoal } from '../contract/design/design-slot.ts'
+import { type DesignWording, nameVariable } from '../contract/design/design-wording.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import type { Position } from '../sim/model.ts'
 import { DESIGN_LIMITS, type Design, type DesignRule, type EvalContext, NEVER } from './design.ts'
@@ -25,7 +26,7 @@ export interface CauseDeclaration {
   readonly needsExit?: boolean
 }
 
-/** How often one state, or one branch to it, did one kind of harm. The position and `arrow` are those of the first occurrence. */
+/** How often one state, or one branch to it, did one kind of harm. The other fields are of the first occurrence. */
 export interface Blame extends Position {
   readonly cause: string
   readonly state: number
@@ -34,6 +35,8 @@ export interface Blame extends Position {
   readonly arrow: number
   /** Index of the arrow out of a flowchart's last question before the decision, or -1. */
   readonly branch: number
+  /** The values of the design's variables. */
+  readonly variables: readonly number[]
   count: number
 }
 
@@ -59,6 +62,16 @@ function describeBranch({ arrows, states }: Design, { branch }: Blame): string {
   return oneLine(` That path is taken when the answer to “${states[arrow.from]!.label}” is “${arrow.label}”.`)
 }
 
+/** Gives the values of the variables that the state's conditions read. The lab's picture does not have them. */
+function describeVariables({ states, variables }: Design, blame: Blame, wording: DesignWording): string {
+  const { arrows, rules } = states[blame.state]!
+  const read = [...arrows, ...rules].flatMap(({ guard }) => guard?.names ?? []).map(({ name }) => name)
+  const values = variables.flatMap(({ name, unit = '' }, index) =>
+    read.includes(name) ? `“${nameVariable(name, wording)}” is ${formatQuantity(blame.variables[index]!, unit)}` : [],
+  )
+  return values.length > 0 ? ` At this moment, the variable ${joinWithAnd(values)}.` : ''
+}
+
 /** Says that a state has no way out, or names its only one. */
 function describeExit(design: Design, state: number, name: string): string {
   const { arrows, states } = design
@@ -76,6 +89,7 @@ export function findMainCause(
   causes: Readonly<Record<string, CauseDeclaration>>,
   blamed: readonly Blame[],
   { probe, side }: MissedGoal,
+  wording: DesignWording,
 ): DesignCause | undefined {
   const countAllBranches = ({ cause, decision, state }: Blame): number =>
     blamed
@@ -90,7 +104,7 @@ export function findMainCause(
   const reason =
     needsExit && !design.flowchart ? describeExit(design, main.state, culprit.state) : describeBranch(design, main)
   return {
-    text: text(culprit) + reason,
+    text: text(culprit) + reason + describeVariables(design, main, wording),
     position: { time: main.time, event: main.event },
   }
 }

@@ -224,6 +224,7 @@ export function compileOutline(
     arrows: rules.filter(({ to }) => to !== undefined),
     initial: indexOf(boxes, start.from),
     setup: attempt(start, diagnostics, () => compileActions(splitActions(start.text), NEVER, context)) ?? [],
+    setupLabel: splitActions(start.text).join(', '),
     events: Object.keys(vocabulary.events).length,
     keepsHistory: labels.some(({ text }) => / within\b/i.test(text)),
     variables: context.variables,

@@ -106,7 +106,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
         const { designSlot } = world as HasDesignSlot
         if (!designSlot) return undefined
         const { design, diagnostics } = driver.read(designSlot.text)
-        const cause = findMainCause(design!, causes, designSlot.blamed, missed)
+        const cause = findMainCause(design!, causes, designSlot.blamed, missed, driver.adapter.wording)
         const fault = diagnostics.find(({ variable }) => variable)
         return cause && fault ? { ...cause, text: `${fault.message} ${cause.text}` } : cause
       },

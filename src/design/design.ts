@@ -169,6 +169,8 @@ export interface Design {
   readonly arrows: readonly DesignRule[]
   readonly initial: number
   readonly setup: readonly RuleAction[]
+  /** `setup` as it is written. */
+  readonly setupLabel?: string
   readonly events: number
   readonly keepsHistory: boolean
   readonly variables: readonly NamedValue[]

@@ -45,7 +45,7 @@ export interface DesignRunState {
   /** The first infinite loop. */
   loop?: DesignCause
   /** For any instance: the latest decision, its state and branch, and the transition that began the latest state change. */
-  readonly latest: { decision: string; state: number; arrow: number; branch: number }
+  readonly latest: { member: number; decision: string; state: number; arrow: number; branch: number }
   readonly blamed: Blame[]
   difference?: Disagreement
   /** Set if the design is TypeScript. */
@@ -199,6 +199,7 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       decidedIn,
       drawn,
     } = this.#dispatch(world, ctx, DECISION_EVENT, member, detail)
+    world.designSlot!.latest.member = member
     world.designSlot!.latest.decision = answer
     world.designSlot!.latest.state = decidedIn
     world.designSlot!.latest.branch = branch
@@ -243,7 +244,10 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
         blame.branch === latest.branch,
     )
     if (known) known.count += 1
-    else blamed.push({ ...latest, cause, count: 1, time: ctx.now, event: ctx.number })
+    else {
+      const variables = [...(designSlot.instances[latest.member]?.variables ?? [])]
+      blamed.push({ ...latest, cause, variables, count: 1, time: ctx.now, event: ctx.number })
+    }
   }
 
   /** Records the `violation` part, which is numbered after the design's transitions. */
@@ -260,7 +264,13 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       tally: {},
       enteredBy: 0,
       answer: '',
-      latest: { decision: this.#defaultDecision, state: this.read(text).design!.initial, arrow: -1, branch: -1 },
+      latest: {
+        member: 0,
+        decision: this.#defaultDecision,
+        state: this.read(text).design!.initial,
+        arrow: -1,
+        branch: -1,
+      },
       blamed: [],
     }
     if (isCode(text)) world.designSlot.code = createCodeRun(text, ctx)

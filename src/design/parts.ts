@@ -3,10 +3,11 @@ import { DESIGN } from '../contract/design/design-slot.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import { DECISION_EVENT, type Design, type DesignVocabulary, NEVER } from './design.ts'
 import { DiagnosticCollector, RuleError } from './diagnostics.ts'
-import { arrowKey, describeDecisions, looseKey, stateKey } from './drawing.ts'
+import { arrowKey, looseKey, stateKey } from './drawing.ts'
 import { extractActions, labelNode, parseGraph } from './flowchart.ts'
 import type { DiagramOutline, OutlineLabel, OutlineState, SourceLine } from './outline.ts'
 import { findTrigger, getRuleHead, resolveAlias, splitActions, splitRule } from './rule.ts'
+import { describeRules } from './state-notes.ts'
 
 /** Splits a label into its rule, with a phrase replaced by what it stands for. Undefined if it is not a rule. */
 function readRule(label: string, vocabulary: DesignVocabulary): RuleText | undefined {
@@ -22,10 +23,9 @@ function readRule(label: string, vocabulary: DesignVocabulary): RuleText | undef
   }
 }
 
-function describeDrawn(design: Design, name: string): Pick<StateNode, 'key' | 'decides'> {
+function describeDrawn(design: Design, name: string): Pick<StateNode, 'key'> {
   const index = design.states.findIndex((state) => state.name === name)
-  if (index < 0) return { key: undefined, decides: '' }
-  return { key: stateKey(design, index), decides: describeDecisions(design.states[index]!) }
+  return { key: index < 0 ? undefined : stateKey(design, index) }
 }
 
 function describeArrow({ arrows, states }: Design, { from, line, text, to }: OutlineLabel): DesignArrow {
@@ -50,6 +50,13 @@ export function listStateParts(
     title: label,
     line,
     ...describeDrawn(design, name),
+    note: choice
+      ? ''
+      : describeRules(
+          design,
+          design.states.findIndex((state) => state.name === name),
+          vocabulary,
+        ),
     kind: choice ? 'choice' : initial === undefined ? 'state' : 'composite',
     isInitial: outline.start?.from === name,
     rules: outline.labels.flatMap((item) => {

@@ -1,11 +1,14 @@
 import { formatTimestamp, type Millis } from '../base/units.ts'
 import type { DesignReport } from '../contract/design/design-slot.ts'
+import { nameVariable } from '../contract/design/design-wording.ts'
 import { formatTemplateValue } from '../contract/display/text.ts'
 import type { Caption, Highlight } from '../contract/lab.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type EvalContext, type NamedValue } from './design.ts'
 import { describeDecisions, getStateTone, stateKey } from './drawing.ts'
 import type { DesignDriver, HasDesignSlot } from './driver.ts'
+import { toPlaceholder } from './expression.ts'
 import { findReachableStates } from './lint.ts'
+import { describeRules } from './state-notes.ts'
 
 type AnyDriver = DesignDriver<HasDesignSlot, unknown>
 
@@ -13,37 +16,64 @@ type AnyDriver = DesignDriver<HasDesignSlot, unknown>
 const namesDecision = ({ adapter }: AnyDriver, { label }: DesignState, decision: string): boolean =>
   label.toLowerCase() === (adapter.code?.answerNames?.[decision] ?? decision)
 
-/** Returns the text under each top-level state, which says what it decides. */
+/** Returns the text under each state: its rules, or for code only its decision. */
 const listNotes = (driver: AnyDriver, design: Design, isCode: boolean): Readonly<Record<string, string>> =>
   Object.fromEntries(
     design.states.flatMap((state, index) => {
+      if (!isCode) return [[stateKey(design, index), describeRules(design, index, driver.adapter)]]
       const note = describeDecisions(state)
-      return state.outer !== index || (isCode && namesDecision(driver, state, note))
-        ? []
-        : [[stateKey(design, index), note]]
+      return state.outer !== index || namesDecision(driver, state, note) ? [] : [[stateKey(design, index), note]]
     }),
   )
+
+/** Lists a design's variables, and the readings that its conditions compare. A flag such as `valid` lasts for only one event. */
+function listWatched({ states, variables }: Design): readonly NamedValue[] {
+  const rules = states.flatMap((state) => [...state.arrows, ...state.rules])
+  return [
+    ...new Set([
+      ...variables,
+      ...rules.flatMap(({ compared, condition }) => (/[<>=≤≥]/.test(condition) ? compared : [])),
+    ]),
+  ]
+}
+
+const formatValue = ({ read, unit = '' }: NamedValue, context: EvalContext): string =>
+  formatTemplateValue(read(context), unit)
+
+function createHighlighter(driver: AnyDriver, design: Design, isCode: boolean): (context: EvalContext) => Highlight {
+  const reached = findReachableStates(design)
+  const unreachable = [...design.states.keys()]
+    .filter((state) => !reached.has(state))
+    .map((state) => stateKey(design, state))
+  const templates = Object.entries(listNotes(driver, design, isCode))
+  const watched = listWatched(design)
+  const placeholders = new Map([...driver.scope.values()].map((named) => [`{${toPlaceholder(named)}}`, named]))
+  return (context) => {
+    const values = Object.fromEntries(
+      watched.map((named) => [nameVariable(named.name, driver.adapter.wording), formatValue(named, context)]),
+    )
+    if (design.flowchart) return { current: [], unreachable, values }
+    const fill = (found: string): string =>
+      placeholders.has(found) ? formatValue(placeholders.get(found)!, context) : found
+    const notes = Object.fromEntries(templates.map(([key, note]) => [key, note.replace(/\{\w+\}/g, fill)]))
+    const { since, state } = context.instance
+    return { current: [stateKey(design, state)], since, unreachable, values, notes }
+  }
+}
 
 /** Creates the highlight, report and caption functions for the displayed instance. */
 export function createPresenters(driver: AnyDriver, design: Design, isCode: boolean) {
   const { adapter, scope } = driver
   const member = adapter.drawn?.member ?? 0
-  const reached = findReachableStates(design)
-  const unreachable = [...design.states.keys()]
-    .filter((state) => !reached.has(state))
-    .map((state) => stateKey(design, state))
-  const notes = listNotes(driver, design, isCode)
+  const highlight = createHighlighter(driver, design, isCode)
   const instanceIn = (world: HasDesignSlot) => world.designSlot!.instances[member]!
   const valuesOf = (names: readonly NamedValue[], world: HasDesignSlot, params: unknown, now: Millis) => {
     const context: EvalContext = { instance: instanceIn(world), member, world, params, now }
-    return names.map(({ name, read, unit = '' }) => [name, formatTemplateValue(read(context), unit)] as const)
+    return names.map((named) => [named.name, formatValue(named, context)] as const)
   }
   return {
-    highlight(world: HasDesignSlot): Highlight {
-      if (design.flowchart) return { current: [], unreachable }
-      const { since, state } = instanceIn(world)
-      return { current: [stateKey(design, state)], since, unreachable, notes }
-    },
+    highlight: (world: HasDesignSlot, params: unknown, now: Millis) =>
+      highlight({ instance: instanceIn(world), member, world, params, now }),
     read: (world: HasDesignSlot, params: unknown, now: Millis): DesignReport => ({
       difference: world.designSlot?.difference && { ...world.designSlot.difference },
       values: Object.fromEntries(valuesOf([...scope.values(), ...design.variables], world, params, now)),

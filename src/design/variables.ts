@@ -1,5 +1,5 @@
 import { formatQuantity } from '../base/units.ts'
-import { type DesignWording, findVariablePhrases } from '../contract/design/design-wording.ts'
+import { type DesignWording, findVariablePhrases, nameVariable } from '../contract/design/design-wording.ts'
 import type { CompiledValue, Design, DesignRule, EvalContext, NamedValue } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 
@@ -18,7 +18,7 @@ function findOnlyValue(design: Design, variable: NamedValue, values: readonly Co
 
 function describeFault(design: Design, rules: readonly DesignRule[], index: number, wording: DesignWording) {
   const variable = design.variables[index]!
-  const name = `The variable “${variable.name}”`
+  const name = `The variable “${nameVariable(variable.name, wording)}”`
   const { timer, set, change } = findVariablePhrases(variable.name, wording)
   const actions = [...design.setup, ...rules.flatMap((rule) => rule.actions)]
   const own = actions.filter((action) => 'variable' in action && action.variable === index)
@@ -39,6 +39,8 @@ function describeFault(design: Design, rules: readonly DesignRule[], index: numb
     const advice = set ? ` Add the action “${set.words}” to an earlier arrow.` : ''
     return `${name} starts at zero and stays there${isTimer ? ', so its timer ends at once' : ''}.${advice}`
   }
+  if (set && values.every((value) => reads(value, variable)))
+    return `${name} is updated but never set, so it starts at zero. Give it a first value with the action “${set.words}”.`
   if (only === undefined || !isTimer || !change) return undefined
   return (
     `${name} is always ${formatQuantity(only, 'ms')}, like a fixed timer. To vary it, add the action ` +
@@ -46,7 +48,7 @@ function describeFault(design: Design, rules: readonly DesignRule[], index: numb
   )
 }
 
-/** Reports the variables that rules assign in vain: a time that nothing uses, or a value that never changes. */
+/** Reports the variables that rules assign in vain: a time that nothing uses, or a value that is never set or never changes. */
 export function lintVariables(design: Design, wording: DesignWording, diagnostics: DiagnosticCollector): void {
   // In a flowchart, a question that has no arrows yet reads its variable without being a rule.
   if (design.flowchart) return

@@ -36,7 +36,7 @@ export function decorateDiagram(
   layout: DiagramLayout,
 ): DiagramGraphics {
   const { drawing, width, height } = layout
-  const { direction, wrap } = LAYOUTS[layout.layout]
+  const { direction, wrap } = { ...LAYOUTS[layout.layout], ...layout }
   const nodeWrap = (definition.kind === 'flow' && direction === 'LR' && definition.wideWrap) || wrap.node
   const found = removeHiddenParts(findSvgParts(svg, drawing), layout.visible)
   const start = definition.kind === 'machine' ? findStartEdge(svg, drawing) : undefined

@@ -2,6 +2,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
 import type { DiagramHeights } from './fit.ts'
 import type { DiagramTarget } from './interaction.ts'
+import type { DiagramLayout } from './layouts.ts'
 
 /** An editor that draws on a diagram. Its diagram has no tooltips, which would cover what is being drawn. */
 export interface DiagramEditor {
@@ -9,6 +10,8 @@ export interface DiagramEditor {
   readonly pick: (target: DiagramTarget) => void
   /** Called with the lab whose drawing has just been put into the document. */
   readonly onDrawn: (lab: AnyLab) => void
+  /** Draws the diagram with room for these notes. Undefined leaves the layout to Mermaid. */
+  readonly layOut: (notes: Readonly<Record<string, string>>) => Promise<readonly DiagramLayout[] | undefined>
 }
 
 export interface DiagramProps {

@@ -1,3 +1,4 @@
+import type { LayoutLoaderDefinition } from 'mermaid'
 import { loadModule } from '../ui/module-loading.ts'
 import { DIAGRAM_FONT, type LayoutEngine, type LayoutName, mermaidConfig } from './drawing-options.ts'
 import type { Size } from './fit.ts'
@@ -11,12 +12,32 @@ export interface RenderedSvg extends Size {
 /** If the font fails to load, diagrams are drawn in the fallback font. */
 export const loadDiagramFont = (): Promise<unknown> => document.fonts.load(DIAGRAM_FONT).catch(() => [])
 
+export type LayoutPlugin = Awaited<ReturnType<LayoutLoaderDefinition['loader']>>
+
 let renderCount = 0
+/** Mermaid's configuration is global, so diagrams take turns. */
+let previous: Promise<unknown> = Promise.resolve()
+
+/** Mermaid reads a line of a label that starts with `*` or `-` as a Markdown list, and then cannot wrap it. */
+const LIST_MARKER = /<br\/>(?=(?:[*+-]|\d+[.)]) )/g
 
 /** Loads Mermaid and renders a source text. Rejects if the text does not parse. */
-export async function renderSvg(source: string, engine: LayoutEngine, layout: LayoutName): Promise<RenderedSvg> {
+export function renderSvg(
+  source: string,
+  engine: LayoutEngine | LayoutPlugin,
+  layout: LayoutName,
+): Promise<RenderedSvg> {
+  const rendered = previous.then(() =>
+    render(engine === 'dagre' ? source.replace(LIST_MARKER, '$&·') : source, engine, layout),
+  )
+  previous = rendered.catch(() => undefined)
+  return rendered
+}
+
+async function render(source: string, engine: LayoutEngine | LayoutPlugin, layout: LayoutName): Promise<RenderedSvg> {
   const [{ default: mermaid }] = await Promise.all([loadModule(() => import('mermaid')), loadDiagramFont()])
-  mermaid.initialize(mermaidConfig(source, engine, layout))
+  if (typeof engine !== 'string') mermaid.registerLayoutLoaders([{ name: 'fixed', loader: async () => engine }])
+  mermaid.initialize(mermaidConfig(source, typeof engine === 'string' ? engine : 'fixed', layout))
   renderCount += 1
   const { svg } = await mermaid.render(`drawing${renderCount}`, source)
   const container = document.createElement('div')

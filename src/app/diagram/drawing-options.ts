@@ -27,7 +27,7 @@ export type LayoutName = keyof typeof LAYOUTS
 export type LayoutEngine = 'side-labels' | 'dagre'
 
 /** Returns Mermaid's layout configuration. Colours come from `drawing.css`. */
-export function mermaidConfig(source: string, engine: LayoutEngine, layout: LayoutName) {
+export function mermaidConfig(source: string, engine: LayoutEngine | 'fixed', layout: LayoutName) {
   // Labels are already wrapped. Dagre draws them on top of their edges, so leave enough space for the line to show.
   const spacing = { wrappingWidth: 600, minNodeWidth: 40, nodeSpacing: 32, rankSpacing: 60 }
   const participants = source.match(/^ {2}participant .*/gm) ?? []

@@ -1,5 +1,6 @@
+import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { MermaidSource } from '../../machine/mermaid.ts'
+import type { LineLengths, MermaidSource } from '../../machine/mermaid.ts'
 import { getFirstDrawingUrl } from '../ui/first-picture.ts'
 import { loadDiagramFont, type RenderedSvg, renderSvg } from './draw.ts'
 import { LAYOUTS, type LayoutName } from './drawing-options.ts'
@@ -25,6 +26,8 @@ export interface PrerenderedDrawing extends RenderedSvg {
 /** One arrangement of a diagram, ready to be mounted. */
 export interface DiagramLayout extends RenderedSvg {
   readonly layout: LayoutName
+  /** Replaces the line lengths of `layout`. */
+  readonly wrap?: LineLengths
   /** The Mermaid source from which the SVG was rendered. */
   readonly drawing: MermaidSource
   /** The subset of `drawing` to display. Other nodes and edges are removed from the SVG. */
@@ -50,7 +53,7 @@ function memoize<Args extends string[], T>(load: (...args: Args) => Promise<T>):
 }
 
 const fetchDrawings = memoize(async (url: string): Promise<PrerenderedDrawing[]> => (await fetch(url)).json())
-const renderInPage = memoize(renderSvg)
+const renderInPage = memoize((source: string, layout: LayoutName) => renderSvg(source, 'dagre', layout))
 
 /** Returns the layouts of the smallest up-to-date prerendered drawing that contains all the required transitions. */
 export function selectPrerendered(
@@ -98,13 +101,17 @@ export async function loadLayouts(
       ? ['tall', 'narrow']
       : ['wide', 'tall', ...(innerWidth < NARROW_WINDOW ? (['narrow'] as const) : [])]
   for (const layout of names) {
+    // The labels of a user's state machine are sentences, which short lines would turn into columns.
+    const hasSentences = diagram.key === DESIGN && getDiagramDefinition(lab, diagram).kind === 'machine'
+    const { wrap } = LAYOUTS[hasSentences && layout === 'wide' ? 'tall' : layout]
     const drawing = diagramSource(lab, diagram, {
       ...variant,
       ...LAYOUTS[layout],
+      wrap,
       mergeSelfLoops: true,
       samples: [{ notes }],
     })
-    layouts.push({ ...(await renderInPage(drawing.text, 'dagre', layout)), layout, drawing, visible: drawing })
+    layouts.push({ ...(await renderInPage(drawing.text, layout)), layout, wrap, drawing, visible: drawing })
   }
   return layouts
 }

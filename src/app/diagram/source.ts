@@ -50,7 +50,8 @@ export function formatEdgeLabels(lab: AnyLab, diagram: LabDiagram, values: Diagr
   return { ...Object.fromEntries(filled), ...overrides }
 }
 
-function withValues(label: string, params: Readonly<Record<string, Param>>, values: DiagramParamValues): string {
+/** Replaces each `{name}` in a label with that parameter's value. */
+export function withValues(label: string, params: Readonly<Record<string, Param>>, values: DiagramParamValues): string {
   return label.replace(PLACEHOLDER, (whole, name: string) => {
     const value = values[name]
     const param = params[name]

@@ -13,8 +13,9 @@ export function measureText(text: string, weight = 400): number {
   return context.measureText(text).width
 }
 
-/** Breaks text at spaces into lines of at most `width` drawing units. */
+/** Breaks text at newlines and spaces into lines of at most `width` drawing units. */
 export function wrapToWidth(text: string, width: number): string[] {
+  if (text.includes('\n')) return text.split('\n').flatMap((line) => wrapToWidth(line, width))
   const lines: string[] = []
   for (const word of text.split(' ')) {
     const joined = `${lines.at(-1)} ${word}`

@@ -37,12 +37,15 @@ export function useDiagramLayout(
   }
 }
 
-function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], steady, subscribe }: DiagramProps) {
+function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], steady, subscribe, editor }: DiagramProps) {
+  const latestEditor = useRef(editor)
+  latestEditor.current = editor
   const [layouts, setLayouts] = useState<readonly LoadedLayout[]>()
   const omittedKeys = omitted.join(' ')
   useEffect(() => {
     let isCancelled = false
     let notes = {}
+    const layOut = latestEditor.current?.layOut
     // A new subscriber receives the current frame synchronously.
     const unsubscribe = subscribe(({ highlight }) => {
       notes = formatNodeNotes(highlight[diagram.key] ?? { current: [] })
@@ -56,7 +59,7 @@ function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], steady,
     // A first drawing is replaced once the font has arrived, because its text was measured in the fallback font.
     loadFirstLayouts(lab, diagram, variant)
       .then(show)
-      .then(() => afterFirstPicture(() => loadLayouts(lab, diagram, variant, notes)))
+      .then(() => afterFirstPicture(async () => (await layOut?.(notes)) ?? loadLayouts(lab, diagram, variant, notes)))
       .then(
         show,
         // Throwing from an updater passes the error to the nearest error boundary.

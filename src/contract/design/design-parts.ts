@@ -19,8 +19,6 @@ interface NodeBase {
   /** Its key in the drawn diagram, if it is drawn. */
   readonly key: string | undefined
   readonly isInitial: boolean
-  /** What it decides when the design runs: "allow or reject". Empty if it decides nothing. */
-  readonly decides: string
 }
 
 /** A rule that runs without leaving its state. */
@@ -32,6 +30,8 @@ export interface StateRule extends RuleText {
 export interface StateNode extends NodeBase {
   readonly kind: 'state' | 'composite' | 'choice'
   readonly rules: readonly StateRule[]
+  /** Its rules as the diagram shows them, with a `{name}` placeholder for each slider. */
+  readonly note: string
   /** True if a transition always makes the decision, so that the state's own rules never do. */
   readonly isDecidedByArrow: boolean
 }

@@ -13,6 +13,8 @@ export interface DesignWording {
   readonly conditions: Phrases
   /** Decisions and assignments, as imperatives. */
   readonly actions: Phrases
+  /** What the phrases call a variable, if not by its name. */
+  readonly variables?: Phrases
 }
 
 /** A piece of source text, read as one of the phrases. */
@@ -94,6 +96,10 @@ export function groupActions(actions: readonly string[], phrases: Phrases): read
   }
   return grouped
 }
+
+/** Returns a variable's name as the diagram's labels have it. */
+export const nameVariable = (name: string, { variables = {} }: DesignWording): string =>
+  Object.hasOwn(variables, name) ? variables[name]! : name
 
 /** Returns the words for a timer on a variable, and the actions that set it and that change its current value. */
 export function findVariablePhrases(name: string, { actions, triggers }: DesignWording) {

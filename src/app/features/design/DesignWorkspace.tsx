@@ -29,6 +29,8 @@ interface Props {
   readonly opensSource?: boolean
   /** Whether the text is the answer to a task, which reads informal labels more strictly. */
   readonly isTask?: boolean
+  /** A finished design, for whose arrows the layout leaves room. */
+  readonly expected?: string | undefined
 }
 
 /** Returns `text` once it has stopped changing, or at once if it did not come from typing. */
@@ -47,7 +49,15 @@ const needsAction = ({ severity, fix, question, runsAs, variable }: Diagnostic):
   severity !== 'note' || question !== undefined || variable !== undefined || (fix !== undefined && runsAs === undefined)
 
 /** Edits a design on its diagram or as Mermaid source. The diagram is live while this text runs. */
-export function DesignWorkspace({ lab: plain, text, onChange, onRun, opensSource = false, isTask = false }: Props) {
+export function DesignWorkspace({
+  lab: plain,
+  text,
+  onChange,
+  onRun,
+  opensSource = false,
+  isTask = false,
+  expected,
+}: Props) {
   const lab = useMemo(() => (isTask ? withTaskReading(plain) : plain), [isTask, plain])
   const designSlot = lab.designSlot!.selectedBy(text)
   const [showsSource, setShowsSource] = useState(opensSource)
@@ -94,6 +104,7 @@ export function DesignWorkspace({ lab: plain, text, onChange, onRun, opensSource
         <Drawing
           lab={lab}
           text={settled}
+          expected={expected}
           editor={editor}
           note={note?.message ?? (showsSource && !isRunning ? 'This draft is not running.' : '')}
         >
@@ -152,7 +163,7 @@ function Toolbar({ designSlot, editor, showsSource, onShowSource }: ToolbarProps
   )
 }
 
-interface DrawingProps extends Pick<Props, 'lab' | 'text'> {
+interface DrawingProps extends Pick<Props, 'lab' | 'text' | 'expected'> {
   readonly editor: Editor
   /** What the line below the diagram says, unless there is a problem to report. */
   readonly note: string
@@ -160,7 +171,7 @@ interface DrawingProps extends Pick<Props, 'lab' | 'text'> {
 }
 
 /** The diagram of `text`, or of the last text that could run. */
-function Drawing({ lab, text, editor, note, children }: DrawingProps) {
+function Drawing({ lab, text, editor, expected, note, children }: DrawingProps) {
   const { install, review } = lab.designSlot!
   const { runs } = review(text)
   const [lastRunning, setLastRunning] = useState(text)
@@ -173,7 +184,7 @@ function Drawing({ lab, text, editor, note, children }: DrawingProps) {
     : 'The diagram is redrawn when its Mermaid source has no error.'
   return (
     <div className="design-drawing">
-      {parts && <Canvas lab={lab} text={drawn} editor={editor} isEditable={!isRedrawn} />}
+      {parts && <Canvas lab={lab} text={drawn} editor={editor} expected={expected} isEditable={!isRedrawn} />}
       <p className="design-draft-note" role="status" data-tone={editor.problem && 'failed'}>
         {editor.problem ?? (obstacle || note)}
       </p>

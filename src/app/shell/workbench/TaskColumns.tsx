@@ -139,6 +139,7 @@ function Work({ attempt, running, stacked, onSelect }: WorkProps) {
       {task.kind === 'diagram' ? (
         <DesignWorkspace
           isTask
+          expected={designOf(task.reference)}
           key={source}
           lab={running ?? lab}
           text={designOf(answer)}

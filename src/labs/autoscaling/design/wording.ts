@@ -27,4 +27,5 @@ export const wording: DesignWording = {
     'mean = 0.8 * mean + 0.2 * CPU': 'update the average CPU',
     'mean = {55%}': 'set the average CPU to {}',
   },
+  variables: { mean: 'average CPU', cooldownEnd: 'end of the cooldown' },
 }

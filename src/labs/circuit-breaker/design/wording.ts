@@ -28,4 +28,5 @@ export const wording: DesignWording = {
     'wait = {1 s}': 'set the wait to {}',
     'wait = min(2 * wait, 16 s)': 'double the wait, up to 16 s',
   },
+  variables: { lastProbe: 'time of the last probe' },
 }

@@ -17,7 +17,8 @@ describe('a state diagram', () => {
     'HalfOpen --> Blocked : failure',
   )
   const start = (source = text): Learner => new Learner(circuitBreaker, source)
-  const decisionsOf = ({ design }: Learner) => design.parts.nodes.map(({ name, decides }) => `${name}: ${decides}`)
+  const decisionsOf = ({ design }: Learner) =>
+    design.parts.nodes.map((node) => `${node.name}: ${'note' in node ? node.note : ''}`)
 
   test('an informal arrow opens with the rule that it runs as, and stays as written unless it is changed', () => {
     const learner = start().press('Closed', 'Open')
@@ -47,12 +48,12 @@ describe('a state diagram', () => {
   test('either end of an arrow moves, and a state that loses its only arrow stays', () => {
     const learner = start().move('HalfOpen', 'Blocked', 'to', 'Open').move('Open', 'HalfOpen', 'from', 'Closed')
     expect(learner.arrows.slice(1)).toEqual(['Closed > HalfOpen: after 5 s', 'HalfOpen > Open: failure'])
-    expect(decisionsOf(learner)).toContain('Blocked: allow')
+    expect(decisionsOf(learner)).toContain('Blocked: allow the call')
   })
 
   test('a renamed state keeps its arrows and the decision that its old name gave it', () => {
     const learner = start().press('Open').set({ name: 'cut off' }).done()
-    expect(decisionsOf(learner)).toContain('cutOff: reject')
+    expect(decisionsOf(learner)).toContain('cutOff: reject the call')
     expect(learner.arrows[1]).toBe('cutOff > HalfOpen: after 5 s')
     expect(learner.press('Closed').set({ name: 'Blocked' }).done().problem).toBe(
       'There is already a state named Blocked.',
@@ -77,7 +78,7 @@ describe('a state diagram', () => {
   })
 
   test('a deleted rule does not return from the state’s name', () => {
-    expect(decisionsOf(start().press('HalfOpen').set({ rules: [] }).done())).toContain('HalfOpen: allow')
+    expect(decisionsOf(start().press('HalfOpen').set({ rules: [] }).done())).toContain('HalfOpen: allow the call')
   })
 
   test('a drag to empty space adds a state, and then asks for the arrow to it', () => {

@@ -64,14 +64,25 @@ export function findSettingsRun(
   return first && { scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), until: first.until }
 }
 
+/** Stops a run halfway from its first fault to its last, or to its end if it has only one. */
+function stopInIncident(scenario: Scenario, end: Millis): TaskRun {
+  const [first = 0, ...later] = new Set(scenario.acts.map(({ at }) => at))
+  return { scenario, end, position: { time: Math.round((first + (later.at(-1) ?? end)) / 2), event: LAST_EVENT } }
+}
+
 /**
  * Opens a run of an answer that has not been checked. Settings play when the page opens, and a change shows its outcome at
- * once, as in a lesson. A diagram waits for Play, so that nothing moves while it is edited. A table has no such run, because
+ * once, as in a lesson. A diagram opens paused, and each edit shows its outcome too. A table has no such run, because
  * it would show the answers. Code runs only on request. Returns whether a run was opened.
  */
 export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer, isFirst: boolean): boolean {
   if (task.kind === 'diagram' && lab.designSlot?.review(designOf(answer)).runs) {
-    void showRun(lab, task, { scenario: diagramScenario(lab, task, answer), position: { time: 0, event: 0 } })
+    const scenario = diagramScenario(lab, task, answer)
+    void showRun(
+      lab,
+      task,
+      isFirst ? { scenario, position: { time: 0, event: 0 } } : stopInIncident(scenario, task.requirements[0]!.until),
+    )
     return true
   }
   const run = findSettingsRun(lab, task, answer)

@@ -5,10 +5,12 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import type { DiagramEditor } from '../../../diagram/diagram-props.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import { useSteadyLayout } from '../layout/use-steady-layout.ts'
 import { applyIntent, removeElement } from './edits.ts'
 import { createDesignFrames } from './frames.ts'
 import type { Scene } from './geometry.ts'
 import type { Intent } from './gesture.ts'
+import { Legend } from './Legend.tsx'
 import { Overlay } from './Overlay.tsx'
 import { Popover } from './Popover.tsx'
 import { findSubject } from './placement.ts'
@@ -23,6 +25,7 @@ interface Props {
   readonly editor: Editor
   /** False if the drawing has other elements than the source, so that it cannot be edited. */
   readonly isEditable: boolean
+  readonly expected: string | undefined
 }
 
 /** Returns the focus to the edited element, unless the user has put it somewhere else in the meantime. */
@@ -61,7 +64,7 @@ function useInstalled({ designSlot }: AnyLab, text: string) {
 }
 
 /** A design's live diagram, on which states, boxes and arrows are drawn and edited. */
-export function Canvas({ lab, text, editor, isEditable }: Props) {
+export function Canvas({ lab, text, editor, isEditable, expected }: Props) {
   const [installed, subscribe] = useInstalled(lab, text)
   const canvas = useRef<HTMLDivElement>(null)
   const help = useId()
@@ -75,6 +78,7 @@ export function Canvas({ lab, text, editor, isEditable }: Props) {
   const subject = useMemo(() => scene && design && draft && findSubject(scene, design, draft), [scene, design, draft])
   useFocusReturn(canvas, scene, editor)
   const diagramEditor: DiagramEditor = {
+    layOut: useSteadyLayout(installed, text, lab.designSlot!.review, expected),
     onDrawn: (shown) => setDrawn({ lab: shown }),
     pick(target) {
       const element = design && toElement(design.parts, target)
@@ -112,6 +116,7 @@ export function Canvas({ lab, text, editor, isEditable }: Props) {
           Arrow keys move, Enter edits or adds an arrow, and Delete removes.
         </p>
       </div>
+      <Legend lab={installed} subscribe={subscribe} />
       {editor.design && draft && (
         <Popover
           key={editor.opened}

@@ -42,7 +42,7 @@ export function WordMenu({ name, value, choices, onChange, words, blank, isRequi
     choices
       .filter((choice) => choice.group === group)
       .map((choice) => (
-        <option key={choice.value} value={choice.value}>
+        <option key={choice.value} value={choice.value} disabled={choice.isDisabled}>
           {choice.label}
         </option>
       ))

@@ -4,21 +4,26 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { defaults } from '../../../../contract/param.ts'
 import type { DiagramFrame } from '../../../diagram/diagram-frame.ts'
 import type { DiagramProps } from '../../../diagram/diagram-props.ts'
+import { withValues } from '../../../diagram/source.ts'
 import { useSession } from '../../../state/session/session.ts'
 
-/** Returns a frame in which nothing has happened, and each state shows its decision. */
+/** Returns a frame in which nothing has happened, and each state shows its rules. */
 function createStillFrame(lab: AnyLab, text: string): DiagramFrame {
   const { parts } = lab.designSlot!.review(text)
   const zeros = new Float64Array(lab.partRegistry.names.length)
-  const noted = parts?.kind === 'states' ? parts.nodes.filter(({ key }) => key !== undefined && !key.includes('.')) : []
+  const noted = parts?.kind === 'states' ? parts.nodes.filter(({ key }) => key !== undefined) : []
+  const params = { ...defaults(lab.params), ...useSession.getState().frame?.params }
   return {
     position: { time: 0, event: 0 },
-    params: { ...defaults(lab.params), ...useSession.getState().frame?.params },
+    params,
     counts: zeros,
     lastTime: zeros.map(() => NaN),
     lastEvent: zeros,
     highlight: {
-      [DESIGN]: { current: [], notes: Object.fromEntries(noted.map(({ key, decides }) => [key, decides])) },
+      [DESIGN]: {
+        current: [],
+        notes: Object.fromEntries(noted.map(({ key, note }) => [key, withValues(note, lab.params, params)])),
+      },
     },
     latest: -1,
   }

@@ -33,6 +33,7 @@ export interface Choice {
   readonly value: string
   readonly label: string
   readonly group?: string
+  readonly isDisabled?: boolean
 }
 
 export const BLANK_SENTENCE: Sentence = { trigger: undefined, conditions: [], actions: [] }
@@ -80,14 +81,18 @@ export function lacksNumber({ trigger = '', conditions, actions }: Sentence, slo
   )
 }
 
-/** Lists phrases as choices. A state machine is not offered those that read a variable which it never sets. */
+/** Lists phrases as choices. A state machine cannot use one that reads a variable which it never sets, and is told why. */
 function listChoices({ slot, parts }: EditedDesign, phrases: Phrases, reads: boolean): readonly Choice[] {
   const unset = Object.keys(slot.wording.actions)
     .flatMap((action) => ASSIGNMENT.exec(action)?.[1] ?? [])
     .filter((name) => reads && parts.kind === 'states' && !parts.variables.some((variable) => variable.name === name))
-  return Object.entries(phrases)
-    .filter(([key]) => !key.split(' ').some((word) => unset.includes(word)))
-    .map(([value, words]) => ({ value, label: inflect(words).replace('{}', '…') }))
+  return Object.entries(phrases).map(([value, words]) => {
+    const label = inflect(words).replace('{}', '…')
+    const missing = value.split(' ').find((word) => unset.includes(word))
+    if (missing === undefined) return { value, label }
+    const { change, set } = findVariablePhrases(missing, slot.wording)
+    return { value, label: `${label} (first add the action “${(set ?? change)?.words}”)`, isDisabled: true }
+  })
 }
 
 export const listConditions = (design: EditedDesign): readonly Choice[] =>
@@ -115,7 +120,7 @@ export function listTriggers(design: EditedDesign, isArrow: boolean): readonly C
   const eventless = listChoices(design, isArrow ? conditions : {}, true)
     // Such a condition refers to the event before it.
     .filter(({ label }) => !label.startsWith('that '))
-    .map(({ value, label }) => ({ value: AS_SOON_AS + value, label, group: 'As soon as' }))
+    .map((choice) => ({ ...choice, value: AS_SOON_AS + choice.value, group: 'As soon as' }))
   return [...events, ...eventless]
 }
 

@@ -1,0 +1,37 @@
+import { DECISION_EVENT, type Design, type DesignRule, type DesignVocabulary, ENTRY, EXIT } from './design.ts'
+
+const isDecision = ({ actions, trigger }: DesignRule): boolean =>
+  trigger === DECISION_EVENT && actions.some((action) => 'answer' in action)
+
+/** Writes a rule on one line. A decision needs no event, because only one event asks for it. */
+function sayRule(rule: DesignRule): string {
+  const [event, ...clauses] = rule.label.split(',<br/>')
+  const trigger = rule.trigger === ENTRY ? 'on entry' : rule.trigger === EXIT ? 'on exit' : event
+  return (isDecision(rule) ? clauses : [trigger, ...clauses])
+    .join(', ')
+    .replace(/^then /, '')
+    .replace(', then ', ': ')
+    .replaceAll('<br/>', ' ')
+}
+
+/**
+ * Returns what a state does apart from its arrows, one rule to a line, ending with its default decision if that can apply.
+ * A slider appears as a `{name}` placeholder.
+ */
+export function describeRules(design: Design, index: number, { answers, wording }: DesignVocabulary): string {
+  const { arrows, initial, rules } = design.states[index]!
+  const decisions = [...arrows, ...rules].filter(isDecision)
+  const otherwise = decisions[0]?.guard ? 'otherwise: ' : ''
+  const own = rules.filter(({ from }) => from === index)
+  const [usual = ''] = Object.keys(answers)
+  const usesDefault = initial === index && decisions.every(({ guard }) => guard)
+  const decidesOnEntry = own.some(
+    ({ actions, trigger }) => trigger === ENTRY && actions.some((each) => 'answer' in each),
+  )
+  const lines = [
+    ...(index === design.initial && design.setupLabel ? [`at the start: ${design.setupLabel}`] : []),
+    ...own.map((rule) => (isDecision(rule) && !rule.guard && !rule.isElse ? otherwise : '') + sayRule(rule)),
+    ...(usesDefault ? [(otherwise || (decidesOnEntry ? 'afterwards: ' : '')) + (wording.actions[usual] ?? usual)] : []),
+  ]
+  return lines.map((line) => (lines.length > 1 ? `• ${line}` : line)).join('\n')
+}
