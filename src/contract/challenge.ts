@@ -8,6 +8,8 @@ export interface Challenge<P extends Params> {
   readonly key: string
   readonly title: string
   readonly text: string
+  /** Explains, by their labels, the solution's settings that the lesson does not teach. Supports `**bold**`. */
+  readonly background?: string
   /** Parameters that the user cannot change. Other load and fault settings keep their defaults, unless they are controls. */
   readonly fixed: Partial<Values<P>>
   readonly acts: readonly PlannedAct[]
@@ -16,6 +18,8 @@ export interface Challenge<P extends Params> {
   readonly goals: readonly Goal[]
   /** The settings on the challenge's page. They include the solution's, and default to them. */
   readonly controls?: readonly string[]
+  /** The controls that do not start at their defaults. */
+  readonly starter?: Partial<Values<P>>
   /** The metrics default to the goals' probes, and the chart to the lab's first. */
   readonly screen?: Partial<StepScreen>
   /**
@@ -25,4 +29,6 @@ export interface Challenge<P extends Params> {
   explain?(missed: string, settings: Values<P>, probes: Readonly<Record<string, number>>): string | undefined
   readonly hint: string
   readonly solution: Partial<Values<P>>
+  /** Why the solution works and what it costs. It is shown once the challenge is solved. */
+  readonly explanation: string
 }

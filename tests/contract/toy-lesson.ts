@@ -54,6 +54,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 30_000,
     goals: [{ probe: 'refused', atMost: 0.05 }],
     hint: 'How long does a call take?',
+    explanation: 'The slots cover the calls in progress.',
     solution: { hold: 10 },
   },
   {
@@ -66,6 +67,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 5000,
     goals: [{ probe: 'refused', atMost: 0 }],
     hint: 'Slots.',
+    explanation: 'Every call finds a slot.',
     solution: { slots: 4 },
   },
 ]

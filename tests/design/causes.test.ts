@@ -35,7 +35,7 @@ test.each([
     'gossip',
     'notice',
     stateDiagram('[*] --> Fine'),
-    'Fine reports a crashed node as alive instead of dead. No arrow leaves Fine.',
+    expect.stringMatching(/^Fine reports a crashed node as alive instead of dead\. .* No arrow leaves Fine\.$/),
   ],
   [
     'gossip',

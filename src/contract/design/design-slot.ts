@@ -111,6 +111,11 @@ export interface DesignTask {
   /** Two hints: what happens in the scenario, and which term of the language detects it. */
   readonly hints: readonly [string, string]
   readonly solution: string
+  /** Design challenges only: the ideas that the lesson does not teach, and why the solution works. */
+  readonly background?: string
+  readonly explanation?: string
+  /** Defaults to the solution of the task before it. */
+  readonly starter?: string
   /** Settings that the solution also needs. The user's own values for these are used when checking a design. */
   readonly solvedWith?: ParamValues
   /** States a goal, by its probe, where the probe's label and bounds would be unclear. */

@@ -44,7 +44,7 @@ function fitsTask(lab: AnyLab, task: CourseTask, name: string, value: unknown): 
   )
 }
 
-/** Returns the values that the task accepts. The starter supplies the others. */
+/** Returns the values that the task accepts. The starter supplies the others, or in a challenge the lab's defaults. */
 export function validateAnswer(lab: AnyLab, task: CourseTask, raw: object): ReadAnswer {
   const problems: string[] = []
   const accepted = Object.entries(raw).filter(([name, value]) => {
@@ -53,7 +53,10 @@ export function validateAnswer(lab: AnyLab, task: CourseTask, raw: object): Read
     if (!fits) problems.push(`This task does not accept the value of “${name.slice(0, 40)}”.`)
     return fits
   })
-  return { answer: { ...task.starter, ...Object.fromEntries(accepted) }, problems }
+  return {
+    answer: { ...(task.kind === 'challenge' ? task.defaults : task.starter), ...Object.fromEntries(accepted) },
+    problems,
+  }
 }
 
 /** Returns the link to a task that carries an answer, and whether the reference was shown before it, if that is known. */

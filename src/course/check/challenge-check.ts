@@ -23,12 +23,17 @@ const CAPTION_SAMPLES = 60
 /** A ratio that falls by less between two samples shows no harm that the picture could display. */
 const MIN_FALL = 0.0001
 
+/** Harm of at least this share of the worst counts as equally bad, so that a plateau is shown at its end. */
+const NEAR_WORST = 0.95
+
+/** In this first share of a run, an average jumps with every event. */
+const WARM_UP = 0.03
+
 const severities: Readonly<Record<Caption['tone'], number>> = { idle: 0, fine: 0, suspect: 1, caution: 1, failed: 2 }
 
 /**
- * Replays a run to its end, and finds the last time at which the goal came to harm: when a probe that missed an upper
- * bound last rose, when a ratio that missed a lower bound last fell, or when a probe was last outside bounds that it had
- * to stay within.
+ * Replays a run to its end, and finds the time at which the goal came to most harm: when a total or a ratio worsened fastest,
+ * when a duration last rose, or when a probe was last outside bounds that it had to stay within.
  */
 function replay(
   lab: AnyLab,
@@ -40,15 +45,22 @@ function replay(
   const run = startRun(lab, scenario)
   let decided: Millis | undefined
   const isTooHigh = missed.value > (goal.atMost ?? Infinity)
-  let previous = -Infinity
+  const unit = lab.probes[goal.probe]?.unit
+  let previous = isTooHigh ? 0 : -Infinity
+  let worst = 0
   const sampled = (time: Millis): void => {
     const value = readVerdictValue(lab, run, goal, time)
     const hasWorsened = isTooHigh ? value > previous : value < previous - MIN_FALL
-    const isWorse = goal.for ? !isWithinGoal(goal, value) : hasWorsened || isProbeUnfinished(lab, run, goal.probe)
+    // The longer a ratio has been measured, the less the same harm moves it.
+    const harm =
+      time < WARM_UP * until ? 0 : Math.abs(value - previous) * (unit === 'share' || unit === '/s' ? time : 1)
+    if (hasWorsened) worst = Math.max(worst, harm)
+    const isAtWorst = hasWorsened && (unit === 'ms' || harm >= NEAR_WORST * worst)
+    const isWorse = goal.for ? !isWithinGoal(goal, value) : isAtWorst || isProbeUnfinished(lab, run, goal.probe)
     if (isWorse) decided = time
     if (!Number.isNaN(value)) previous = value
   }
-  if (goal.for || isTooHigh || lab.probes[goal.probe]?.unit === 'share') run.observer = { sampled }
+  if (goal.for || isTooHigh || unit === 'share') run.observer = { sampled }
   run.advance({ time: until, event: Infinity })
   // The last sample precedes the end of the run.
   if (goal.for) sampled(until)

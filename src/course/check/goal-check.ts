@@ -82,5 +82,5 @@ export function checkGoals(lab: AnyLab, { subject, goals, until, results, furthe
   const judged = position.time < until && !goal.for ? ` Goals are judged at ${formatDuration(until)}.` : ''
   const evidence = `${text && !statesValue ? `${miss} ` : ''}${count}${judged}`
   const run = { scenario: results[first]!.scenario, position, end: until }
-  return { passed: false, text: text ?? miss, met, measured, evidence, run }
+  return { passed: false, text: text ?? miss, met, explained: index, measured, evidence, run }
 }

@@ -153,14 +153,14 @@ function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: Task
   }
 }
 
-/** Runs the tests of each requirement up to the first that fails. */
+/** Runs the tests of each requirement up to the first that fails. A pass shows the first run, in which the problem is set. */
 function judge(requirements: readonly Iterable<TestOutcome>[]): TaskVerdict {
   let count = 0
   let shown: Pick<TaskVerdict, 'run' | 'shown'> = {}
   for (const [index, outcomes] of requirements.entries()) {
     for (const { cause, run } of outcomes) {
       if (cause !== undefined) return { passed: false, text: cause, failed: index, ...(run && { run, shown: index }) }
-      if (run) shown = { run, shown: index }
+      if (run && !shown.run) shown = { run, shown: index }
       count += 1
     }
   }
@@ -195,6 +195,14 @@ function leadWithIgnoredLine(verdict: TaskVerdict, diagnostics: readonly Diagnos
   return { ...verdict, text: `Line ${first.line} was ignored. ${first.message}${fix}${more} ${outcome}` }
 }
 
+/** Adds a variable that is never set or never used to a failure, unless its cause has named that already. */
+function nameFaultyVariable(verdict: TaskVerdict, diagnostics: readonly Diagnostic[]): TaskVerdict {
+  const fault = diagnostics.find(({ variable }) => variable)?.message
+  return verdict.passed || !fault || verdict.text.includes(fault)
+    ? verdict
+    : { ...verdict, text: `${verdict.text} ${fault}` }
+}
+
 function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskVerdict {
   const text = designOf(answer)
   const slot = lab.designSlot!.selectedBy(designOf(task.reference))
@@ -207,7 +215,10 @@ function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskV
       ? checkDesignChallenge(lab, task, runnable)
       : judge(task.requirements.map((requirement) => tryDiagram(lab, requirement, runnable)))
     const readings = diagnostics.flatMap(({ line, message, runsAs }) => (runsAs ? `Line ${line}: ${message}` : []))
-    return { ...leadWithIgnoredLine(verdict, diagnostics), ...(readings.length > 0 && { readings }) }
+    return {
+      ...leadWithIgnoredLine(nameFaultyVariable(verdict, diagnostics), diagnostics),
+      ...(readings.length > 0 && { readings }),
+    }
   }
   const error = diagnostics.find(({ severity }) => severity === 'stops')
   return { passed: false, text: `The diagram cannot run.${error ? ` Line ${error.line}: ${error.message}` : ''}` }

@@ -15,6 +15,8 @@ export interface ChallengeTask extends TaskBase {
   readonly kind: 'challenge'
   readonly challenge: Challenge<never>
   readonly controls: readonly StepControl[]
+  /** The value of each control that an answer leaves out, as one from before that control was added does. */
+  readonly defaults: ParamValues
   /** `withFurtherRuns` loads them. */
   readonly furtherRuns?: readonly FurtherRun[]
   /** One for each goal and further run, and in the builder one for the runs beyond the incident. */
@@ -34,7 +36,7 @@ const MAX_PLAYBACK: Millis = 30_000
 export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): ChallengeTask {
   const { goals, until, solution, controls = Object.keys(solution) } = challenge
   const lab = labOf(base, challenge.fixed as ParamValues)
-  const starter = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
+  const defaults = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
   const labelOf = (probe: string): string => lab.probes[probe]?.label ?? probe
   const metrics = goals
     .slice(0, MAX_METRICS)
@@ -44,7 +46,9 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
     key: challengeTaskKey(challenge.key),
     challenge,
     problem: challenge.text,
-    starter,
+    background: challenge.background,
+    defaults,
+    starter: { ...defaults, ...(challenge.starter as ParamValues | undefined) },
     controls: controls.map((param) => ({ param })),
     requirements: [
       ...goals.map((goal) => {
@@ -55,8 +59,8 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
       ...(lab.derive ? [BEYOND_INCIDENT] : []),
     ],
     hints: [challenge.hint],
-    reference: { ...starter, ...(solution as ParamValues) },
-    explanation: '',
+    reference: { ...defaults, ...(solution as ParamValues) },
+    explanation: challenge.explanation,
     screen: {
       metrics,
       chart: lab.charts[0]?.key ?? '',

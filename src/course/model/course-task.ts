@@ -18,6 +18,8 @@ export interface TaskBase<P extends Params = Params> {
   readonly key: string
   /** The situation and what to complete, without the answer, in at most 420 characters. */
   readonly problem: string
+  /** Explains the settings and ideas that the task needs and the lesson does not teach. */
+  readonly background?: string | undefined
   /** The answer that the task opens with. It must fail, and it names every value that an answer may have. */
   readonly starter: TaskAnswer
   /** Two to four hints of at most 240 characters, from the direction to take to nearly the answer. */
@@ -121,6 +123,8 @@ export interface Verdict<Run> {
   readonly failed?: number
   /** Challenges and design challenges only: whether each goal was met in all runs. */
   readonly met?: readonly boolean[]
+  /** Index of the missed goal that `text` explains. Defaults to the first that was not met. */
+  readonly explained?: number
   /** Challenges and design challenges only: each goal's range of values over all runs, as text. */
   readonly measured?: readonly string[]
   /** Challenges and design challenges only: the value that missed its goal, and the run that it comes from. */

@@ -22,7 +22,7 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
     key,
     problem: `${text} ${settings.length > 0 ? 'Meet' : 'Change the diagram until it meets'} every goal:`,
     starter: {
-      [DESIGN]: slot.tasks[slot.tasks.indexOf(task) - 1]?.solution ?? withVersionMarker(slot.empty),
+      [DESIGN]: task.starter ?? slot.tasks[slot.tasks.indexOf(task) - 1]?.solution ?? withVersionMarker(slot.empty),
       ...Object.fromEntries(settings.map((name) => [name, initial[name]])),
     },
     controls: settings.map((param) => ({ param })),
@@ -30,7 +30,8 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
     goalTitles,
     hints,
     reference: { [DESIGN]: solution, ...solvedWith },
-    explanation: '',
+    background: task.background,
+    explanation: task.explanation ?? '',
     // Above the editor, there is no room for both a chart and metrics.
     screen: chart ? { metrics: [], chart } : { metrics: goals.map(({ probe }) => probe) },
     speed: lab.presets[0]?.speed ?? 1,

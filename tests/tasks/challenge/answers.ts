@@ -2,6 +2,7 @@ import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { type Param, type ParamValue, roundToGrid } from '../../../src/contract/param.ts'
 import { listFurtherRuns, runChallenge } from '../../../src/course/check/challenge.ts'
+import { challengeParams, factsOf } from '../../../src/course/model/challenge-params.ts'
 import type { ChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import type { DiagramTask, TaskAnswer } from '../../../src/course/model/course-task.ts'
 import type { Random } from '../../../src/sim/random.ts'
@@ -49,6 +50,22 @@ export function generateAnswers(
   const answers = new Map([...extremes, ...scaled, ...drawn].map((answer) => [JSON.stringify(answer), answer]))
   answers.delete(JSON.stringify(reference))
   return [...answers.values()]
+}
+
+/** Lists each extreme of each mechanism setting that Play shows for a challenge, and for which its page has no control. */
+export function listPlayChanges(
+  lab: AnyLab,
+  { challenge, starter }: ChallengeTask,
+): readonly (readonly [string, ParamValue])[] {
+  const given = { ...factsOf(lab, challenge), ...starter }
+  const values = challengeParams(lab, challenge, starter)
+  return Object.entries<Param>(lab.params)
+    .filter(([name, { shownWhen }]) => !(name in given) && shownWhen?.(values) !== false)
+    .flatMap(([name, param]) =>
+      listExtremes(param).flatMap((value) =>
+        typeof value === typeof param.default && value !== param.default ? [[name, value] as const] : [],
+      ),
+    )
 }
 
 /** Whether an answer passes every run, on the challenge's seeds or on others. It skips the replays that explain a verdict. */

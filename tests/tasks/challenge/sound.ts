@@ -27,10 +27,14 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
     ],
   },
   'distributed-lock/ttl': {
+    'A Kubernetes Lease has timings of its own, which meet the same goals.': [/^starter with service=lease$/],
     'More heartbeats cost only messages, which the challenge does not limit.': [/^heartbeat=30$/],
   },
   'distributed-lock/crowd': { 'Clients in a wait queue do not poll.': [/^(backoff\w*=\w+ ?)+$/] },
-  'backpressure/burst': { 'Credits do not use the watermark.': [/^high=\S+$/] },
+  'backpressure/burst': {
+    'Blocking makes the burst wait at the producers too.': [/^starter with overflow=block$/],
+    'Credits do not use the watermark.': [/^high=\S+$/],
+  },
   'backpressure/fair': {
     'Equal credits give equal shares.': [/^reaction=credit( decrease=0\.5)?$/],
     'It is still AIMD, which uses no credits.': [/^decrease=0\.9?5$/, /^prefetch=\d+$/],
@@ -88,6 +92,8 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
     ],
   },
   'cascading-timeouts/storm': {
+    'C serves the calls that can still succeed.': [/^starter with (begins=canFinish|order=last)$/],
+    'Errors are retried, but timeouts are not.': [/^starter with (retryTimeouts|perAttempt)=false$/],
     'Another strict budget, or a breaker, stops the retries.': [
       /^budget=(maxRetries|aws|aws2026)$/,
       /^(budget=\w+ )?breaker=true$/,
@@ -98,6 +104,7 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
   'api-gateway/three': {
     'The balancer avoids a backend whose requests pile up.': [
       /^balance=leastConnections( tries=2)?$/,
+      /^starter with choices=12$/,
       /^tryTimeout=[16]0000$/,
     ],
     [BUDGET]: [/^tries=(2|12)$/],
@@ -122,6 +129,7 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
   'push-or-pull/words': { 'Agents that watch do not poll.': [/^pullEvery=\d+( resyncEvery=3000)?$/] },
   'without-consensus/share': { 'Quotas still follow demand.': [/^asksBelow=1$/] },
   'feedback-loops/second-try': {
+    'No request can time out in so short a queue.': [/^starter with room=50$/],
     [BUDGET]: [/^tries=3$/],
     'The retry is within the budget, and the challenge does not limit latency.': [/^tryAfter=30000$/],
   },
@@ -144,7 +152,7 @@ export const soundDesigns: Readonly<Record<string, SoundMutants>> = {
   'rate-limiting/quiet': { 'The bucket is full after the first idle period.': [/^\[\*\] --> Bucket/] },
   'distributed-lock/clock': {
     ...checksWrites,
-    'The margin still covers the write’s latency.': [/⇒ .*left < 10(00)? ms/],
+    'The margin still covers the write’s latency.': [/⇒ .*left < 10 ms/],
   },
   'distributed-lock/look': checksWrites,
   'distributed-lock/alone': { 'Fencing rejects a stale write, whatever the client does.': [/^(Holding|Idle :).* ⇒$/] },
@@ -158,7 +166,7 @@ export const soundDesigns: Readonly<Record<string, SoundMutants>> = {
       /⇒ .* : pass$/,
     ],
   },
-  'deployment-controller/back': { ...oneRelease, 'A good release has no errors here.': [/⇒ .*> 0\.5%/] },
+  'deployment-controller/back': oneRelease,
   'deployment-controller/compare': oneRelease,
   'deployment-controller/widen': {
     ...oneRelease,

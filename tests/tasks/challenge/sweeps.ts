@@ -1,7 +1,7 @@
 import { runDesignTask } from '../../../src/course/check/task.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
 import { findReason } from '../mutant.ts'
-import { describeChange, generateAnswers, mutateDesign, passes } from './answers.ts'
+import { describeChange, generateAnswers, listPlayChanges, mutateDesign, passes } from './answers.ts'
 import { soundAnswers, soundDesigns } from './sound.ts'
 import { challenges, designChallenges } from './subjects.ts'
 
@@ -26,14 +26,17 @@ export const listSweeps = (answerSeed: number): readonly Sweep[] => [
     ({ name, lab, task }): Sweep => ({
       name,
       kind: 'settings',
-      candidates: generateAnswers(lab, task, answerSeed).map((answer) => {
-        const change = describeChange(task, answer)
-        return {
-          change,
-          reason: findReason(soundAnswers[name] ?? {}, { change }),
-          passes: () => passes(lab, task, answer),
-        }
-      }),
+      candidates: [
+        ...generateAnswers(lab, task, answerSeed).map((answer) => ({ answer, change: describeChange(task, answer) })),
+        ...listPlayChanges(lab, task).map(([key, value]) => ({
+          answer: { ...task.starter, [key]: value },
+          change: `starter with ${key}=${value}`,
+        })),
+      ].map(({ answer, change }) => ({
+        change,
+        reason: findReason(soundAnswers[name] ?? {}, { change }),
+        passes: () => passes(lab, task, answer),
+      })),
       referencePasses: (seed) => passes(lab, task, task.reference, seed === undefined ? undefined : [seed]),
     }),
   ),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
-import { toChallengeAnswer } from '../../../src/course/answers/challenge-answer.ts'
+import { challengeScenario, toChallengeAnswer } from '../../../src/course/answers/challenge-answer.ts'
 import { readSavedValues } from '../../../src/course/answers/saved-answer.ts'
 import { validateAnswer } from '../../../src/course/answers/task-link.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
@@ -23,6 +23,29 @@ test.each<[string, ParamValues]>([
   const { lab, task } = open(name)
   expect(toChallengeAnswer(lab, task, fact)).toEqual(task.starter)
   expect(passes(lab, task, fact)).toBe(false)
+})
+
+test('every design challenge has a further run', () => {
+  expect(designChallenges.filter(({ task }) => task.requirements.length < 2).map(({ name }) => name)).toEqual([])
+})
+
+test.each([
+  ['backpressure', 'slowdown'],
+  ['cascading-timeouts', 'slowShare'],
+  ['deployment-controller', 'releaseGap'],
+  ['deployment-controller', 'countsRejections'],
+  ['feedback-loops', 'errors'],
+  ['gossip', 'rumorRate'],
+  ['health-checks', 'hungShare'],
+  ['health-checks', 'sharedThreads'],
+  ['hierarchical-control', 'loss'],
+  ['split-brain', 'diskRate'],
+  ['without-consensus', 'saleEvery'],
+])('in %s, Play’s setting %s does not reach the run of any challenge', (id, name) => {
+  for (const { lab, task } of challenges.filter((each) => each.lab.id === id)) {
+    const answer = { ...task.starter, [name]: lab.params[name].max ?? true }
+    expect(challengeScenario(lab, task.challenge, answer)).toEqual(challengeScenario(lab, task.challenge, task.starter))
+  }
 })
 
 test('a released answer that changed a fact opens whole, and its verdict says that the value was not used', () => {
@@ -47,6 +70,8 @@ test.each<[string, ParamValues, string]>([
   ['distributed-lock/pauses', { fencing: 'published', ttl: 600_000 }, 'crashed client'],
   ['distributed-lock/pauses', { guard: 'ownClock' }, 'delayed in the network'],
   ['distributed-lock/pauses', { fencing: 'published', ttl: 100 }, 'even healthy clients'],
+  ['distributed-lock/ttl', { margin: 60_000 }, 'its work is wasted'],
+  ['distributed-lock/crowd', { ttl: 100 }, 'previous holder loses it'],
   ['autoscaling/noise', { lower: 0.01 }, 'a real fall in load'],
   ['circuit-breaker/client-errors', { ...ignoring, countsServerErrors: false }, 'got a 5xx'],
   ['circuit-breaker/client-errors', ignoring, 'every connection failed'],
@@ -60,7 +85,7 @@ test.each<[string, ParamValues, string]>([
   ['health-checks/gray', ejecting, 'still gets no traffic'],
 ])('%s rejects %j in a further run', (name, changes, cause) => {
   const { lab, task } = open(name)
-  expect(checkTask(lab, task, { ...task.starter, ...changes })).toMatchObject({
+  expect(checkTask(lab, task, { ...task.defaults, ...changes })).toMatchObject({
     passed: false,
     text: expect.stringContaining(cause),
   })
@@ -68,7 +93,7 @@ test.each<[string, ParamValues, string]>([
 
 test('a check stops at the first further run that fails, and opens it where the harm shows', async () => {
   const { lab, task } = open('distributed-lock/pauses')
-  const answer = { ...task.starter, guard: 'ownClock' }
+  const answer = { ...task.defaults, guard: 'ownClock' }
   const verdict = checkTask(lab, task, answer)
   const { position, scenario } = verdict.run!
   expect([task.requirements.length, verdict.met]).toEqual([5, [true, true, false]])
@@ -103,6 +128,15 @@ test.each([
   ],
   ['autoscaling/noise', /.*remove/, '', 'second peak ended'],
   ['autoscaling/noise', /.*: ready/, '', 'second peak has needed'],
+  ['distributed-lock/clock', /left < 100 ms/, 'held > 1 s', 'through a long job'],
+  ['deployment-controller/back', /5%/, '0%', 'Tolerate a few errors'],
+  ['deployment-controller/back', /5%/, '25%', 'every eighth request'],
+  [
+    'rate-limiting/quiet',
+    /request \/ tokens = (.*), last = now/,
+    'request [now - last > 4 s] / tokens = $1\nBucket : request / last = now',
+    'never pauses',
+  ],
   ['gossip/suspect', /.*Dead.*/g, '', 'not declared it dead'],
   ['gossip/notice', SILENT, '', 'its own failed probes'],
   ['gossip/return', SILENT, '', 'its own failed probes'],

@@ -133,7 +133,7 @@ test('an infinite loop is reported with its arrows, at the moment when it first 
 test('a verdict says which requirement its run tests', () => {
   const { task } = subjectOf('5.1')
   const { passed, run, shown = -1 } = check('5.1', designOf(task.reference))
-  expect([passed, task.requirements[shown]?.key]).toEqual([true, 'wait'])
+  expect([passed, task.requirements[shown]?.key]).toEqual([true, 'add'])
   expect(run?.scenario.params).toMatchObject(task.requirements[shown]!.fixed)
 })
 

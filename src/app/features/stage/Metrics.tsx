@@ -76,7 +76,8 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
               {label}
             </dt>
             <dd>
-              <strong>{value}</strong> <span>{isFinal(probe) ? `${note} at the end` : note}</span>
+              <strong>{value}</strong>{' '}
+              <span>{isFinal(probe) ? `${note.replace(/ ?so far$/, '')} at the end` : note}</span>
               {baseline && (!judged || isFinal(probe)) && hasValue(baseline.readings[probe], optional) && (
                 <small>
                   <b>{baseline.isBehind ? '…' : baselineTexts[probe]}</b> {baseline.title}

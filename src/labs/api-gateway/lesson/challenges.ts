@@ -6,6 +6,9 @@ const goals = (hurt: number) => [
   { probe: 'hurtShare', atMost: hurt },
   { probe: 'slowShare', atMost: 0.01 },
 ]
+const HERDING =
+  'This load balancer sends every request to the backend that was fastest so far, which overloads one ' +
+  'backend after another.'
 const usual = {
   arrivalRate: 240,
   backends: 6,
@@ -49,8 +52,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'Without a passive health check, the faulty backends keep getting requests, ' +
           'and retries cannot rescue them all.'
         )
-      if (missed === 'hurtShare') return undefined
-      if (balance !== 'peakEwma' && balance !== 'latency')
+      if (missed === 'hurtShare' && guard === 'nginx')
+        return (
+          'This passive check removes a backend after a single failure, so occasional connection errors take ' +
+          'out the healthy ones too.'
+        )
+      if (missed === 'hurtShare' && guard === 'outlier')
+        return (
+          'Outlier detection may eject only a small share of the backends, so a faulty one stays in the pool ' +
+          'and keeps failing requests.'
+        )
+      if (balance === 'latency') return HERDING
+      if (missed === 'hurtShare')
+        return (
+          'Too many requests reached a faulty backend before its breaker opened, and retries did not rescue ' +
+          'them all. A balancer that notices a growing backlog avoids a hung backend sooner.'
+        )
+      if (balance !== 'peakEwma')
         return (
           'This load balancer ignores response times, ' +
           'so it keeps choosing the backend that is slow but does not fail.'
@@ -61,6 +79,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A breaker detects only failures. Which load balancing algorithm avoids a backend that is slow but still ' +
       'responds? With several faulty backends, a single retry can also fail.',
     solution: { balance: 'peakEwma', tries: 3 },
+    explanation:
+      'Each fault needs its own defence. Breakers remove the failing and hung backends, Peak EWMA avoids the ' +
+      'slow one, and retries rescue the requests that meet a fault first.',
   },
   {
     key: 'poison',
@@ -68,6 +89,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'A poison request arrives every 12 s, 1% of connections fail, and two backends are down for 15 s. Keep ' +
       'errors within 0.2% and p99 latency within 250 ms.',
+    background: '**Retry on** selects the kinds of failure after which the gateway tries another backend.',
     fixed: { ...usual, flaky: 0.01, poisonEvery: 12_000, crashTime: 4000 },
     acts: [
       { at: 30_000, set: { backend1: 'refuses', backend2: 'refuses' } },
@@ -92,6 +114,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Which type of failure cannot have been caused by the request itself? Retry only that type.',
     solution: { retryOn: 'connect', tries: 3, balance: 'leastConnections' },
+    explanation:
+      'A request whose connection failed reached no backend, so it is safe to retry. A poison request is not ' +
+      'retried, and crashes only one backend.',
   },
   {
     key: 'accounts',
@@ -99,6 +124,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'An attacker floods from 40 accounts, then one user floods from an IP address shared with 15 others. Keep ' +
       'errors within 1% and p99 latency within 250 ms.',
+    background:
+      'Each address has a token bucket of size **IP burst**, refilled at the **IP limit**. The **filter order** ' +
+      'decides whether it is charged before the user’s bucket, or only if both have a token.',
     fixed: { ...usual, users: 60, officeUsers: 15, pageLoad: 12 },
     acts: [
       { at: 5000, set: { accountsRate: 600 } },
@@ -109,13 +137,31 @@ export const challenges: readonly Challenge<typeof params>[] = [
     goals: goals(0.01),
     controls: ['gateOrder', 'addressRate', 'addressBurst', 'userRate', 'balance'],
     screen: { chart: 'answers', diagram: 'gates' },
-    explain(missed, { addressRate, userRate, gateOrder }) {
+    explain(missed, { addressRate, userRate, gateOrder, addressBurst, balance }, { failed = 0, offered = 0 }) {
       if (addressRate === 0 && userRate === 0)
         return 'Without a limit, both floods reach the backends and crowd out legitimate requests.'
       if (addressRate === 0 && userRate >= 10)
         return (
           'Each of the attacker’s 40 accounts gets its own user limit. Nothing limits their shared IP address, so ' +
           'together they overload the backends.'
+        )
+      if (balance === 'latency') return HERDING
+      const isOverloaded = failed > 0.02 * offered
+      if (isOverloaded && gateOrder === 'kong')
+        return (
+          'In this filter order, the IP limit does not hold back authenticated requests, so the attacker’s 40 ' +
+          'accounts overload the backends.'
+        )
+      if (isOverloaded)
+        return (
+          'The limits admit more of the floods than the backends can serve beside the normal traffic, so ' +
+          'legitimate requests fail too. Each flooding address gets its whole IP burst, and then its whole IP ' +
+          'limit.'
+        )
+      if (missed === 'hurtShare' && addressRate > 0 && addressBurst < 24)
+        return (
+          'An IP burst of {addressBurst} is too small for page loads of 12 requests at once, so legitimate ' +
+          'users are rejected.'
         )
       if (missed === 'hurtShare' && addressRate > 0 && addressRate <= 150 && gateOrder === 'twoWalls')
         return (
@@ -124,9 +170,20 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (missed === 'slowShare')
         return 'The limits let enough of the floods through for legitimate requests to queue at the backends.'
-      return undefined
+      if (addressRate >= 60 && (gateOrder !== 'together' || userRate === 0 || userRate > 40))
+        return (
+          'No user limit stops the flooding user before the IP limit is charged, so that user spends the quota ' +
+          'of the 15 others at the address.'
+        )
+      return (
+        'The limits are too tight for legitimate traffic. A user sends about 4 requests per second in bursts ' +
+        'of 12, and 15 users share one address with the flooding one.'
+      )
     },
     hint: 'You need two limits. Does a request rejected by the second limit still consume quota from the first?',
     solution: { gateOrder: 'together', addressRate: 100, addressBurst: 50, userRate: 15, balance: 'leastConnections' },
+    explanation:
+      'The IP limit stops many accounts at one address, and the user limit stops one account. A request is ' +
+      'charged only if both allow it, so a flood cannot spend its neighbours’ quota.',
   },
 ]

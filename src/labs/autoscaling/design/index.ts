@@ -81,6 +81,9 @@ const tasks: readonly DesignTask[] = [
     key: 'noise',
     title: 'Ignore noise',
     text: 'The metric has 30% noise. The actual load rises only once, after 5 to 21 minutes.',
+    background:
+      'A **moving average** is a variable that each update moves a fifth of the way to the latest reading. ' +
+      'Variables start at zero. Press a state to add rules that set and update one.',
     fixed: { ...steady, rate: 270, metricNoise: 0.3 },
     draw: (between) => [{ at: between(5 * MINUTE, 21 * MINUTE), set: { rate: 600 } }],
     until: 30 * MINUTE,
@@ -95,12 +98,18 @@ const tasks: readonly DesignTask[] = [
       'Stable : evaluation / mean = 0.8 * mean + 0.2 * CPU',
       ...cooling('mean'),
     ),
+    explanation:
+      'One noisy reading moves the average only a little. Setting it between the thresholds on entry discards ' +
+      'readings from before the last action, and keeps it from starting at zero.',
   },
   {
     key: 'spike',
     goalTitles: { desired: 'Instances at the end: at most 19' },
     title: 'Survive the spike',
     text: 'After about 20 minutes, the load jumps by a factor of 8 to 10. Each instance serves 250 requests per second.',
+    background:
+      'An average lags behind a sudden change. In the Mermaid source, an amount can be a formula of “requests” ' +
+      'and “instances”.',
     fixed: steady,
     draw: (between) => [{ at: between(19 * MINUTE, 20 * MINUTE), set: { rate: 100 * between(24, 30) } }],
     until: 30 * MINUTE,
@@ -110,6 +119,9 @@ const tasks: readonly DesignTask[] = [
       'Calculate the required capacity from “requests”, and pass a number to “add”.',
     ],
     solution: stateDiagram(START, ...cooling('CPU', 'add requests / 180 - instances')),
+    explanation:
+      'CPU stops at 100%, but the request rate shows how many instances are missing, so one action adds them ' +
+      'all. It uses the latest reading, because an average lags.',
   },
 ]
 

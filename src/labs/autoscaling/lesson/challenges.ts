@@ -9,6 +9,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Load follows a daily curve from 300/s to 2,400/s, compressed into six hours. Serve 99% of requests ' +
       'within 500 ms using at most 46 instance-hours.',
+    background: 'After a removal, the autoscaler waits for the **scale-down cooldown**.',
     fixed: {
       loadShape: 'daily',
       rate: 300,
@@ -47,6 +48,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Idle capacity drives the cost, but higher utilization leaves less time to react. Try the Predictive ' +
       'policy, and compare “Load per instance” with the 250/s that an instance can serve.',
     solution: { policy: 'predictive', perInstance: 220, lead: 120_000, cooldownUp: 0, cooldownDown: 0 },
+    explanation:
+      'The forecast looks further ahead than an instance takes to start, so capacity arrives before the load. ' +
+      'Instances can then run close to their limit.',
   },
   {
     key: 'noise',
@@ -54,6 +58,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'The load is steady but the metric is noisy. For 30 minutes, never reverse the scaling direction, serve ' +
       '97% of requests within 500 ms, and use at most 4 instance-hours.',
+    background:
+      '**Metric aggregation** combines the readings of the last **aggregation window** into the one value that ' +
+      'is compared with the thresholds.',
     fixed: {
       loadShape: 'steady',
       rate: 1000,
@@ -93,6 +100,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'A single reading is unreliable. Try “Metric aggregation” and “Aggregation window”.',
     solution: { smoothing: 'mean', metricWindow: 300_000 },
+    explanation:
+      'Noise cancels out in a five-minute mean, while a real change persists. The cost is that the autoscaler ' +
+      'sees that change a few minutes late.',
   },
   {
     key: 'spike',
@@ -100,6 +110,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'After one minute, the load rises tenfold for five minutes. Serve 90% of requests using at most 1.6 ' +
       'instance-hours in 15 minutes.',
+    background:
+      'The **scale-up step** and the **scale-down step** are the instances added or removed at once. Each ' +
+      'removal starts a **scale-down cooldown**.',
     fixed: {
       loadShape: 'spike',
       rate: 200,
@@ -134,5 +147,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'A three-minute cooldown lasts for most of the spike. Use larger steps and shorter cooldowns.',
     solution: { addStep: 10, removeStep: 5, cooldownUp: 30_000, cooldownDown: 15_000 },
+    explanation:
+      'One large step covers the spike after a single startup time. Large, frequent removals then end the cost ' +
+      'soon after the load falls.',
   },
 ]

@@ -22,7 +22,7 @@ export const scalesUp = requireDesignTask(designSlot, 'add', {
 })
 
 export const scalesDown = requireDesignTask(designSlot, 'remove', {
-  title: 'Return to two instances by minute 20, within 1.5 instance-hours',
+  title: 'Return to at most two instances by minute 20, within 1.5 instance-hours',
   until: UNTIL,
 })
 
@@ -81,7 +81,9 @@ export const toleratesLag: DiagramRequirement = {
   ...scalesDown,
   key: 'lag',
   runs: 5,
-  title: 'If metrics are 45 s late, serve 85%, end at two instances within 7 actions, and do not remove too many',
+  title:
+    'If metrics are 45 s late, serve 85%, end with at most two instances within 7 actions, and let each removal show ' +
+    'in the metric before the next',
   fixed: { ...scalesDown.fixed, metricLag: 45_000 },
   goals: [
     { probe: 'actions', atMost: 7 },

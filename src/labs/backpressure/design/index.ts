@@ -45,6 +45,8 @@ const tasks: readonly DesignTask[] = [
       'Compare “size” with “capacity”.',
     ],
     solution: marks('>= capacity', '< capacity'),
+    explanation:
+      'The signal has no delay, so the producers stop as the queue fills, and resume as soon as it has room.',
   },
   {
     key: 'early',
@@ -79,6 +81,9 @@ const tasks: readonly DesignTask[] = [
     goals: [...calm, { probe: 'utilisation', atLeast: 0.98 }],
     hints: ['Green takes 200 ms to arrive too.', 'End backpressure while “size” still covers 200 ms of work.'],
     solution: marks('> 58', '< 25'),
+    explanation:
+      'The room above the high watermark absorbs what is sent before yellow arrives. The items below the low ' +
+      'one feed the consumer until green arrives.',
   },
 ]
 

@@ -33,6 +33,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'the burst wait at the producers. ' +
       'Give them enough credit to keep the consumer busy, but no more than the queue holds.',
     solution: { reaction: 'credit', prefetch: 32 },
+    explanation:
+      'A producer needs a credit before it sends, so the burst waits at its source. All credits together fit in ' +
+      'the queue, and are enough to keep the consumer busy.',
   },
   {
     key: 'fair',
@@ -41,6 +44,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Four producers offer four times the consumer’s capacity, and the fastest sends four times as much as ' +
       'the slowest. Reach a fairness index of 0.98 over the last 10 s, where 1 means equal shares, with at least ' +
       '85% consumer utilization.',
+    background:
+      'With the **producer strategy** AIMD (additive increase, multiplicative decrease), a producer raises its ' +
+      'rate in equal steps, and multiplies it by the **decrease factor** at each signal.',
     fixed: { offered: 400, rateSpread: 4, producers: 4, consumers: 1, serviceTime: 10, feedbackDelay: 200 },
     acts: [],
     seeds: [1, 2, 3, 4, 5],
@@ -71,6 +77,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Pausing and resuming preserves each producer’s share. Additive increase with multiplicative decrease ' +
       'makes the rates converge (Chiu and Jain, 1989).',
     solution: { reaction: 'aimd', decrease: 0.7 },
+    explanation:
+      'Each decrease takes most from the fastest producer, and each increase gives all the same, so the rates ' +
+      'converge. A mild decrease keeps the consumer busy.',
   },
   {
     key: 'overload',
@@ -78,6 +87,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Producers ignore backpressure and send 120 items per second to a consumer that handles 100. Keep p99 ' +
       'latency within 200 ms and consumer utilization at 93% or more.',
+    background: 'A queue that has reached its **capacity** can drop items, which is called load shedding.',
     fixed: { offered: 120, reaction: 'ignore', consumers: 1, serviceTime: 10, serviceDistribution: 'exponential' },
     acts: [],
     seeds: [1, 2, 3, 4, 5],
@@ -102,5 +112,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'The excess load must be shed, and a longer queue only adds delay. ' +
       'How deep can the queue be if each item adds 10 ms?',
     solution: { capacity: 8 },
+    explanation:
+      'Under lasting overload a queue stays nearly full, so its capacity sets the latency. Eight items bridge ' +
+      'the gaps between arrivals, and the excess is shed.',
   },
 ]

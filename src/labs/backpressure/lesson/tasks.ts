@@ -255,6 +255,9 @@ export const tasks: readonly CourseTask<P>[] = [
       'Producers send 80 items per second through a queue and then the **application**, **TCP** and **OS** buffers ' +
       'to a network. At 4 s the network slows to 40 per second. Make that slowdown travel back through every layer ' +
       'to the producers, before items are lost or wait too long.',
+    background:
+      'With **Propagate backpressure**, a layer stops writing while the next buffer is full, so its own buffer ' +
+      'fills in turn.',
     controls: [
       { param: 'obeys' },
       { param: 'reaction', options: ['ignore', 'pause'] },

@@ -33,6 +33,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'C is always busy. Which of the calls that it starts can still meet their deadline?',
     solution: { begins: 'canFinish' },
+    explanation:
+      'C rejects a call that cannot finish before its deadline, so its capacity goes to responses that somebody ' +
+      'still waits for.',
   },
   {
     key: 'storm',
@@ -40,6 +43,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'At 225 calls per second, 3% fail immediately, and C stops for 5 s. Keep user errors within 0.5% before ' +
       'the outage, and return to 95% success within 20 s after it.',
+    background:
+      'A **retry budget** limits all of a service’s retries together. Some budgets allow a share of the ' +
+      'traffic, and others hold tokens that failures spend and successes refill.',
     fixed: { ...retryStormParams, retryAttempts: 2, arrivalRate: 225, errorShare: 0.03, rules: 'own' },
     acts: createOutageActions(20_000, 25_000),
     seeds,
@@ -65,11 +71,17 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Retries hide occasional errors but amplify overload. Use a retry budget that only successes refill.',
     solution: { budget: 'grpc' },
+    explanation:
+      'Successes refill the budget, so occasional errors are retried. An outage empties it, and C drains its ' +
+      'backlog without the extra load.',
   },
   {
     key: 'tail',
     title: 'Cut tail latency',
     text: '3% of calls take ten times as long. Keep 99% of requests within 230 ms while adding at most 8% more calls at C.',
+    background:
+      'A caller that has no response after the **hedging delay** sends a duplicate, and uses whichever response ' +
+      'comes first.',
     fixed: { ...hedgingParams },
     acts: [],
     seeds,
@@ -97,5 +109,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'A hedged request does not wait for an error. What should happen to the slower attempt?',
     solution: { hedgeAfter: 150, cancels: true },
+    explanation:
+      'After 150 ms, few calls but the slow ones are still running, so few are duplicated. Cancelling the ' +
+      'slower attempt frees its worker.',
   },
 ]

@@ -83,6 +83,7 @@ const tasks: readonly DesignTask[] = [
       '“recent failures” counts the failures in the last ten results.',
     ],
     solution: stateDiagram(START, MAX_OF_TEN, ...PROBING),
+    explanation: 'Eight failures in ten calls almost never happen by chance, but an outage produces them at once.',
   },
   {
     key: 'backoff',
@@ -114,6 +115,7 @@ const tasks: readonly DesignTask[] = [
       ...ONE_PROBE,
       'HalfOpen --> Open : failure / wait = min(2 * wait, 16 s)',
     ),
+    explanation: 'Each outage starts with a short wait, and only failed probes lengthen it.',
   },
 ]
 

@@ -45,6 +45,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Probing less often wastes fewer calls but detects recovery later. Opening the breaker sooner saves ' +
       'calls without that cost.',
     solution: { failuresToOpen: 2, openWait: 3500 },
+    explanation:
+      'A low threshold stops the waste early. The recovery timeout is then as long as the 5 s allow, so few ' +
+      'probes are wasted.',
   },
   {
     key: 'client-errors',
@@ -52,6 +55,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'An HTTP status of 4xx means that the request was invalid, and 5xx that the server failed. Here, half ' +
       'of all requests get a 4xx. The backend is healthy until it goes down at 40 s. Open the breaker only for that outage.',
+    background: '**Count 4xx** decides whether those responses count as failures.',
     fixed: { arrivalRate: 20, clientErrors: 0.5, serverErrors: 0.02 },
     acts: [
       { at: 40_000, do: 'kill' },
@@ -83,6 +87,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'A 4xx response shows that the backend is working. Check which errors count as failures.',
     solution: { countsClientErrors: false, failuresToOpen: 7 },
+    explanation:
+      'A 4xx proves that the backend responds, so it is not counted. A higher threshold tolerates chance ' + 'errors.',
   },
   {
     key: 'storm',
@@ -90,6 +96,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'The backend is down for 90 s. Reopen the breaker at most 7 times, and still close it within 15 s of the ' +
       'backend’s recovery, whenever that comes. Each failed probe multiplies the recovery timeout by the backoff multiplier.',
+    background: 'The timeout stops growing at the **max recovery timeout**.',
     fixed: { arrivalRate: 20, connectionErrors: 0 },
     acts: [
       { at: 10_000, do: 'kill' },
@@ -124,5 +131,6 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Use exponential backoff for the recovery timeout, and set a maximum.',
     solution: { openWaitGrowth: 2, openWaitLongest: 14_000 },
+    explanation: 'Doubling makes probes rare in a long outage, and the maximum bounds how late a recovery is noticed.',
   },
 ]

@@ -160,6 +160,9 @@ export const tasks: readonly CourseTask<P>[] = [
       'section**. If two overlap, one write can erase the other: a **lost update**. Both can also take the one ' +
       '**permit** to send a probe, and the extra probes are a **stampede**. The backend is down from 3 s to 11 s. ' +
       'Make the breaker correct without turning it into a bottleneck.',
+    background:
+      'A **lock around check and update** admits one thread at a time. Each holds it for the **critical section ' +
+      'time**, while the others wait.',
     controls: [{ param: 'lock' }, { param: 'sectionTime', min: 1, max: 10, step: 1 }, { param: 'threads', min: 2 }],
     starter: { lock: false, sectionTime: 10, threads: 8 },
     requirements: [

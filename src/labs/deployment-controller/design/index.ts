@@ -62,6 +62,9 @@ const tasks: readonly DesignTask[] = [
     key: 'back',
     title: 'Roll back a bad release',
     text: 'About half of the releases fail 30% of their requests. Roll those back and promote the others.',
+    background:
+      'This diagram is the controller. It decides at the end of each **metrics window**, from that window’s ' +
+      'responses.',
     fixed: { newErrors: 0.3 },
     draw: releaseAt(0),
     until: 300_000,
@@ -71,11 +74,15 @@ const tasks: readonly DesignTask[] = [
       'When a “window ends”, look at “new errors” and answer “roll back”.',
     ],
     solution: abortsAt('window ends [new errors > 5%]'),
+    explanation:
+      'The threshold lies well above a good release’s errors and well below a bad one’s, so chance rarely ' +
+      'carries a window across it.',
   },
   {
     key: 'compare',
     title: 'Compare with the stable version',
     text: 'A dependency fails up to 20% of requests in both versions. A bad release adds another 30 percentage points.',
+    background: 'In the Mermaid source, a condition can have a margin, as in “new errors > old errors + 1%”.',
     fixed: {},
     draw: (between) => releaseAt(between(5, 20) / 100)(between),
     until: 300_000,
@@ -85,17 +92,24 @@ const tasks: readonly DesignTask[] = [
       'Compare with “old errors”, once there are enough “requests seen”.',
     ],
     solution: abortsAt(WORSE),
+    explanation:
+      'A shared dependency raises both error rates alike, so only their difference says anything about the ' +
+      'release. A minimum sample keeps chance from deciding.',
   },
   {
     key: 'widen',
     title: 'Promote early',
     text: 'The plan pauses for ten minutes at each step. Reach the correct verdict within five minutes.',
+    background: 'The action “advance to the next step” ends a pause early.',
     fixed: { pause: 600_000 },
     draw: releaseAt(0.01),
     until: 300_000,
     ...correctVerdict,
     hints: ['A pause is there to gather evidence.', 'Answer “widen” once a window contains enough requests.'],
     solution: abortsAt(WORSE, 'Watching : window ends [requests seen >= 800 * share] / widen'),
+    explanation:
+      'A pause exists to gather evidence, so the controller advances as soon as a window has enough responses ' +
+      'to expose a bad release.',
   },
 ]
 

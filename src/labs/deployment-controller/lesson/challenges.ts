@@ -13,6 +13,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Version 1 has a 3% error rate. Version 2 is either equally good, has 7% errors, or degrades to 10% after ' +
       '4 to 6 min. Reach the correct verdict within 12 min.',
+    background:
+      'A sequential test weighs the **good error rate** against the error limit. The release is rolled back ' +
+      'once more checks have failed than the **failure limit**.',
     fixed: { ...environment, surprise: true, arrivalRate: 40, oldErrors: 0.03 },
     acts: [releaseAction],
     seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12],
@@ -54,6 +57,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Use a judge that accumulates evidence, and give it the error rates of a good and a bad version. The three ' +
       'pauses together must outlast the delayed fault and still end within 12 min.',
     solution: { judge: 'cusum', goodErrors: 0.03, limit: 0.07, failureLimit: 0, pause: 200_000 },
+    explanation:
+      'CUSUM adds up small excesses of errors, and a healthy start earns no credit against a later fault. The ' +
+      'pauses together outlast that fault’s delay.',
   },
   {
     key: 'ten-must-serve',
@@ -61,6 +67,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'A rolling update runs at 185 requests/s with a capacity of 200, and two pods crash at 30 s. The cluster ' +
       'fits at most 13 pods.',
+    background:
+      'During a rolling update, **max surge** limits the pods above the replica count, and **max unavailable** ' +
+      'limits those that are missing.',
     fixed: { ...environment, strategy: 'rolling', arrivalRate: 185 },
     acts: [releaseAction, { at: 30_000, do: 'kill', with: { pods: 2 } }],
     seeds: [1, 2, 3, 4, 5],
@@ -89,5 +98,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'By default, two old pods are removed before any new pod is ready.',
     solution: { surge: 0.3, unavailable: 0 },
+    explanation:
+      'No old pod stops before its replacement is ready, and three extra pods cover the two that crash. The ' +
+      'cost is spare room in the cluster.',
   },
 ]

@@ -12,6 +12,22 @@ const sharedOutage: FurtherRun = {
 
 export const furtherRuns: FurtherRuns = {
   designs: {
+    back: [
+      {
+        title: 'Promote a good release while both versions fail 0.2% of requests',
+        acts: [{ at: 10_000, do: 'release', set: { oldErrors: 0.002, newErrors: 0.002 } }],
+        until: 300_000,
+        goals: [{ probe: 'right', atLeast: 1 }],
+        miss: 'Even a good release fails a request now and then, and this one was not promoted. Tolerate a few errors.',
+      },
+      {
+        title: 'Roll back a release that fails 12% of requests',
+        acts: [{ at: 10_000, do: 'release', set: { oldErrors: 0, newErrors: 0.12 } }],
+        until: 300_000,
+        goals: [{ probe: 'right', atLeast: 1 }],
+        miss: 'The design catches a badly broken release, but did not roll back one that fails every eighth request.',
+      },
+    ],
     compare: [sharedOutage],
     widen: [sharedOutage],
   },

@@ -43,38 +43,52 @@ const tasks: readonly DesignTask[] = [
   {
     key: 'clock',
     title: 'Stop when the lock expires',
-    text: 'The holder is repeatedly paused for 3.5 s, but the TTL is only 1.5 s.',
+    text:
+      'This diagram is client 1, which decides before each write whether to send it. The holder of the lock is ' +
+      'repeatedly paused for 3.5 s, but the TTL is only 1.5 s.',
+    background: 'A client can time its lease on its own clock. Press a state to give it a rule with a condition.',
     ...withRepeatedFault('pause'),
     hints: [
       'A client that resumes finishes its write, even though another client now holds the lock.',
       'Respond to “write” with “stop” when the variable “left” is close to zero.',
     ],
     solution: holding('write [left < 100 ms] / stop'),
+    explanation:
+      'The client’s clock keeps running during a pause, so it sees that its lease has ended. The margin covers ' +
+      'the write’s travel time.',
   },
   {
     key: 'look',
     title: 'Check before you write',
-    text: 'The lock service repeatedly restarts and loses track of the holder.',
+    text: 'This diagram is client 1. The lock service repeatedly restarts and loses track of the holder.',
+    background: 'A client can ask the service whether its token is still valid.',
     ...withRepeatedFault('restart'),
     hints: [
       'The lock can be lost while the client’s clock still shows time remaining.',
       'Respond to “write” with “look first”.',
     ],
     solution: CHECK_FIRST,
+    explanation:
+      'A restart ends the lease early, which no clock can show. Asking the service detects that, for one more ' +
+      'round trip per write.',
   },
   {
     key: 'alone',
     title: 'Client checks are not enough',
     text:
-      'Some writes are delayed by 3.5 s in the network. ' +
-      'First try any client design, and then the setting “Fencing token check”.',
+      'Some writes are delayed by 3.5 s in the network. To be safe, client 1 writes only with that much of its lease ' +
+      'left, but the TTL is 1.5 s. Redraw the client so that it makes progress, and keep its writes safe another way.',
+    starter: holding('write [left < 3.5 s] / stop'),
     ...withRepeatedFault('delayWrite'),
     hints: [
-      'The lock can expire between the client’s check and the arrival of its write.',
+      'No safety margin covers a delay that is longer than the TTL. Press Holding, and let it send its writes.',
       'Only the storage can reject a delayed write. Set “Fencing token check” to “Registered by service”.',
     ],
     solution: CHECK_FIRST,
     solvedWith: { fencing: 'published' },
+    explanation:
+      'A write can be delayed after any check, so a client can be safe only by never writing. The storage ' +
+      'checks the token when the write arrives, and needs no margin.',
   },
 ]
 

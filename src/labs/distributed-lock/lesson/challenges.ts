@@ -7,8 +7,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'pauses',
     title: 'Prevent stale writes',
     text:
-      'Clients pause at random for 1.5 s on average. ' +
-      'Store at least 120 writes in 3 minutes without accepting a stale one.',
+      'Clients pause at random for 1.5 s on average. To stop the stale writes, a team has raised the TTL to a minute ' +
+      'and made each client check its clock. Find out which faults defeat that fix, and replace it.',
+    background: 'With a **pre-write check**, a client confirms its lease before it sends a write.',
     fixed: {
       clients: 4,
       resources: 1,
@@ -26,6 +27,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'acceptedSoFar', atLeast: 120 },
     ],
     controls: ['ttl', 'guard', 'fencing'],
+    starter: { ttl: 60_000, guard: 'ownClock' },
     screen: { chart: 'conflicts', diagram: 'storage', pictureHeight: 260 },
     explain(missed, { fencing }) {
       if (missed === 'acceptedSoFar')
@@ -45,8 +47,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint:
       'A pause can outlast any TTL, so look at “Fencing token check”. The storage must learn each new token ' +
-      'before its holder starts working.',
+      'before its holder starts working. The TTL can then be short again.',
     solution: { fencing: 'published' },
+    explanation:
+      'A long TTL only makes stale writes rarer, and turns each crash into an outage. Fencing rejects a stale ' +
+      'write however late it is, so the TTL needs to cover only a few heartbeats.',
   },
   {
     key: 'ttl',
@@ -54,6 +59,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Latency averages 150 ms and varies widely, and some messages are lost. Lose at most 0.1% of locks while ' +
       'they are in use, and free a crashed client’s lock within 4.5 s.',
+    background: 'The holder renews its lock for a full TTL once per **heartbeat interval**.',
     fixed: {
       clients: 6,
       resources: 2,
@@ -94,11 +100,17 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A crash blocks the lock for up to one TTL. Fit several heartbeats into each TTL so that a late or lost ' +
       'one is harmless. Shorten the heartbeat interval before raising the TTL.',
     solution: { ttl: 3500, heartbeat: 300 },
+    explanation:
+      'The TTL bounds how long a crash blocks the lock. About ten heartbeats fit into it, so a live holder ' +
+      'loses the lock only if they all fail. The cost is more messages.',
   },
   {
     key: 'crowd',
     title: 'Handle heavy contention',
     text: 'Twelve clients compete for one lock. Use at most three requests per acquisition, with no acquire timeouts.',
+    background:
+      'The **wait strategy** says how a denied client learns that the lock is free: it polls with a backoff ' +
+      'between attempts, or the service notifies all waiting clients, or only the first in a queue.',
     fixed: {
       clients: 12,
       resources: 1,
@@ -126,5 +138,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Polling wastes requests. Use a wait queue so that the service notifies the next client.',
     solution: { waiting: 'line' },
+    explanation:
+      'The service queues the clients and notifies only the next one. No request is spent on a held lock, and ' +
+      'no client is overtaken.',
   },
 ]

@@ -38,8 +38,39 @@ export const furtherRuns: FurtherRuns = {
         miss: 'No stale write was accepted, but with a TTL of {ttl}, even healthy clients lose their locks while they work.',
       },
     ],
+    ttl: [
+      {
+        title: 'If each job takes 30 s, finish at least 5 in 130 s',
+        fixed: { workTime: 30_000, workDistribution: 'constant', acquireTimeout: 60_000 },
+        acts: [],
+        until: 130_000,
+        goals: [{ probe: 'rightWrites', atLeast: 5 }],
+        miss: 'Short jobs lose no lock, but clients do not keep their leases to the end of a long one, so its work is wasted.',
+      },
+    ],
+    crowd: [
+      {
+        title: 'No stale write',
+        acts: [],
+        until: 20_000,
+        goals: [{ probe: 'conflictsSoFar', atMost: 0 }],
+        miss: 'Clients get the lock quickly only because the previous holder loses it before its write has arrived.',
+      },
+    ],
   },
   designs: {
+    clock: [
+      {
+        title: 'Without pauses, make 3 writes in a minute when each job takes 3 s',
+        fixed: { workTime: 3000 },
+        acts: [],
+        until: 60_000,
+        goals: [{ probe: 'ownWrites', atLeast: 3 }],
+        miss:
+          'Heartbeats kept the lease valid through a long job, but the client abandoned its write. What counts is ' +
+          'the time that the lease has left, not how long it has been held.',
+      },
+    ],
     look: [survivesPauses],
     alone: [survivesPauses],
   },

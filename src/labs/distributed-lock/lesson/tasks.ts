@@ -51,6 +51,10 @@ export const tasks: readonly CourseTask<P>[] = [
       'Six clients share one lock, and each holds it for 300 ms. A client sends **acquire**, and the service denies ' +
       'it while another client holds the lock. At first a denied client gives up at once. Decide how long it keeps ' +
       'trying (the **acquire timeout**) and how long it waits between attempts (the **backoff**).',
+    background:
+      'A fixed **retry backoff** always waits for the **base backoff delay**. **Full jitter** waits a random ' +
+      'time up to a limit, which starts at that delay and doubles after each denial, so that clients do not ' +
+      'retry together.',
     controls: [
       { param: 'acquireTimeout', min: 0, max: 15_000, step: 500 },
       { param: 'backoff', options: ['none', 'fixed', 'fullJitter'] },

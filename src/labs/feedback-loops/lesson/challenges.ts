@@ -41,6 +41,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Without retries, the success rate is 95% at best. How large a retry budget covers the other 5%?',
     solution: { budget: 0.1 },
+    explanation:
+      'A budget of 10% covers the 5% of random failures. It adds less load than the service has to spare, so ' +
+      'the queue drains after the pause.',
   },
   {
     key: 'help',
@@ -48,6 +51,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'The load is 360 requests/s and the capacity is 300. Scaling lags by 5 s, and clients do not retry. ' +
       'Achieve 90% success in the fourth minute without ever exceeding a capacity of 440.',
+    background:
+      '**Capacity feedback** changes the capacity as the queue grows. The **feedback gain** is the size of that ' +
+      'change per second of queued work.',
     fixed: { arrivalRate: 360, late: 'none', actsAfter: 5000, timeout: 1000, room: 5000 },
     acts: [],
     seeds,
@@ -73,5 +79,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'A high gain overshoots because of the delay. A low gain leaves the queue too long.',
     solution: { waiting: 'added', strength: 0.3 },
+    explanation:
+      'Adding capacity as the queue grows is a balancing loop. A moderate gain shortens the queue enough, ' +
+      'without overreacting to a reading that is 5 s old.',
   },
 ]

@@ -64,6 +64,9 @@ const tasks: readonly DesignTask[] = [
     text:
       'Your diagram is node 0’s failure detector. It runs once for each member, and shows the state of node 1. Each ' +
       'node probes one peer per second, and node 1 crashes.',
+    background:
+      'A node whose probe gets no ack **suspects** the member and tells the others. It declares the member dead ' +
+      'only after a timeout.',
     fixed,
     chart,
     draw: (between) => [crash(between(5000, 20_000))],
@@ -79,6 +82,9 @@ const tasks: readonly DesignTask[] = [
       'Alive --> Dead : accused',
       'Dead : asked / dead',
     ),
+    explanation:
+      'Some node probes the crashed one within a few seconds, and its suspicion spreads quickly. Node 0’s own ' +
+      'probe covers the case in which no other node is left.',
   },
   {
     key: 'suspect',
@@ -86,6 +92,7 @@ const tasks: readonly DesignTask[] = [
     text:
       'Node 1 is slow for 3 s and crashes later. ' +
       'React to the crash just as quickly, but never declare a running node dead.',
+    background: 'A detector can report a member as **suspect**, which gives that member time to respond.',
     fixed,
     chart,
     draw: stallThenCrash,
@@ -96,6 +103,9 @@ const tasks: readonly DesignTask[] = [
       'Answer “suspect” first, until it is “declared dead”.',
     ],
     solution: stateDiagram(...SUSPECTING),
+    explanation:
+      'Suspect reacts at once without being final. A slow node refutes the suspicion in time, so only a crashed ' +
+      'one is declared dead.',
   },
   {
     key: 'return',
@@ -103,6 +113,7 @@ const tasks: readonly DesignTask[] = [
     text:
       'Node 1 stalls and later crashes. Mark it alive when it refutes a suspicion. Otherwise declare it dead ' +
       'before the other nodes do.',
+    background: 'A running node that hears that it is suspected **refutes** that by gossiping that it is alive.',
     fixed,
     chart,
     draw: stallThenCrash,
@@ -113,6 +124,9 @@ const tasks: readonly DesignTask[] = [
       'Return to Alive on “alive anew”, and move to Dead “after” a few seconds.',
     ],
     solution: waiting('4 s'),
+    explanation:
+      'A refutation ends the suspicion. The timer is long enough for one to arrive, and shorter than that of ' +
+      'the other nodes.',
   },
   {
     key: 'group',
@@ -120,6 +134,7 @@ const tasks: readonly DesignTask[] = [
     text:
       'The cluster has 3 or 32 nodes, and updates are only piggybacked on probes. ' +
       'Refutation takes longer in the large cluster.',
+    background: 'In the Mermaid source, a timer can be a formula of “members”, such as “after members * 1 s”.',
     fixed,
     chart,
     draw: smallOrLarge,
@@ -131,9 +146,15 @@ const tasks: readonly DesignTask[] = [
       'Calculate the timeout from “members”.',
     ],
     solution: waiting('3 s + members * 250 ms'),
+    explanation:
+      'Gossip needs more rounds in a larger cluster, so the timeout grows with it. A fixed one is either slow ' +
+      'for 3 nodes or unsafe for 32.',
   },
 ]
 
+const SLOW_NEWS =
+  'Node 0 probes one peer at a time, so its own probe can come late. Other nodes usually suspect the crash first, ' +
+  'but declare it dead only after their suspicion timeout.'
 const ANY_MEMBER = 'The picture marks that node, while the diagram always follows node 1.'
 
 /** Runs a user-designed failure detector on one node of a SWIM cluster. */
@@ -183,12 +204,12 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
     },
     trustedDead: {
       above: ['trustedDead'],
-      text: ({ state }) => `${state} still reports a crashed node as alive.`,
+      text: ({ state }) => `${state} still reports a crashed node as alive. ${SLOW_NEWS}`,
       needsExit: true,
     },
     unburied: {
       above: ['unburied'],
-      text: ({ state, decision }) => `${state} reports a crashed node as ${decision} instead of dead.`,
+      text: ({ state, decision }) => `${state} reports a crashed node as ${decision} instead of dead. ${SLOW_NEWS}`,
       needsExit: true,
     },
     waited: {

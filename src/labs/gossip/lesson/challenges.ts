@@ -8,6 +8,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'A rumor starts in a cluster of 1,000 nodes with 5% packet loss and no failure detection. Reach at least ' +
       '999 nodes within 20 s, using at most 8 messages per node.',
+    background:
+      'A node stops after about as many messages as the **stop parameter k**. With **duplicate detection**, ' +
+      'peers reply and only duplicates count. Blind senders count every message.',
     fixed: { nodes: 1000, watch: 'off', rumorEvery: 0, loss: 0.05, latency: 40, latencyDistribution: 'constant' },
     acts: [],
     seeds: [1, 2, 3, 4, 5],
@@ -45,6 +48,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Without a “Stop rule”, traffic never ends. Feedback replies and anti-entropy comparisons also count as ' +
       'messages. Stop early, and use a long “Anti-entropy interval” to reach the remaining nodes.',
     solution: { interest: 'coin', response: 'blind', k: 3, antiEntropy: 6000 },
+    explanation:
+      'Gossip is cheap while most nodes lack the rumor, so nodes stop early and send no feedback. A few rounds ' +
+      'of anti-entropy find the rest.',
   },
   {
     key: 'detect',
@@ -52,6 +58,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Thirty nodes run for 10 minutes with 5% packet loss and no TCP fallback. Three nodes crash. Every live ' +
       'node must mark each one dead within 5 s, and no running node may be declared dead.',
+    background:
+      'A node probes one peer per **probe interval**, and asks others for help after the **probe timeout**. A ' +
+      'suspect has several intervals to refute, times the **max suspicion multiplier** while no other node ' +
+      'agrees.',
     fixed: {
       nodes: 30,
       watch: 'swim',
@@ -90,5 +100,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Probe more often, but leave a suspect enough time to refute. More indirect probes stop packet loss from ' +
       'causing suspicions.',
     solution: { probeInterval: 300, probeTimeout: 120, indirectProbes: 5, suspicionStretch: 2 },
+    explanation:
+      'The suspicion timeout is a multiple of the probe interval, so frequent probes shorten both stages. More ' +
+      'indirect probes keep packet loss from raising suspicions.',
   },
 ]

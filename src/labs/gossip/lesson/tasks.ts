@@ -47,6 +47,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'One node has an update. In each **round**, nodes contact random peers: they push the update, pull it, or do ' +
       'both. The **fan-out** is the number of peers per round. Choose a pattern that informs every node quickly and ' +
       'cheaply, and that needs only a few more rounds in a much larger cluster.',
+    background: 'In the **gossip mode** push, informed nodes send the update. In pull, nodes ask their peers for it.',
     controls: [{ param: 'way' }, { param: 'fanout', max: 6 }],
     starter: { way: 'push', fanout: 1 },
     requirements: [

@@ -64,6 +64,7 @@ const tasks: readonly DesignTask[] = [
     key: 'last',
     title: 'Do not empty the rotation',
     text: 'A replica hangs. Later, the API goes down. Every replica checks it, but only 20% of requests need it.',
+    background: 'A condition can count the replicas that are still in rotation.',
     fixed,
     draw: (between) => [...hang(between), { at: between(20_000, 30_000), set: { api: 'down' } }],
     until: 70_000,
@@ -73,6 +74,9 @@ const tasks: readonly DesignTask[] = [
       '“serving” is the number of replicas still in rotation.',
     ],
     solution: outAt(' [in a row >= 3 and serving > 1]', BACK),
+    explanation:
+      'When every replica fails its check, removing them all helps nobody. The last one stays in rotation and ' +
+      'serves the requests that do not need the API.',
   },
 ]
 

@@ -34,12 +34,15 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'A lost or late probe counts as a failure. ' +
           'With a threshold of {readyFall}, that was enough to remove a healthy replica.'
         )
-      return undefined
+      return 'Several liveness probes in a row were lost, so a healthy replica was restarted.'
     },
     hint:
       'Worst-case detection time is about period × failure threshold + timeout. Four consecutive losses are ' +
       'rare, so shorten the period instead of lowering the threshold.',
     solution: { readyPeriod: 2000, readyFall: 4 },
+    explanation:
+      'Four lost probes in a row are very rare, and at a period of 2 s they still take less than 10 s. The cost ' +
+      'is more probe traffic.',
   },
   {
     key: 'keep-serving',
@@ -47,6 +50,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'The shared database is down for a minute, but the cache can serve 60% of requests. Limit avoidable ' +
       'failures to 1% of requests, and still remove a hung replica within 30 s.',
+    background:
+      'If the share of available replicas falls below the **panic threshold**, the load balancer sends traffic ' +
+      'to all of them.',
     fixed: { replicas: 3, arrivalRate: 40, cacheHits: 0.6, cache: 'up' },
     acts: [
       { at: 20_000, do: 'dbDown' },
@@ -74,7 +80,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'One hung replica of three is enough to cross a panic threshold of {panicThreshold}, so the load balancer ' +
           'ignores readiness and keeps sending it requests.'
         )
-      if (missed === 'needlessShare' && readyReads !== 'own' && panicThreshold < 0.34) return undefined
+      if (missed === 'needlessShare' && readyReads !== 'own' && panicThreshold < 0.34)
+        return (
+          'Requests failed although a replica could have served them. Readiness includes the shared database, ' +
+          'and a hung replica keeps its traffic for {readyFall} probes, {readyPeriod} apart.'
+        )
       return (
         'The hung replica kept receiving requests for too long. Its probes are {readyPeriod} apart, and its ' +
         'failures must reach {readyFall}.'
@@ -84,6 +94,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A database outage affects all replicas equally. ' +
       'Either exclude the database from readiness, or set a panic threshold.',
     solution: { panicThreshold: 0.5, readyPeriod: 2000, readyFall: 2 },
+    explanation:
+      'When most replicas fail together, the load balancer ignores readiness, so cached requests still succeed. ' +
+      'A single hung replica causes no panic and is removed.',
   },
   {
     key: 'gray',
@@ -91,6 +104,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Two of the three Orders replicas fail requests while all their checks pass. Keep the error rate at or ' +
       'below 2% over three minutes.',
+    background:
+      '**Outlier ejection** removes a replica for a while after several requests in a row fail. The **max ' +
+      'ejection percentage** limits how many can be out at once.',
     fixed: { replicas: 3, arrivalRate: 40, checkErrors: 0, probeLoss: 0 },
     acts: [
       { at: 20_000, do: 'gray', with: { replica: 1 } },
@@ -113,5 +129,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Only real traffic reveals the fault. Enable outlier ejection, and check the maximum ejection percentage.',
     solution: { outliers: true, outlierShare: 0.7 },
+    explanation:
+      'Outlier ejection judges real responses, so it sees what the probes miss. Its limit lets both faulty ' +
+      'replicas go, but never the last one.',
   },
 ]

@@ -85,6 +85,9 @@ export const tasks: readonly CourseTask<P>[] = [
       'Each replica checks four dependencies and combines the results into one status: Healthy (200), Degraded (200) ' +
       'or Unhealthy (503). No request can do without the database or the API. The cache only saves time, and the queue ' +
       'carries background jobs. Decide which checks are **critical**, and which checks each probe reads.',
+    background:
+      'If **the cache is critical** or **the queue is critical**, its failure makes a replica Unhealthy. ' +
+      'Otherwise the replica is only Degraded, and passes its probes.',
     controls: [
       { param: 'dbCritical' },
       { param: 'apiCritical' },

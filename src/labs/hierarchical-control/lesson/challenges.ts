@@ -48,11 +48,15 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Which fallback lets the parent reserve capacity for a disconnected cell? The four cells exchange eight ' +
       'messages with the parent per report interval.',
     solution: { alone: 'safe', reportEvery: 1750 },
+    explanation:
+      'The parent reserves a disconnected cell’s safe capacity, so that cell keeps serving within the budget. ' +
+      'Reports are about as frequent as the message limit allows.',
   },
   {
     key: 'only-use',
     title: 'Allocate from usage alone',
     text: 'Cells report only their usage, not their demand. Serve 89% of the achievable throughput.',
+    background: 'A cell requests its measured rate plus a percentage of **headroom**.',
     fixed: { ...load, hears: 'used', reportEvery: 1000 },
     acts: [initialHotspotMove],
     seeds,
@@ -73,5 +77,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Too little headroom hides demand, and too much wastes budget.',
     solution: { extra: 0.1 },
+    explanation:
+      'A little headroom lets a busy cell’s quota grow with each report, and leaves little unused at the quiet ' +
+      'cells.',
   },
 ]

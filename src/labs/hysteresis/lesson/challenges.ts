@@ -62,6 +62,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Large changes add the most error while they go undetected. Which technique reduces the noise, but still ' +
       'responds quickly to a large change?',
     solution: { averaged: 5 },
+    explanation:
+      'A short average reduces the noise, while a large change still moves it across a threshold within a few ' +
+      'readings.',
   },
   {
     key: 'small',
@@ -94,5 +97,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Average the readings until the noise is smaller than the change. ' +
       'Then size the hysteresis for the remaining noise.',
     solution: { averaged: 8, band: 0.04 },
+    explanation:
+      'Averaging makes the noise smaller than the change. A narrow hysteresis then ignores most of what ' +
+      'remains, and still lets the change through.',
   },
 ]

@@ -40,6 +40,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Set “Controller” to PID. A high “Gain” adds and removes too many instances. The default “Integral time” ' +
       'overshoots after each load change, so make it several times longer.',
     solution: { rule: 'trend', gain: 0.16, integralTime: 80, derivativeTime: 2 },
+    explanation:
+      'The derivative term brakes before the target, which offsets the late metric. A slow integral term ' +
+      'replaces the failing instances with little overshoot.',
   },
   {
     key: 'rest',
@@ -47,6 +50,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Metrics are 3 s old. Using thresholds, track a load that needs 130, 118 and 100 instances with at most ' +
       `3 direction reversals and an accumulated error of at most 900. ${ERROR_DEFINITION}`,
+    background:
+      'This controller adds or removes one **step size** at each evaluation, unless the error is within the ' +
+      '**dead band**.',
     fixed: {
       rule: 'thresholds',
       goesOn: false,
@@ -83,5 +89,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'How many instances does the controller add during one delay? The dead band must cover that many.',
     solution: { step: 2, band: 11 },
+    explanation:
+      'The dead band covers the steps that the controller takes before it sees their effect, so it never has to ' +
+      'undo them. The cost is a small lasting error.',
   },
 ]

@@ -45,6 +45,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Reconciling against a local cache needs no messages. Which strategy has a cache?',
     solution: { way: 'watch', resyncEvery: 2000 },
+    explanation:
+      'The watch sends messages only for changes. Each agent repairs drift from its own cache, so frequent ' +
+      'resyncs cost no messages.',
   },
   {
     key: 'outage',
@@ -52,6 +55,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'A thousand agents use watch. The controller is down from 5 s to 10 s, and the desired state changes at ' +
       '7 s. Stay within 250 requests in any second, and converge within 13 s of the change.',
+    background: 'A disconnected agent tries again after 0.5 s plus a random delay of up to the **reconnect jitter**.',
     fixed: { ...noWorkerFailures, agents: 1000, way: 'watch', loss: 0, changes: 0, latency: 50 },
     acts: [stopControllerAt(5000), addWorkerAt(7000)],
     seeds,
@@ -75,5 +79,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'The request rate is about the number of agents divided by the mean reconnect delay.',
     solution: { spread: 8500 },
+    explanation:
+      'Jitter spreads the reconnects enough for the controller’s limit. More of it would keep the last agents ' +
+      'out of date for too long.',
   },
 ]

@@ -10,7 +10,7 @@ import { probes } from '../probes.ts'
 import { designDriver } from './driver.ts'
 
 const quiet = { pattern: 'none', background: 0, cost: 1 }
-const burst = (at: number, calls: number) => ({ at, do: 'burst', with: { calls } })
+export const burst = (at: number, calls: number) => ({ at, do: 'burst', with: { calls } })
 const rounds = [30_000, 60_000, 90_000]
 
 const bucket = (capacity: string, rate: string, enough = 'tokens >= cost'): string =>
@@ -105,6 +105,9 @@ const tasks: readonly DesignTask[] = [
       'The capacity sets the burst, the refill sets the rate.',
     ],
     solution: bucket('30', '/ 500 ms'),
+    explanation:
+      'The refill rate sets the long-term limit, and the capacity sets how much can be saved: 15 s at two per ' +
+      'second is 30 tokens.',
   },
 ]
 

@@ -9,6 +9,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'User 1 floods every 15 s while 99 others each send four calls per 10 s. The global limit is 70 per ' +
       'second. Reject at most 0.1% of the other users’ calls, and still allow user 1 at least 60 calls per minute.',
+    background: 'The **user rate** is the refill rate of each user’s bucket.',
     fixed: {
       focus: 'gates',
       users: 100,
@@ -49,6 +50,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       '“Multi-tier: user burst” determines how much of the global bucket one user can take at once. Work out ' +
       'how much of it the other users leave free. The user rate matters less.',
     solution: { userBurst: 15, userRate: 5 },
+    explanation:
+      'The user burst fits into what the others leave of the global bucket, so a flood empties only its own ' +
+      'bucket. The user rate bounds a flood that never pauses.',
   },
   {
     key: 'bursts',
@@ -56,6 +60,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'User 1 sends 200 calls every 15 s, which the hybrid limiter should allow, plus two extra bursts of 300. ' +
       'Allow at most 1,000 calls in any minute and reject at most 400 in total.',
+    background:
+      'The hybrid limiter has three limits: a token bucket for bursts, a sustained limit per user, and an **IP ' +
+      'limit** per address.',
     fixed: {
       focus: 'hybrid',
       users: 1,
@@ -92,6 +99,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'The tightest limit determines the result. Which of the three rejects first?',
     solution: { hybridAddress: 1000 },
+    explanation:
+      'A call must pass all three limits, so the tightest decides. With the IP limit raised, the regular bursts ' +
+      'fit, and the sustained limit still caps the total.',
   },
   {
     key: 'distributed',
@@ -100,6 +110,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'User 1 sends 60 calls per second, plus a burst of 300 every 4 s. Four gateways are each 20 ms from ' +
       'the shared server, and one clock is 800 ms ahead. ' +
       'Allow at most 202 calls in any 10 s, and 1,200 ± 1% in one minute.',
+    background:
+      'The gateways share one sliding log. The **counter update strategy** orders their check and their update ' +
+      'of it, and the **timestamp source** is the clock that dates its entries.',
     fixed: {
       focus: 'distributed',
       users: 1,
@@ -146,5 +159,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'Lowering the limit costs too much throughput. Between which two steps can another gateway read the same ' +
       'count? Which clock expires the entries?',
     solution: { limit: 200, order: 'atomic', clock: 'server' },
+    explanation:
+      'An atomic update leaves no gap in which two gateways see the same free capacity. With the server’s ' +
+      'clock, no gateway expires entries early.',
   },
 ]

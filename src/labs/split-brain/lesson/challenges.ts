@@ -8,6 +8,7 @@ const pairs = ['AB', 'CD', 'AE', 'BC', 'DE']
 const fixedEnvironment: Partial<ClusterParams> = defaults(
   Object.fromEntries(Object.entries(params).filter(([name, { group }]) => group !== 'mechanism' || name === 'nodes')),
 )
+const { nodes: _, ...fixedWithoutSize } = fixedEnvironment
 
 /** Tuning challenges. Each is evaluated over several random seeds. */
 export const challenges: readonly Challenge<typeof params>[] = [
@@ -15,9 +16,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'copies',
     title: 'Stay safe with a write quorum of 2',
     text:
-      'The write quorum is fixed at 2. There are ten partitions, and C crashes permanently. Commit at least 35% ' +
-      'of writes and lose none.',
-    fixed: { ...fixedEnvironment, copiesNeeded: 2, readRate: 0, electionTimeout: 1000, checkQuorum: true },
+      'This cluster has grown to seven nodes, and still elects by majority, with a write quorum fixed at 2. There are ten ' +
+      'partitions, and C crashes permanently. Commit at least 35% of writes and lose none.',
+    background: 'The quorum that is safe depends on the number of **nodes**.',
+    fixed: { ...fixedWithoutSize, copiesNeeded: 2, readRate: 0, electionTimeout: 1000, checkQuorum: true },
     acts: [
       ...repeatActs(10, 6500, (at, turn) => partitionBetween(at, at + 4000, pairs[turn % 5])),
       { at: 26_500, do: 'crash', with: { node: 2 } },
@@ -28,7 +30,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'lost', atMost: 0 },
       { probe: 'confirmed', atLeast: 0.35 },
     ],
-    controls: ['votesNeeded'],
+    controls: ['nodes', 'votesNeeded'],
+    starter: { nodes: 7, votesNeeded: 4 },
     screen: { chart: 'decisions' },
     explain(missed) {
       if (missed === 'lost')
@@ -41,7 +44,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     hint:
       'Every election must include at least one of the two nodes that stored a write, and must still be possible ' +
       'with one node down.',
-    solution: { votesNeeded: 4 },
+    solution: { nodes: 7, votesNeeded: 6 },
+    explanation:
+      'The two quorums overlap only if their sum exceeds the cluster size, so seven nodes need six votes. With ' +
+      'a write quorum of 2, more nodes tolerate no more failures.',
   },
   {
     key: 'reads',
@@ -49,6 +55,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Node A’s clock runs at half speed, and the leader is partitioned eight times. Serve at least 60% of ' +
       'reads, with a p95 latency of at most 40 ms and no stale results.',
+    background:
+      'The **read mode** says how a leader knows that it still leads. It can ask a quorum for each read, or ' +
+      'rely on a **read lease**: after a quorum acknowledges a heartbeat, it reads alone for the **lease ' +
+      'duration**, timed on its own clock.',
     fixed: { ...fixedEnvironment, readRate: 100, electionTimeout: 1000 },
     acts: [
       { at: 0, do: 'clock', with: { rate: 0.5 } },
@@ -80,6 +90,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Even on the slowest clock, the lease must expire before the other nodes can elect a leader.',
     solution: { reads: 'lease', leaseShare: 0.5 },
+    explanation:
+      'No other leader can be elected during the lease, so the leader reads locally. Half the election timeout ' +
+      'is still safe on a clock that runs at half speed.',
   },
   {
     key: 'timeouts',
@@ -87,6 +100,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'The network is slow and drops 15% of messages. Four leaders crash. Replace them quickly without ' +
       'triggering unnecessary elections.',
+    background:
+      'A follower starts an election when it has heard no heartbeat for one to two times the **election ' +
+      'timeout**.',
     fixed: {
       ...fixedEnvironment,
       latency: 60,
@@ -131,5 +147,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'The election timeout must outlast a few lost heartbeats. More frequent heartbeats increase traffic.',
     solution: { electionTimeout: 400 },
+    explanation:
+      'The timeout spans several heartbeats, so a few lost ones start no election. Anything longer adds to each ' +
+      'outage after a crash.',
   },
 ]

@@ -25,6 +25,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'For 40 s, serve every read with a value at most 5 s old, ' +
       'and 99.9% of reads within 50 ms. Use at most 14 queries.',
+    background:
+      'A read starts an early refresh once the value is older than **Refresh after**. With **background ' +
+      'refresh**, that reader does not wait for it.',
     ...challengeSetup(slowQuery),
     until: 40_000,
     goals: upperBounds({ oldest: 5000, p999: 50, queries: 14, failed: 0 }),
@@ -43,12 +46,18 @@ export const challenges: readonly Challenge<typeof params>[] = [
       if (missed === 'p999' && !background) return 'The reader that starts a refresh waits for its query.'
       if (missed === 'queries')
         return 'The value is refreshed earlier than it needs to be, and each refresh costs a query.'
-      return undefined
+      return (
+        'The value expired before a refresh had replaced it, so readers depended on a query. The refresh has ' +
+        'to start earlier.'
+      )
     },
     hint:
       'Combine coalescing with an early background refresh. A value’s age counts from the start of its query, and a ' +
       'query takes up to 600 ms here. Refreshing too early uses too many queries.',
     solution: { ...refreshAheadParams, refreshAfter: 3000 },
+    explanation:
+      'One background query replaces the value before it is 5 s old, so no reader waits. Coalescing keeps the ' +
+      'other servers from repeating that query.',
   },
   {
     key: 'crash',
@@ -56,6 +65,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       '25% of refreshes crash, and there is no grace period. For 60 s, serve every read, 99.9% within 100 ' +
       'ms, using at most 40 queries.',
+    background:
+      'A read starts an early refresh once the value is older than **Refresh after**. With **background ' +
+      'refresh**, that reader does not wait for it.',
     ...challengeSetup({ ...slowQuery, crashShare: 0.25, profile: 'own', grace: 0, staleIfError: 0 }),
     until: 60_000,
     goals: upperBounds({ p999: 100, queries: 40, failed: 0 }),
@@ -78,15 +90,22 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (missed === 'queries')
         return 'The value is refreshed earlier than it needs to be, and each refresh costs a query.'
-      return undefined
+      return (
+        'The value expired before a refresh had replaced it, so readers depended on a query. The refresh has ' +
+        'to start earlier.'
+      )
     },
     hint: 'Leave time for several attempts before expiry. Each crash costs one lock TTL.',
     solution: { ...refreshAheadParams, refreshAfter: 2000, lockTtl: 600 },
+    explanation:
+      'The refresh starts early and its lock expires quickly, so several attempts can crash before the value ' +
+      'expires.',
   },
   {
     key: 'spread',
     title: 'Spread out 500 expiries',
     text: '500 keys were cached at the same time. For 20 s, stay within 100 concurrent queries and 2,300 in total.',
+    background: '**TTL jitter** shortens each key’s TTL by a random percentage, up to the value that you set.',
     ...challengeSetup(manyKeysParams),
     until: 20_000,
     goals: upperBounds({ mostAtOnce: 100, queries: 2300 }),
@@ -102,5 +121,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Make the keys expire at different times. Shorter TTLs cause more queries.',
     solution: { ttlJitter: 0.5 },
+    explanation:
+      'Coalescing cannot merge queries for different keys. Jitter spreads their expiry instead, at the cost of ' +
+      'a shorter average TTL.',
   },
 ]

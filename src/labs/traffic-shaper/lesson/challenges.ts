@@ -56,6 +56,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'The modem adds 38 bytes per packet: 2.5% for uploads and 19% for voice. A shaper that counts them can run ' +
       'close to the link rate. Video needs more than an equal share.',
     solution: { scheduler: 'priority', overhead: 38, shapedTo: 0.99 },
+    explanation:
+      'The shaper counts the modem’s overhead, so it stays just below the link rate for any packet size. The ' +
+      'queue then forms in the router, where voice and video go first.',
   },
   {
     key: 'households',
@@ -63,6 +66,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'Household A runs eight uploads. B has calls, video, web pages and one upload. Give each half the link, ' +
       'and keep B’s voice and video delay low.',
+    background:
+      '**Classification** sorts packets into classes, which deficit round robin (DRR) serves in equal shares. A ' +
+      '**child scheduler** orders the packets within each class.',
     fixed: { ...baseParams, uploadsB: 1 },
     acts: [],
     seeds,
@@ -93,11 +99,17 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Use two scheduling levels: one between households and one within each.',
     solution: { scheduler: 'drr', between: 'household', inside: 'priority' },
+    explanation:
+      'The outer scheduler gives each household the same bytes, however many flows it opens. Priority within ' +
+      'each half puts voice and video ahead of uploads.',
   },
   {
     key: 'liar',
     title: 'Contain mislabelled traffic',
     text: 'From 6 s, a camera sends 12 Mbit/s marked as voice. Protect the real calls, the video and the eight uploads.',
+    background:
+      'A hierarchical token bucket (HTB) guarantees each class a rate, and lets it borrow up to its **ceil**. A ' +
+      '**child scheduler** orders the packets within each class.',
     fixed: { ...baseParams, cameraRate: 12 },
     acts: [{ at: 6000, set: { mislabelled: 'camera' } }],
     seeds,
@@ -115,7 +127,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return 'The voice ceiling leaves too little even for the real calls.'
       if (missed === 'quality' && (scheduler === 'fifo' || (scheduler !== 'fqCodel' && inside !== 'fqCodel')))
         return 'The camera’s packets share a queue with the real calls and fill it, so the calls are delayed or dropped.'
-      if (missed === 'quality') return undefined
+      if (missed === 'quality')
+        return (
+          'The real calls have their own queues, but this scheduler makes their small packets wait behind the ' +
+          'large ones of other traffic.'
+        )
       return (
         'The calls are protected, but beside the camera, the video gets {filmGets} Mbit/s and the uploads ' +
         '{uploadsGet} Mbit/s. The scheduler does not reserve enough for both.'
@@ -123,5 +139,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'A ceiling for calls protects the other types. What protects the real calls inside their class?',
     solution: { scheduler: 'htb', inside: 'fqCodel', callsCeil: 2 },
+    explanation:
+      'The ceiling limits what any traffic marked as voice can take. Fair queueing within that class makes the ' +
+      'camera wait behind its own packets.',
   },
 ]

@@ -12,6 +12,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       '300 tickets are divided into quotas. Shop A has six times the demand of shop E, and the network is ' +
       'partitioned from 5 s to 13 s. Reject at most 80 buyers while tickets remain.',
+    background: '**Initial quotas** decides how the tickets are divided before the sale.',
     fixed: { shared: 'tickets', way: 'rights', stock: 300, rate: 36, busier: 6, shops: 5, apart: 2 },
     acts: partitionBetween(5000, 13_000),
     seeds,
@@ -32,6 +33,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Quota cannot move across the partition. Which shops will need the most?',
     solution: { firstShare: 'demand' },
+    explanation:
+      'Quota cannot cross a partition, so it has to be in the right place beforehand. Divided by demand, it ' +
+      'runs out at all shops at about the same time.',
   },
   {
     key: 'answers',
@@ -39,6 +43,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     text:
       'A price is replicated on three shops. Choose R and W so that no read is stale, with a mean latency of ' +
       'at most 25 ms for reads and 120 ms for writes.',
+    background:
+      'A write waits for a **write quorum (W)** of replicas. A read waits for a **read quorum (R)**, and ' +
+      'returns the latest version among them.',
     fixed: { ...priceParams, latency: 10, writeTime: 100, rate: 20, jitter: 0 },
     acts: [],
     seeds,
@@ -61,5 +68,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint: 'Every read quorum must overlap every write quorum.',
     solution: { readAnswers: 2, writeAnswers: 2 },
+    explanation:
+      'R + W exceeds the three replicas, so every read meets the latest write. Neither has to wait for the ' +
+      'slowest replica.',
   },
 ]

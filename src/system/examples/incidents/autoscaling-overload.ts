@@ -57,6 +57,9 @@ export const autoscalingOverload: Incident = {
       'The database spends all of its time on queries whose callers have given up. Keep its queue shorter than the ' +
       'timeout. Deadline propagation works too, if your database honours deadlines.',
     solution: { 'database.queue': 20 },
+    explanation:
+      'A short queue rejects the queries that would time out in it, so the recovered database does useful work ' +
+      'and the retries stop.',
   },
   fixed: [
     'traffic.rate',

@@ -64,6 +64,9 @@ export const cacheServerFailure: Incident = {
     controls: ['catalog.pools.database.size', 'catalog.calls.database.timeout', 'database.queue'],
     hint: 'The database has 8 workers. Limit how many of them the catalog’s two replicas can occupy.',
     solution: bulkhead,
+    explanation:
+      'The pool is a bulkhead: two replicas can occupy only six of the database’s eight workers, which leaves ' +
+      'two for its other callers.',
   },
   fixed: [
     'traffic.rate',

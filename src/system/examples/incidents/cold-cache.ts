@@ -54,6 +54,9 @@ export const coldCache: Incident = {
     controls: ['database.rateLimit.rate', 'database.queue', 'catalog.calls.database.cache.ttl'],
     hint: 'A rejected query costs nothing, and each timely response adds a key. Admit only what the database can serve.',
     solution: lowerLimit,
+    explanation:
+      'The database admits only what it can serve in time. Each response fills the cache, which lowers the load ' +
+      'until nothing is rejected.',
   },
   fixed: [
     'traffic.rate',

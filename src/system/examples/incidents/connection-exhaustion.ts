@@ -60,6 +60,9 @@ export const connectionExhaustion: Incident = {
       missed === 'api.outdated' ? 'The rollout replaces too few replicas at a time to finish by 45 s.' : undefined,
     hint: 'Count the connections of the old and new replicas together, and compare a pool’s size with what it has in use.',
     solution: smallerPools,
+    explanation:
+      'The old and new replicas’ pools together fit within the database’s limit, and each is still larger than ' +
+      'what its replica uses.',
   },
   fixed: [
     'traffic.rate',

@@ -61,6 +61,9 @@ export const expensiveOperation: Incident = {
         : undefined,
     hint: 'An operation holds as many workers as its rate times its service time (Little’s law). Pages need two to be safe.',
     solution: lowerLimit,
+    explanation:
+      'Limiting the rate of exports limits the workers that they hold, so pages still find a free one. The cost ' +
+      'is rejected exports.',
   },
   fixed: [
     'traffic.rate',

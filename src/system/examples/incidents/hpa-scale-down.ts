@@ -68,6 +68,9 @@ export const hpaScaleDown: Incident = {
       'CPU utilisation tracks demand only while workers are free to take requests. Limit how long they wait, and let ' +
       'a request succeed without recommendations.',
     solution: { 'api.calls.recommendations.timeout': 300, 'api.calls.recommendations.optional': true },
+    explanation:
+      'The timeout frees the workers, and the optional call lets their requests succeed. CPU use then reflects ' +
+      'the demand again, so the HPA keeps its replicas.',
   },
   fixed: ['traffic.rate', 'api.autoscaler.min', 'recommendations.serviceTime'],
 }

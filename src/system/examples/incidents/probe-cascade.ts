@@ -60,6 +60,9 @@ export const probeCascade: Incident = {
       'A probe that waits in the request queue measures load, not health. Both probes have this problem. A separate ' +
       'port avoids it, but can pass while the main port is broken.',
     solution: separatePorts,
+    explanation:
+      'The probes no longer wait behind requests, so overloaded replicas stay in service. The cost is that a ' +
+      'probe can pass while the main port is broken.',
   },
   fixed: [
     'traffic.rate',

@@ -60,6 +60,9 @@ export const redeliveryBacklog: Incident = {
     controls: ['invoices.visibilityTimeout', 'worker.workers'],
     hint: 'A job must end before its visibility timeout even when every worker is busy. Allow more time, or run fewer.',
     solution: longerTimeout,
+    explanation:
+      'Even a slow job ends within the visibility timeout, so no work is repeated. The cost is that a crashed ' +
+      'worker’s messages return later.',
   },
   fixed: [
     'traffic.rate',

@@ -71,6 +71,9 @@ export const retryAmplification: Incident = {
         : undefined,
     hint: 'Without retries, the occasional errors reach the clients. One layer of retries is enough to hide them.',
     solution: oneLayer,
+    explanation:
+      'Attempts multiply across layers. With retries in only one layer, occasional errors stay hidden, and an ' +
+      'outage adds far less load.',
   },
   fixed: [
     'traffic.rate',

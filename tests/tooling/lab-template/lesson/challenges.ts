@@ -13,6 +13,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 30_000,
     goals: [{ probe: 'rejectionRate', atMost: 0.05 }],
     hint: 'Mean concurrency is the request rate times the service time.',
+    explanation: 'The limit leaves room for random peaks above the mean concurrency.',
     solution: { limit: 16 },
   },
   {
@@ -25,6 +26,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 5000,
     goals: [{ probe: 'rejected', atMost: 0 }],
     hint: 'The limit must cover the burst and the normal traffic.',
+    explanation: 'The whole burst fits beside the requests that are already in progress.',
     solution: { limit: 16 },
   },
 ]

@@ -27,6 +27,11 @@ export function TaskBrief({ attempt, item, children }: BriefProps) {
       <p>
         <StepText text={task.problem} />
       </p>
+      {task.background && (
+        <p className="task-background">
+          <StepText text={task.background} />
+        </p>
+      )}
       <Requirements attempt={attempt} />
       {children}
     </div>
@@ -36,6 +41,14 @@ export function TaskBrief({ attempt, item, children }: BriefProps) {
 /** A long verdict takes space from the goals above it. On a phone, the page scrolls to the work instead. */
 const revealBesideRun = (element: HTMLElement | null): void => reveal(element?.closest('.task-side') ? element : null)
 
+export const listGoalTitles = (task: Attempt['task']): readonly string[] =>
+  (task.kind === 'diagram' && task.goalTitles) ||
+  ('requirements' in task ? task.requirements.map(({ title }) => title) : [])
+
+/** Returns the index of the goal or requirement that a verdict is about, or -1. */
+export const findMissedGoal = (verdict: Attempt['verdict']): number =>
+  verdict?.failed ?? verdict?.explained ?? verdict?.met?.indexOf(false) ?? -1
+
 const outcomes = { fine: 'met', failed: 'missed', idle: 'not checked' } as const
 
 function Requirements({ attempt: { task, verdict } }: AttemptProps) {
@@ -43,24 +56,19 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   const [measured, setMeasured] = useState(verdict?.measured)
   if (verdict && verdict.measured !== measured) setMeasured(verdict.measured)
   if (!('requirements' in task)) return null
-  const titles = (task.kind === 'diagram' && task.goalTitles) || task.requirements.map(({ title }) => title)
   const toneOf = (index: number): keyof typeof outcomes => {
     if (verdict?.met && index < verdict.met.length) return verdict.met[index] ? 'fine' : 'failed'
     return verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
   }
   return (
-    <ul
-      ref={verdict?.met && revealBesideRun}
-      className="task-requirements"
-      aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}
-    >
-      {titles.map((title, index) => (
-        <li key={title} data-tone={toneOf(index)}>
+    <ul className="task-requirements" aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}>
+      {listGoalTitles(task).map((title, index) => (
+        <li key={title} ref={index === findMissedGoal(verdict) ? revealBesideRun : undefined} data-tone={toneOf(index)}>
           <ToneShape tone={toneOf(index)} />
           <span>
             {title}
             <span className="unseen">: {outcomes[toneOf(index)]}</span>{' '}
-            {measured?.[index] && <small data-outdated={!verdict}>Test runs: {measured[index]}</small>}
+            {measured?.[index] && <small data-outdated={!verdict}>Your result: {measured[index]}</small>}
           </span>
         </li>
       ))}
@@ -88,11 +96,11 @@ export function TaskHints({ attempt }: AttemptProps) {
 function Explanation({ attempt: { lab, task } }: AttemptProps) {
   const listed = tasks.find(({ number }) => number === task.key)
   const link = task.kind === 'code' ? solutionLink(lab.id) : listed && referenceRunLink(listed)
-  if (!link) return null
+  if (!task.explanation) return null
   return (
     <p ref={reveal}>
       <strong>How the reference solves it.</strong> <StepText text={task.explanation} />{' '}
-      <a href={link}>Watch the built-in mechanism</a>
+      {link && <a href={link}>Watch the built-in mechanism</a>}
     </p>
   )
 }

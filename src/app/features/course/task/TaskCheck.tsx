@@ -10,7 +10,7 @@ import { LoadError } from '../../../ui/LoadError.tsx'
 import { useMediaQuery } from '../../../ui/use-media.ts'
 import { NextStepLink } from '../../sequence/SequenceMenu.tsx'
 import type { SequenceItem } from '../../sequence/sequence.ts'
-import type { AttemptProps } from './TaskBrief.tsx'
+import { type AttemptProps, findMissedGoal, listGoalTitles } from './TaskBrief.tsx'
 
 /** Brings the run into view, where it is below the task. */
 export const revealRun = (): void =>
@@ -108,9 +108,9 @@ const MAX_OPEN_READINGS = 4
 
 function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
-  const { passed, text, evidence, readings, run, failed = -1, shown = -1 } = verdict
+  const { passed, text, evidence, readings, run, shown = -1 } = verdict
   const requirements = 'requirements' in task ? task.requirements : []
-  const missed = requirements[failed]
+  const missed = listGoalTitles(task)[findMissedGoal(verdict)]
   const tested = requirements.length > 1 ? requirements[shown] : undefined
   const tone = passed ? 'fine' : 'failed'
   const showFailure = (): void => {
@@ -122,10 +122,10 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       <strong>
         <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
       </strong>
-      {missed && <p className="task-missed">Missed: {missed.title}</p>}
+      {missed && <p className="task-missed">Missed: {missed}</p>}
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {evidence && <p className="task-scenario">{evidence}</p>}
-      {tested && <p className="task-scenario">The run shown tests only “{tested.title}”.</p>}
+      {tested && <p className="task-scenario task-tested">The run shown tests only “{tested.title}”.</p>}
       {readings && (
         <details className="task-scenario" open={!passed && readings.length <= MAX_OPEN_READINGS}>
           <summary>How your labels were read</summary>
