@@ -13,7 +13,7 @@ export interface DesignWording {
   readonly conditions: Phrases
   /** Decisions and assignments, as imperatives. */
   readonly actions: Phrases
-  /** What the phrases call a variable, if not by its name. */
+  /** What the phrases call a variable or a reading, if not by its name. */
   readonly variables?: Phrases
 }
 

@@ -9,7 +9,7 @@ import { matrixTable } from './matrix-table.ts'
 
 type P = typeof params
 
-const fleet: StepScreen<P> = { metrics: ['cpuSeen', 'cpu', 'actions', 'servedShare'], chart: 'instances' }
+const fleet: StepScreen<P> = { metrics: ['actions', 'servedShare'], chart: 'instances' }
 
 const flowchart = (...edges: readonly string[]): string =>
   [

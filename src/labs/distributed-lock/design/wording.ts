@@ -42,4 +42,5 @@ export const clientWording: DesignWording = {
     'look first': 'check the token, then write',
     stop: 'abandon the write',
   },
+  variables: { left: 'time left on the lease', held: 'time that the lock has been held' },
 }

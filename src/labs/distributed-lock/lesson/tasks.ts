@@ -164,7 +164,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'The lock is a lease: it ends on release, or when its time to live passes without a heartbeat. Each heartbeat ' +
       'restarts the timer, so a short TTL suits long work too. Checking the sender keeps an earlier holder from ' +
       'releasing or extending someone else’s lock.',
-    screen: { metrics: [validWrites, 'falseExpiryShare', 'orphanTime'], chart: 'clients' },
+    screen: { metrics: [validWrites, 'orphanTime'], chart: 'clients' },
     speed: 2,
   },
   {

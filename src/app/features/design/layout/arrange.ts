@@ -28,6 +28,8 @@ export type Orientation = keyof typeof SHEETS.flow
 
 /** A crowded design gets a larger sheet. That is scaled down to the same space, so the boxes shrink where they are. */
 const ENLARGEMENTS = [1, 1.1, 1.2, 1.35, 1.5]
+/** The states at the two ends of a sheet have no neighbours beside them, so their rules can have long lines. */
+const AXIS_NOTE_WIDTH = 370
 const MIN_GAP = 20
 const START_DOT = { width: 14, height: 14 }
 
@@ -45,10 +47,10 @@ const measureLines = (lines: readonly string[], weight: number): Size => ({
   height: lines.length * lineHeight,
 })
 
-function measureNode({ definition, notes }: DrawnDesign, key: string, orientation: Orientation) {
+function measureNode({ definition, notes }: DrawnDesign, key: string, orientation: Orientation, isOnAxis: boolean) {
   const sheet = SHEETS[definition.kind][orientation]
   const name = measureLines(wrapLabel(nodeInfo(definition, key).label, sheet.wrap.node), 600)
-  const note = measureLines(notes[key] ? wrapToWidth(notes[key], sheet.note) : [], 400)
+  const note = measureLines(notes[key] ? wrapToWidth(notes[key], isOnAxis ? AXIS_NOTE_WIDTH : sheet.note) : [], 400)
   const height = Math.max(44, name.height + note.height + 16)
   const isPointed = definition.kind === 'flow' && definition.nodes[key]?.shape === 'question'
   return { width: Math.max(name.width + (isPointed ? 10 + height / 2 : 38), note.width + 22), height, isPointed }
@@ -68,7 +70,7 @@ function arrangeOnSheet(
     const place = places.get(parts.nodes.find((node) => node.key === key)?.name ?? '')
     if (!place) return undefined
     const [x, y] = orientation === 'wide' ? [place.x, place.y] : [place.y, place.x]
-    const size = measureNode(design, key, orientation)
+    const size = measureNode(design, key, orientation, place.y === 0.5)
     const center = { x: scale * (left + x * (width - 2 * left)), y: scale * (top + y * (height - 2 * top)) }
     nodes.set(key, { ...size, ...centerBox(center, size) })
   }
