@@ -51,7 +51,7 @@ function createWork({ lab, task }: LabTask, learner: number): { solution: TaskAn
 /** Checks a class's backups, each with all numbered tasks and all coding tasks solved. `quick` takes a tenth. */
 export async function reportAnswers(quick: boolean, jobs: readonly number[]): Promise<void> {
   const size = quick ? CLASS_SIZE / 10 : CLASS_SIZE
-  const course = (await loadCourse()).filter(({ task }) => /^\d|^code$/.test(task.key))
+  const course = (await loadCourse()).filter(({ lab, task }) => !lab.project && /^\d|^code$/.test(task.key))
   const backups = Array.from({ length: size }, (_, learner) => {
     const labs: Record<string, { tasks: Record<string, object> }> = {}
     for (const about of course) {

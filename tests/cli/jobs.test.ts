@@ -38,11 +38,11 @@ test.each([
 
 test('checked answers do not depend on the number of jobs', { timeout: 240_000 }, async () => {
   const links = (await loadCourse())
-    .filter(({ task }) => task.kind === 'code')
+    .filter(({ lab, task }) => task.kind === 'code' && (!lab.project || lab.id === 'deployment-controller'))
     .flatMap(({ lab, task }) => [task.reference, task.starter].map((each) => encodeAnswerLink(lab.id, task.key, each)))
   const shared = await sim(`--check ${links.join(' ')} --jobs 2`)
   expect(shared).toMatchObject({
-    result: { status: 5, stdout: expect.stringContaining('7 solved, 7 failed.') },
+    result: { status: 5, stdout: expect.stringContaining('8 solved, 8 failed.') },
     threads: { running: 0 },
   })
   expect((await sim(`--check ${links.join(' ')} --jobs 1`)).result).toEqual(shared.result)

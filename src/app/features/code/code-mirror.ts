@@ -72,16 +72,11 @@ export function createTypeScriptEditor(
     ],
   })
   // The skeleton's types would fill the editor, so it opens at the class. `scrollIntoView` would also move the page.
-  const scrollToClass = (): void =>
+  if (doc === skeleton)
     view.requestMeasure({
       read: () => view.lineBlockAt(Math.max(0, view.state.doc.toString().indexOf('export class'))).top,
       write: (top) => view.scrollDOM.scrollTo({ top }),
     })
-  if (doc === skeleton) {
-    scrollToClass()
-    // The first position is an estimate until the lines around it have been measured.
-    requestAnimationFrame(() => requestAnimationFrame(scrollToClass))
-  }
   return {
     setText(text) {
       const { doc: before } = view.state

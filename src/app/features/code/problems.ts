@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import { formatNumber, type Millis } from '../../../base/units.ts'
-import { findCodeSlot } from '../../../contract/design/code-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { asCode, MAX_CODE_LENGTH } from '../../../contract/param.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -18,7 +17,7 @@ export interface CodeProblem {
 export const isTooLong = (text: string): boolean => asCode(text).length > MAX_CODE_LENGTH
 
 function useTypingError(lab: AnyLab, text: string, skeleton: string): CodeProblem | undefined {
-  const slot = findCodeSlot(lab)
+  const slot = lab.project?.code ?? lab.designSlot?.all().find(({ code }) => code)?.code
   const [found, setFound] = useState<{ readonly text: string; readonly error: CodeProblem | undefined }>()
   useEffect(() => {
     if (isTooLong(text)) return undefined

@@ -60,7 +60,8 @@ export function keepsLimit(scope: 'user' | 'global', from: Millis): Judge {
   return ({ world, params: values, now, isEnd }) => {
     if (now <= from) before = read(world.counts)
     const forwarded = read(world.counts) - before
-    const [burst, rate] = [values[`${scope}Burst`], values[`${scope}Rate`]]
+    const burst = values[`${scope}Burst`]
+    const rate = values[`${scope}Rate`]
     const allowance = Math.ceil(burst + (rate * Math.max(0, now - from)) / 1000)
     const required = isEnd ? Math.floor(MIN_ALLOWANCE * allowance) : 0
     if (forwarded <= allowance && forwarded >= required) return undefined
@@ -87,7 +88,8 @@ export function sendsShare(index: number, from: Millis, { min = 0, max = 100 }):
   let before = { own: 0, all: 0 }
   return ({ world: { counts }, now, isEnd }) => {
     if (now <= from) before = { own: counts.sent[index]!, all: counts.attempts }
-    const [own, all] = [counts.sent[index]! - before.own, counts.attempts - before.all]
+    const own = counts.sent[index]! - before.own
+    const all = counts.attempts - before.all
     if (!isEnd || (100 * own >= min * all && 100 * own <= max * all)) return undefined
     const bound = 100 * own < min * all ? `at least ${min}%` : `at most ${max}%`
     return `From ${formatDuration(from)} on, ${nameBackend(index)} got ${own} of ${all} requests. It must get ${bound}.`

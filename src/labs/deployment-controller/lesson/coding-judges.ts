@@ -94,7 +94,8 @@ export function abortsStall(limit: Millis): Judge {
 export const limitsExposure =
   (max: number, period: Millis): Judge =>
   ({ world, now }) => {
-    const [share, age] = [getTrafficShare(world, 2), now - world.release.at]
+    const share = getTrafficShare(world, 2)
+    const age = now - world.release.at
     return age < period && share > max
       ? `After ${formatDuration(age)}, the canary has ${formatQuantity(share, 'share')} of the traffic: ` +
           `${describePods(world)}. The limit is ${formatQuantity(max, 'share')} for the first ${formatDuration(period)}.`
