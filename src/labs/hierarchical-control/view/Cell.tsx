@@ -73,11 +73,11 @@ export function Cell({ cell, children, layout, place, scale, settings: { rate, w
         tone={excess > 0 ? 'failed' : isExpired || move ? 'caution' : 'plain'}
         ring={way === 'handed' ? { fraction: leaseLeft, tone: 'fine' } : undefined}
       />
-      <Place box={[x + size / 2 + 9, top + 22, isNarrow ? 10 : 18, bottom - top - 28]} className="hierarchy-load">
+      <Place box={[x + size / 2 + 9, top + 29, isNarrow ? 10 : 18, bottom - top - 34]} className="hierarchy-load">
         <Column
           parts={[
             ['fine', admitted],
-            ['failed', excess],
+            [isRejecting ? 'failed' : 'caution', demand - admitted],
             ['idle', (limit ?? admitted) - admitted],
           ]}
           scale={scale}

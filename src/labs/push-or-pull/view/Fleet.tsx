@@ -154,11 +154,7 @@ function Network({
           key={link}
           {...wires[link]!}
           state={isCut ? 'cut' : way === 'watch' ? undefined : 'unused'}
-          press={
-            link === links.length - 1 && !isCut
-              ? { name: 'Half of the fleet', act: 'cut', label: 'Cut half' }
-              : undefined
-          }
+          press={link === links.length - 1 ? { name: 'Half of the fleet', act: 'cut', label: 'Cut half' } : undefined}
         />
       ))}
       <Messages messages={messages} now={now} speed={speed} />
