@@ -167,22 +167,31 @@ class ClusterReader {
     return members.filter(({ role }) => role !== 'support')
   }
 
+  /** An autoscaler that is not simulated still decides the replicas. Its minimum applies, and a single one is a guess. */
+  #withMinimumReplicas(object: Member['object'], settings: Settings): Settings {
+    const scaler = [...this.#ofKind('HorizontalPodAutoscaler'), ...this.#ofKind('ScaledObject')].find((other) =>
+      scales(other, object),
+    )
+    if (!scaler) return settings
+    const { replicas: declared, ...others } = settings
+    const minimum = fieldOf(scaler, 'spec', 'minReplicas') ?? fieldOf(scaler, 'spec', 'minReplicaCount')
+    const replicas = Math.max(Number(declared), Number(minimum) || 1)
+    return replicas > 1
+      ? { ...settings, ...this.#locating(scaler, () => toSettings(serviceSection, { replicas })) }
+      : others
+  }
+
   #readService({ name, object, services }: Member): ImportedService {
     const ports = services
       .flatMap((service) => itemsOf(fieldOf(service, 'spec', 'ports')))
       .map((port) => fieldOf(port, 'targetPort') ?? fieldOf(port, 'port'))
     const workload = this.#locating(object, () => readWorkload(object, ports))
     const notices = [...workload.notices]
-    const hpa = this.#ofKind('HorizontalPodAutoscaler').find(
-      (scaler) =>
-        fieldOf(scaler, 'spec', 'scaleTargetRef', 'name') === getObjectName(object) &&
-        (fieldOf(scaler, 'spec', 'scaleTargetRef', 'kind') ?? object['kind']) === object['kind'] &&
-        isInNamespace(scaler, namespaceOf(object)),
-    )
+    const hpa = this.#ofKind('HorizontalPodAutoscaler').find((scaler) => scales(scaler, object))
     if (hpa) this.#used.add(hpa)
     const autoscaler = hpa && this.#locating(hpa, () => readAutoscaler(hpa, workload.cpu, notices))
     const { cores, request } = workload.cpu
-    let settings: Settings = workload.settings
+    let settings: Settings = autoscaler ? workload.settings : this.#withMinimumReplicas(object, workload.settings)
     if (autoscaler) {
       const declared = Number(settings['replicas'] ?? 1)
       const replicas = Math.min(Number(autoscaler['max']), Math.max(Number(autoscaler['min']), declared))
@@ -216,6 +225,14 @@ class ClusterReader {
       ],
     }
   }
+}
+
+function scales(scaler: Member['object'], object: Member['object']): boolean {
+  return (
+    fieldOf(scaler, 'spec', 'scaleTargetRef', 'name') === getObjectName(object) &&
+    (fieldOf(scaler, 'spec', 'scaleTargetRef', 'kind') ?? object['kind']) === object['kind'] &&
+    isInNamespace(scaler, namespaceOf(object))
+  )
 }
 
 /** Adds the line of a Helm template's first action to its error. Syntax errors have their line already. */

@@ -83,3 +83,23 @@ test('a store that is declared beside its replica is not stated to be a single i
   const { weaknesses } = await screen(system, { set: { 'traffic.rate': 1 } })
   expect(weaknesses.find(({ kind }) => kind === 'single-store')).toMatchObject({ assumed: true })
 })
+
+test.each([
+  [
+    'HorizontalPodAutoscaler',
+    'minReplicas: 3, maxReplicas: 6, metrics: [{ type: Resource, resource: { name: memory } }]',
+    [],
+  ],
+  ['ScaledObject', 'minReplicaCount: 2', []],
+  ['ScaledObject', 'maxReplicaCount: 9', [{ assumed: true }]],
+])('a %s that is not simulated (%s) leaves no stated single replica', async (scaler, fields, expected) => {
+  const text = `kind: Deployment
+metadata: { name: web }
+spec: { template: { spec: { containers: [{}] } } }
+---
+kind: ${scaler}
+spec: { scaleTargetRef: { name: web }, ${fields} }`
+  const { system } = await importSystem([{ name: 'web.yaml', text }])
+  const { weaknesses } = await screen(system, { set: { 'traffic.rate': 1 } })
+  expect(weaknesses.filter(({ kind }) => kind === 'single-replica')).toMatchObject(expected)
+})
