@@ -32,14 +32,16 @@ test('an import ends in a downloaded review, whose links replay its risks', asyn
   expect(errors).toEqual([])
 })
 
-test('a crowded graph can be widened, and the arrows to its hub folded', async ({ page }) => {
+test('a crowded graph can fill the screen, and fold the arrows to its hub', async ({ page }) => {
   const names = Array.from({ length: 12 }, (_, index) => `s${index}`)
   const callers = names.map((name) => `${name}: { calls: [flags] }`)
   const lab = derive(`traffic: { to: web, rate: 1 }\nservices: { web: { calls: [${names}] }, ${callers}, flags: {} }`)
   await openAt(page, encodeLink({ scenario: specScenario(lab), breakpoints: [] }, lab), 1000)
   const graph = page.getByRole('group', { name: 'System graph' })
-  await button(page, 'Widen graph').click()
-  await expect.poll(async () => (await graph.boundingBox())!.width).toBeGreaterThan(0.9 * page.viewportSize()!.width)
+  const nodeWidth = async () => (await graph.locator('[data-node="flags"]').boundingBox())!.width
+  const before = await nodeWidth()
+  await button(page, 'Toggle full-screen graph').click()
+  await expect.poll(nodeWidth).toBeGreaterThan(1.3 * before)
   await button(page, 'Fold arrows to hubs').click()
   await expect(graph.locator('[data-folded]')).toHaveCount(names.length)
   await graph.locator('[data-node="s0"]').hover()

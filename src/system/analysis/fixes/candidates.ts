@@ -187,7 +187,7 @@ function isPadded(candidate: Candidate, others: readonly Candidate[]): boolean {
 
 /**
  * A brief search: one batch of the remedies that change `settings`, and further batches only if none helps. If the best
- * adds capacity, smaller sizes are tried too. Returns those that help, best first.
+ * adds capacity, smaller sizes are tried too. Only one will be offered, so those that resolve the incident come first.
  */
 export async function screenBriefly(screening: Screening, settings: readonly string[]): Promise<readonly Candidate[]> {
   const { healthy, incident, observed } = screening
@@ -200,10 +200,11 @@ export async function screenBriefly(screening: Screening, settings: readonly str
   const isAnswered = screen.helpful.length > 0
   for (let batch = 0; batch < BATCHES && !isAnswered && !screen.candidates.some(resolves); batch += 1)
     await screen.try(remedies, BRIEF_BATCH)
-  const [best] = screen.helpful
+  const listHelpful = () => screen.helpful.toSorted((a, b) => Number(resolves(b)) - Number(resolves(a)))
+  const [best] = listHelpful()
   if (best && best.edit.growth.length > 0)
     await screen.try([1 / 5, 1 / 2].flatMap((factor) => best.remedy.scale?.(factor) ?? []))
-  return screen.helpful
+  return listHelpful()
 }
 
 /** Tries single remedies, adjusts the best, and tries pairs unless one is enough. Returns those that help, best first. */

@@ -239,7 +239,7 @@ export function GraphCanvas(props: GraphCanvasProps) {
       >
         <GraphFooter camera={camera} focus={boxOf(layout, scope ?? findCause(data))} onArrange={editing?.onArrange}>
           {isLarge && <GraphSearch onPreview={attend} onChoose={choose} />}
-          {(isLarge || folded.length > 0) && <LargeGraphButtons hasColumns={editing !== undefined} onFold={fold} />}
+          {(isLarge || folded.length > 0) && <LargeGraphButtons onFold={fold} />}
         </GraphFooter>
         {isLarge && view.panOnDrag && <Minimap />}
         {editing?.inside}

@@ -66,7 +66,7 @@ function RunningGraph({ data, text, natural, isBesideEditor }: RunningGraphProps
         <GraphCanvas
           data={data}
           layout={layout}
-          frame={{ width, height }}
+          frame={{ width, height: document.fullscreenElement === container.current ? available : height }}
           selection={{ scope, onSelect }}
           editing={editing}
         />
