@@ -7,6 +7,7 @@ import { Judge } from '../judge/judge.ts'
 import { toOutcome } from '../judge/measure.ts'
 import { createSimulate, type SweepRunner } from '../judge/runs.ts'
 import { planIncident, type Trial } from '../judge/trials.ts'
+import { verdictOf } from '../judge/verdict.ts'
 import { MAX_TRIALS, screenBriefly, screenRemedies, touches } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
 import { isProblem, listUnservable, type Observation, observe } from './observe.ts'
@@ -112,7 +113,7 @@ export async function searchFixes(
 }
 
 /** The most candidates of a brief search that are judged. */
-const BRIEF_FINALISTS = 2
+const BRIEF_FINALISTS = 3
 
 /**
  * Finds one fix at a fraction of the cost of `searchFixes`: the weakness's usual remedy if that helps, or else the best of
@@ -140,17 +141,23 @@ export async function findOneFix(
     hasProblem: isProblem(before),
   } as const
   const judge = new Judge(incident, report.seeds, simulate)
-  async function* listCandidates() {
-    if (!report.hasProblem) return
+  async function choose() {
     const edit = remedy && incident.rules.apply(incident.spec, remedy.set)
-    if (edit) yield { edit, remedy }
-    yield* (await screenBriefly({ ...observation, simulate, fixed: [], pause }, settings)).slice(0, BRIEF_FINALISTS)
+    const usual = edit && (await confirm(judge, { edit, remedy }))
+    if (usual) return usual
+    const candidates = await screenBriefly({ ...observation, simulate, fixed: [], pause }, settings)
+    let partial: Awaited<ReturnType<typeof confirm>>
+    for (const candidate of candidates.slice(0, BRIEF_FINALISTS)) {
+      if (partial && verdictOf(candidate) !== 'resolves') break
+      const confirmed = await confirm(judge, candidate)
+      if (confirmed?.isResolved) return confirmed
+      partial ??= confirmed
+    }
+    return partial
   }
-  for await (const candidate of listCandidates()) {
-    const confirmed = await confirm(judge, candidate)
-    if (!confirmed) continue
-    const fix = await addSideEffects(judge, confirmed.fix, await judge.planOpposites(candidate.edit.mechanisms))
-    return { ...report, incident: toOutcome(before), fixes: [fix] }
-  }
-  return { ...report, incident: toOutcome(before) }
+  const chosen = report.hasProblem && (await choose())
+  const fixes = chosen
+    ? [await addSideEffects(judge, chosen.fix, await judge.planOpposites(chosen.edit.mechanisms))]
+    : []
+  return { ...report, incident: toOutcome(before), fixes }
 }
