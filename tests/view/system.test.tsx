@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { DroppedWork } from '../../src/view/system/DroppedWork.tsx'
-import { computeLaneAnimation, mixMarkers } from '../../src/view/system/lane-animation.ts'
+import { mixMarkers } from '../../src/view/system/lane-animation.ts'
 import { fitPile } from '../../src/view/system/pile-cells.ts'
 import { QueueKey } from '../../src/view/system/Queue.tsx'
 import { fillQueueCells, fitQueueGrid } from '../../src/view/system/queue-cells.ts'
@@ -44,12 +44,6 @@ test('a lane shows each kind of traffic in proportion, and a rare kind at least 
     0,
   )
   expect(responses.map(({ tone }) => tone)).toEqual(['fine', 'failed', 'fine', 'fine'])
-})
-
-test('above twelve calls per wall-clock second, one marker represents several', () => {
-  expect(computeLaneAnimation(1, 12).perMarker).toBe(1)
-  expect(computeLaneAnimation(2, 10).perMarker).toBe(2)
-  expect(computeLaneAnimation(1, 500).perMarker).toBe(50)
 })
 
 test('a large worker pool is drawn in proportion', () => {

@@ -19,36 +19,10 @@ export interface LaneMarker {
   readonly content?: ReactNode
 }
 
-/** Wall-clock milliseconds that a marker takes to cross the view. */
-const CROSSING_MS = 1100
 /** Wall-clock time after which a stream's markers repeat. */
-export const STREAM_PERIOD: Millis = 2 * CROSSING_MS
-/** Length of a lane between adjacent boxes, as a fraction of the view. */
-const SHORT_LANE_RATIO = 0.4
-/** Above this many requests per wall-clock second, each marker represents several requests. */
-const MAX_MARKER_RATE = 12
-const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
+export const STREAM_PERIOD: Millis = 2200
 /** Above this playback speed markers would flicker, so lanes show a rate instead. */
 export const MAX_ANIMATED_SPEED = 10
-
-/** Animation settings for a playback speed and request rate. */
-export interface LaneAnimation {
-  /** Virtual time that a marker takes to cross the view. */
-  readonly crossing: Millis
-  /** Number of requests that one marker represents. */
-  readonly perMarker: number
-}
-
-/**
- * Computes the animation settings. `speed` is in virtual milliseconds per wall-clock millisecond and `rate` in
- * requests per virtual second. Pass a lower `maxMarkerRate` for a short lane.
- */
-export function computeLaneAnimation(speed: number, rate: number, maxMarkerRate = MAX_MARKER_RATE): LaneAnimation {
-  const wallClockRate = rate * speed
-  const perMarker =
-    wallClockRate <= maxMarkerRate ? 1 : (STEPS.find((step) => wallClockRate / step <= maxMarkerRate) ?? 1000)
-  return { crossing: CROSSING_MS * speed, perMarker }
-}
 
 /** Lane slots in fill order. Fixed slots keep the other markers from jumping when the rate changes. */
 const SLOTS = [0, 6, 3, 9, 1, 7, 4, 10, 2, 8, 5, 11]
@@ -77,27 +51,4 @@ export function mixMarkers(traffic: readonly LaneTraffic[], perMarker: number, p
     const at = (SLOTS[key]! / SLOTS.length + phase) % 1
     return { ...look, key, at: look.tone ? 1 - at : at }
   })
-}
-
-/** A recent request or response recorded by a lab for animation. */
-export interface LaneMessage {
-  readonly at: Millis
-  /** One-based sequence number among messages of the same kind. */
-  readonly nth: number
-  /** Status of a response. Undefined for a request. */
-  readonly tone?: Tone | undefined
-}
-
-/** Positions the markers on the request and response lanes between two adjacent boxes at time `now`. */
-export function positionMarkers(messages: readonly LaneMessage[], now: Millis, { crossing, perMarker }: LaneAnimation) {
-  const duration = CROSSING_MS * SHORT_LANE_RATIO
-  const there: LaneMarker[] = []
-  const back: LaneMarker[] = []
-  for (const { at, nth, tone } of messages) {
-    const progress = (now - at) / (crossing * SHORT_LANE_RATIO)
-    if (progress > 1 || nth % perMarker !== 0) continue
-    if (tone) back.push({ key: `${tone} ${nth}`, at: 1 - progress, tone, duration })
-    else there.push({ key: nth, at: progress, duration })
-  }
-  return { there, back }
 }

@@ -59,7 +59,7 @@ function arrange({ height, width }: SceneSize, flags: Uint8Array) {
   const span = width / sides.length
   const longest = Math.max(...sides.map(({ length }) => length))
   const size = Math.max(7, Math.min(38, (2 * Math.min(span, height)) / longest, span / 3.5))
-  const radius = height / 2 - size / 2 - 10
+  const radius = Math.min(height, 1.15 * width) / 2 - size / 2 - 10
   const points = new Map(
     sides.flatMap((side, nth) =>
       arrangeRing(

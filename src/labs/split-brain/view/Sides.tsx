@@ -20,17 +20,18 @@ const responses = {
 }
 
 const severities = [
-  ['stale', 'stale'],
-  ['unanswered', 'timed out'],
-  ['refused', 'rejected'],
-  ['queued', 'queued'],
+  [['stale'], 'stale'],
+  [['unanswered', 'refused'], 'failed'],
+  [['queued'], 'queued'],
 ] as const
 
 /** Names the most serious outcome among a side's latest responses. */
 function describeOutcomes({ responses: latest }: SideViewData): string {
-  const [worst, words] = severities.find(([kind]) => latest.some(({ outcome }) => outcome === kind)) ?? []
-  if (!worst) return latest.length > 0 ? `last ${latest.length} served` : ''
-  return `${latest.filter(({ outcome }) => outcome === worst).length} of last ${latest.length} ${words}`
+  for (const [kinds, words] of severities) {
+    const { length } = latest.filter(({ outcome }) => kinds.some((kind) => kind === outcome))
+    if (length > 0) return `${length} of last ${latest.length} ${words}`
+  }
+  return latest.length > 0 ? `last ${latest.length} served` : ''
 }
 
 /** The ground of each side, with its quorum above and its clients' latest responses below. */
