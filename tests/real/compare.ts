@@ -16,12 +16,13 @@ export interface Row {
   readonly predicted: readonly number[]
   readonly measured: readonly number[]
   readonly lateness: Millis
-  readonly verdict: 'agrees' | 'differs' | 'detected' | 'FAILS'
+  readonly verdict: 'agrees' | 'differs' | 'detected' | 'disturbed' | 'FAILS'
 }
 
 /** A comparison whose model comes from the real program, so that there is no scenario to replay. */
 export interface Experiment extends Omit<Program, 'cases'> {
-  readonly compare: () => Promise<Row[]>
+  /** What it adds to `notes` is printed below the rows. */
+  readonly compare: (notes: string[]) => Promise<Row[]>
 }
 
 const BATCH_TIMEOUT: Millis = 150_000

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { isDisturbed } from './disturbance.ts'
 import { requireLoopback } from './loopback.ts'
 import { isBounded, isWithin } from './tolerance.ts'
 
@@ -48,4 +49,10 @@ test('a known difference fails once any seed exceeds its bound', () => {
     false,
     false,
   ])
+})
+
+test('busy CPUs, late timers and one long pause each disturb a measurement', () => {
+  const idle = { cpu: 0.3, meanLateness: 0.5, maxLateness: 30 }
+  const changes = [{}, { cpu: 0.95 }, { meanLateness: 3 }, { maxLateness: 800 }]
+  expect(changes.map((change) => isDisturbed({ ...idle, ...change }))).toEqual([false, true, true, true])
 })

@@ -43,10 +43,10 @@ const RECORD_EXAMPLE = '--record-example'
 const usage = `Usage: npm run verify:real [program]
   Runs exported configuration in real programs on loopback and compares the counts with the simulation.
   Programs: ${programs.map(({ name }) => name.toLowerCase()).join(', ')}. Missing programs are skipped.
-  Exits with status 1 if a comparison fails.
+  Exits with status 1 if a comparison fails, and otherwise with 3 if other load disturbed a measurement.
   With \`-- ${RECORD_EXAMPLE}\`, it records the import dialog's example traces instead.`
 
-const totals = { agrees: 0, differs: 0, detected: 0, FAILS: 0, skipped: 0 }
+const totals = { agrees: 0, differs: 0, detected: 0, disturbed: 0, FAILS: 0, skipped: 0 }
 const columns = ['Case', 'Count', 'Simulated', 'Measured', 'Tolerance', 'Late, ms', 'Result']
 const printCells = (cells: readonly (string | number)[]): void => console.log(`| ${cells.join(' | ')} |`)
 
@@ -75,7 +75,9 @@ async function verify(program: Program | Experiment): Promise<void> {
   printCells(columns)
   printCells(columns.map(() => '---'))
   if ('compare' in program) {
-    for (const row of await program.compare()) report(row)
+    const notes: string[] = []
+    for (const row of await program.compare(notes)) report(row)
+    if (notes.length > 0) console.log(`\n${notes.join('\n')}`)
     return
   }
   const { cases } = program
@@ -109,5 +111,7 @@ else if (requested === RECORD_EXAMPLE) {
   console.log(
     `\nResults: ${summary.join(', ')}.\nTook ${Math.round(process.uptime())} s on ${machine}, Node.js ${process.version}.`,
   )
-  process.exit(totals.FAILS > 0 ? 1 : 0)
+  if (totals.disturbed > 0)
+    console.log('A disturbed measurement says nothing about the model. Repeat it on an idle machine.')
+  process.exit(totals.FAILS > 0 ? 1 : totals.disturbed > 0 ? 3 : 0)
 }
