@@ -42,7 +42,7 @@ export interface FinishedRun {
 interface Recording {
   readonly observe: (run: AnyRun) => Observer<unknown>
   /** Ends the run early. */
-  readonly isFull: () => boolean
+  readonly isFull?: () => boolean
 }
 
 /** Runs the scenario to its position and checks the invariants after every event. */
@@ -78,7 +78,7 @@ export async function executeRun(
   }
   check(undefined)
   simulation.observer = observer
-  const isFull = (): boolean => recording?.isFull() ?? false
+  const isFull = (): boolean => recording?.isFull?.() ?? false
   const budget = { events: Infinity, expired: () => isFull() || execution.budget.expired() }
   function* advance(): Resumable<AdvanceResult> {
     for (const target of stepsToPosition(position, simulation)) {

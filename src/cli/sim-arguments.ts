@@ -9,7 +9,7 @@ import { quoteUntrusted } from '../scenario/notice.ts'
 import { MAX_RUN_DURATION } from '../scenario/valid-values.ts'
 
 export const usage = `Usage: setpoint-sim <link or file, --lab id or --system file> [options]
-  Runs a scenario without a browser and prints its final state.
+  Runs a scenario without a browser and prints what happened.
   In a Setpoint checkout, use: npm run -s sim --
 
 Examples: list the labs, inspect one, run it, save a goal, and check your configuration against that goal.
@@ -85,6 +85,7 @@ Checking answers to the course's tasks:
   Exit status: 0 all solved, 5 not all solved, 2 a file or link is unreadable.
 
 Output:
+  --counters        Print every counter and each seed's goals. This is the default in a pipe or file.
   --series          Print every sample of every probe. Counters are cumulative.
   --log             Print the event log.
   --json            Print JSON.
@@ -138,6 +139,7 @@ export interface CliArguments {
   readonly until?: Millis
   readonly 'fault-duration'?: Millis
   readonly screen?: boolean
+  readonly counters?: boolean
   /** Wall-clock time limit. */
   readonly within: Millis
   readonly goal: readonly string[]
@@ -197,6 +199,7 @@ const options = {
   export: single,
   jobs: single,
   site: single,
+  counters: flag,
   series: flag,
   log: flag,
   json: flag,
@@ -333,6 +336,7 @@ function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'sh
     throw new UsageError(`${idle} has no effect on ${prints ? `--${prints}` : 'a single run’s summary'}; see --help.`)
   const shows = oneOf('list', 'export', 'save', 'yaml', 'link', 'schema', 'version')
   if (shows) oneOf<string>(shows, prints ?? 'json')
+  if (prints ?? shows) oneOf<string>('counters', (prints ?? shows)!)
   // An export does not run the scenario, so exit status 0 must not suggest that a goal was met.
   if (shows === 'export') oneOf('export', 'goal', 'seeds')
   if (shows === 'yaml') for (const name of ['set', 'act', 'goal', 'seeds']) oneOf('yaml', name)

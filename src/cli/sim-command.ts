@@ -23,16 +23,17 @@ const success = (stdout: string): CommandResult => ({ stdout, stderr: '', status
 
 /**
  * Runs `setpoint-sim`: handles informational options, converts imports to settings, then calls `simulate`. Unless labs
- * are given, it loads them from the catalog.
+ * are given, it loads them from the catalog. `isTerminal` says that a person reads the output, who gets the short form.
  */
 export async function runSimCommand(
   argv: readonly string[],
   given?: readonly AnyLab[],
   onProgress?: ProgressListener,
+  isTerminal = false,
 ): Promise<CommandResult> {
   try {
     const args = parseArguments(argv)
-    return withoutControls(await execute(argv, args, given, onProgress), args)
+    return withoutControls(await execute(argv, args, given, onProgress, isTerminal), args)
   } catch (error) {
     return withoutControls(errorResult(error))
   }
@@ -51,6 +52,7 @@ async function execute(
   args: CliArguments,
   given?: readonly AnyLab[],
   onProgress?: ProgressListener,
+  isTerminal?: boolean,
 ): Promise<CommandResult> {
   if (args.help) return success(usage)
   if (args.checks ?? args.task ?? args.challenge)
@@ -76,7 +78,7 @@ async function execute(
   else if (args.shows === 'save') ended = success(serializeScenarioFile(shared))
   else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
   else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
-  else ended = await simulate(argv, labs, undefined, settings, onProgress)
+  else ended = await simulate(argv, labs, undefined, settings, onProgress, isTerminal)
   const lines = [...messages, ...listActiveWarnings(request), ...(args.shows ? notices : [])]
   return { ...ended, stderr: lines.map((line) => `${line}\n`).join('') + ended.stderr }
 }

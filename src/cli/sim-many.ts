@@ -35,8 +35,12 @@ const linkLine = (run: string, link: string | undefined): string =>
 /** A report section that follows the run summary, as text and JSON. */
 type Section = CliReport & { readonly json: object }
 
-/** Reports the goals on every seed of the trial. Returns no section if there are no goals. */
-export async function reportGoals(request: RunRequest, execution: Execution): Promise<readonly Section[]> {
+/** Reports the goals on every seed of the trial, or in one line each. Returns no section if there are no goals. */
+export async function reportGoals(
+  request: RunRequest,
+  execution: Execution,
+  isShort: boolean,
+): Promise<readonly Section[]> {
   const checked = await checkGoals(request, execution)
   if (!checked) return []
   const {
@@ -62,7 +66,17 @@ export async function reportGoals(request: RunRequest, execution: Execution): Pr
       linkLine(`seed ${misses[0].seed}`, link),
     ]
   })
-  const text = `Goals after ${formatDuration(trial.until)}\n${formatTable([['seed', ...goals], ...rows])}\n`
+  const verdicts = json.goals.map(({ seeds }, i) => {
+    const misses = seeds.filter((seed) => !seed.passed).length
+    const example = results.find((result) => !result.goals[i]!.passed) ?? results[0]
+    const goal = describeGoal(lab, sweep.goals[i]!)
+    if (!example) return `  ${goal}: not checked`
+    const verdict = misses > 0 ? `MISSED on ${misses}` : `${passed} on ${seeds.length}`
+    const value = `${formatMeasurement(lab, example.goals[i]!)} on seed ${sweep.scenarios[example.run]!.seed}`
+    return `  ${goal}: ${verdict} of ${formatCount(sweep.scenarios.length, 'seeds')} (${value})`
+  })
+  const table = isShort ? verdicts.join('\n') : formatTable([['seed', ...goals], ...rows])
+  const text = `Goals after ${formatDuration(trial.until)}\n${table}\n`
   return [{ text, json, notices, stopped: describeShortfall(sweep, results), missed }]
 }
 

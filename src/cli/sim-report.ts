@@ -1,45 +1,13 @@
 import { toRecords } from '../api/parameter-sweep.ts'
 import type { RunRequest } from '../api/request.ts'
 import { type FinishedRun, type InvariantViolation, summarizeRun } from '../api/single-run.ts'
-import { formatCount, formatNumber, formatQuantity, formatSignificant, formatTimestamp } from '../base/units.ts'
+import { formatSignificant } from '../base/units.ts'
 import { type CsvField, formatCsv } from '../scenario/csv.ts'
-import { describeGuesses } from '../scenario/warnings.ts'
 import type { CliArguments } from './sim-arguments.ts'
 
 /** Formats the run summary as JSON, merged with the fields of `more`. The field names are public. */
 export const formatRunJson = (request: RunRequest, outcome: FinishedRun, more: object): string =>
   `${JSON.stringify({ ...summarizeRun(request, outcome), ...more }, undefined, 2)}\n`
-
-/** Formats the run summary as human-readable tables. */
-export function formatRunText(request: RunRequest, outcome: FinishedRun): string {
-  const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants } = summarizeRun(
-    request,
-    outcome,
-  )
-  const { lab } = request
-  const status = lab.status?.(outcome.simulation.world)
-  const guesses = describeGuesses(lab, request.shared.scenario.params)
-  const overdueLabel = lab.overdue?.label ?? 'Overdue requests'
-  const state = (holds: boolean | null): string => (holds === null ? 'not checked' : holds ? 'holds' : 'broken')
-  function formatProbe(name: string, value: number): string {
-    const text = formatQuantity(value, lab.probes[name]?.unit ?? '')
-    if (!unfinished.includes(name)) return text
-    return lab.overdue?.worstCases[name] && overdue > 0 ? `${text}, excluding overdue` : 'unfinished'
-  }
-  return [
-    `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ` +
-      `${formatCount(position.event, 'events')}, digest ${digest}`,
-    `  ${status ? `Status: ${status.label}. ` : ''}${caption}`,
-    guesses ? `  ${guesses}` : '',
-    overdue > 0 ? `  ${overdueLabel}: ${formatNumber(overdue)}. Goals and sweeps count them as failed.` : '',
-    formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)])),
-    formatTable(Object.entries(parts).map(([name, times]) => [name, formatNumber(times)])),
-    formatTable(Object.entries(invariants).map(([name, holds]) => [name, state(holds)])),
-  ]
-    .filter((text) => text !== '')
-    .map((text) => `${text}\n`)
-    .join('\n')
-}
 
 /** Formats a text table. The first column is left-aligned and the others are right-aligned. */
 export function formatTable(rows: readonly (readonly CsvField[])[]): string {

@@ -22,9 +22,11 @@ import { type CliArguments, parseArguments, UsageError, usage } from './sim-argu
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
+import { PeriodRecorder } from './sim-periods.ts'
 import type { ProgressListener } from './sim-progress.ts'
-import { type CliReport, formatRows, formatRunJson, formatRunText } from './sim-report.ts'
+import { type CliReport, formatRows, formatRunJson } from './sim-report.ts'
 import { reportReview } from './sim-review.ts'
+import { formatRunText } from './sim-run-text.ts'
 import { loadSandboxForArguments, resolveArguments } from './sim-scenario.ts'
 import { reportWeakPoints } from './sim-weak-points.ts'
 
@@ -42,9 +44,10 @@ export async function simulate(
   wall = () => performance.now(),
   imported: ParamValues = {},
   listener?: ProgressListener,
+  isTerminal = false,
 ): Promise<CommandResult> {
   try {
-    const args = parseArguments(argv)
+    const args = { counters: !isTerminal, ...parseArguments(argv) }
     if (args.help) return { stdout: usage, stderr: '', status: 0 }
     if (args.drill === undefined) await loadSandboxForArguments(args, labs, imported)
     const end = wall() + args.within
@@ -96,13 +99,23 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   if (args.seeds !== undefined && !request.shared.goals && !request.shared.versus)
     throw new UsageError('--seeds needs a --goal, --versus or --sweep.')
   execution.plan(countPlannedRuns(request))
-  const outcome = await executeRun(request, execution)
-  const sections = [...(await reportGoals(request, execution)), ...(await reportComparison(request, execution))]
+  const recorder = request.lab.faultResponse && !args.format ? new PeriodRecorder(request) : undefined
+  const outcome = await executeRun(
+    request,
+    execution,
+    recorder && { observe: (run) => ({ sampled: () => recorder.sample(run) }) },
+  )
+  recorder?.sample(outcome.simulation)
+  const isShort = !args.counters
+  const sections = [
+    ...(await reportGoals(request, execution, isShort)),
+    ...(await reportComparison(request, execution)),
+  ]
   const more = Object.assign({}, ...sections.map(({ json }) => json))
   return {
     text: args.format
       ? formatRunJson(request, outcome, more)
-      : [formatRunText(request, outcome), ...sections.map(({ text }) => text)].join('\n'),
+      : [formatRunText(request, outcome, recorder?.periods, isShort), ...sections.map(({ text }) => text)].join('\n'),
     violations: outcome.violations,
     notices: [
       ...listSkippedActWarnings(request, request.shared.goals && request.shared.trial.until),

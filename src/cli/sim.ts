@@ -10,10 +10,12 @@ for (const stream of [process.stdout, process.stderr]) {
 }
 const progress = createProgressLine(process.stderr)
 // Without a top-level await, because the chunks that the command loads may import this one.
-void runSimCommand(process.argv.slice(2), undefined, progress.update).then(({ stdout, stderr, status }) => {
-  progress.clear()
-  // CSV and exported files still have their control characters, which only a file or pipe may receive.
-  process.stdout.write(process.stdout.isTTY ? stripControls(stdout) : stdout)
-  process.stderr.write(stderr)
-  process.exitCode = status
-})
+void runSimCommand(process.argv.slice(2), undefined, progress.update, process.stdout.isTTY).then(
+  ({ stdout, stderr, status }) => {
+    progress.clear()
+    // CSV and exported files still have their control characters, which only a file or pipe may receive.
+    process.stdout.write(process.stdout.isTTY ? stripControls(stdout) : stdout)
+    process.stderr.write(stderr)
+    process.exitCode = status
+  },
+)

@@ -140,6 +140,8 @@ export const MAX_CAPTION_LENGTH = 220
 export interface Caption {
   readonly tone: 'fine' | 'caution' | 'failed' | 'idle' | 'suspect'
   readonly text: string
+  /** For a system in trouble: the sentences that say why, without the last second's summary. */
+  readonly cause?: string
   /** The text without its note on guessed values, for a page that has a notice of its own. */
   readonly unqualified?: string
 }

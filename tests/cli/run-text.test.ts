@@ -1,0 +1,62 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'setpoint-text-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+async function print(system: string, options: readonly string[] = [], isTerminal = true): Promise<string> {
+  const path = join(folder, 'system.yaml')
+  writeFileSync(path, system)
+  return (await runSimCommand(['--system', path, '--jobs', '1', ...options], undefined, undefined, isTerminal)).stdout
+}
+
+const release = `traffic: { to: api, rate: 5, timeout: 10s }
+services:
+  api: { cores: 1, serviceTime: 40ms, startupTime: 30s, rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }
+faults: [{ at: 20s, service: api, deploy: true }]`
+
+const shop = (...faults: readonly string[]): string =>
+  `traffic: { to: web, rate: 10 }\nservices: { web: { calls: [db, pay] }, db: {}, pay: {} }\nfaults: [${faults.join()}]`
+
+test('a terminal gets an outage that has ended, with its cause, its loss and the goals', async () => {
+  const { failed } = JSON.parse(await print(release, ['--json'])).probes
+  const text = await print(release, ['--goal', 'failed:atMost:0', '--goal', 'succeeded:atLeast:1', '--seeds', '2'])
+  expect(text).toMatch(new RegExp(`Failing from 00:20.000 to 00:5[01].000, with ${failed} lost.*\n.*release`))
+  expect(text).toMatch(/MISSED on 2 of 2 seeds.*\n.*passed on 2 of 2 seeds/)
+  expect(text.split('\n').length).toBeLessThanOrEqual(25)
+})
+
+test('a pipe gets the status and every counter, as a terminal does with --counters', async () => {
+  const piped = await print(release, [], false)
+  expect(piped.split('\n')[2]).toMatch(/^ {2}Status: Healthy\./)
+  expect(piped).toMatch(/1 unhealthy period\b.*\n {2}api\.wasted +0/s)
+  expect(await print(release, ['--counters'])).toBe(piped)
+})
+
+test('each fault has its own period and cause, and one that lasts says so', async () => {
+  const text = await print(
+    shop('{ at: 5s, for: 10s, service: db, errors: 100% }', '{ at: 20s, service: pay, crash: 1 }'),
+  )
+  expect(text).toMatch(/2 unhealthy periods.*\n.*\n.*\bdb\b.*\n.*to the end.*\n.*\bpay\b/)
+})
+
+test('a status that flaps is one period, and a healthy run has none', async () => {
+  expect(await print(shop('{ at: 5s, for: 40s, service: db, errors: 8% }'))).toContain('had 1 unhealthy period.')
+  expect(await print(shop())).toContain('no unhealthy period. It lost 0 of')
+})
+
+test('of many periods, a terminal gets the worst and the sum of the others', async () => {
+  const faults = [1, 2, 3, 4, 5, 6].map((n) => `{ at: ${20 * n}s, for: ${2 * n}s, service: db, errors: 100% }`)
+  const text = await print(shop(...faults), ['--until', '150s'])
+  expect(text).toMatch(/6 unhealthy periods.*2 other periods lost \d+/s)
+  expect(text).not.toContain('from 00:20')
+})
+
+test('an outage that outlasts its trigger has both causes', async () => {
+  const argv = ['--lab', 'system', '--preset', 'retry-amplification', '--until', '40s']
+  const { stdout } = await runSimCommand(argv, undefined, undefined, true)
+  expect(stdout).toMatch(/At first: Service database fails.*\n.*Later: Service database is overloaded.*Retries/)
+})
