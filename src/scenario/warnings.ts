@@ -25,7 +25,10 @@ export const describeGuesses = (lab: AnyLab, values: ParamValues): string | unde
 const formatGuessWarning = (lab: AnyLab, values: ParamValues): readonly string[] =>
   [
     [describeGuessedValues(lab, values), 'Replace each value, or remove it from “guessed” in the YAML to confirm it.'],
-    [describeMismatches(lab), 'Correct the model, then remove “mismatch” from its traffic in the YAML.'],
+    [
+      describeMismatches(lab),
+      '“mismatch” in the YAML says what differs. Correct the calls or service times that it names, then remove it.',
+    ],
   ].flatMap(([sentence, advice]) => (sentence ? `Warning: ${sentence} ${advice}` : []))
 
 /** Returns the active misconfiguration warnings as text, for output that has no controls to attach them to. */

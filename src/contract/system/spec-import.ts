@@ -57,6 +57,11 @@ export interface CheckedImport {
   readonly checks: readonly TraceCheck[]
 }
 
+/** Names the setting that corrects each kind of difference from the traces. */
+export const MISMATCH_ADVICE =
+  'If a service is needed or called too seldom or too often, change “probability”, “repeat” or “optional” on the calls to ' +
+  'it. If a latency differs, change “serviceTime” or “parallel”, or record at a lighter load. For errors, change “errorRate”.'
+
 const SHOWN_DIFFERENCES = 3
 
 export const summarizeChecks = (checks: readonly TraceCheck[]): string =>

@@ -62,7 +62,7 @@ const toScalar = (input: string): string | number | boolean =>
   /^(?:true|false)$/.test(input) ? input === 'true' : /^\d*\.?\d+$/.test(input) ? Number(input) : input
 
 /** The YAML with the user's values applied, or an error message with the `id` of the invalid entry, if known. */
-export type SettledGuesses = { readonly text: string } | { readonly failed: string; readonly id?: string }
+type SettledGuesses = { readonly text: string } | { readonly failed: string; readonly id?: string }
 
 /** Replaces guesses with what the user has entered for their `id`. Entering the same value confirms it. */
 export function settleGuesses(text: string, entered: ReadonlyMap<string, string>): SettledGuesses {

@@ -69,7 +69,9 @@ const targetsOf = ({ shares }: Dependency): string => shares.map(({ to }) => to)
 
 function callsOfService(all: readonly Dependency[], notices: ServiceNotices): readonly ImportedCall[] {
   const strongFirst = all.toSorted((a, b) => Number(a.isWeak) - Number(b.isWeak))
-  const distinct = groupBy(strongFirst, targetsOf).map(([first]) => first!)
+  const distinct = groupBy(strongFirst, targetsOf).map(
+    (own) => own.find(({ isBackend, isWeak }) => isBackend && !isWeak) ?? own[0]!,
+  )
   const certain = distinct.filter(({ isWeak }) => !isWeak)
   const backends = certain.filter(({ isBackend }) => isBackend)
   const isProxy = backends.length > 1

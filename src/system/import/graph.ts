@@ -125,6 +125,8 @@ export interface ImportedGraph {
   readonly traffic?: readonly ImportedTraffic[]
   /** Whether words in the names of operations were replaced, because they could be ids. */
   readonly hidesPaths?: boolean
+  /** For traces that are too sparse to simulate: the sampling rate, in percent, that would give enough traffic. */
+  readonly suggestedSampling?: number
   /** What the user must supply, apart from the guessed values. */
   readonly missing: readonly string[]
   /** Assumptions and approximations. */

@@ -53,3 +53,16 @@ export function findHosts(key: string, text: string): readonly string[] {
   })
   return [...new Set(hosts)]
 }
+
+/** A directive of NGINX, Caddy, HAProxy, Apache, Traefik or Envoy that names where requests go, with its arguments. */
+const PROXY_TARGET =
+  /(?<![\w-])(?:[a-z]{1,10}_pass|reverse_proxy|ProxyPass|server|url ?[:=]|address:)[ \t]([^;{}\n]{1,500})/g
+
+/** Finds the hosts to which a proxy's configuration forwards requests. */
+export function findProxyTargets(text: string): readonly string[] {
+  const directives = text.slice(0, MAX_TEXT_LENGTH).replace(/#.*/g, '').matchAll(PROXY_TARGET)
+  return [...directives].flatMap(([, words = '']) => {
+    const addresses = findHosts('', words)
+    return addresses.length > 0 ? addresses : findHosts('UPSTREAM', words)
+  })
+}

@@ -2,6 +2,7 @@ import type { ImportFailure } from '../../contract/lesson.ts'
 import {
   type CheckedImport,
   describeCheck,
+  MISMATCH_ADVICE,
   type SpecFile,
   type SpecImporter,
   type SpecImportOptions,
@@ -123,6 +124,7 @@ export async function importFiles(
     text = outcome.text
   }
   const checked = check(text, evidence ?? new Map())
+  if (checked.checks.some(({ matches }) => !matches)) notices.splice(1, 0, MISMATCH_ADVICE)
   if (checked.checks.length > 0)
     notices.splice(1, 0, summarizeChecks(checked.checks), ...checked.checks.map(describeCheck))
   return { ...checked, notices }

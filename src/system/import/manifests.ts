@@ -18,8 +18,8 @@ import { readEnvironment } from './environment.ts'
 import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
 import type { SourceFile } from './reader.ts'
-import { findReplaced, kindAndName } from './repeated-objects.ts'
-import { isSupportSetting, roleNotices, roleOf } from './roles.ts'
+import { findCopies, findReplaced, kindAndName } from './repeated-objects.ts'
+import { isAgentSetting, isSupportSetting, roleNotices, roleOf } from './roles.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
 import { ROUTE_KINDS, readRoute } from './routes.ts'
 import { createNamer, listNames, type Settings } from './topology.ts'
@@ -148,9 +148,9 @@ class ClusterReader {
       this.#notices.add(getObjectName(object) ?? '', 'Left out because replicas is 0.')
     const nameOf = createNamer()
     const services = this.#ofKind('Service')
-    const mentions = all
-      .flatMap((object) => readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap')).mentions)
-      .filter(({ key }) => !isSupportSetting(key))
+    const mentions = all.flatMap(
+      (object) => readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap')).mentions,
+    )
     const members = all
       .filter((object) => fieldOf(object, 'spec', 'replicas') !== 0)
       .map((object): Member => {
@@ -158,8 +158,11 @@ class ClusterReader {
         if (name !== getObjectName(object)) this.#notices.add(name, `This is the name given to ${kindAndName(object)}.`)
         this.#used.add(object)
         const own = services.filter((service) => selects(service, object))
-        const isUsed = own.some((service) => mentions.some((mention) => isAt(service, mention)))
-        return { name, object, role: roleOf(name, fieldOf(mainContainerOf(object), 'image'), isUsed), services: own }
+        const keys = mentions.filter((mention) => own.some((service) => isAt(service, mention))).map(({ key }) => key)
+        const isUsed = !keys.every(isSupportSetting)
+        const role = roleOf(name, fieldOf(mainContainerOf(object), 'image'), isUsed)
+        const isAgent = role === 'application' && !isUsed && keys.some(isAgentSetting)
+        return { name, object, role: isAgent ? 'support' : role, services: own }
       })
     if (members.every(({ role }) => role === 'load' || role === 'support'))
       return members.map((member) => ({ ...member, role: 'application' }))
@@ -256,9 +259,11 @@ export async function readManifests(files: readonly SourceFile[]): Promise<Impor
     parsed.toSorted((a, b) => a.position - b.position).flatMap(({ objects }) => objects),
   )
   const applied = parsed.flatMap(({ objects }) => objects).filter((object) => !replaced.has(object))
+  const copies = findCopies(files.every(({ isInFolder }) => isInFolder) ? applied : [])
+  const kept = applied.filter((object) => !copies.replaced.has(object))
   try {
-    const graph = new ClusterReader(files.map(({ text }) => text).join('\n---\n'), applied).read()
-    return { ...graph, notices: [...notices, ...graph.notices] }
+    const graph = new ClusterReader(files.map(({ text }) => text).join('\n---\n'), kept).read()
+    return { ...graph, notices: [...copies.notices, ...notices, ...graph.notices] }
   } catch (failure) {
     if (failure instanceof SettingError) return { failed: failure.message }
     throw failure

@@ -4,8 +4,9 @@ import { isEnvFile, MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.
 import { noticeIf } from '../../formats/config/config.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
 import { hasServices } from './compose/files.ts'
+import { chooseDescriptions, type Description } from './descriptions.ts'
 import { detectTopology, type SourceKind } from './detect.ts'
-import { baseNameOf } from './file-names.ts'
+import { baseNameOf, folderOf } from './file-names.ts'
 import type { ImportedGraph } from './graph.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
 import { sources } from './sources.ts'
@@ -44,7 +45,7 @@ function locate(files: readonly SourceFile[], message: string): string {
   return message
 }
 
-/** Whether a file belongs to one of the Compose files: as an override, as variables, or because one names it. */
+/** Whether a file belongs to one of the Compose files: as an override, as variables, or because one names it or its folder. */
 const isComposePart = (file: SourceFile, composeFiles: readonly SourceFile[]): boolean =>
   composeFiles.some(
     ({ text }) =>
@@ -52,6 +53,7 @@ const isComposePart = (file: SourceFile, composeFiles: readonly SourceFile[]): b
       (hasServices(file) &&
         !nameUnsupported(file.text) &&
         (!file.isInFolder || /compose/.test(baseNameOf(file.name)))) ||
+      (/[\\/].*\.conf$/.test(file.name) && text.includes(`/${baseNameOf(folderOf(file.name))}`)) ||
       (file.name !== '' && text.includes(baseNameOf(file.name))),
   )
 
@@ -107,7 +109,7 @@ export async function readSourceFiles(
     if (!options.onSkip || kind !== undefined) return { ...refusal, failed: inFile(file, refusal.failed) }
     options.onSkip(file.name, refusal.failed)
   }
-  const graphs: ImportedGraph[] = []
+  const descriptions: Description[] = []
   for (const kind of Object.keys(sources) as SourceKind[]) {
     const own = byKind.get(kind)
     if (!own) continue
@@ -121,12 +123,14 @@ export async function readSourceFiles(
       }
       const name = (notice: string): string =>
         files.length > 1 && group.length === 1 ? inFile(group[0]!, notice) : notice
-      graphs.push({ ...graph, notices: graph.notices.map(name), ignored: graph.ignored.map(name) })
+      const named = { ...graph, notices: graph.notices.map(name), ignored: graph.ignored.map(name) }
+      descriptions.push({ kind, files: group, graph: named })
     }
   }
-  const [first] = graphs
+  const { kept, notices } = chooseDescriptions(descriptions)
+  const [first, ...others] = kept.map(({ graph }) => graph)
   if (!first)
     return { failed: ['No file describes services.', ...noticeIf(skipped[0], describeSkipped(skipped))].join(' ') }
-  if (skipped.length > 0) graphs[0] = { ...first, notices: [describeSkipped(skipped), ...first.notices] }
-  return { graphs, kinds: [...byKind.keys()] }
+  const all = [...notices, ...noticeIf(skipped[0], describeSkipped(skipped)), ...first.notices]
+  return { graphs: [{ ...first, notices: all }, ...others], kinds: [...byKind.keys()] }
 }

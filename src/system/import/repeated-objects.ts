@@ -1,4 +1,5 @@
 import { noticeIf } from '../../formats/config/config.ts'
+import { podSpecOf } from '../../formats/config/kubernetes.ts'
 import { getObjectName } from '../../formats/config/rollout/plan.ts'
 import type { Fields } from '../../formats/syntax/fields.ts'
 import { fieldOf, scalarText } from '../../formats/syntax/source.ts'
@@ -45,5 +46,39 @@ export function findReplaced(objects: readonly Fields[]): {
         `Patches were not applied to ${list(patched)}. Import the output of \`kubectl kustomize\`.`,
       ),
     ],
+  }
+}
+
+/**
+ * Finds the namespaces that only repeat the workloads of another, as staging does those of production. The largest is
+ * kept, and among equals the one named like production. A single workload of the same name is no evidence.
+ * Also finds each Deployment that is defined again as a StatefulSet.
+ */
+export function findCopies(objects: readonly Fields[]): ReturnType<typeof findReplaced> {
+  const [main, ...others] = groupBy(objects, (object) => namespaceOf(object) ?? 'default')
+    .map((own) => ({
+      own,
+      name: namespaceOf(own[0]) ?? 'default',
+      workloads: own.filter((object) => podSpecOf(object)),
+    }))
+    .sort(
+      (a, b) =>
+        b.workloads.length - a.workloads.length ||
+        Number(/^prod|-prod/.test(b.name)) - Number(/^prod|-prod/.test(a.name)),
+    )
+  const known = new Set(main?.own.map(kindAndName))
+  const isKnown = (object: Fields): boolean => known.has(kindAndName(object))
+  const copies = others.filter(({ workloads }) => workloads.length > 1 && workloads.every(isKnown))
+  const recast = groupBy(
+    objects.filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet'),
+    (object) => identify({ ...object, kind: 'Workload' }),
+  ).flatMap((own) => (own.length > 1 ? own.filter(({ kind }) => kind === 'Deployment') : []))
+  return {
+    replaced: new Set([...copies.flatMap(({ own }) => own.filter(isKnown)), ...recast]),
+    notices: [...noticeIf(
+      copies[0],
+      `The folder describes the system in several namespaces. The import uses ${main?.name} and leaves out ` +
+        `${listNames(copies.map(({ name }) => name))}. To choose another, import only its files.`,
+    ), ...noticeIf(recast[0], `Left out, because a StatefulSet has the same name: ${listNames(recast.map(kindAndName))}.`)],
   }
 }

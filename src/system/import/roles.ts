@@ -25,6 +25,8 @@ const patterns: readonly (readonly [WorkloadRole, RegExp])[] = [
       'adminer pgadmin4? phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop portainer',
       'kafka-gui kafka-manager kowl akhq',
       'telegraf (?:file|metric)beat netdata dozzle uptime-kuma pyroscope mailhog mailpit maildev mailcatcher',
+      '(?:dd|apm|elastic|otel|cloudwatch|monitoring|metrics|logs?|logging|telemetry|tracing)-(?:agent|collector) apm-server',
+      'newrelic oneagent xray-daemon vmagent pushgateway collectd graylog logspout otel-lgtm',
       'watchdog watchtower autoheal ofelia certbot acme-companion docker-gen socket-proxy',
       'daprd? dapr-(?:placement|scheduler|dashboard) sidecar cloudflared tailscale gluetun ngrok',
     ),
@@ -43,8 +45,28 @@ const patterns: readonly (readonly [WorkloadRole, RegExp])[] = [
       'documentdb dynamodb(?:-?local)? seaweedfs pgvector timescaledb keydb meilisearch solr qdrant',
     ),
   ],
-  ['proxy', product('nginx haproxy traefik envoy caddy kong ^gateway api-?gateway proxy')],
+  [
+    'proxy',
+    product(
+      'nginx(?:-unprivileged|-alpine)? openresty haproxy traefik envoy caddy varnish kong krakend apisix zuul ocelot yarp',
+      '(?:reverse|web|edge|front)?proxy load-?balancer lb ingress',
+    ),
+  ],
+  // A gateway to payments, messages or devices is an adapter for another system, and routes nothing.
+  [
+    'proxy',
+    new RegExp(
+      '(?:(?<!(?:pay|payment|billing|bank|stripe|sms|mail|notification|iot|mqtt)s?-?)gateway|api-?gw)' +
+        String.raw`(?:-?(?:service|svc|server|api))?(?:-?v?\d+)?$`,
+    ),
+  ],
 ]
+
+/** Publishers whose images are monitoring tools, even with a name as plain as `datadog/agent`. */
+const MONITORING_IMAGE = new RegExp(
+  '(?:^|/)(?:datadog(?:hq)?|newrelic|dynatrace|instana|appdynamics|splunk|signalfx|sysdig|zabbix|signoz|grafana|prom|' +
+    'prometheus(?:community)?|victoriametrics|jaegertracing|fluent)/(?![^:]*(?:demo|example|sample|pizza))',
+)
 
 /** Names of tools that an application's own service may also have. */
 const GENERIC_SUPPORT = product(
@@ -73,7 +95,8 @@ function namesOf(name: string, image: unknown): readonly string[] {
 export function roleOf(name: string, image: unknown, isUsed = false): WorkloadRole {
   const matches = (pattern: RegExp): boolean => namesOf(name, image).some((text) => pattern.test(text))
   if (!isUsed && matches(GENERIC_SUPPORT)) return 'support'
-  return patterns.find(([, pattern]) => matches(pattern))?.[0] ?? 'application'
+  const isMonitoring = !isUsed && typeof image === 'string' && MONITORING_IMAGE.test(image.slice(0, 500))
+  return patterns.find(([, pattern]) => matches(pattern))?.[0] ?? (isMonitoring ? 'support' : 'application')
 }
 
 /** The last step of a script is the one that keeps a container running: `migrate && serve` is a server. */
@@ -92,7 +115,13 @@ export const holdsData = (role: WorkloadRole): boolean => role === 'store' || ro
 
 /** Whether a setting holds the address to which telemetry is sent, or at which a service registers. */
 export const isSupportSetting = (key: string): boolean =>
-  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_/i.test(key)
+  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_|DATADOG|NEW_?RELIC|INSTANA|XRAY|(?:^|_)APM_/i.test(
+    key,
+  )
+
+/** Whether a setting holds the address of a monitoring agent, which identifies one whatever its name. */
+export const isAgentSetting = (key: string): boolean =>
+  isSupportSetting(key) && /AGENT|COLLECTOR|DAEMON|OTLP|STATSD|APM_/i.test(key) && !/PUBLIC/i.test(key)
 
 export const roleNotices: Readonly<Partial<Record<WorkloadRole, string>>> = {
   load: 'A load generator is read as traffic, not as a service.',

@@ -58,8 +58,24 @@ export class Wiring {
       }),
     }))
     const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices)
-    const missing = [...this.#describeUnread(), ...describeUnresolved(members)]
+    const missing = [...this.#describeNamespaces(), ...this.#describeUnread(), ...describeUnresolved(members)]
     return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal, missing }
+  }
+
+  /** Reports the addresses that differ in their namespace but lead to one Service, because its manifest has none. */
+  #describeNamespaces(): readonly string[] {
+    const unplaced = this.#members.flatMap(({ services }) => services).filter((own) => namespaceOf(own) === undefined)
+    const addresses = this.#members
+      .flatMap(({ mentions }) => mentions)
+      .filter((mention) => mention.namespace !== undefined && unplaced.some((service) => isAt(service, mention)))
+    return groupBy(addresses, ({ name }) => name).flatMap((own) => {
+      const hosts = [...new Set(own.map(({ name, namespace }) => `${name}.${namespace}`))]
+      if (hosts.length < 2) return []
+      return (
+        `Namespaces: the addresses ${listNames(hosts)} name ${hosts.length} namespaces, but the Service ${own[0]!.name} ` +
+        'declares none, so all were read as one Service. Add metadata.namespace to the objects that you apply with kubectl -n.'
+      )
+    })
   }
 
   #describeUnread(): readonly string[] {

@@ -40,6 +40,9 @@ const postgres = { 'db.system': 'postgresql' }
 
 describe('patterns of calls', () => {
   const choice: Trace = (i) => door([serve(i % 2 ? 'blue' : 'green')])
+  const backends = (callsOf: (n: number) => Sketch[]): Sketch =>
+    door(times(2, (n) => serve(`api${n}`, 9 * n, { children: callsOf(n) })))
+  const readsIf = (reads: boolean, n: number): Sketch[] => (reads ? [serve('db', 9 * n)] : [])
   const together: Trace = (i) => door(i % 2 ? [serve('price'), serve('stock', 9)] : [])
 
   test.each<[string, Trace, string[], number]>([
@@ -51,6 +54,14 @@ describe('patterns of calls', () => {
       0,
     ],
     ['a varying count', (i) => door(times(i % 4 ? 1 : 2, (n) => serve('seat', 1 + 8 * n))), ['seat'], 0],
+    ['one of two backends reads a store', (i) => backends((n) => readsIf(i % 2 === n, n)), ['db'], 0],
+    ['both backends read a store, or neither', (i) => backends((n) => readsIf(i % 2 === 0, n)), ['db'], 0.5],
+    [
+      'one of two backends reads a store through another service',
+      (i) => backends((n) => [serve('dao', 9 * n, { children: readsIf(i % 2 === n, n) })]),
+      ['db'],
+      0,
+    ],
     ['calls that go together', together, ['price', 'stock'], 0.5],
     ['one retry', (i) => door([client(1, pay, { failed: i === 0 }), ...(i ? [] : [client(5, pay)])]), ['pay'], 0],
     [
@@ -283,22 +294,31 @@ describe('names and figures', () => {
 })
 
 describe('the comparison with the traces', () => {
-  test('calls of two services that depend on each other are a mismatch, and later results say so', async () => {
-    const { checks, system } = await traced((i) =>
-      door(times(2, (n) => serve(`api${n}`, 9 * n, { children: i % 2 === n ? [serve('db', 9 * n)] : [] }))),
-    )
+  test('sparse traces come with the sampling rate that scales them up', async () => {
+    const spans = Array.from({ length: 85 }, (_, i) => ({
+      traceId: `a${i}`,
+      id: 'b',
+      kind: 'SERVER',
+      timestamp: 1e15 + i * 127e6,
+      duration: 5000,
+      localEndpoint: { serviceName: 'door' },
+    }))
+    expect((await read(JSON.stringify(spans))).report).toContain('--sampling-rate 0.079%')
+    const { report, spec } = await read(JSON.stringify(spans), { samplingRate: 0.00079 })
+    expect(spec.traffic).toMatchObject([{ rate: expect.closeTo(10, 0) }])
+    expect(report).not.toContain('--sampling-rate')
+  })
+
+  test('a merged call that the traces do not show is a mismatch, with advice, and later results say so', async () => {
+    const system =
+      'traffic: { to: api, rate: 1 }\nservices: { api: { calls: { ads: { optional: true } } }, ads: { serviceTime: 1s } }'
+    const { checks, differences, report, system: merged } = await traced(() => door([serve('api')]), { system })
     expect(checks).toMatchObject([{ operation: 'door.operations.get', requests: 200, matches: false }])
-    expect(checks[0]!.differences[0]).toMatch(/without db is 7[\d.]+% in the model and 100% in the traces/)
-    expect(await runInput({ system }, { until: 2000 })).toMatchObject({
+    expect(await runInput({ system: merged }, { until: 2000 })).toMatchObject({
       mismatched: ['door (get)'],
       caption: expect.stringContaining('did not match its traces'),
     })
-  })
-
-  test('a merged call that the traces do not show is a mismatch in latency and calls', async () => {
-    const system =
-      'traffic: { to: api, rate: 1 }\nservices: { api: { calls: { ads: { optional: true } } }, ads: { serviceTime: 1s } }'
-    const { differences } = await traced(() => door([serve('api')]), { system })
+    expect(report).toContain('change “probability”')
     expect(differences.join('\n')).toMatch(
       /^The median.* 30 ms in the traces.\nThe p95.*\nCalls to ads per request are 1 in the model and 0/,
     )

@@ -2,8 +2,18 @@ import { noticeIf } from '../../../formats/config/config.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import type { Setting } from '../brokers.ts'
-import { findHosts } from '../hosts.ts'
-import { holdsData, isBackground, isJob, isSupportSetting, roleNotices, roleOf, type WorkloadRole } from '../roles.ts'
+import { baseNameOf } from '../file-names.ts'
+import { findHosts, findProxyTargets } from '../hosts.ts'
+import {
+  holdsData,
+  isAgentSetting,
+  isBackground,
+  isJob,
+  isSupportSetting,
+  roleNotices,
+  roleOf,
+  type WorkloadRole,
+} from '../roles.ts'
 import { createNamer } from '../topology.ts'
 import { SettingError } from '../values.ts'
 import type { ProjectFiles } from './files.ts'
@@ -20,6 +30,8 @@ interface Declared {
   readonly configuration: readonly Setting[]
   /** The hosts that it refers to, each with the setting that does so. */
   readonly mentions: readonly { readonly key: string; readonly host: string }[]
+  /** The hosts to which its mounted proxy configuration forwards requests. */
+  readonly targets: readonly string[]
   /** The configuration files that a proxy mounts, but that the import does not have. */
   readonly unread: readonly string[]
 }
@@ -39,11 +51,14 @@ export interface Container extends Declared {
 export const START_ORDER = 'depends_on'
 
 const PROXY_CONFIGURATION = /(?:\.(?:conf|cfg|toml|ya?ml|template)|Caddyfile|conf\.d|templates|sites-enabled)\/?$/
+const PROXY_FOLDER = /\/(?:nginx|haproxy|caddy|envoy|traefik)\//
 
 export function readNumber(name: string, key: string, value: unknown): number | undefined {
   if (value === undefined || value === null) return undefined
   if (/^(?:\d+(?:\.\d+)?|\.\d+)$/.test(textOf(value))) return Number(textOf(value))
-  throw new SettingError(`The service ${name}: “${key}” must be a number. If it is a variable, add the .env file.`)
+  throw new SettingError(
+    `The service ${name}: “${key}” must be a number. If it is a variable, set it in the .env file.`,
+  )
 }
 
 export const replicasOf = ({ fields, key }: Declared): number | undefined =>
@@ -59,15 +74,24 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
     ...Object.entries(mappingOf(fields['environment'])).map(([name, value]) => ({ key: name, text: textOf(value) })),
     ...['entrypoint', 'command'].map((name) => ({ key: name, text: wordsOf(fields[name]) })),
   ]
-  const volumes = roleOf(key, fields['image']) === 'proxy' ? itemsOf(fields['volumes']) : []
+  const isProxy = roleOf(key, fields['image']) === 'proxy'
+  const volumes = itemsOf(fields['volumes']).filter(
+    (own) => isProxy || PROXY_FOLDER.test(textOf(fieldOf(own, 'target'))),
+  )
   // A later file replaces the mount at the same target.
   const mounts = new Map(volumes.map((own) => [textOf(fieldOf(own, 'target')), textOf(fieldOf(own, 'source'))]))
   const paths = [...mounts].flatMap(([target, source]) => (source && PROXY_CONFIGURATION.test(target) ? source : []))
-  const mounted = paths.map((path) => ({ key: path.split('/').at(-1)!, text: files.find(path)?.text ?? '' }))
+  const mounted = paths
+    .flatMap((path) => files.findMounted(path))
+    .map(({ name, text }) => ({ key: baseNameOf(name), text }))
+  const routes = mounted.flatMap((file) =>
+    findProxyTargets(file.text).map((host) => ({ key: file.key.slice(0, 80), host })),
+  )
   const mentions = [
     ...[...configuration, ...mounted].flatMap((setting) =>
       findHosts(setting.key, setting.text).map((host) => ({ key: setting.key.slice(0, 80), host })),
     ),
+    ...routes,
     ...[START_ORDER, 'links'].flatMap((name) =>
       Object.keys(mappingOf(fields[name])).map((link) => ({ key: name, host: link.split(':')[0]!.toLowerCase() })),
     ),
@@ -75,7 +99,8 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
   const hosts = [key, fields['container_name'], fields['hostname'], ...aliases].flatMap(
     (host) => textOf(host).toLowerCase() || [],
   )
-  return { key, fields, configuration, hosts, mentions, unread: paths.filter((path) => !files.find(path)) }
+  const unread = paths.filter((path) => files.findMounted(path).length === 0)
+  return { key, fields, configuration, hosts, mentions, targets: routes.map(({ host }) => host), unread }
 }
 
 const publishesPorts = ({ fields }: Declared): boolean => itemsOf(fields['ports']).length > 0
@@ -92,7 +117,11 @@ function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'nam
   const isAddressed = references.some((mention) => ![START_ORDER, 'links'].includes(mention.key))
   const isUsed = isAddressed || (!!fields['build'] && (references.length > 0 || publishesPorts(own)))
   const command = `${wordsOf(fields['entrypoint'])} ${wordsOf(fields['command'])}`.slice(-1000)
-  const role = roleOf(key, fields['image'], isUsed)
+  const named = roleOf(key, fields['image'], isUsed)
+  const sendsTelemetry = ({ mentions }: Declared): boolean =>
+    mentions.some((mention) => hosts.includes(mention.host) && isAgentSetting(mention.key))
+  const isAgent = named === 'application' && !isAddressed && all.some((other) => other !== own && sendsTelemetry(other))
+  const role = isAgent ? 'support' : named
   const owner = all.find((other) => fields['network_mode'] === `service:${other.key}`)
   const isSidecar = owner && namedRole(owner) === 'application' && !holdsData(role) && !fields['build']
   const hasPorts = publishesPorts(owner && namedRole(owner) === 'support' ? owner : own)

@@ -39,6 +39,12 @@ export class ProjectFiles {
     return file
   }
 
+  /** Finds a mounted file, or the supplied files of a mounted folder. */
+  findMounted(path: string): readonly SourceFile[] {
+    const inside = this.all.map(({ name }) => resolvePath('', name)).filter((name) => name.startsWith(`${path}/`))
+    return [path, ...inside].flatMap((name) => this.find(name) ?? [])
+  }
+
   /**
    * Lists the Compose files in the order of merging. A folder gives the files that `docker compose` would read in it.
    * Wildcards and file pickers sort a variant before its base, so the base is moved ahead.

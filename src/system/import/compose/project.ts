@@ -69,6 +69,8 @@ export class ProjectLoader {
     const scope = this.#scopeOf(roots, variables)
     const services = await this.#merge(roots, scope, 0)
     const unset = [...this.#unset].sort((a, b) => Number(isAddressKey(b)) - Number(isAddressKey(a)))
+    const source = variables.at(-1) ?? this.#files.find(resolvePath(scope.folder, '.env'))
+    const advice = source ? `Set them in ${source.name}.` : 'Add the .env file.'
     return {
       services: new Map(Object.entries(services) as [string, Fields][]),
       profiles: scope.lookup('COMPOSE_PROFILES')?.split(/\s?,\s?/) ?? [],
@@ -78,10 +80,7 @@ export class ProjectLoader {
           this.#absent.size > 0,
           `Files: services, settings or calls may be missing without ${listNames([...this.#absent])}. Add them to the import.`,
         ),
-        ...noticeIf(
-          unset[0],
-          `Variables: these are not set, and were read as empty: ${listNames(unset)}. Add the .env file.`,
-        ),
+        ...noticeIf(unset[0], `Variables: these are not set, and were read as empty: ${listNames(unset)}. ${advice}`),
       ],
       roots,
       envFiles: variables,

@@ -16,6 +16,16 @@ const discoveries: readonly (readonly [proxy: RegExp, setting: RegExp])[] = [
 ]
 
 const DISCOVERY = 'Docker discovery'
+const PLAIN_PROXY = /nginx|haproxy|caddy|traefik|envoy|varnish/
+/** Stores that serve HTTP, and so can be a route of a proxy. */
+const WEB_STORE = /minio|seaweedfs|couchdb|meilisearch/
+
+const productOf = ({ fields, key }: Container): string => `${key} ${textOf(fields['image'])}`
+
+const toRoute = (proxy: Container, backend: Container, key: string): Dependency => ({
+  ...toDependency(proxy, backend, key, false),
+  isBackend: true,
+})
 
 /** Whether every port is bound to the loopback address, as a port for administration is. */
 const isLocal = ({ fields }: Container): boolean =>
@@ -85,8 +95,9 @@ export class Wiring {
   }
 
   /** Whether `depends_on` between two containers more likely orders their start than stands for a call. */
-  #onlyOrdersStart(caller: Container, callee: Container): boolean {
-    if (holdsData(callee.role)) return false
+  #onlyOrdersStart(caller: Container, callee: Container, hasBackend: boolean): boolean {
+    // A gateway may keep sessions or rate limits in a store, but a plain proxy only waits for it.
+    if (holdsData(callee.role)) return hasBackend && PLAIN_PROXY.test(productOf(caller))
     const isInFront = callee.role === 'proxy' && callee.hasPorts && caller.role !== 'proxy'
     return (
       caller.isBackground || callee.isBackground || (isInFront && !(caller.hasPorts && /gateway/i.test(callee.key)))
@@ -118,24 +129,26 @@ export class Wiring {
         this.#notices.add(caller.name, SUPPORT_SETTING_NOTICE)
         return []
       }
+      const isWebStore = key === START_ORDER && caller.role === 'proxy' && WEB_STORE.test(productOf(callee))
+      if (isWebStore || callee.hosts.some((own) => caller.targets.includes(own))) return [toRoute(caller, callee, key)]
       const hasSame = (other: Container): boolean =>
         other !== caller && other.mentions.some((own) => own.key === key && own.host === host)
       // An address is weak evidence of a call if it comes from shared configuration, as when the callee has it too.
       const isShared = holdsData(callee.role)
         ? caller.role === 'proxy' && !/gateway/i.test(caller.key) && this.#kept.some(hasSame)
         : !isOnlyEntry && hasSame(callee)
-      const isWeak = key === START_ORDER ? this.#onlyOrdersStart(caller, callee) : isShared
+      const isWeak =
+        key === START_ORDER ? this.#onlyOrdersStart(caller, callee, hasBackend && caller.role === 'proxy') : isShared
       return [...found, toDependency(caller, callee, key, isWeak)]
     })
-    const product = `${caller.key} ${textOf(caller.fields['image'])}`
     const registered = this.#kept.filter(
       (callee) =>
         caller.role === 'proxy' &&
         callee !== caller &&
-        !holdsData(callee.role) &&
-        findRegistration(callee)?.test(product),
+        (!holdsData(callee.role) || WEB_STORE.test(productOf(callee))) &&
+        findRegistration(callee)?.test(productOf(caller)),
     )
-    return [...registered.map((callee) => toDependency(caller, callee, DISCOVERY, false)), ...mentioned]
+    return [...registered.map((callee) => toRoute(caller, callee, DISCOVERY)), ...mentioned]
   }
 
   /** A published port gets traffic, unless a proxy is in front or another published service leads to it. */

@@ -147,6 +147,32 @@ function findVariants(visits: readonly Visit[], below: () => Below): readonly (r
   return variants.slice(1)
 }
 
+/** Lists the services that several of an operation's calls can lead to, at least one of them indirectly. */
+function listSharedServices(key: string, links: Links): readonly string[] {
+  const reached = [...(links.get(key) ?? [])].map((target) =>
+    [...searchBreadthFirst([target], (next) => links.get(next) ?? [])].map((own) => own.split('\n')[0]!),
+  )
+  const indirect = new Set(reached.flatMap((services) => services.slice(1)))
+  return [...indirect].filter((service) => reached.filter((services) => services.includes(service)).length > 1)
+}
+
+/**
+ * Finds the calls of one operation whose use of `service` depends on each other, as when exactly one of two backends
+ * reads a store. Returns the called visits that use it, or none if independent calls explain how many requests do.
+ */
+function findLinkedUses(visits: readonly Visit[], service: string, below: Below): readonly Visit[] {
+  const uses = (visit: Visit): boolean => visit.service === service || !!below.get(visit)?.has(service)
+  const targets = visits.flatMap(({ calls }) => calls.map(({ target }) => target))
+  const shares = new Map(
+    [...groupBy(targets, targetKey)].map(([key, own]) => [key, own.filter(uses).length / own.length]),
+  )
+  const observed = visits.map(({ calls }) => Number(calls.some(({ target }) => uses(target))))
+  const independent = visits.map(
+    ({ calls }) => 1 - calls.reduce((none, { target }) => none * (1 - shares.get(targetKey(target))!), 1),
+  )
+  return differ([observed, independent], MIN_SHARE_DIFFERENCE, 1) ? targets.filter(uses) : []
+}
+
 /**
  * Gives a caller or call site its own copy of an operation that behaves differently for it, as long as the system stays
  * within the format's limit on calls.
@@ -168,12 +194,23 @@ export function splitByContext(visits: readonly Visit[]): void {
     room -= cost
     for (const visit of own) visit.operation += suffix
   }
+  /** The linked services that each visit uses. As separate operations, such visits enter their caller's patterns. */
+  const linked = new Map<Visit, string>()
+  function markLinkedUses(key: string): void {
+    for (const service of listSharedServices(key, links))
+      for (const own of groupBy(operations.get(key)!, targetKey).values())
+        for (const visit of findLinkedUses(own, service, below()))
+          linked.set(visit, `${linked.get(visit) ?? ''}\n${service}`)
+  }
   for (const key of sortTopologically(links)) {
     // The first group keeps the operation's original name: external traffic if there is any, or the busiest caller.
     const groups = [...groupBy(operations.get(key)!, ({ caller }) => caller && targetKey(caller)).values()].sort(
       (a, b) => Number(!b[0]!.caller) - Number(!a[0]!.caller) || b.length - a.length,
     )
-    const variants = groups.map((own) => findVariants(own, below))
+    const variants = groups.map((own) => {
+      const [, ...others] = linked.size > 0 ? groupBy(own, (visit) => linked.get(visit)).values() : []
+      return others.length > 0 ? others : findVariants(own, below)
+    })
     const moved = new Set(variants.flat(2))
     const [main, ...rest] = groups.map((own) => own.filter((visit) => !moved.has(visit)))
     for (const [index, own] of variants.flat().entries()) separate(own, `, variant ${index + 2}`)
@@ -182,5 +219,6 @@ export function splitByContext(visits: readonly Visit[]): void {
       if (respondDifferently(own, main!) || callDifferently(own, main!, below()))
         separate(own, ` for ${service} ${operation}`)
     }
+    markLinkedUses(key)
   }
 }

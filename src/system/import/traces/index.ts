@@ -15,7 +15,7 @@ import { identifyPeers, qualifyServices } from './peers.ts'
 import { describeQueues } from './queues.ts'
 import { describeCalls, describeServices, findPlaces } from './services.ts'
 import { TraceError, UNKNOWN_SERVICE } from './span.ts'
-import { describeTraffic, measurePeriod, selectEntries } from './traffic.ts'
+import { describeTraffic, measurePeriod, offerScaling, selectEntries } from './traffic.ts'
 import { markTransactions } from './transactions.ts'
 import { buildForest, type Forest } from './tree.ts'
 import { findVisits, type Visit } from './visits.ts'
@@ -144,12 +144,12 @@ function inferSystem(
     entryPoints: [...new Set(traffic.map(({ to }) => to))],
     traffic,
     hidesPaths,
-    missing: [MISSING_POOLS_NOTICE],
+    ...offerScaling(traffic, forest, samplingRate),
     notices,
     ignored: [],
   }
   onProgress?.(1)
-  return graph
+  return { ...graph, missing: [...graph.missing, MISSING_POOLS_NOTICE] }
 }
 
 /** Reads traces in OTLP JSON or JSON Lines, Jaeger JSON and Zipkin v2 JSON. */

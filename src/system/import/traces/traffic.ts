@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { formatCount, formatDuration, formatPercent, formatSignificant } from '../../../base/units.ts'
-import type { ImportedTraffic } from '../graph.ts'
+import type { ImportedGraph, ImportedTraffic } from '../graph.ts'
 import { durationAt, type RequestRecord, summarizeRequests } from '../trace-evidence.ts'
 import type { Places } from './services.ts'
 import { mean, rounded } from './statistics.ts'
@@ -20,6 +20,9 @@ const MIN_RATE = 0.000_001
 const MAX_LOST_RATIO = 0.2
 /** The traced error rate at which the import warns that the model has errors without any fault. */
 const NOTABLE_ERRORS = 0.05
+/** Below this many requests per second, a fault of 30 s meets too few of them to be judged. */
+const SPARSE_RATE = 0.5
+const SCALED_RATE = 10
 
 /** Returns the visits of an operation that come from outside the system. */
 function selectOutside(visits: readonly Visit[], rootedTraces: ReadonlySet<string>): readonly Visit[] {
@@ -161,4 +164,19 @@ export function describeTraffic(
     }
   })
   return traffic.sort((a, b) => (b.rate ?? b.evidence.requests) - (a.rate ?? a.evidence.requests))
+}
+
+/** Says how to raise traffic that is too sparse to simulate. */
+export function offerScaling(
+  traffic: readonly ImportedTraffic[],
+  forest: Forest,
+  samplingRate = 1,
+): Pick<ImportedGraph, 'missing' | 'suggestedSampling'> {
+  const total = traffic.reduce((sum, { rate = 0 }) => sum + rate, 0)
+  if (total === 0 || total >= SPARSE_RATE) return { missing: [] }
+  const problem = `Traffic: the traces give one request every ${formatDuration(1000 / total)}, so a run has almost none.`
+  if (readSamplingRates(forest).size > 0) return { missing: [`${problem} Raise each “rate” to its value at peak.`] }
+  const percent = Number(((100 * samplingRate * total) / SCALED_RATE).toPrecision(2))
+  const offer = `To scale it to about ${SCALED_RATE} per second, set the sampling rate (--sampling-rate ${percent}%).`
+  return { missing: [`${problem} ${offer}`], suggestedSampling: percent }
 }

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import { formatCount } from '../../../../base/units.ts'
+import type { ImportedGraph } from '../../../../system/import/graph.ts'
 import { buildSystem } from '../../../../system/import/system.ts'
 import type { ImportChoices } from '../../../../system/import/write/index.ts'
 import { finishStep } from '../../../state/page/journey.ts'
@@ -83,6 +84,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
         findings={
           <>
             <List title={`Skipped ${formatCount(skipped.length, 'files')}`} items={skipped} />
+            {read && 'graphs' in read && <ScaleOffer graphs={read.graphs} onAccept={setSampling} />}
             <TraceChecks checks={checks} />
             {built?.outline && <PossibleCalls outline={built.outline} choices={choices} onChange={setChoices} />}
           </>
@@ -140,6 +142,25 @@ function PathsField({
       <input type="checkbox" checked={keepsPaths} onChange={({ target }) => onChange(target.checked)} />
       Keep words in paths
     </label>
+  )
+}
+
+interface ScaleOfferProps {
+  readonly graphs: readonly ImportedGraph[]
+  readonly onAccept: (sampling: string) => void
+}
+
+function ScaleOffer({ graphs, onAccept }: ScaleOfferProps) {
+  const percent = graphs.find(({ suggestedSampling }) => suggestedSampling)?.suggestedSampling
+  if (percent === undefined) return null
+  return (
+    <p>
+      The traced requests are so rare that a run would have almost none. Reading them as a {percent}% sample raises
+      every rate by the same factor.{' '}
+      <button type="button" className="button" onClick={() => onAccept(String(percent))}>
+        Scale up traffic
+      </button>
+    </p>
   )
 }
 

@@ -1,4 +1,9 @@
-import { describeCheck, summarizeChecks, type TraceCheck } from '../../../../contract/system/spec-import.ts'
+import {
+  describeCheck,
+  MISMATCH_ADVICE,
+  summarizeChecks,
+  type TraceCheck,
+} from '../../../../contract/system/spec-import.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 
 /** Says whether each entry operation behaves like its traces. Those that do not come first. */
@@ -18,6 +23,7 @@ export function TraceChecks({ checks }: { readonly checks: readonly TraceCheck[]
             <li key={check.operation}>{describeCheck(check)}</li>
           ))}
       </ul>
+      {differs && <p className="note">{MISMATCH_ADVICE}</p>}
     </details>
   )
 }

@@ -1,6 +1,7 @@
 import '../../import/import.css'
 import { useEffect } from 'react'
 import { formatCount, formatDuration, formatPercent, type Millis, pluralize } from '../../../../base/units.ts'
+import { MISMATCH_ADVICE } from '../../../../contract/system/spec-import.ts'
 import { MAX_DIFFERENCE, MIN_REQUESTS } from '../../../../system/format/observed-limits.ts'
 import type { ObservedData } from '../../../../system/view-data.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
@@ -82,8 +83,7 @@ function Verdict({ rows }: { readonly rows: readonly ObservedData[] }) {
     <p role="status">
       <ToneShape tone={differing > 0 ? 'caution' : close < rows.length ? 'idle' : 'fine'} />{' '}
       {differing > 0
-        ? `The model differs from the traces for ${differing} of ${all}. ` +
-          'Correct its rates, service times or calls, or treat those results with care. '
+        ? `The model differs from the traces for ${differing} of ${all}. ` + `${MISMATCH_ADVICE} `
         : close > 0 && `The model is within ${formatPercent(MAX_DIFFERENCE)} of the traces for ${close} of ${all}. `}
       {open > 0 &&
         `${formatCount(open, 'operations')} ${pluralize(open, 'has', 'have')} too few requests in this run to be judged.`}

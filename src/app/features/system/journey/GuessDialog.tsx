@@ -1,12 +1,17 @@
 import '../../import/import.css'
 import { useMemo } from 'react'
+import { formatCount } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { listGuesses, settleGuesses } from '../../../../system/format/guesses.ts'
+import { parseKey } from '../../../../system/format/address.ts'
+import { type Guess, listGuesses, settleGuesses } from '../../../../system/format/guesses.ts'
+import { parseSystem } from '../../../../system/format/parse.ts'
+import { rankQuestions } from '../../../../system/format/questions.ts'
 import { finishStep, useUnappliedGuesses } from '../../../state/page/journey.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { editSystem } from '../run-system.ts'
 import { useSystemText } from '../system-text.ts'
 import { GuessTable } from './GuessTable.tsx'
+import { Questions } from './Questions.tsx'
 
 interface GuessDialogProps {
   readonly lab: AnyLab
@@ -14,12 +19,20 @@ interface GuessDialogProps {
   readonly onClose: () => void
 }
 
-/** Replaces or confirms the values that an import guessed. */
+const isOfCall = ({ key }: Guess): boolean => parseKey(key).address.kind === 'call'
+
+/** Replaces or confirms what an import guessed, starting with the assumptions that matter most. */
 export default function GuessDialog({ lab, onClose, onNext }: GuessDialogProps) {
   const text = useSystemText(lab)
   const guesses = useMemo(() => listGuesses(text), [text])
+  const questions = useMemo(() => {
+    const { spec } = parseSystem(text)
+    return spec ? rankQuestions(spec) : []
+  }, [text])
   const [entered, setEntered] = useUnappliedGuesses(text)
   const settled = useMemo(() => settleGuesses(text, entered), [text, entered])
+  const failure = 'failed' in settled ? settled : undefined
+  const entry = { entered, invalid: failure?.id, onChange: setEntered }
   const apply = (then: () => void) => (): void => {
     if (!('text' in settled)) return
     if (entered.size > 0) {
@@ -32,11 +45,30 @@ export default function GuessDialog({ lab, onClose, onNext }: GuessDialogProps) 
   return (
     <Dialog title="Fill in guesses" shape="wide" onClose={onClose}>
       <div className="import-preview journey-dialog">
+        {questions.length > 0 && (
+          <div>
+            <p className="note">
+              The worst findings rest on these assumptions. Answer what you know, and the rest stays marked as a guess.
+              An optional call can fail without failing its request. Write a timeout as 2s, or 0 for none.
+            </p>
+            <Questions questions={questions} {...entry} />
+          </div>
+        )}
         {guesses.length > 0 ? (
-          <GuessTable guesses={guesses} entered={entered} settled={settled} onChange={setEntered} />
+          <details open={questions.length === 0}>
+            <summary>All guesses ({formatCount(guesses.length, 'values')})</summary>
+            <p className="note">
+              The files did not give these values. A dashed field is still a guess: replace it, or confirm its row.
+            </p>
+            <GuessTable noun="rows" guesses={guesses.filter((guess) => !isOfCall(guess))} {...entry} />
+            <GuessTable noun="calls" guesses={guesses.filter(isOfCall)} {...entry} />
+          </details>
         ) : (
           <p>Every value comes from your files or from you. Select a service or call in the graph to change one.</p>
         )}
+        <p role="alert" className="failed-text system-guess-error">
+          {failure?.failed}
+        </p>
       </div>
       <div className="dialog-buttons">
         <button type="button" className="button primary" disabled={'failed' in settled} onClick={apply(onNext)}>
