@@ -46,7 +46,8 @@ function toKeyframes(points: readonly DOMPoint[], overlay: SVGGElement, area: El
   const { left, top } = area.getBoundingClientRect()
   const view = svg.viewBox.baseVal
   const scale = drawn.width / view.width
-  const [dx, dy] = [drawn.left - left - view.x * scale, drawn.top - top + area.scrollTop - view.y * scale]
+  const dx = drawn.left - left - view.x * scale
+  const dy = drawn.top - top + area.scrollTop - view.y * scale
   return points.map(({ x, y }) => ({ translate: `${dx + x * scale}px ${dy + y * scale}px`, opacity: 1 }))
 }
 
