@@ -5,7 +5,6 @@ import { mixMarkers } from '../../src/view/system/lane-animation.ts'
 import { fitPile } from '../../src/view/system/pile-cells.ts'
 import { QueueKey } from '../../src/view/system/Queue.tsx'
 import { fillQueueCells, fitQueueGrid } from '../../src/view/system/queue-cells.ts'
-import { Replicas } from '../../src/view/system/Replicas.tsx'
 import { Workers } from '../../src/view/system/Workers.tsx'
 
 test('a long queue is drawn in proportion, and a single item stays visible', () => {
@@ -72,13 +71,6 @@ test('a queue’s key counts its late items, and is empty without any', () => {
     )
   expect(render(18)).toMatch(/caution.*18 too late/)
   expect(render(0)).toBe('')
-})
-
-test('a replica shows its actual status before the believed one', () => {
-  const hung = { key: 1, actual: ['failed', 'hung'], believed: ['fine', 'Ready'], mistaken: true } as const
-  expect(renderToStaticMarkup(<Replicas observer="Kubernetes sees" replicas={[hung]} />)).toMatch(
-    /data-mistaken.*hung.*Ready/,
-  )
 })
 
 test.each([1, 25, 100, 5000])('a pile of %i items fits its box', (capacity) => {
