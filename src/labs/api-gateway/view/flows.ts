@@ -20,9 +20,11 @@ export function readGatewayFlows(world: GatewayWorld) {
   const pending = world.open.filter((request) => request !== null).slice(0, MAX_PENDING)
   const requests = [...new Set([...world.forwarded, ...Object.values(world.recent).flat(), ...pending])]
   const own = requests.filter(({ sender }) => sender === 'user')
+  // A request that is being retried has the status of its failed attempt.
+  const completed = own.filter((request) => !pending.includes(request))
   const completions = (kind: number, has: (status: number) => boolean) =>
     newestFirst(
-      own
+      completed
         .filter((request) => findLastGate(request) === 'balancer' && has(request.status))
         .map((request) => [kind, request.number, getCompletionTime(request)]),
     )
