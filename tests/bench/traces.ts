@@ -31,8 +31,9 @@ export async function reportTraces(rounds: number): Promise<void> {
       const text = write(record(size / SPANS_PER_TRACE, checkout))
       const read = () => importSystem([{ name: '', text }])
       const parse = async (): Promise<unknown> => text.split('\n').map((line) => line && JSON.parse(line))
-      // Also loads and warms up the importer.
       const result = await read()
+      // CPU time includes the compiler's threads, so every size is warmed up with the same number of spans.
+      for (let spans = size; spans < SIZES.at(-1)!; spans += size) await read()
       const check = async (): Promise<unknown> => 'text' in result && checkImport(result.text, result.evidence!)
       const checking: number[] = []
       const parsing: number[] = []

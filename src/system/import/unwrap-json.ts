@@ -7,7 +7,7 @@ const keepLineBreaks = (text: string): string => text.replace(/[^\n]+/g, '')
  * that was emptied while a program wrote to it. Line numbers stay the same.
  */
 export function unwrapJson(text: string): string {
-  const plain = text.replace(/^\uFEFF/, '').replaceAll(/\0+/g, '')
+  const plain = (text.includes('\0') ? text.replaceAll(/\0+/g, '') : text).replace(/^\uFEFF/, '')
   if (/^\s*[[{]/.test(plain)) return plain
   const parts = plain.split(FENCE)
   const code = parts.map((part, index) => {

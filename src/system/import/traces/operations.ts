@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { sum } from '../../../base/math.ts'
 import { namePeer } from './naming.ts'
 import { mean } from './statistics.ts'
-import type { Visit } from './visits.ts'
+import { targetKey, type Visit } from './visits.ts'
 
 /** The operation that stands for a service's rare ones. */
 const OTHER = 'other'
@@ -56,7 +56,7 @@ export function splitCommands(visits: readonly Visit[]): void {
   const commands = visits
     .filter(({ caller, service }) => caller && !traced.has(service))
     .map((target) => ({ caller: target.caller!, target }))
-  for (const uses of groupBy(commands, ({ target }) => `${target.service}\n${target.operation}`).values()) {
+  for (const uses of groupBy(commands, ({ target }) => targetKey(target)).values()) {
     const byCaller = [...groupBy(uses, ({ caller }) => `${caller.service} ${caller.operation}`)]
     const averages = byCaller.map(([, group]) => mean(group.map(({ target }) => target.duration || 0)))
     if (Math.max(...averages) <= SPLIT_FACTOR * Math.min(...averages)) continue

@@ -56,6 +56,7 @@ export const textOf = (value: unknown): string =>
 /** Hexadecimal ids ignore case and leading zeros, so an id of zeros is empty. Tempo's base64 ids stay as they are. */
 export function idOf(value: unknown): string {
   const text = textOf(value)
+  if (!/^0|[A-F]/.test(text)) return text
   return /^[\da-f]*$/i.test(text) ? text.replace(/^0+/, '').toLowerCase() : text
 }
 

@@ -1,6 +1,8 @@
 import { type Span, type SpanReference, UNKNOWN_SERVICE } from './span.ts'
 
 export interface SpanNode {
+  /** Its position in the forest's `nodes`, or -1 if it is not there. */
+  index: number
   span: Span
   parent: SpanNode | undefined
   readonly children: SpanNode[]
@@ -89,7 +91,7 @@ export function buildForest(spans: readonly Span[]): Forest {
   let duplicates = 0
   for (const span of spans) {
     const trace = traces.get(span.trace) ?? { byId: new Map<string, SpanNode>(), nodes: [] as SpanNode[] }
-    traces.set(span.trace, trace)
+    if (trace.nodes.length === 0) traces.set(span.trace, trace)
     const twin = trace.byId.get(span.id)
     const same = twin && findTwin(twin, (other) => isSameSpan(span, other))
     if (same) {
@@ -97,7 +99,7 @@ export function buildForest(spans: readonly Span[]): Forest {
       duplicates += 1
       continue
     }
-    const node: SpanNode = { span, parent: undefined, children: [], twin }
+    const node: SpanNode = { index: -1, span, parent: undefined, children: [], twin }
     trace.byId.set(span.id, node)
     trace.nodes.push(node)
   }
@@ -110,7 +112,11 @@ export function buildForest(spans: readonly Span[]): Forest {
     if (lost.length > 0) adopt(lost, nodes)
     for (const node of nodes) (node.parent?.children ?? ordered).push(node)
   }
-  for (const node of ordered) for (const child of node.children) ordered.push(child)
+  for (let index = 0; index < ordered.length; index += 1) {
+    const node = ordered[index]!
+    node.index = index
+    for (const child of node.children) ordered.push(child)
+  }
   return {
     nodes: ordered,
     traces: traces.size,

@@ -8,6 +8,8 @@ import type { Forest, SpanNode } from './tree.ts'
 export interface Visit {
   service: string
   operation: string
+  /** The cache of `targetKey`. */
+  named: { readonly service: string; readonly operation: string; readonly key: string } | undefined
   span: Span
   start: Millis
   duration: Millis
@@ -48,7 +50,13 @@ export const isEntry = ({ origin }: Visit): boolean => origin === 'root' || orig
 
 export const attemptsOf = (call: Call): readonly Call[] => call.attempts ?? [call]
 
-export const targetKey = ({ operation, service }: Visit): string => `${service}\n${operation}`
+/** Many passes group by this key. A visit keeps it until it is renamed, because hashing a new string each time is slow. */
+export function targetKey(visit: Visit): string {
+  const { operation, service } = visit
+  if (visit.named?.operation !== operation || visit.named.service !== service)
+    visit.named = { operation, service, key: `${service}\n${operation}` }
+  return visit.named.key
+}
 
 /** Returns a grouping key. Traced calls with the same key become one entry of the operation's `calls`. */
 export const callKey = ({ phase, target, transaction }: Call): string =>
@@ -96,16 +104,15 @@ const isPolling = ({ attributes: { messaging } }: Span): boolean => messaging ==
 const isListener = ({ span }: SpanNode): boolean => span.name === 'on-message'
 
 /**
- * Returns the nodes with a descendant that sends or receives a request. A client span among them only wraps the real
+ * Marks the nodes with a descendant that sends or receives a request. A client span among them only wraps the real
  * call, so no uninstrumented service is inferred from it.
  */
-function findWrappers(nodes: readonly SpanNode[]): ReadonlySet<SpanNode> {
-  const wrappers = new Set<SpanNode>()
+function findWrappers(nodes: readonly SpanNode[]): Uint8Array {
+  const wrappers = new Uint8Array(nodes.length)
   for (let index = nodes.length - 1; index >= 0; index -= 1) {
-    const node = nodes[index]!
-    const { parent, span } = node
-    if (parent && (wrappers.has(node) || roleOf(span) !== 'internal' || span.service !== parent.span.service))
-      wrappers.add(parent)
+    const { parent, span } = nodes[index]!
+    if (parent && (wrappers[index] || roleOf(span) !== 'internal' || span.service !== parent.span.service))
+      wrappers[parent.index] = 1
   }
   return wrappers
 }
@@ -123,11 +130,12 @@ interface Context {
 interface Walk {
   readonly find: Forest['find']
   readonly nameOperation: (span: Span) => string
-  readonly wrappers: ReadonlySet<SpanNode>
+  /** By the index of a node, like `contexts`. */
+  readonly wrappers: Uint8Array
   readonly services: ReadonlySet<string>
   /** The services that emit message processing spans. Their polling spans are redundant and are ignored. */
   readonly processors: ReadonlySet<string>
-  readonly contexts: Map<SpanNode, Context>
+  readonly contexts: Context[]
   readonly visits: Visit[]
   readonly published: Message[]
   readonly consumers: Map<SpanNode, Visit>
@@ -137,6 +145,7 @@ function beginVisit(walk: Walk, span: Span, { client, isOrphan, visit: caller }:
   const visit: Visit = {
     service: span.service,
     operation: '',
+    named: undefined,
     span,
     start: span.start,
     duration: span.duration,
@@ -192,11 +201,12 @@ function enter(walk: Walk, node: SpanNode, above: Context): Context {
       return context
     const message = { destination: nameDestination(span), publisher: context.visit }
     walk.published.push(message)
-    return { ...context, message }
+    return { visit: context.visit, client: context.client, message, isOrphan: context.isOrphan }
   }
   if (role !== 'client') return context
-  const calling = { ...context, client: span }
-  if (!walk.wrappers.has(node)) {
+  // Spreading contexts of several shapes is slow, and this runs for every call.
+  const calling = { visit: context.visit, client: span, isOrphan: context.isOrphan }
+  if (!walk.wrappers[node.index]) {
     const visit = beginVisit(walk, span, calling, false)
     // The span that opens a connection may name the host when the request's does not.
     const peer = [node, ...node.children].map((each) => namePeer(each.span)).find(Boolean)
@@ -215,7 +225,7 @@ function joinProducers({ contexts }: Walk, { find }: Forest, node: SpanNode, vis
   const { parent, span } = node
   const links = span.links.length === 0 && parent && isPolling(parent.span) ? parent.span.links : span.links
   const messages = new Set(
-    [parent, ...links.map(find)].flatMap((source) => (source && contexts.get(source)?.message) ?? []),
+    [parent, ...links.map(find)].flatMap((source) => (source && contexts[source.index]?.message) ?? []),
   )
   const own = nameDestination(span) || `${visit.service}-queue`
   for (const message of messages) {
@@ -246,14 +256,14 @@ export function findVisits(forest: Forest): Activity {
     processors: new Set(
       nodes.filter(({ span }) => span.kind === 'consumer' && !isPolling(span)).map(({ span }) => span.service),
     ),
-    contexts: new Map(),
+    contexts: [],
     visits: [],
     published: [],
     consumers: new Map(),
   }
   for (const node of nodes) {
-    const above = node.parent ? walk.contexts.get(node.parent)! : { isOrphan: node.span.parent !== '' }
-    walk.contexts.set(node, enter(walk, node, above))
+    const above = node.parent ? walk.contexts[node.parent.index]! : { isOrphan: node.span.parent !== '' }
+    walk.contexts.push(enter(walk, node, above))
   }
   for (const [node, visit] of walk.consumers) joinProducers(walk, forest, node, visit)
   for (const { calls } of walk.visits) if (calls.length > 1) arrange(calls)
