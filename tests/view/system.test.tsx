@@ -46,20 +46,14 @@ test('a lane shows each kind of traffic in proportion, and a rare kind at least 
 })
 
 test('a large worker pool is drawn in proportion', () => {
-  const markup = renderToStaticMarkup(<Workers total={100} wasted={20} blocked={10} working={10} max={10} />)
+  const markup = renderToStaticMarkup(<Workers total={100} wasted={20} working={20} max={10} />)
   const looks = [...markup.matchAll(/data-look="(\w+)"/g)].map(([, look]) => look)
-  expect(looks).toEqual(['wasted', 'wasted', 'blocked', 'works', ...Array(6).fill('idle')])
+  expect(looks).toEqual(['wasted', 'wasted', 'works', 'works', ...Array(6).fill('idle')])
 })
 
 test('dropped work shows its count, and nothing at zero', () => {
   expect(renderToStaticMarkup(<DroppedWork count={1200} label="dropped" />)).toContain('1,200 dropped')
   expect(renderToStaticMarkup(<DroppedWork count={0} label="lost" />)).not.toContain('lost')
-})
-
-test('a proportional heap tells large counts apart', () => {
-  const countShapes = (count: number) =>
-    renderToStaticMarkup(<DroppedWork count={count} label="failed" perShape={200} />).match(/<svg/g)?.length
-  expect([1, 1200, 3000].map(countShapes)).toEqual([1, 6, 15])
 })
 
 test('a queue’s key counts its late items, and is empty without any', () => {

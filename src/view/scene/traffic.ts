@@ -57,9 +57,6 @@ export function useTraffic(now: Millis, speed: number, rate: number, perMarker: 
   return (leg, ...flows) => {
     if (!isStream && flows.every(({ events }) => events))
       return flows.flatMap((flow) => placeMessages(leg, flow, now, speed))
-    // A lane reverses responses, but a route has its own direction.
-    return mixMarkers(flows, perMarker, phase).map((marker) =>
-      marker.tone ? { ...marker, at: 1 - marker.at } : marker,
-    )
+    return mixMarkers(flows, perMarker, phase)
   }
 }

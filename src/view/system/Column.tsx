@@ -3,7 +3,7 @@ import type { Tone } from '../../machine/part.ts'
 import './column.css'
 
 /** A part of a column. An `idle` part is drawn empty. The label is shown only where it fits. */
-export type ColumnPart = readonly [tone: Tone, amount: number, label?: string]
+type ColumnPart = readonly [tone: Tone, amount: number, label?: string]
 
 interface ColumnProps {
   /** From the bottom up, each with a tone of its own. */

@@ -9,18 +9,13 @@ interface DroppedWorkProps {
   readonly label: string
   readonly tone?: Tone
   readonly object?: string
-  /** Makes the heap grow in proportion, by one shape for this many items, so that large counts can be compared. */
-  readonly perShape?: number
 }
 
 const MAX_SHAPES = 10
-const MAX_PROPORTIONAL_SHAPES = 24
 
 /** Work that left the system unfinished: a heap that gains a shape each time the count doubles. Empty at zero. */
-export function DroppedWork({ count, label, object = 'dropped', perShape, tone = 'failed' }: DroppedWorkProps) {
-  const thresholds = perShape
-    ? Array.from({ length: MAX_PROPORTIONAL_SHAPES }, (_, shape) => 1 + shape * perShape)
-    : Array.from({ length: MAX_SHAPES }, (_, power) => 1 << power)
+export function DroppedWork({ count, label, object = 'dropped', tone = 'failed' }: DroppedWorkProps) {
+  const thresholds = Array.from({ length: MAX_SHAPES }, (_, power) => 1 << power)
   const shapes = thresholds.filter((least) => count >= least)
   return (
     <div className="dropped-work" data-tone={tone} data-object={object}>

@@ -17,8 +17,6 @@ interface QueueProps {
   readonly marks?: readonly (readonly [length: number, label: string])[]
   /** Colours the label and the border. */
   readonly tone?: Tone | undefined
-  /** Leaves the tail end open. */
-  readonly unbounded?: boolean
   readonly object?: string
   /** Handles for the thresholds. `place` gives the position of a queue length. */
   readonly grips?: (place: (length: number) => number) => ReactNode
@@ -46,16 +44,7 @@ export function QueueKey({ children, count, look }: QueueKeyProps) {
 const GAP = 2
 
 /** Draws a queue as a box of cells. It fills the size that its parent gives it. */
-export function Queue({
-  capacity,
-  grips,
-  groups,
-  label,
-  marks = [],
-  object = 'queue',
-  tone,
-  unbounded = false,
-}: QueueProps) {
+export function Queue({ capacity, grips, groups, label, marks = [], object = 'queue', tone }: QueueProps) {
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   const [columns, rows] = fitQueueGrid(capacity, width, height)
@@ -73,7 +62,7 @@ export function Queue({
   }
   const full = Math.max(capacity, columns * rows)
   return (
-    <div className="work-queue" data-tone={tone} data-unbounded={unbounded || undefined} data-object={object}>
+    <div className="work-queue" data-tone={tone} data-object={object}>
       <b>{label}</b>
       <div ref={box}>
         <svg width={width} height={height} aria-hidden="true">

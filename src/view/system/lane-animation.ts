@@ -5,7 +5,7 @@ import type { Tone } from '../../machine/part.ts'
 /** An animated marker for a request or response in transit. */
 export interface LaneMarker {
   readonly key: string | number
-  /** Position along the lane, from 0 (left) to 1 (right). */
+  /** Position along the lane, from 0 (start) to 1 (end). */
   readonly at: number
   /** Status of a response. Undefined for a request. */
   readonly tone?: Tone | undefined
@@ -39,7 +39,7 @@ export const computeStreamPhase = (now: Millis, speed: number, reducedMotion: bo
 
 /**
  * Positions one marker for each `perMarker` messages per second, and at least one for each kind that is present.
- * Kinds alternate in proportion, so a short lane can hide the later markers. Responses move from right to left.
+ * Kinds alternate in proportion, so a short lane can hide the later markers.
  */
 export function mixMarkers(traffic: readonly LaneTraffic[], perMarker: number, phase: number): readonly LaneMarker[] {
   const present = traffic.filter(({ rate }) => rate > 0)
@@ -47,8 +47,5 @@ export function mixMarkers(traffic: readonly LaneTraffic[], perMarker: number, p
   const count = Math.min(SLOTS.length, Math.max(present.length, Math.round(total / perMarker)))
   const turns = present.flatMap(({ rate, ...look }) => SLOTS.map((_, nth) => ({ look, rate, due: nth / rate })))
   turns.sort((a, b) => a.due - b.due || b.rate - a.rate)
-  return turns.slice(0, count).map(({ look }, key) => {
-    const at = (SLOTS[key]! / SLOTS.length + phase) % 1
-    return { ...look, key, at: look.tone ? 1 - at : at }
-  })
+  return turns.slice(0, count).map(({ look }, key) => ({ ...look, key, at: (SLOTS[key]! / SLOTS.length + phase) % 1 }))
 }

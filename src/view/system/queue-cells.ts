@@ -1,5 +1,5 @@
-/** An ordinary item, a retry, one that has waited too long, or one that nobody is waiting for any more. */
-export type QueuedLook = 'waiting' | 'retry' | 'late' | 'expired'
+/** An ordinary item, one that has waited too long, or one that nobody is waiting for any more. */
+export type QueuedLook = 'waiting' | 'late' | 'expired'
 
 /** Consecutive items with the same look. */
 export type QueueGroup = readonly [look: QueuedLook, count: number]

@@ -79,7 +79,7 @@ export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gat
             >
               <Icon size={size * 0.55} style={isBalancer ? { rotate: '90deg' } : undefined} />
             </Node>
-            <Place box={[x - 40, road - (isCrowded && index % 2 ? 48 : 36), 80]}>
+            <Place box={[x - 40, road - (isCrowded && index % 2 ? 48 : 36), 80]} className="gateway-name">
               <span className="scene-name">{stageNames[gate]}</span>
             </Place>
             <Place box={[x - 22, ground + 3, 44]} className="gateway-rate" tone={isMajor ? tone : undefined}>

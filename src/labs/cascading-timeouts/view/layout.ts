@@ -3,7 +3,7 @@ import type { SceneSize } from '../../../view/scene/Scene.tsx'
 /** Positions the users, `callers` services, C's queue and C in a row, in pixels. */
 export function arrangeChain({ height, isNarrow, width }: SceneSize, callers: number) {
   const users = isNarrow ? 54 : 92
-  const last = isNarrow ? 78 : 122
+  const last = isNarrow ? 84 : 122
   const queue = width - last - width * (isNarrow ? 0.16 : 0.15)
   const caller = Math.min(84, (queue - users) / (1.7 * callers + 0.7))
   const gap = (queue - users - callers * caller) / (callers + 1)

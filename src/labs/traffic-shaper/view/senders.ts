@@ -10,7 +10,7 @@ export interface Sender {
   readonly type: number
   readonly object: string
   readonly Icon: LucideIcon
-  /** The number of senders, or of pages per second. */
+  /** The number of senders, or of pages per second. It is also positive during a burst. */
   readonly count: number
   readonly note?: string
   /** What the receivers get. */
@@ -48,7 +48,13 @@ export function listSenders(
       note: formatCount(values.films, 'streams'),
       result: videoShortfall > 0 ? ['failed', `gets ${formatPercent(1 - videoShortfall)}`] : ['fine', gets(VIDEO)],
     },
-    { type: WEB, object: 'web', Icon: Globe, count: values.pages, result: ['plain', gets(WEB)] },
+    {
+      type: WEB,
+      object: 'web',
+      Icon: Globe,
+      count: values.pages || Math.ceil(shares[WEB]!.gets),
+      result: ['plain', gets(WEB)],
+    },
     {
       type: UPLOADS,
       object: 'uploads',
