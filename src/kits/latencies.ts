@@ -90,18 +90,6 @@ function quickselect(count: number, rank: number): number {
   return scratch[rank] as number
 }
 
-/** Returns samples per second over the last `window`, or over the retained part of it. */
-export function sampleRate(samples: Latencies, now: Millis, window: Millis): number {
-  const capacity = samples.times.length
-  let count = 0
-  while (
-    count < Math.min(capacity, samples.total) &&
-    samples.times[(samples.total - 1 - count) % capacity]! >= now - window
-  )
-    count += 1
-  return (count * 1000) / (count < capacity ? window : Math.max(1, now - samples.times[samples.total % capacity]!))
-}
-
 /** Returns the mean of the retained samples within `window`, or NaN if there are none. */
 export function sampleMean({ times, total, values }: Latencies, now: Millis, window: Millis): Millis {
   let sum = 0

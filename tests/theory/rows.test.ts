@@ -4,7 +4,7 @@ import { checkTheoryRow, hasPassCriterion, measureTheoryRow } from '../../src/ex
 import { loadLabs } from '../../src/labs/catalog.ts'
 
 // Results that several labs share are measured once.
-const byLab = await Promise.all((await loadLabs()).map((lab) => lab.loadTheory?.() ?? []))
+const byLab = await Promise.all((await loadLabs()).map(async (lab) => lab.loadTheory?.() ?? []))
 const theories = [...new Set(byLab.flat())]
 
 test('the theory checks of a lab have unique keys', () => {

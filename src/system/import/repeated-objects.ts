@@ -75,10 +75,16 @@ export function findCopies(objects: readonly Fields[]): ReturnType<typeof findRe
   ).flatMap((own) => (own.length > 1 ? own.filter(({ kind }) => kind === 'Deployment') : []))
   return {
     replaced: new Set([...copies.flatMap(({ own }) => own.filter(isKnown)), ...recast]),
-    notices: [...noticeIf(
-      copies[0],
-      `The folder describes the system in several namespaces. The import uses ${main?.name} and leaves out ` +
-        `${listNames(copies.map(({ name }) => name))}. To choose another, import only its files.`,
-    ), ...noticeIf(recast[0], `Left out, because a StatefulSet has the same name: ${listNames(recast.map(kindAndName))}.`)],
+    notices: [
+      ...noticeIf(
+        copies[0],
+        `The folder describes the system in several namespaces. The import uses ${main?.name} and leaves out ` +
+          `${listNames(copies.map(({ name }) => name))}. To choose another, import only its files.`,
+      ),
+      ...noticeIf(
+        recast[0],
+        `Left out, because a StatefulSet has the same name: ${listNames(recast.map(kindAndName))}.`,
+      ),
+    ],
   }
 }
