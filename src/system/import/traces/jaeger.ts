@@ -1,6 +1,5 @@
-import { fieldOf, reportsError } from './attributes.ts'
+import { createAttributes, fieldOf, reportsError } from './attributes.ts'
 import {
-  type Attributes,
   idOf,
   type JsonObject,
   kindOf,
@@ -19,7 +18,7 @@ const MICROS_PER_MILLI = 1000
 export function readJaeger(document: JsonObject, add: (span: Span) => void): void {
   const processes = objectOf(document['processes'])
   for (const span of objectsOf(document['spans'], 'spans')) {
-    const attributes: Attributes = {}
+    const attributes = createAttributes()
     for (const tag of objectsOf(span['tags'], 'tags')) {
       const field = fieldOf(tag['key'])
       if (field) attributes[field] = textOf(tag['value'])

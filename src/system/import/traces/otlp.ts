@@ -1,6 +1,5 @@
-import { fieldOf, reportsError } from './attributes.ts'
+import { createAttributes, fieldOf, reportsError } from './attributes.ts'
 import {
-  type Attributes,
   idOf,
   type JsonObject,
   kindOf,
@@ -33,7 +32,7 @@ function readValue(attribute: JsonObject | undefined): string {
 
 // Protobuf's JSON mapping also allows the original field names and the names of enum values, which Tempo writes.
 function readSpan(span: JsonObject, service: string, namespace: string): Span {
-  const attributes: Attributes = {}
+  const attributes = createAttributes()
   for (const attribute of objectsOf(span['attributes'], 'attributes')) {
     const field = fieldOf(attribute['key'])
     if (field) attributes[field] = readValue(attribute)

@@ -53,7 +53,9 @@ function mergeParts(a: Span, b: Span): Span {
     kind: main.kind === 'internal' ? other.kind : main.kind,
     start: Number.isNaN(main.start) ? other.start : main.start,
     isError: main.isError || other.isError,
-    attributes: { ...other.attributes, ...main.attributes },
+    attributes: Object.fromEntries(
+      Object.entries(main.attributes).map(([field, value]) => [field, value ?? other.attributes[field]]),
+    ),
   }
 }
 

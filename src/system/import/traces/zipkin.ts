@@ -1,6 +1,5 @@
-import { fieldOf, reportsError } from './attributes.ts'
+import { createAttributes, fieldOf, reportsError } from './attributes.ts'
 import {
-  type Attributes,
   idOf,
   type JsonObject,
   kindOf,
@@ -20,7 +19,7 @@ const MICROS_PER_MILLI = 1000
 export function readZipkin(span: JsonObject): Span {
   if ('binaryAnnotations' in span)
     throw new TraceError('These are Zipkin v1 spans. Export them from /api/v2/traces instead.')
-  const attributes: Attributes = {}
+  const attributes = createAttributes()
   for (const [key, value] of Object.entries(objectOf(span['tags']))) {
     const field = fieldOf(key)
     if (field) attributes[field] = textOf(value)
