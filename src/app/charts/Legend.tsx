@@ -15,6 +15,12 @@ interface LegendProps {
   readonly onToggle: (chart: string, probe: string) => void
 }
 
+/** A unit is set off from the title, unless the title names it or it continues the title, as "per second" does. */
+function formatUnit({ title, unit }: Chart): string {
+  if (unit === '' || title.toLowerCase().split(' ').includes(unit)) return ''
+  return /^(per|in|of) |\(/.test(unit) ? unit : `(${unit})`
+}
+
 /** A chart's title, unit and series values. Clicking a series hides or shows it. */
 export const Legend = memo(function Legend(props: LegendProps) {
   const { chart, time } = props
@@ -22,7 +28,7 @@ export const Legend = memo(function Legend(props: LegendProps) {
     <>
       <div className="chart-heading">
         <p className="chart-title" title={`${chart.title} ${chart.unit}`}>
-          {chart.title} {!chart.title.toLowerCase().split(' ').includes(chart.unit) && <span>{chart.unit}</span>}
+          {chart.title} <span>{formatUnit(chart)}</span>
         </p>
         {time !== undefined && <span className="chart-time">{formatTimestamp(time)}</span>}
       </div>
@@ -73,7 +79,7 @@ function Line({ chart, i, value }: { readonly chart: Chart; readonly i: number; 
     <>
       <LegendSwatch chart={chart} series={series} seriesStyle={seriesStyle as SeriesStyle} />
       <span className="chart-series-label">{value ? `${series.label}:` : series.label}</span>
-      <span className="chart-value">{value === '–' ? 'none' : value}</span>
+      <span className="chart-value">{value === '–' ? 'n/a' : value}</span>
     </>
   )
 }

@@ -166,7 +166,7 @@ test('during playback a legend shows the current gauge values, unless the user p
   charts({ playing: true, gauges: { load: 8 }, cursor: 450 })
   expect(legend()).toBe('load:3')
   charts({ playing: true, gauges: { load: NaN } })
-  expect(legend()).toBe('load:none')
+  expect(legend()).toBe('load:n/a')
 })
 
 test('a compared chart’s y-axis follows the other run’s data, whatever it showed before', () => {
