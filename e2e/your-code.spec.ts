@@ -43,6 +43,20 @@ test('a coding task names the broken rule and its calls, and a link keeps the sa
   expect(errors).toEqual([])
 })
 
+test('the class stays in view after a check and after a reload', async ({ page }) => {
+  await page.goto('./#/deployment-controller?task=code')
+  const body = editor(page).locator('.cm-line', { hasText: 'return { stable' })
+  await expect(body).toBeInViewport()
+  await button(page, 'Check').click()
+  await expect.poll(() => clockOf(page)).toBe(33_000)
+  await expect(body).toBeInViewport()
+  await body.click()
+  await page.keyboard.press('End')
+  await page.keyboard.insertText(' // mine')
+  await page.reload()
+  await expect(editor(page).getByText('// mine')).toBeInViewport()
+})
+
 test('the Code tab runs the learner’s code, reports an endless loop, and keeps the text', async ({ page }) => {
   await openAt(page, '/rate-limiting/token-bucket?picture=code', 1000)
   await page.getByRole('radio', { name: 'Your code' }).check()

@@ -5,6 +5,7 @@ import { Decoration, EditorView, keymap } from '@codemirror/view'
 import { MAX_CODE_LENGTH } from '../../../contract/param.ts'
 import { listCompletions } from '../../../course/model/code-outline.ts'
 import { editorSetup, onUserUpdate, programmatic } from '../../ui/code-mirror.ts'
+import { keepClassInView } from './keep-in-view.ts'
 import type { CodeProblem } from './problems.ts'
 import { forEachToken } from './syntax.ts'
 
@@ -65,18 +66,13 @@ export function createTypeScriptEditor(
       keymap.of([{ key: 'Mod-Enter', run }]),
       editorSetup((context) => complete(context, skeleton)),
       highlighting,
+      keepClassInView,
       EditorView.contentAttributes.of({ 'aria-label': 'Your code in TypeScript' }),
       onUserUpdate(({ docChanged, state }) => {
         if (docChanged) callbacks().onChange(state.doc.toString())
       }),
     ],
   })
-  // The skeleton's types would fill the editor, so it opens at the class. `scrollIntoView` would also move the page.
-  if (doc === skeleton)
-    view.requestMeasure({
-      read: () => view.lineBlockAt(Math.max(0, view.state.doc.toString().indexOf('export class'))).top,
-      write: (top) => view.scrollDOM.scrollTo({ top }),
-    })
   return {
     setText(text) {
       const { doc: before } = view.state
