@@ -86,6 +86,7 @@ function reportHalt({ scenario, run, calls }: RecordedRun, index: number): TaskV
   return {
     passed: false,
     text: message,
+    isHalted: true,
     // Code that fails before it has decided anything breaks no particular rule.
     ...((index > 0 || calls.some(({ method }) => method !== 'constructor')) && {
       failed: index,

@@ -121,6 +121,8 @@ export interface Verdict<Run> {
   readonly text: string
   /** Index of the requirement that failed. The earlier ones passed, and the later ones were not checked. */
   readonly failed?: number
+  /** Coding tasks only: an error in the code stopped the run, so that requirement could not be judged. */
+  readonly isHalted?: boolean
   /** Challenges and design challenges only: whether each goal was met in all runs. */
   readonly met?: readonly boolean[]
   /** Index of the missed goal that `text` explains. Defaults to the first that was not met. */

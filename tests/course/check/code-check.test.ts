@@ -21,7 +21,13 @@ test('a broken rule lists the calls up to the wrong one, and opens its event', (
 
 test('an exception fails the rule whose run it stops, with its line', () => {
   const verdict = check(limiter("if (now > 1000) throw new Error('late'); return (this.n = (this.n ?? 0) + 1) <= 4"))
-  expect(verdict).toMatchObject({ passed: false, failed: 1, line: 3, run: { position: { time: 1200 } } })
+  expect(verdict).toMatchObject({
+    passed: false,
+    isHalted: true,
+    failed: 1,
+    line: 3,
+    run: { position: { time: 1200 } },
+  })
   expect(verdict.text).toContain('late')
 })
 

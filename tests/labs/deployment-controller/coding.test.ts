@@ -8,7 +8,7 @@ await describeCodingTask(deploymentController, {
     'it stops pods that do not exist': {
       replace: ['return { stable: 1 }', 'return { canary: -1 }'],
       rule: 'replicas',
-      says: /canary \(from 0 to/,
+      says: /canary from 0 to/,
     },
     'it stops pods too early': { replace: ['> minReady', '>= minReady'], rule: 'release', says: /minReady is 9/ },
     'it starts with half of the pods': { replace: ['45000, 2', '45000, 5'], rule: 'gradual', says: /limit is 25%/ },

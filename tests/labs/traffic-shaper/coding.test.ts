@@ -9,9 +9,13 @@ await describeCodingTask(trafficShaper, {
     'it always waits': {
       replace: ['if (early > 0) return { wait: early }', 'return { wait: 0 }'],
       rule: 'priority',
-      says: /40 ms/,
+      says: /40 ms.*sent nothing/,
     },
-    'voice only takes turns': { replace: ["each.type === 'voice'", 'false'], rule: 'priority', says: /40 ms/ },
+    'voice only takes turns': {
+      replace: ["each.type === 'voice'", 'false'],
+      rule: 'priority',
+      says: /40 ms.*sent \d+ packets ahead of it/,
+    },
     'credit grows without bound': {
       replace: ['Math.max(this.due, now)', 'this.due'],
       rule: 'limit',

@@ -95,7 +95,7 @@ function Rows({ entries, empty }: { readonly entries: readonly LogEntry[]; reado
   if (entries.length === 0) {
     return (
       <p className="note log-none">
-        {empty === undefined ? 'Nothing matches the filter.' : 'Nothing has happened yet.'}
+        {empty === undefined ? 'Nothing matches the filter.' : 'Nothing has been logged yet.'}
       </p>
     )
   }

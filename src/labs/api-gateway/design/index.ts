@@ -36,7 +36,11 @@ export const projectOptions: ProjectOptions<GatewayParams> = {
     },
     'tries.sent': { label: 'route()', description: 'Your route() selected a backend.' },
     'tries.nobody': { description: 'Your route() returned undefined.' },
-    'backend.barred': { message: 'Your code opened the breaker of backend {backend}', numbers: ['backend'] },
+    'backend.barred': {
+      message: 'Your code opened the breaker of backend {backend}',
+      description: 'Your states() reported this breaker as open.',
+      numbers: ['backend'],
+    },
     'breaker.barred': { label: 'your code opens it', description: 'Your states() reported this breaker as open.' },
     'breaker.failsTrial': { description: 'Your states() reported this breaker as open again.' },
   },

@@ -34,7 +34,8 @@ function expectChanges({ canary, replicas, stable }: Rollout) {
     return set && Number.isInteger(value) && Number(value) >= -set.desired && Number(value) <= room(set)
   }
   return returning<Changes>(
-    `an object with any of stable (now a whole number ${range(stable)}), canary (${range(canary)}) and abort (a boolean)`,
+    'an object such as { stable: -1, canary: 1, abort: false }. With the current pods, ' +
+      `stable must be a whole number ${range(stable)}, and canary ${range(canary)}`,
     (value) => typeof value === 'object' && value !== null && Object.entries(value).every(isValid),
   )
 }

@@ -42,14 +42,14 @@ function readVote({ args, result }: CodeCall): Decision {
 function readCommit({ args, instance, result }: CodeCall, nodes: number): Decision {
   const [entry, term] = args as readonly [Entry, number]
   const commit =
-    `${nodeLetter(instance)} ${result ? 'committed' : 'did not commit'} entry ${entry.index} ` +
+    `In term ${term}, node ${nodeLetter(instance)} ${result ? 'committed' : 'did not commit'} entry ${entry.index} ` +
     `when it was on ${entry.replicas} of ${nodes} nodes`
   if (entry.replicas + majority(nodes) <= nodes)
     return { text: `${commit}, so the others could elect a leader without it.`, isSafe: false }
   if (entry.term === term) return { text: `${commit}.`, isSafe: true }
   return {
     text:
-      `In term ${term}, ${commit}. That entry was from term ${entry.term}, ` +
+      `${commit}. That entry was from term ${entry.term}, ` +
       `so a log that ended in a later term could still win their votes.`,
     isSafe: entry.replicas === nodes,
   }

@@ -65,7 +65,7 @@ const run = (
 })
 
 const purge = (at: Millis): PlannedAct => ({ at, do: 'purge' })
-const COALESCE = 'While one reader refreshes a key, the others need not.'
+const COALESCE = 'While one reader refreshes a key, the others can wait or take the stale value.'
 
 export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
@@ -85,7 +85,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
     title: 'An expiry under 10,000 clients causes at most 10 queries',
     runs: [
       run(
-        '10,000 clients read a value every 10 s. It is made to expire at 0.1 s.',
+        '10,000 clients read a value every 10 s. It expires at 0.1 s.',
         { set: { clients: 10_000 }, acts: [{ at: 100, do: 'expire' }], until: 700 },
         maxQueries(10, COALESCE),
         isRefreshedBy(700),
@@ -103,7 +103,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
     title: 'During the grace period, only a reader that refreshes waits',
     runs: [
       run(
-        'The value is made to expire at 0.5 s. A query takes 1 s, and the grace period is 2 s.',
+        'The value expires at 0.5 s. A query takes 1 s, and the grace period is 2 s.',
         { set: { recomputeTime: 1000, ttl: 60_000 }, acts: [{ at: 500, do: 'expire' }], until: 2000 },
         nobodyWaits('A stale value is usable until expiresAt + grace.'),
         isRefreshedBy(2000),

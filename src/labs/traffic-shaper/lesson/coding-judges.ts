@@ -24,12 +24,18 @@ export const keepsOrder: Judge = ({ world }) =>
 /** No selected packet waits longer than `limit`, whether it is still queued or has just been sent. */
 export const waitsAtMost =
   (limit: Millis, noun = 'Packet', selects: (packet: Packet) => boolean = () => true): Judge =>
-  ({ world, now }) => {
+  ({ calls, world, now }) => {
     const sent = world.transmissions.at(-1)
     const isLate = (packet: Packet): boolean => now - packet.arrived > limit && selects(packet)
     const late = sent?.from === now && isLate(sent.packet) ? sent.packet : world.router.queue.packets.find(isLate)
+    if (!late) return undefined
+    const others = calls.filter(({ time, result }) => {
+      const id = (result as { readonly send?: number } | undefined)?.send
+      return time >= late.arrived && id !== undefined && id !== late.id
+    })
     return (
-      late && `${noun} ${late.id} (flow ${late.connection}) has been queued for more than ${formatDuration(limit)}.`
+      `${noun} ${late.id} (flow ${late.connection}) has been queued for more than ${formatDuration(limit)}. ` +
+      `While it waited, your code sent ${others.length > 0 ? `${formatCount(others.length, 'packets')} ahead of it` : 'nothing'}.`
     )
   }
 

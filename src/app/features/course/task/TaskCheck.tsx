@@ -122,7 +122,11 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       <strong>
         <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
       </strong>
-      {missed && <p className="task-missed">Missed: {missed}</p>}
+      {missed && (
+        <p className="task-missed">
+          {verdict.isHalted ? 'Stopped while checking' : 'Missed'}: {missed}
+        </p>
+      )}
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario task-tested">The run shown tests only “{tested.title}”.</p>}
