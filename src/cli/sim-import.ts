@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { readSystem } from '../api/config.ts'
 import { SPEC, specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -63,6 +63,7 @@ export async function importSystem(args: CliArguments, lab: AnyLab): Promise<Imp
   const { notices, text } = await readSystem(lab, files, {
     current: (args.source ?? args.system ?? args.preset) === undefined ? undefined : specOfLab(lab),
     samplingRate: rate === undefined ? undefined : parseRatio(rate),
+    name: args.import.length === 1 && files[0]?.isInFolder ? basename(resolve(args.import[0]!)) : undefined,
     keepPaths: args['keep-paths'],
     omit: args.omit,
     readFile: (path) => (isFile(path) ? tryReading(() => readTextFile(path, MAX_SOURCE_LENGTH)) : undefined),

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { marked } from 'marked'
 import { expect, onTestFinished, test } from 'vitest'
-import { type Progress, reviewSystem, run, toLink } from '../../src/api/index.ts'
+import { importSystem, type Progress, reviewSystem, run, toLink } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { system as lab } from '../system/shop.ts'
 
@@ -62,10 +62,25 @@ test('the command reviews an import, and marks what rests on guesses', async () 
   const folder = mkdtempSync(join(tmpdir(), 'setpoint-review-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFileSync(join(folder, 'shop.mmd'), 'graph LR\nuser --> shop --> stock')
-  const { status, stdout } = await sim('--import', join(folder, 'shop.mmd'), '--review', '--set', 'traffic.rate=2')
+  const { status, stdout } = await sim('--import', folder, '--review', '--set', 'traffic.rate=2')
   expect(status).toBe(0)
+  expect(stdout).toContain('# Resilience review: setpoint-review-')
   expect(stdout).toContain('may have only one replica (assumption)')
   expect(stdout.match(/^### .*/gm)!.filter((title) => !title.endsWith('(assumption)'))).toEqual([])
+})
+
+test('the review of a Compose file leads with its gaps, and treats a broker as a store', async () => {
+  const text = `services:
+  gateway: { build: ., ports: ["80:80"], depends_on: [rabbit] }
+  orders: { build: ., depends_on: [rabbit] }
+  rabbit: { image: rabbitmq }`
+  const { system } = await importSystem([{ name: 'compose.yaml', text }])
+  const { markdown, risks } = await reviewSystem({ system }, { jobs: 1, set: { 'traffic.rate': 2 } })
+  expect(markdown).toMatch(/Not reviewed:\*\* orders.*## Headroom\s+Unknown/s)
+  expect(markdown).toMatch(/rabbit runs as a single instance\s+.*gateway → rabbit is required/)
+  expect(Object.keys(risks.find(({ kind }) => kind === 'no-retry')!.fix!.set)).toEqual(['gateway.calls.rabbit.retry'])
+  expect(risks).toHaveLength(5)
+  expect(markdown.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThan(800)
 })
 
 test('a system that is unhealthy without a fault gets that as its only risk, and no headroom', async () => {

@@ -26,6 +26,8 @@ export interface SpecFile {
 }
 
 export interface SpecImportOptions {
+  /** The title of a new system whose sources declare none. */
+  readonly name?: string | undefined
   /** The valid specification to merge into. */
   readonly current?: string | undefined
   /** The ratio of requests that were traced. */

@@ -47,6 +47,8 @@ export interface Outline {
   readonly links: readonly { readonly from: number; readonly to: number; readonly isAssumed: boolean }[]
   /** The titles of the services that no work reaches. */
   readonly unreached: readonly string[]
+  /** Whether the workers and the service time of every service are guesses. */
+  readonly isCapacityGuessed: boolean
   /** Each kind of guess, as a phrase: "service time (10ms)". */
   readonly guesses: readonly string[]
 }

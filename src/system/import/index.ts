@@ -14,6 +14,7 @@ import { capNotices, isIgnoredKeys, noticeTexts } from '../../formats/syntax/not
 import { MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
 import { type Address, ownerOf, parseKey, toYamlPath } from '../format/address.ts'
 import { removeValue, setValue } from '../format/edit.ts'
+import { MAX_LABEL_LENGTH } from '../format/limits.ts'
 import { callsOf } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
 import { quote, suggest } from '../format/values.ts'
@@ -106,7 +107,12 @@ export async function importFiles(
   let text = current
   let evidence: TraceEvidence | undefined
   if (described.length > 0 || omit.length > 0 || text === undefined) {
-    const outcome = await importSystem(described, { ...reading, current, choices: { omitted: omit } })
+    const outcome = await importSystem(described, {
+      ...reading,
+      name: reading.name?.slice(0, MAX_LABEL_LENGTH),
+      current,
+      choices: { omitted: omit },
+    })
     const names = outcome.outline?.services.map(({ name }) => name)
     const unknown = names && omit.find((name) => !names.includes(name))
     if (names && unknown !== undefined)

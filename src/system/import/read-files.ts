@@ -6,7 +6,7 @@ import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
 import { hasServices } from './compose/files.ts'
 import { chooseDescriptions, type Description } from './descriptions.ts'
 import { detectTopology, type SourceKind } from './detect.ts'
-import { baseNameOf, folderOf } from './file-names.ts'
+import { baseNameOf, folderOf, resolvePath } from './file-names.ts'
 import type { ImportedGraph } from './graph.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
 import { sources } from './sources.ts'
@@ -30,6 +30,12 @@ const inFile = ({ name }: SourceFile, message: string): string => (name === '' ?
 const totalLength = (files: readonly SourceFile[]): number => files.reduce((sum, { text }) => sum + text.length, 0)
 
 const compare = (a: string, b: string): number => (a < b ? -1 : Number(a > b))
+
+/** Sorts files by name, and records the position in which each was given. */
+const sortFiles = (files: readonly SourceFile[]): readonly SourceFile[] =>
+  files
+    .map((file, position) => ({ ...file, position }))
+    .sort((a, b) => compare(a.name, b.name) || compare(a.text, b.text))
 
 /** Adds the file to a reader's error. Files that are read together are one text, with a separator line between them. */
 function locate(files: readonly SourceFile[], message: string): string {
@@ -57,9 +63,23 @@ const isComposePart = (file: SourceFile, composeFiles: readonly SourceFile[]): b
       (file.name !== '' && text.includes(baseNameOf(file.name))),
   )
 
+const KUSTOMIZATION = /kustomization\.ya?ml$/
+
+/** Lists the paths of a kustomization's patches. They look like manifests, but would replace the objects that they amend. */
+function listPatches({ name, text }: SourceFile): readonly string[] {
+  if (!KUSTOMIZATION.test(name)) return []
+  return text
+    .replace(/#.*/g, '')
+    .split(/^(?=\w)/m)
+    .filter((section) => section.startsWith('patches'))
+    .flatMap((section) => section.split(/[\s"',[\]{}]+/))
+    .filter((word) => /\.(?:ya?ml|json)$/.test(word))
+    .map((path) => resolvePath(folderOf(name), path))
+}
+
 /** Whether a manifest must be rendered by Helm or Kustomize first. */
 const isUnrendered = ({ name, text }: SourceFile): boolean =>
-  (/templates[\\/]/.test(name) && HELM_TEMPLATE.test(text)) || /kustomization\.ya?ml$/.test(name)
+  (/templates[\\/]/.test(name) && HELM_TEMPLATE.test(text)) || KUSTOMIZATION.test(name)
 
 function describeSkipped(files: readonly SourceFile[]): string {
   const advice = files.some(isUnrendered) ? ' Render Helm charts and Kustomize overlays first.' : ''
@@ -81,10 +101,12 @@ export async function readSourceFiles(
 ): Promise<ReadFiles | ImportFailure> {
   if (totalLength(input) > MAX_SOURCE_LENGTH) return { failed: describeTooLong(MAX_SOURCE_LENGTH) }
   if (input.length === 0) return { failed: 'There is no file to import.' }
-  const files = input
-    .map((file, position) => ({ ...file, position }))
-    .sort((a, b) => compare(a.name, b.name) || compare(a.text, b.text))
-  const detected = files.map((file) => (file.isInFolder && isUnrendered(file) ? undefined : detectTopology(file.text)))
+  const files = sortFiles(input)
+  const patches = new Set(files.flatMap(listPatches))
+  const needsRendering = (file: SourceFile): boolean => isUnrendered(file) || patches.has(resolvePath('', file.name))
+  const detected = files.map((file) =>
+    file.isInFolder && needsRendering(file) ? undefined : detectTopology(file.text),
+  )
   const composeFiles = files.filter((_, index) => detected[index] === 'compose')
   const skipped: SourceFile[] = []
   const byKind = new Map<string, SourceFile[]>()
@@ -92,7 +114,7 @@ export async function readSourceFiles(
     const isObject = (): boolean =>
       KUBERNETES_OBJECT.test(file.text) &&
       (file.isInFolder
-        ? detected.includes('manifests') && !isUnrendered(file)
+        ? detected.includes('manifests') && !needsRendering(file)
         : detected.includes('manifests') || !nameUnsupported(file.text))
     const kind: string | undefined =
       detected[index] ?? (isObject() ? 'manifests' : isComposePart(file, composeFiles) ? 'compose' : undefined)

@@ -217,3 +217,17 @@ test('an unset variable asks for the .env file only if there is none', async () 
   expect((await read(files)).missing[0]).toMatch(/DB\. Add the \.env file\.$/)
   expect((await read({ ...files, '.env': 'OTHER=1' })).missing[0]).toMatch(/DB\. Set them in \.env\.$/)
 })
+
+test.each(['patches:\n- web.yml', 'patches:\n  - path: ./web.yml', 'patchesStrategicMerge: ["web.yml"]'])(
+  'a Kustomize patch in a folder is named, and does not replace its base: %j',
+  async (patches) => {
+    const head = 'kind: Deployment\nmetadata: { name: web }\n'
+    const { notices, text } = await read({
+      'app/base/web.yml': `${head}spec: { replicas: 3, template: { spec: { containers: [{}] } } }`,
+      'app/overlay/kustomization.yml': `${patches}\nresources:\n- ../base/web.yml`,
+      'app/overlay/web.yml': `${head}spec: { minReadySeconds: 5 }`,
+    })
+    expect(text).toContain('replicas: 3')
+    expect(notices.join('\n')).toMatch(/not read: .*overlay\/web.yml.*Kustomize/)
+  },
+)

@@ -30,6 +30,8 @@ interface Row {
 const MAX_NAMES = 8
 const MAX_EFFECTS = 2
 const MAX_CHANGES = 5
+/** A risk names its leading guess, because the last section summarises them all. */
+const MAX_GUESSES = 1
 
 const heading = (level: 1 | 2 | 3, text: string): Block => ({ kind: 'heading', level, text })
 const paragraph = (...sentences: readonly string[]): Block => ({ kind: 'paragraph', text: sentences.join(' ') })
@@ -60,21 +62,22 @@ function describeFix({ report, weakness }: Risk): Block {
   const changes = listChanges(fix)
   const rest = `# ${changes.length - MAX_CHANGES + 1} more settings are in the replay.`
   // A search derives its reasons from the model's values, which must not read as facts if they are guesses.
-  const reason =
-    weakness.assumptions.length > 0 && fix.label !== weakness.remedy?.label ? `In the model: ${fix.reason}` : fix.reason
-  const needs =
-    fix.needs.length > 0 && fix.label !== weakness.remedy?.label ? [`It needs ${formatList(fix.needs)}.`] : []
+  const reason = weakness.assumptions.length > 0 ? `In the model: ${fix.reason}` : fix.reason
+  const needs = fix.needs.length > 0 ? [`It needs ${formatList(fix.needs)}.`] : []
+  // The risk's advice already explains its usual remedy.
+  const explanation = fix.label === weakness.remedy?.label ? [] : [reason, ...needs]
+  const costs = fix.checkedFaults > 0 ? fix.worse : describeCosts(fix)
   return {
     kind: 'paragraph',
     lead: fix.verdict === 'resolves' ? 'Tested fix:' : 'Tested fix, helps only in part:',
-    text: [`${fix.label}.`, reason, ...needs, ...describeCosts(fix)].join(' '),
+    text: [`${fix.label}.`, ...explanation, ...costs].join(' '),
     code: changes.length > MAX_CHANGES ? [...changes.slice(0, MAX_CHANGES - 1), rest] : changes,
   }
 }
 
 function describeRisk({ search }: Review, risk: Risk, index: number): readonly Block[] {
   const { links, point, report, weakness } = risk
-  const basis = describeBasis(weakness)
+  const basis = describeBasis(weakness, MAX_GUESSES)
   const effects = point && point.amplifiers.length > 0 ? point.effects.slice(0, MAX_EFFECTS) : []
   const simulated = effects.length > 0 ? ['In the simulation:', ...effects] : []
   return [
@@ -92,9 +95,16 @@ function describeRisk({ search }: Review, risk: Risk, index: number): readonly B
   ]
 }
 
-function describeHeadroom({ breakingPoints, report, search }: Review): readonly Block[] {
+function describeHeadroom({ breakingPoints, outline, report, search }: Review): readonly Block[] {
   if (breakingPoints.length === 0)
     return [paragraph('The headroom was not measured.', summarizeWeakPoints(search, report))]
+  if (breakingPoints.every(({ breaks }) => breaks === undefined) && outline.isCapacityGuessed)
+    return [
+      paragraph(
+        `Unknown. The model withstands ${formatList(breakingPoints.map(({ point }) => point.label))},`,
+        'but its workers and service times are guesses.',
+      ),
+    ]
   const sources = search.response.workloads.filter(({ key }) => /^traffic(\.\d+)?$/.test(key))
   const rate = formatNumber(Number(sources.reduce((sum, source) => sum + source.rate, 0).toPrecision(3)))
   return [
@@ -107,7 +117,7 @@ function describeHeadroom({ breakingPoints, report, search }: Review): readonly 
 }
 
 function listLimits({ mismatches, outline, report, risks, search }: Review): readonly string[] {
-  const { guesses, unreached } = outline
+  const { guesses } = outline
   const { unobserved } = report.baseline
   const stopped = report.points.filter((point) => point.stopped !== undefined).map(({ label }) => `“${label}”`)
   const naming = (names: readonly string[], sentence: (list: string) => string): readonly string[] =>
@@ -117,20 +127,21 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
       ? [`Guessed by the import: ${guesses.join('; ')}. Fill in these guesses and repeat the review.`]
       : []),
     ...naming(mismatches, (list) => `The model did not match the traces of ${list}.`),
-    ...naming(unreached, (list) => `Not reviewed, because no work reaches them in the model: ${list}.`),
     ...naming(unobserved, (list) => `The runs saw too few ${list} to judge them.`),
     ...naming(stopped, (list) => `These faults exceeded the limits of the simulation: ${list}.`),
     ...listTimingWarnings(search),
-    'The model knows only the files that it was given. Timeouts, retries and fallbacks in application code, ' +
-      'and production settings that are kept elsewhere, are not part of it.',
+    'The model omits settings outside your files, such as timeouts, retries and fallbacks in code or library defaults.',
     `Each fault is injected alone and held for ${formatDuration(search.duration)}. ${describeLoss(search)} ` +
       'Not tried: combined faults, node and zone failures, data loss, and the faults that the system file schedules.',
     ...(risks.length > 0
       ? [
           'A risk names only the parts whose faults lost work. ' +
-            'Its fix was chosen and tested on one seed, for the worst of them. ' +
+            'Its fix was tested on one seed, for the worst of them, and lists any side effects that showed. ' +
             'Settings use Setpoint’s system format.',
         ]
+      : []),
+    ...(risks.some(({ weakness }) => ['single-replica', 'single-store'].includes(weakness.kind))
+      ? ['Replicas are assumed to fail independently, and each to be able to serve every request.']
       : []),
     ...(risks.some(({ links }) => !links.before) ? ['This system is too large for replay links.'] : []),
   ]
@@ -153,6 +164,12 @@ function summarize({ outline, report, risks }: Review): Block {
   )
 }
 
+function describeUnreached({ unreached }: Outline): readonly Block[] {
+  if (unreached.length === 0) return []
+  const text = `${formatList(unreached, MAX_NAMES)}, which no work reaches in the model. Add the missing calls or queues.`
+  return [{ kind: 'paragraph', lead: 'Not reviewed:', text }]
+}
+
 /** Lays out a review: the graph, the headroom, the risks, and then the assumptions and limits. */
 export function composeReview(review: Review): readonly Block[] {
   const { breakingPoints, outline, risks, weaknesses } = review
@@ -162,6 +179,7 @@ export function composeReview(review: Review): readonly Block[] {
   return [
     heading(1, ['Resilience review', outline.title].filter(Boolean).join(': ')),
     summarize(review),
+    ...describeUnreached(outline),
     { kind: 'graph', outline },
     heading(2, 'Headroom'),
     ...describeHeadroom(review),

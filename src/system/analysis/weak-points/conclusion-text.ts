@@ -25,10 +25,10 @@ const describeLoss = (search: WeakPointSearch, point: WeakPoint): string =>
     ? `The system loses ${formatNumber(Math.round(point.additionalLost))} ${workNoun(search)} and ${describeAftermath(point)}.`
     : 'The run exceeded the limits of the simulation.'
 
-function listAssumptions(assumptions: readonly string[]): string {
-  const others = assumptions.length - MAX_ASSUMPTIONS
-  const named = formatList(assumptions.slice(0, MAX_ASSUMPTIONS).map((clause) => `that ${clause}`))
-  return others > 0 ? `${named} (${formatNumber(others)} more not listed)` : named
+function listAssumptions(assumptions: readonly string[], limit: number = MAX_ASSUMPTIONS): string {
+  const others = assumptions.length - limit
+  const named = formatList(assumptions.slice(0, limit).map((clause) => `that ${clause}`))
+  return others > 0 ? `${named} (and ${formatNumber(others)} more)` : named
 }
 
 /** States the strength at which a load breaks the system, the part that breaks first, and whether it recovers. */
@@ -71,7 +71,7 @@ export function describeBounds({ duration, faults }: WeakPointSearch, found: rea
 export const describeParts = ({ kind, parts, title }: FoundWeakness): readonly string[] =>
   title.includes(formatList(parts))
     ? []
-    : [`By simulated harm: ${formatList(parts, kind === 'no-timeout' ? MAX_CALLS : MAX_PARTS)}.`]
+    : [`Worst first: ${formatList(parts, kind === 'no-timeout' ? MAX_CALLS : MAX_PARTS)}.`]
 
 export const describeWeakness = (search: WeakPointSearch, weakness: FoundWeakness): string =>
   [
@@ -82,10 +82,10 @@ export const describeWeakness = (search: WeakPointSearch, weakness: FoundWeaknes
   ].join(' ')
 
 /** Says whether a weakness, or only the harm that it does, rests on guesses. */
-export function describeBasis({
-  assumptions,
-  isAssumed,
-}: Pick<FoundWeakness, 'assumptions' | 'isAssumed'>): string | undefined {
+export function describeBasis(
+  { assumptions, isAssumed }: Pick<FoundWeakness, 'assumptions' | 'isAssumed'>,
+  limit?: number,
+): string | undefined {
   if (assumptions.length === 0) return undefined
-  return `${isAssumed ? 'This is unconfirmed. It' : 'The harm'} rests on guesses: ${listAssumptions(assumptions)}.`
+  return `${isAssumed ? 'This risk' : 'The harm'} rests on guesses: ${listAssumptions(assumptions, limit)}.`
 }

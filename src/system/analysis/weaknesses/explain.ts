@@ -7,6 +7,7 @@ import { inferKinds } from '../../format/kinds.ts'
 import { serviceName } from '../../mechanisms/names.ts'
 import { edgesTo, isCall } from '../../mechanisms/remedy.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
+import { ratesOf } from '../../model/run-length.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { edgeSpec } from '../../model/topology.ts'
 import type { KindName } from './kinds.ts'
@@ -50,7 +51,8 @@ const atService = (found: Case, kind: KindName, premises = premisesOf(found)): E
 })
 
 /** Brokers and object stores are drawn as services, but hold data too. */
-const STATEFUL = /(?:^|[-_])(?:kafka|rabbitmq|activemq|nats|zookeeper|etcd|minio)$/i
+const STATEFUL =
+  /(?:^|[-_])(?:kafka|rabbit(?:mq)?|activemq|nats|pulsar|redpanda|mosquitto|rocketmq|emqx|nsqd|zookeeper|etcd|minio)$/i
 
 const isStore = ({ plan, service }: Case): boolean =>
   inferKinds(plan.spec)[service.index] !== 'service' || STATEFUL.test(service.name)
@@ -92,7 +94,7 @@ function explainRelease(found: Case): Explanation {
   })
   if (stopsAllReplicas(spec)) return fixable('release-downtime', [])
   // Of the imported files, only a Kubernetes workload gives a strategy, and says whether there is a probe.
-  const unstated = spec.rollingUpdate ? [] : ['a release is a rolling update that waits for no health check']
+  const unstated = spec.rollingUpdate ? [] : ['a release stops the old replica before the new one is ready']
   if (getsTrafficEarly(spec)) return fixable('no-readiness-probe', unstated)
   if (!stopsEarly(spec)) return atService(found, 'release')
   return fixable('no-pre-stop', [
@@ -103,7 +105,10 @@ function explainRelease(found: Case): Explanation {
 
 function explainErrors(found: Case): Explanation {
   const { plan, service } = found
-  const calls = edgesTo(plan, service).filter((edge) => isCall(edge) && !edge.optional)
+  const rates = ratesOf(plan).operations
+  const calls = edgesTo(plan, service).filter(
+    (edge) => isCall(edge) && !edge.optional && rates[edge.fromOperation]! > 0,
+  )
   if (calls.length === 0 || found.amplifiers.includes('retry') || calls.some(({ attempts }) => attempts > 1))
     return atService(found, 'dependency')
   const isUnknown = calls.some((edge) => edgeSpec(plan.spec, edge).guessed ?? plan.services[edge.from]!.spec.guessed)

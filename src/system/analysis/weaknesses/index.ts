@@ -27,8 +27,9 @@ function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): W
   const isAssumed = members.some((member) => member.premises.length > 0)
   // Whether a call is required decides whether a fault behind it does any harm.
   const guesses = members.flatMap((member) => member.guesses)
-  const isRequired = guesses.some(({ name, value }) => name === 'optional' && !value)
-  const required = isRequired && parts.length > 1 ? ['requests need every call involved'] : []
+  const needed = guesses.filter(({ name, value }) => name === 'optional' && !value)
+  const required =
+    needed.length > 0 && parts.length > 1 ? ['requests need every call involved'] : needed.map(describeGuess)
   return {
     kind,
     title: (isAssumed ? assumedTitle : title)

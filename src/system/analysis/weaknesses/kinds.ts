@@ -31,7 +31,7 @@ const declared = {
   },
   'no-readiness-probe': {
     title: '{parts} {has|have} no readiness probe',
-    assumedTitle: '{parts} may get traffic too early in a release',
+    assumedTitle: '{parts} may be unavailable during a release',
     advice: 'Send traffic to a new replica only once it is ready, and keep the old one until then.',
   },
   'release-downtime': {
