@@ -17,6 +17,8 @@ const PICTURE_WIDTH = 840
 const MAX_PICTURE_SCALE = 1.5
 const SCENE_SHARE = 0.54
 const NATURAL_SCENE_HEIGHT = 220
+/** How far the label of a tracked request extends below the picture. */
+const TRACKED_LABEL_HEIGHT = 22
 
 /** The least height at which a picture is complete in the compact form that lessons use. */
 const COMPACT_HEIGHT = 140
@@ -58,11 +60,17 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const { pictureHeight, pictureStyle } = lab.layout.isScene
     ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
     : fitPicture(systemHeight, width, spare)
+  const diagramSlack = Math.max(0, height - pictureHeight - needed.min)
+  const marginBottom = lab.play?.sendOne && !natural ? Math.min(TRACKED_LABEL_HEIGHT, diagramSlack) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
   return (
     <div ref={root} className="overview" style={{ '--diagram-height': `${needed.min}px` } as React.CSSProperties}>
       {hasSystemView && (
-        <div className="overview-system" style={open ? { height: pictureHeight } : undefined}>
+        <div
+          className="overview-system"
+          data-compact={isCompact}
+          style={open ? { height: pictureHeight, marginBottom } : undefined}
+        >
           {(!open || override) && (
             <button type="button" className="disclosure" aria-expanded={open} onClick={() => setOverride(!open)}>
               <Chevron size={15} strokeWidth={1.75} aria-hidden />

@@ -58,7 +58,9 @@ function arrange({ height, width }: SceneSize, flags: Uint8Array) {
     .filter(({ length }) => length > 0)
   const span = width / sides.length
   const longest = Math.max(...sides.map(({ length }) => length))
-  const size = Math.max(7, Math.min(38, (2 * Math.min(span, height)) / longest, span / 3.5))
+  const pitch = (2 * Math.min(span, height)) / longest
+  // Leaves a gap for the badges, unless that would cost the nodes their names.
+  const size = Math.max(7, Math.min(38, pitch, Math.max(MIN_NAMED, 0.86 * pitch), span / 3.5))
   const radius = Math.min(height, 1.15 * width) / 2 - size / 2 - 10
   const points = new Map(
     sides.flatMap((side, nth) =>
