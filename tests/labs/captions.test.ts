@@ -3,6 +3,7 @@ import type { Caption } from '../../src/contract/lab.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { createRunState } from '../../src/worker/explain.ts'
+import { openPlay, playUntil } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
 
 /** Returns the caption that a link opens on, without its bold markers. */
@@ -21,6 +22,13 @@ test('retry amplification includes the user’s own retries', async () => {
     'depth=2&arrivalRate=1&serviceTime=100&arrivals=even&errorShare=1&userRetries=3&retryAttempts=2&at=60000'
   const { text } = await readCaption('cascading-timeouts', query)
   expect(text).toContain('Each user causes about 12 calls to C (60 users so far).')
+})
+
+test('workers that all hold abandoned calls are reported before those calls finish', async () => {
+  const lab = (await loadLab('cascading-timeouts'))!
+  const run = openPlay(lab, { cancels: false }, [6, { name: 'slow calls', set: { slowShare: 1 } }])
+  playUntil(lab, run, 9.5)
+  expect(lab.caption(createRunState(lab, run) as never).text).toContain('Every worker of C is **wasted**')
 })
 
 test('a slow leader is reported with the writes that timed out', async () => {

@@ -33,6 +33,14 @@ test.each(['single', 'lease', 'quorum'])(
   },
 )
 
+test('a leader that message loss isolates has no quorum, although every node is on its side', async () => {
+  const at = await open<ClusterViewData>('split-brain', { loss: 0.72 })
+  const isolated = Array.from({ length: 40 }, (_, step) => at(1 + step / 2)).find(
+    ({ nodes }) => nodes[0]!.role === 'leader.unheard',
+  )
+  expect(isolated?.sides.find(({ running }) => running.length === 5)).toMatchObject({ canCommit: false })
+})
+
 test('a held lock has the same colour in the caption and the diagram', async () => {
   const { caption } = (await open<LockSystem>('distributed-lock', { workTime: 3000 }))(2)
   expect([caption.tone, lockMachine.states.acquired.tone, lockMachine.states.extended.tone]).toEqual([

@@ -78,6 +78,7 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
   const param = `backend${index + 1}`
   const condition = values[param as 'backend1']
   const guard = (values.guard === 'breaker' ? backendBreakerMachine : backendMachine).states[state]!
+  const shownTone = tone === 'caution' && guard.tone === 'failed' ? 'failed' : tone
   const wire = wireTo(props, y)
   // Streams share one phase, but the balancer sends to one backend after another.
   const sent = place([LEG, LEG], attempts).map((marker) =>
@@ -107,7 +108,7 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
         size={size}
         name={`Backend ${index + 1}`}
         label="none"
-        tone={tone}
+        tone={shownTone}
         state={tone === 'failed' ? 'down' : undefined}
         level={busy / values.workers}
         object={param}
@@ -130,7 +131,7 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
           </b>
           : {state === 'used' ? `${percent}%` : guard.label}
         </span>{' '}
-        <span data-tone={tone}>{note}</span>
+        <span data-tone={shownTone}>{note}</span>
       </Place>
     </>
   )

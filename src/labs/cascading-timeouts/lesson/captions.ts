@@ -16,6 +16,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE, SLOW_CALL_FACTOR } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { probes } from '../probes.ts'
+import { readChain } from '../view/chain.ts'
 import { findRecentlyFinishedCalls } from '../view/data.ts'
 
 type ChainRunState = RunState<typeof params, ChainWorld>
@@ -121,6 +122,12 @@ function describeService(state: ChainRunState): Caption {
       text:
         `C is processing **${calls(busy.at(-1)!)}** and finished none in the last ${last}.` +
         (busy.at(-1)! > 0 ? describeSlowCalls(state) : ''),
+    }
+  const { abandonedAtWork, wasted: wastedWorkers } = readChain(world, params, now).hops.at(-1)!
+  if (abandonedAtWork > 0 && wastedWorkers >= params.workers)
+    return {
+      tone: 'failed',
+      text: `Every worker of C is **wasted** on a call that cannot finish in time.${describeSlowCalls(state)}`,
     }
   const freed = wasted.length > 0 && world.rules.cancels ? ' Cancellation frees the workers of abandoned calls.' : ''
   return {

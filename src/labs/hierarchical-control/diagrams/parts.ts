@@ -8,8 +8,8 @@ const budget = defineMachine({
   initial: 'there',
   states: {
     there: {
-      label: 'Hotspot has quota',
-      description: 'The busiest cell has its fair share of the budget.',
+      label: 'Hotspot steady',
+      description: 'The hotspot has not moved since its cell last received its fair share.',
       tone: 'idle',
     },
     behind: {

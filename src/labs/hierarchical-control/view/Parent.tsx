@@ -1,4 +1,4 @@
-import { Gauge, Lock } from 'lucide-react'
+import { ChartPie, Gauge } from 'lucide-react'
 import { formatDuration } from '../../../base/units.ts'
 import { Link } from '../../../view/scene/Link.tsx'
 import { type Message, Messages } from '../../../view/scene/Messages.tsx'
@@ -38,7 +38,7 @@ function listMessages({ id, isLost, sentAt }: Report, from: Point, to: Point): r
           hop: 1,
           content: (
             <Chip tone="fine">
-              <Lock />
+              <ChartPie />
             </Chip>
           ),
         },

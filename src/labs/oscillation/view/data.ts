@@ -35,8 +35,13 @@ const LONG_PLOT = 121
 const LONG_DELAY: Millis = 2500
 
 /** Splits the latest correction into the terms that the controller has. */
-export function listTerms({ acted, controller }: LoopWorld, { gain, rule }: LoopParams): RunPlotData['terms'] {
-  if (rule === 'share') return [['P', acted.order]]
+export function listTerms(world: LoopWorld, values: LoopParams): RunPlotData['terms'] {
+  const { acted, controller, ready } = world
+  const { cure, gain, most, rule } = values
+  const usesShortfall = !acted.waited && cure !== 'averages' && cure !== 'remembers'
+  const isLimited = ready <= 0 || ready >= most
+  if (rule === 'share')
+    return [['P', isLimited && usesShortfall ? gain * observedShortfall(world, values) : acted.order]]
   if (rule !== 'sum' && rule !== 'trend') return []
   const terms = [
     ['P', gain * (controller.previousError || 0)],

@@ -42,7 +42,8 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
   return regions.map((region) => {
     const { canCommit, left, members, quorum, running, side, width } = region
     const isSplit = committing.length > 1
-    const tone = isSplit ? 'failed' : committing.includes(region) ? 'fine' : 'caution'
+    const isTimingOut = region.responses[0]?.outcome === 'unanswered'
+    const tone = isSplit ? 'failed' : committing.includes(region) && !isTimingOut ? 'fine' : 'caution'
     const style = { left, width, height: height - 6 }
     if (members.length === 0)
       return (
@@ -54,7 +55,8 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
       <div key={side}>
         <div className="brain-side" data-side={side} data-tone={tone} style={style}>
           <p data-object="quorum">
-            {running.length} of {nodes.length}: {canCommit ? 'has' : 'no'} quorum
+            {running.length} of {nodes.length}
+            {canCommit ? ': has quorum' : running.length < quorum ? ': no quorum' : ' up, quorum lost'}
             <span role="img" aria-label={`Quorum: ${quorum}`} data-hint={`Quorum: ${quorum}`}>
               {nodes.slice(0, Math.max(quorum, running.length)).map(({ id }) => (
                 <i key={id} data-filled={id < running.length} data-last={id + 1 === quorum} />

@@ -34,14 +34,18 @@ function readTimeLeft(world: ClusterWorld, params: ClusterParams, now: Millis, n
 function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: number) {
   const members = world.nodes.filter(({ id }) => world.replicas.network.side[id] === side)
   const running = members.filter(({ role }) => role !== 'down').map(({ id }) => id)
-  const quorum = nodesNeeded(params, members.some(isLeader))
+  const leaders = members.filter(isLeader)
+  const quorum = nodesNeeded(params, leaders.length > 0)
+  // Lost messages and cut links can isolate a leader on a side that has enough nodes.
+  const isIsolated =
+    quorum > params.nodes / 2 && leaders.length > 0 && leaders.every(({ role }) => role === 'leader.unheard')
   const moves = recentActivity(world.passing, now).filter(([what]) => what % PARTITION_SIDE_COUNT === side)
   return {
     side,
     members: members.map(({ id }) => id),
     running,
     quorum,
-    canCommit: running.length >= quorum,
+    canCommit: running.length >= quorum && !isIsolated,
     /** The latest outcomes, newest first. */
     responses: moves
       .slice(0, RESPONSES)

@@ -10,7 +10,7 @@ const roles: Readonly<Record<NodeViewData['role'], readonly [words: string, tone
   candidate: ['candidate', 'caution'],
   leader: ['leader', 'fine'],
   'leader.confirmed': ['leader', 'fine'],
-  'leader.unheard': ['isolated leader', 'fine'],
+  'leader.unheard': ['isolated leader', 'caution'],
   down: ['down', 'failed'],
 }
 
