@@ -239,7 +239,11 @@ describe('traffic and faults', () => {
     const caption = () => readCaption(run.lab, run.simulation as never)
     expect(caption().tone).toBe('idle')
     run.until(4000)
-    expect(caption()).toEqual({ tone: 'failed', text: expect.stringContaining('Service b fails 100%') })
+    expect(caption()).toEqual({
+      tone: 'failed',
+      cause: 'Service b fails 100% of its requests.',
+      text: expect.stringContaining('Service b fails 100%'),
+    })
     run.until(8000)
     expect([caption().tone, run.count('status.fails'), run.count('status.recovers')]).toEqual(['fine', 1, 1])
   })
