@@ -12,6 +12,7 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { views } from './view/data.ts'
 
 /** The lab definition that the page, the worker and the CLI load. */
 export const templateLab = defineLab({
@@ -25,11 +26,12 @@ export const templateLab = defineLab({
   model,
   partRegistry,
   diagrams,
+  views,
   main: 'machine',
   probes,
   charts,
   metrics,
-  layout: { mainSettings: ['limit'], overviewDiagram: () => 'machine' },
+  layout: { mainSettings: ['limit'], overviewDiagram: () => 'machine', isScene: true },
   play,
   dials: ['rate', 'serviceTime'],
   sampleInterval: 100,

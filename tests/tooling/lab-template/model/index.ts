@@ -1,8 +1,9 @@
+import { createActivityLog, recordActivity } from '../../../../src/kits/activity-log.ts'
 import { createDispatcher, type Handlers } from '../../../../src/kits/events.ts'
 import type { Model, SimContext } from '../../../../src/sim/model.ts'
 import { machine, partRegistry } from '../diagrams/parts.ts'
 import type { BulkheadParams } from '../params.ts'
-import type { BulkheadEvent, BulkheadWorld } from './world.ts'
+import { ADMITTED, type BulkheadEvent, type BulkheadWorld, REJECTED } from './world.ts'
 
 type Context = SimContext<BulkheadParams, BulkheadEvent, 'arrivals'>
 
@@ -16,6 +17,7 @@ function updateState(world: BulkheadWorld, ctx: Context): void {
 
 function handleRequest(world: BulkheadWorld, ctx: Context): void {
   world.requests += 1
+  recordActivity(world.activity, world.state === 'full' ? REJECTED : ADMITTED, ctx.now)
   if (world.state === 'full') {
     world.rejected += 1
     return
@@ -45,7 +47,7 @@ export const model: Model<BulkheadParams, BulkheadWorld, BulkheadEvent, 'arrival
   streams: ['arrivals'],
   start(ctx) {
     ctx.at(0, { type: 'arrival' })
-    return { state: 'available', requests: 0, inFlight: 0, succeeded: 0, rejected: 0 }
+    return { state: 'available', requests: 0, inFlight: 0, succeeded: 0, rejected: 0, activity: createActivityLog() }
   },
   handle: createDispatcher(handlers),
   changed: (world, _previous, ctx) => updateState(world, ctx),
