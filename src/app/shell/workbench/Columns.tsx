@@ -1,5 +1,5 @@
 import { ChevronsLeft, ChevronsRight } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useSyncExternalStore } from 'react'
 import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 
@@ -28,12 +28,18 @@ export function Columns({ left, centre, right }: Readonly<Record<Side | 'centre'
   )
 }
 
+function onResize(listener: () => void): () => void {
+  addEventListener('resize', listener)
+  return () => removeEventListener('resize', listener)
+}
+
 function SideColumn({ id, children }: { readonly id: Side; readonly children: ReactNode }) {
   const side = sides[id]
   const open = usePreferences((state) => state[side.open])
   const stored = usePreferences((state) => state[side.width])
   const share = stored === usePreferences.getInitialState()[side.width] ? side.share : 0
-  const width = open ? Math.max(MIN_SIDE_WIDTH, stored, Math.round(innerWidth * share)) : COLLAPSED_WIDTH
+  const windowWidth = useSyncExternalStore(onResize, () => innerWidth)
+  const width = open ? Math.max(MIN_SIDE_WIDTH, stored, Math.round(windowWidth * share)) : COLLAPSED_WIDTH
   return (
     <div id={id} className="side-column" style={{ width, maxWidth: `${MAX_SIDE_SHARE * 100}%` }}>
       {open ? (
