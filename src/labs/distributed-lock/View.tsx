@@ -20,7 +20,8 @@ const fencingOptions = {
 /** Draws the clients between the lock service and the storage. */
 export default function View({ compact, data, params, speed }: LabViewProps) {
   const system = data as LockSystem
-  const { clientCount, clients, lockCount, staleWrite } = system
+  const { clientCount, clients, lateRelease, lockCount, staleWrite } = system
+  const note = staleWrite?.text ?? (lateRelease && `Client ${lateRelease.sender}’s late release freed the lock`)
   const states = clients.map((client) => `Client ${client.number}: ${describeClient(client)}.`)
   return (
     <Scene
@@ -53,14 +54,14 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
                 {lockCount > 1 && `, lock 1 of ${lockCount}`}
               </Place>
             )}
-            {staleWrite && (
+            {note && (
               <Place
                 box={[size.width - 260, size.height - 17, 260]}
                 className="lock-note"
                 tone="failed"
-                object="stale-write"
+                object={staleWrite ? 'stale-write' : 'late-release'}
               >
-                {staleWrite.text}
+                {note}
               </Place>
             )}
           </>

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { probes } from '../../../src/labs/distributed-lock/probes.ts'
 import { BLOCKED, ORPHANED, STALE_VALUE } from '../../../src/labs/distributed-lock/view/data/harm.ts'
+import { readLockSystem } from '../../../src/labs/distributed-lock/view/data/system.ts'
 import { readHolders } from '../../../src/labs/distributed-lock/view/data/timeline.ts'
 import { type LockRun, preset, runLab } from './run.ts'
 
@@ -29,4 +30,16 @@ test('a stale write is drawn as an overwritten value unless fencing rejects it',
   const fenced = read(preset('pause', 10_000, { fencing: 'maxSeen' }))
   expect(fenced.staleWrite?.accepted).toBe(false)
   expect(fenced.values.filter(({ kind }) => kind === STALE_VALUE)).toEqual([])
+})
+
+test.each(['anyone', 'owner'] as const)('a late release is marked only if it frees the lock: %s', (releaseBy) => {
+  const isMarked = Array.from({ length: 60 }, (_, step) => 3000 + 100 * step).some((until) => {
+    const { now, params, world } = runLab(
+      { releaseBy, ttl: 2000, workTime: 1500 },
+      [{ at: 0, do: 'loseRelease', with: { late: 3000 } }],
+      until,
+    )
+    return readLockSystem(world, params, now).lateRelease !== undefined
+  })
+  expect(isMarked).toBe(releaseBy === 'anyone')
 })

@@ -28,7 +28,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     screen: { chart: 'off' },
     explain(_missed, { rule, derivativeTime }, { moved = 0, idle = 0, missing = 0 }) {
       if (rule !== 'trend' || derivativeTime < 1)
-        return 'Nothing brakes before the target. Set “Controller” to PID, with a “Derivative time” of at least 1.'
+        return (
+          'Without enough damping, a low gain is too slow and a high gain overshoots. ' +
+          'Set “Controller” to PID, with a “Derivative time” of at least 1.'
+        )
       if (moved > 215 && derivativeTime > 2)
         return 'The count swings, and the derivative term amplifies the noise. Shorten “Derivative time”.'
       if (moved > 215) return 'The count swings, so {moved} instances are added and removed. Lower “Gain”.'
