@@ -29,6 +29,11 @@ async function holdSliderAt(page: Page, param: string, fraction: number): Promis
 test('columns resize and collapse by keyboard and are restored after a reload', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker', 9000)
+  const initial = await leftWidth(page)
+  await page.setViewportSize({ width: 2400, height: 900 })
+  await expect.poll(() => leftWidth(page)).toBeGreaterThan(400)
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await expect.poll(() => leftWidth(page)).toBe(initial)
   await page.getByRole('separator', { name: 'Resize settings' }).press('ArrowRight')
   await expect.poll(() => leftWidth(page)).toBeGreaterThan(320)
   const resized = await leftWidth(page)
