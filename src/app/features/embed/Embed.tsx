@@ -60,10 +60,12 @@ export default function Embed({ page }: { readonly page: Page }) {
 /** The embed plays only while at least this fraction of it is visible. */
 const MIN_VISIBLE_RATIO = 0.3
 
+/** Whether the run waits for the embed to be visible. It outlives the component, which mounts again with its lab. */
+let held = false
+
 /** Pauses the run while the embed is off screen and resumes it afterwards. Returns a cleanup function. */
 function playWhileVisible(): () => void {
   let visible = false
-  let held = false
   const hold = (): void => {
     if (visible || !useSession.getState().playing) return
     held = true
