@@ -94,7 +94,7 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
   await button(page, 'Slow the backend from 5 s to 10 s').click()
   await expectResult(page, circuitBreaker, storm, { faults: ['slowdown'] })
   await expect(verdict(page)).toContainText('Not yet')
-  const slider = page.getByRole('slider', { name: 'Arrival rate' })
+  const slider = card(page).getByRole('slider', { name: 'Arrival rate' })
   const box = (await slider.boundingBox())!
   await page.mouse.move(box.x + box.width * 0.2, box.y + box.height / 2)
   await page.mouse.down()
@@ -125,7 +125,7 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
 test('the picture follows a handle while the mouse holds it', extended, async ({ page }) => {
   await page.goto(addressOf('parts'))
   const mouse = mouseOf(page)
-  await dragHandleTo(mouse, page.getByRole('slider', { name: 'Load' }), 400)
+  await dragHandleTo(mouse, page.locator('#view').getByRole('slider', { name: 'Arrival rate' }), 400)
   await expect(page.locator('[data-object="backend"]')).toContainText('overloaded')
   await mouse.up()
   await expect(page.getByRole('textbox', { name: 'Arrival rate' })).toHaveValue('400')
@@ -327,7 +327,7 @@ test(
   extended,
   async ({ page }) => {
     await page.goto(addressOf('parts'))
-    await page.getByRole('slider', { name: 'Arrival rate' }).press('End')
+    await card(page).getByRole('slider', { name: 'Arrival rate' }).press('End')
     await waitForResult(page)
     await expect(card(page)).toContainText('the run with your settings')
     await button(page, 'Restore the step’s settings').click()

@@ -20,7 +20,7 @@ const GAUGES_FROM = 170
 /** Draws the users, the breaker unless it is disabled, and the backend with its queue. */
 export default function View({ data, speed }: LabViewProps) {
   const system = data as SystemViewData
-  const { callers, expired, failures, hasBackoff, isDesigned, queued, rate, state, traffic, waits } = system
+  const { callers, expired, failures, isDesigned, queued, rate, state, traffic, waits } = system
   const controls = usePictureControls()
   const isAdjustable =
     !controls.hasSliders && ['arrivalRate', 'failuresToOpen', 'openWait'].some((name) => controls.number(name))
@@ -55,11 +55,11 @@ export default function View({ data, speed }: LabViewProps) {
             </Place>
             {hasGauges && (
               <Place box={layout.gauges} className="breaker-settings">
-                <Gauge param="arrivalRate" label="Load" />
+                <Gauge param="arrivalRate" />
                 {hasBreaker && !isDesigned && (
                   <>
-                    <Gauge param="failuresToOpen" label="Opens at" noun="failures" level={failures} />
-                    <Gauge param="openWait" label={hasBackoff ? 'First wait' : 'Stays open'} />
+                    <Gauge param="failuresToOpen" level={failures} />
+                    <Gauge param="openWait" />
                   </>
                 )}
               </Place>

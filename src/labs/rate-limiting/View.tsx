@@ -50,8 +50,8 @@ export default function View({ compact = false, compared, data, speed }: LabView
               <Limiter system={system} layout={layout} place={place} compact={compact} />
             ) : (
               <Place box={[0, layout.roads[0]! + 56, 150]}>
-                <Gauge param="background" label="Send" />
-                <Gauge param="patternCalls" label="Send" />
+                <Gauge param="background" />
+                <Gauge param="patternCalls" />
               </Place>
             )}
             <Place box={layout.backend} className="limiter-backend">

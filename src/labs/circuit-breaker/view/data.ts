@@ -24,8 +24,6 @@ export interface SystemViewData extends WastedWork {
   readonly isDesigned: boolean
   /** Elapsed fraction of the recovery timeout; NaN unless the breaker is open. */
   readonly waited: number
-  /** Whether the recovery timeout grows after each failed probe. */
-  readonly hasBackoff: boolean
   /** Whether a user's class reports that it is open, but allowed the latest call in that state. */
   readonly leaks: boolean
   readonly fallback: boolean
@@ -60,7 +58,6 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     state,
     ...describeStatus(world, now, end),
     waited: opened ? Math.min(1, (now - breaker.since) / Math.max(1, end - breaker.since)) : NaN,
-    hasBackoff: world.config.openWaitGrowth > 1,
     leaks: state === 'open' && hasAllowedInState(world),
     isDesigned: Boolean(world.designSlot),
     fallback: params.fallback,

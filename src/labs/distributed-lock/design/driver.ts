@@ -24,12 +24,13 @@ export const designDriver = new DesignDriver<LockWorld, LockParams>(params, {
     restart: { description: 'The service has restarted and forgotten the holder.' },
   },
   answers: {
-    deny: { description: 'Deny the request. The client must retry.', tone: 'caution' },
+    // A state that denies is held, and one that grants is available. They have those colours in the picture.
+    deny: { description: 'Deny the request. The client must retry.', tone: 'fine' },
     grant: {
       description:
         'Grant the lock with a new token, replacing any current holder. ' +
         'A transition on “acquire” grants it implicitly.',
-      tone: 'fine',
+      tone: 'idle',
     },
   },
   transitionDecision: 'grant',

@@ -70,11 +70,7 @@ function SingleLimit({ compact, layout, place, system }: LimiterProps) {
       <Place box={[left - 8, top - 6, width + 16, road - top + 26]} object="limiter" />
       <Place box={[isNarrow ? 0 : left - 150, labelTop, isNarrow ? left - 12 : 134]} className="limiter-name">
         <h2>{charted.name}</h2>
-        {hasGauge ? (
-          <Gauge param="refill" label="Refills at" />
-        ) : (
-          refill > 0 && `refills at ${formatQuantity(refill, '/s')}`
-        )}
+        {hasGauge ? <Gauge param="refill" /> : refill > 0 && `refills at ${formatQuantity(refill, '/s')}`}
         {drainRate > 0 && `drains at ${formatQuantity(drainRate, '/s')}`}
       </Place>
       <Bucket
