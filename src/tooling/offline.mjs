@@ -30,6 +30,7 @@ export function offline() {
         const page = bundle['index.html']
         if (page?.type !== 'asset') throw new Error('index.html was not built')
         const files = [...STATIC_FILES, ...precachedFiles(bundle)]
+        removeUnusedScripts(bundle, files)
         const hash = createHash('sha256').update(JSON.stringify(files)).update(page.source)
         const build = { version: hash.digest('hex').slice(0, 16), files }
         worker.code = `const BUILD=${JSON.stringify(build)};${worker.code}`
@@ -63,6 +64,20 @@ function precachedFiles(bundle) {
     (name) => bundle[name]?.type === 'asset' && /\.(css|woff2|js|json|txt)$/.test(name),
   )
   return [...visited, ...assets].sort()
+}
+
+/**
+ * Removes the scripts of Mermaid's other diagram types. KaTeX stays, because Mermaid requests it for a label with `$$`.
+ *
+ * @param {import('vite').Rolldown.OutputBundle} bundle
+ * @param {readonly string[]} used
+ */
+function removeUnusedScripts(bundle, used) {
+  for (const [name, file] of Object.entries(bundle)) {
+    if (file.type !== 'chunk' || file.isEntry || file.name === 'katex' || used.includes(name)) continue
+    delete bundle[name]
+    delete bundle[`${name}.map`]
+  }
 }
 
 /** @param {import('vite').Rolldown.OutputChunk} chunk */
