@@ -22,8 +22,9 @@ export default function View({ data, speed }: LabViewProps) {
   const system = data as SystemViewData
   const { callers, expired, failures, isDesigned, queued, rate, state, traffic, waits } = system
   const controls = usePictureControls()
-  const isAdjustable =
-    !controls.hasSliders && ['arrivalRate', 'failuresToOpen', 'openWait'].some((name) => controls.number(name))
+  const gauges = controls.hasSliders
+    ? []
+    : ['arrivalRate', 'failuresToOpen', 'openWait'].filter((name) => controls.number(name))
   const hasBreaker = state !== 'disabled'
   const harm = traffic.timedOut > 0 && callers > 0 ? 'failed' : undefined
   const summary =
@@ -34,8 +35,8 @@ export default function View({ data, speed }: LabViewProps) {
   return (
     <Scene summary={summary}>
       {(size) => {
-        const hasGauges = isAdjustable && size.height >= GAUGES_FROM
-        const layout = arrangeBreaker(size, hasGauges)
+        const hasGauges = gauges.length > 0 && size.height >= GAUGES_FROM
+        const layout = arrangeBreaker(size, hasGauges ? gauges.length : 0)
         return (
           <>
             <Place box={layout.users} object="users">

@@ -13,9 +13,11 @@ export interface BreakerLayout extends Readonly<Record<'users' | 'breaker' | 'qu
 
 const MAX_HEIGHT = 230
 const GAUGE_HEIGHT = 44
+/** The height of a second line, which the labels of three gauges need on a phone. */
+const WRAPPED_LABEL = 14
 
-export function arrangeBreaker({ height: available, isNarrow, width }: SceneSize, hasGauges: boolean): BreakerLayout {
-  const room = available - (hasGauges ? GAUGE_HEIGHT : 0)
+export function arrangeBreaker({ height: available, isNarrow, width }: SceneSize, gauges: number): BreakerLayout {
+  const room = available - (gauges > 0 ? GAUGE_HEIGHT : 0) - (isNarrow && gauges > 2 ? WRAPPED_LABEL : 0)
   const height = Math.min(MAX_HEIGHT, room - 8)
   const top = Math.round((room - height) / 2)
   const calls = top + Math.round(Math.max(48, height * 0.4))
