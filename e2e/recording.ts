@@ -26,6 +26,7 @@ function installClock(): void {
   const realFrame = requestAnimationFrame.bind(window)
   const callbacks = new Map<number, FrameRequestCallback>()
   const pending = new Set<number>()
+  const placed = new Set<Animation>()
   let now = 0
   let lastId = 0
   performance.now = () => now
@@ -45,12 +46,23 @@ function installClock(): void {
       super.postMessage(message)
     }
   }
+  // The page places each marker by setting its start time. Holding it there keeps it on the page's clock.
+  Object.defineProperty(Animation.prototype, 'startTime', {
+    get: () => null,
+    set(this: Animation, start: number) {
+      this.pause()
+      this.currentTime = Number(document.timeline.currentTime) - start
+      placed.add(this)
+    },
+  })
   window.advance = async (millis) => {
     now += millis
+    placed.clear()
     for (const [id, callback] of [...callbacks]) if (callbacks.delete(id)) callback(now)
     do await new Promise(realFrame)
     while (pending.size > 0)
     for (const animation of document.getAnimations()) {
+      if (placed.has(animation)) continue
       const time = (animation.playState === 'paused' ? Number(animation.currentTime) : 0) + millis
       animation.pause()
       if (time >= Number(animation.effect?.getComputedTiming().endTime)) animation.finish()
@@ -83,6 +95,8 @@ async function record(page: Page, folder: string): Promise<readonly string[]> {
       const share = from + ((to - from) * frame) / DRAG_FRAMES
       await page.mouse.move(track.x + track.width * share, track.y + track.height / 2)
       if (frame === 0) await page.mouse.down()
+      // The change takes an animation frame of its own.
+      await advance(0)
       await film(1)
     }
     await page.mouse.up()
