@@ -161,7 +161,8 @@ const featureImports = {
 /** The only source files that may import each library. */
 const libraryImporters = {
   mermaid: '^src/app/diagram/',
-  '@codemirror': '^src/app/(ui|features/code|features/design|features/system/yaml)/code-mirror[.]ts$',
+  '@codemirror':
+    '^src/app/((ui|features/code|features/design|features/system/yaml)/code-mirror|features/code/keep-in-view)[.]ts$',
   elkjs: '^src/app/diagram/prerender/',
   '@xyflow': '^src/app/features/system/graph/',
   '@lezer': '^src/(app/features/code/syntax|course/model/code-outline|formats/syntax/javascript)[.]ts$',

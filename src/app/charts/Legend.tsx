@@ -18,6 +18,7 @@ interface LegendProps {
 /** A unit is set off from the title, unless the title names it or it continues the title, as "per second" does. */
 function formatUnit({ title, unit }: Chart): string {
   if (unit === '' || title.toLowerCase().split(' ').includes(unit)) return ''
+  if (unit === '/s') return 'per second'
   return /^(per|in|of) |\(/.test(unit) ? unit : `(${unit})`
 }
 
