@@ -93,7 +93,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
       </header>
       <SharedCaption />
       {children}
-      <div id="view" className="stage-body" role="tabpanel" aria-label={tab.label}>
+      <div id="view" className="stage-body" data-follows-state={figure && true} role="tabpanel" aria-label={tab.label}>
         {comparing && <ComparedViews lab={lab} tab={tab} stacked={stacked} />}
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
