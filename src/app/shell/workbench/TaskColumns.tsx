@@ -27,7 +27,7 @@ import { PinnedFigure } from './StepStack.tsx'
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
 
 /** The heights of the chart beside an editor, below metrics and without them, in pixels. */
-const LOW_CHART_HEIGHT = 136
+const LOW_CHART_HEIGHT = 150
 const LONE_CHART_HEIGHT = 208
 
 interface TaskColumnsProps extends AttemptProps {
