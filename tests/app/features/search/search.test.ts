@@ -6,8 +6,10 @@ import { buildSearchEntries } from '../../../../src/app/features/search/entries.
 import { createSearch } from '../../../../src/app/features/search/search.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
 
-const labs = await loadLabs()
-const entries = buildSearchEntries(listLabs(labs))
+/** The queries describe the course's labs. A lab from `npm run new-lab` would rightly come first for its own name. */
+const listed = listLabs(await loadLabs()).filter(({ group }) => group !== 'more')
+const labs = listed.flatMap(({ lab }) => lab ?? [])
+const entries = buildSearchEntries(listed)
 const search = createSearch(entries)
 const palette = createSearch([...entries, ...listCommands(labs[0])], { presetsFirst: true, lab: labs[0]?.id })
 
