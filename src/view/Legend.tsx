@@ -21,3 +21,10 @@ export function Legend({ note, items }: LegendProps) {
     </ul>
   )
 }
+
+/** A square that is filled like the plotted shapes of a class. */
+export const Swatch = ({ className, object }: { readonly className: string; readonly object?: string }) => (
+  <svg width="10" height="10" data-object={object} aria-hidden>
+    <rect className={className} width="10" height="10" />
+  </svg>
+)

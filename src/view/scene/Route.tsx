@@ -53,6 +53,12 @@ export const across = (from: number, to: number, y: number): readonly Point[] =>
   [to, y],
 ]
 
+/** The points of a vertical path. */
+export const down = (from: number, to: number, x: number): readonly Point[] => [
+  [x, from],
+  [x, to],
+]
+
 /** The points of an S-shaped path that starts and ends horizontally. */
 export const bend = ([x, y]: Point, [toX, toY]: Point): readonly Point[] =>
   Array.from({ length: 13 }, (_, step) => {

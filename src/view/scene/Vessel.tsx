@@ -27,7 +27,8 @@ export function Vessel({ capacity, content, height, level, width }: VesselProps)
   const liquid = (empty: number): string =>
     `M${taper * empty} ${height * empty}L${taper} ${height}H${width - taper}L${width - taper * empty} ${height * empty}z`
   const held = Math.max(0, Math.min(capacity, level))
-  const spout = taper > 0 ? `H${width / 2 - 9}v8m18 0v-8` : ''
+  const bore = Math.min(18, width / 3)
+  const spout = taper > 0 ? `H${(width - bore) / 2}v8m${bore} 0v-8` : ''
   return (
     <svg className="scene-vessel" data-content={content} width={width} height={height} aria-hidden="true">
       <path d={liquid(0)} fill="var(--panel)" />
