@@ -14,17 +14,12 @@ import './view/view.css'
 
 /** The number of waiting callers that fills the space below the users. */
 const FULL_CROWD = 200
-/** A lower picture, in pixels, has no room for gauges. */
-const GAUGES_FROM = 170
 
 /** Draws the users, the breaker unless it is disabled, and the backend with its queue. */
 export default function View({ data, speed }: LabViewProps) {
   const system = data as SystemViewData
   const { callers, expired, failures, isDesigned, queued, rate, state, traffic, waits } = system
-  const controls = usePictureControls()
-  const gauges = controls.hasSliders
-    ? []
-    : ['arrivalRate', 'failuresToOpen', 'openWait'].filter((name) => controls.number(name))
+  const { hasSliders } = usePictureControls()
   const hasBreaker = state !== 'disabled'
   const harm = traffic.timedOut > 0 && callers > 0 ? 'failed' : undefined
   const summary =
@@ -32,11 +27,21 @@ export default function View({ data, speed }: LabViewProps) {
     (hasBreaker ? `The breaker is ${breakerStates[state][0]}: ${waits}. ` : 'There is no breaker. ') +
     `The backend is ${describeBackend(system)[1]}, with ${formatCount(queued, 'calls')} queued ` +
     `and ${formatNumber(expired)} expired.`
+  const gauges = (
+    <>
+      <Gauge param="arrivalRate" />
+      {hasBreaker && !isDesigned && (
+        <>
+          <Gauge param="failuresToOpen" level={failures} />
+          <Gauge param="openWait" />
+        </>
+      )}
+    </>
+  )
   return (
-    <Scene summary={summary}>
+    <Scene summary={summary} controls={!hasSliders && gauges}>
       {(size) => {
-        const hasGauges = gauges.length > 0 && size.height >= GAUGES_FROM
-        const layout = arrangeBreaker(size, hasGauges ? gauges.length : 0)
+        const layout = arrangeBreaker(size)
         return (
           <>
             <Place box={layout.users} object="users">
@@ -54,17 +59,6 @@ export default function View({ data, speed }: LabViewProps) {
             <Place box={layout.backend} className="breaker-backend">
               <Backend system={system} />
             </Place>
-            {hasGauges && (
-              <Place box={layout.gauges} className="breaker-settings">
-                <Gauge param="arrivalRate" />
-                {hasBreaker && !isDesigned && (
-                  <>
-                    <Gauge param="failuresToOpen" level={failures} />
-                    <Gauge param="openWait" />
-                  </>
-                )}
-              </Place>
-            )}
           </>
         )
       }}

@@ -1,4 +1,4 @@
-import { Route, turnBack } from '../../../view/scene/Route.tsx'
+import { across, Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { type Flow, useTraffic } from '../../../view/scene/traffic.ts'
 import type { SystemViewData } from './data.ts'
@@ -47,25 +47,13 @@ export function Calls({ layout, speed, system: { activity, now, rate, state, tra
         <Route look="return" points={turnBack([entry - 4, calls], [start, responses])} markers={turned} />
       )}
       <Route
-        points={[
-          [start, calls],
-          [entry, calls],
-        ]}
+        points={across(start, entry, calls)}
         markers={place([0, LEG], ...withRetries(flow('sent', 'fallback', 'rejected')))}
       />
-      <Route
-        points={[
-          [entry, calls],
-          [queue[0], calls],
-        ]}
-        markers={place([LEG, LEG], ...withRetries(flow('sent')))}
-      />
+      <Route points={across(entry, queue[0], calls)} markers={place([LEG, LEG], ...withRetries(flow('sent')))} />
       <Route
         look="return"
-        points={[
-          [backend[0], responses],
-          [start, responses],
-        ]}
+        points={across(backend[0], start, responses)}
         markers={place([2 * LEG, 2 * LEG], ...fromBackend)}
       />
       <Place box={[start - 10, calls - 44, entry - start + 10, 56]} className="breaker-calls" object="calls">

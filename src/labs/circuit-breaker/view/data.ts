@@ -26,7 +26,6 @@ export interface SystemViewData extends WastedWork {
   readonly waited: number
   /** Whether a user's class reports that it is open, but allowed the latest call in that state. */
   readonly leaks: boolean
-  readonly fallback: boolean
   /** Arrival rate in calls per second. */
   readonly rate: number
   readonly backend: BreakerParams['backend']
@@ -60,7 +59,6 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     waited: opened ? Math.min(1, (now - breaker.since) / Math.max(1, end - breaker.since)) : NaN,
     leaks: state === 'open' && hasAllowedInState(world),
     isDesigned: Boolean(world.designSlot),
-    fallback: params.fallback,
     rate: rateAt(params, now),
     backend: params.backend,
     busy: requests.services.busy[0]!,

@@ -1,7 +1,7 @@
 import type { Box, SceneSize } from '../../../view/scene/Scene.tsx'
 
 /** Positions in the breaker's picture, in pixels. They are the same without a breaker, so that two runs line up. */
-export interface BreakerLayout extends Readonly<Record<'users' | 'breaker' | 'queue' | 'backend' | 'gauges', Box>> {
+export interface BreakerLayout extends Readonly<Record<'users' | 'breaker' | 'queue' | 'backend', Box>> {
   /** The heights at which calls and responses travel. */
   readonly calls: number
   readonly responses: number
@@ -12,12 +12,8 @@ export interface BreakerLayout extends Readonly<Record<'users' | 'breaker' | 'qu
 }
 
 const MAX_HEIGHT = 230
-const GAUGE_HEIGHT = 44
-/** The height of a second line, which the labels of three gauges need on a phone. */
-const WRAPPED_LABEL = 14
 
-export function arrangeBreaker({ height: available, isNarrow, width }: SceneSize, gauges: number): BreakerLayout {
-  const room = available - (gauges > 0 ? GAUGE_HEIGHT : 0) - (isNarrow && gauges > 2 ? WRAPPED_LABEL : 0)
+export function arrangeBreaker({ height: room, isNarrow, width }: SceneSize): BreakerLayout {
   const height = Math.min(MAX_HEIGHT, room - 8)
   const top = Math.round((room - height) / 2)
   const calls = top + Math.round(Math.max(48, height * 0.4))
@@ -40,6 +36,5 @@ export function arrangeBreaker({ height: available, isNarrow, width }: SceneSize
     breaker: [left, top, right - left, responses - top - 10],
     queue: [queue, Math.max(0, calls - queueRadius - queueLabel), backend - queue + 1, 2 * queueRadius + queueLabel],
     backend: [backend, backendTop, width - backend, responses + 16 - backendTop],
-    gauges: [0, top + height + 2, width],
   }
 }
