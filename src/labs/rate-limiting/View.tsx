@@ -16,6 +16,8 @@ const RATE_PER_MARKER = 3
 /** Under a flood, each marker stands for more calls, so that the senders' streams still differ. */
 const MAX_MARKERS = 24
 
+const gauges = ['background', 'patternCalls'].map((name) => <Gauge key={name} param={name} />)
+
 /** Shows who sends calls, whose calls the charted limiter rejects, and the load that reaches the backend. */
 export default function View({ compact = false, compared, data, speed }: LabViewProps) {
   const system = data as LimiterSystemData
@@ -28,7 +30,10 @@ export default function View({ compact = false, compared, data, speed }: LabView
   const hasLimiter = !(compact && isUnlimited)
   const counts = `${formatNumber(allowed)} allowed, ${formatNumber(sum((sender) => sender.rejected))} rejected`
   return (
-    <Scene summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}. ${counts}.`}>
+    <Scene
+      summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}. ${counts}.`}
+      controls={!hasLimiter && gauges}
+    >
       {(size) => {
         const layout = arrangeLimiter(size, senders.length, hasLimiter, system.limits.length > 0)
         return (
@@ -46,14 +51,7 @@ export default function View({ compact = false, compared, data, speed }: LabView
                 />
               </div>
             ))}
-            {hasLimiter ? (
-              <Limiter system={system} layout={layout} place={place} compact={compact} />
-            ) : (
-              <Place box={[0, layout.roads[0]! + 56, 150]}>
-                <Gauge param="background" />
-                <Gauge param="patternCalls" />
-              </Place>
-            )}
+            {hasLimiter && <Limiter system={system} layout={layout} place={place} compact={compact} />}
             <Place box={layout.backend} className="limiter-backend">
               <Backend system={system} allowed={allowed} otherPeak={other?.peak ?? 0} />
             </Place>

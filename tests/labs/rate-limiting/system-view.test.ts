@@ -25,6 +25,11 @@ test('calls beyond the backend’s capacity overload it', () => {
   expect(afterBurst({ capacity: 25, backendLimit: 0 }).overload).toBe(0)
 })
 
+test('the backend’s load falls once a burst has left the window, and its peak stays', () => {
+  expect(afterBurst({ window: 1000 })).toMatchObject({ received: 10, rows: { 0: { peak: 10 } } })
+  expect(afterBurst({ window: 500 })).toMatchObject({ received: 0, rows: { 0: { peak: 10 } } })
+})
+
 test('rejections are attributed to their sender', () => {
   expect(afterBurst({ users: 2 }, 2).senders).toMatchObject([
     { allowed: 0, rejected: 0, rejectedRate: 0 },

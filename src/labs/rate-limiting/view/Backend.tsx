@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatNumber } from '../../../base/units.t
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { growCapacity } from '../../../view/system/pile-cells.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
 import type { LimiterSystemData } from './data.ts'
 
 /** The number of calls that the pile has room for at first. */
@@ -14,9 +15,11 @@ interface BackendProps {
   readonly otherPeak: number
 }
 
-/** Draws the busiest window's calls against the backend's capacity or, if that is unknown, the limiter's own limit. */
+/** Draws one window's calls against the backend's capacity or, if that is unknown, the limiter's own limit. */
 export function Backend({ allowed, otherPeak, system }: BackendProps) {
-  const { capacity, now, rows, senders, window } = system
+  // Play follows the latest window. A lesson or a task judges the busiest one.
+  const showsPeak = !usePictureControls().hasSliders
+  const { capacity, now, received, rows, senders, window } = system
   const { bound, peak, peakAt } = rows[0]!
   const isKnown = capacity > 0
   const most = isKnown ? capacity : bound
@@ -26,8 +29,9 @@ export function Backend({ allowed, otherPeak, system }: BackendProps) {
         <Pile groups={[['fine', allowed]]} capacity={growCapacity(MIN_PILE, allowed)} />
       </ServiceBox>
     )
-  const excess = Math.max(0, peak - most)
-  const isOver = excess > 0 && now - peakAt < window
+  const count = showsPeak ? peak : received
+  const excess = Math.max(0, count - most)
+  const isOver = received > most || (peak > most && now - peakAt < window)
   return (
     <ServiceBox
       title="Backend"
@@ -42,16 +46,21 @@ export function Backend({ allowed, otherPeak, system }: BackendProps) {
       }
       object="backend"
     >
-      <b>
+      {!showsPeak && (
+        <b>
+          Last {formatDuration(window)}: {formatNumber(received)}
+        </b>
+      )}
+      <span>
         Peak: {formatNumber(peak)} in {formatDuration(window)}
-      </b>
+      </span>
       <Pile
         groups={[
-          ['fine', peak - excess],
-          ['free', Math.max(0, most - peak)],
+          ['fine', count - excess],
+          ['free', Math.max(0, most - count)],
           ['failed', excess],
         ]}
-        capacity={growCapacity(1.25 * most, peak, otherPeak)}
+        capacity={growCapacity(1.25 * most, count, otherPeak)}
         limit={most}
         object="load"
       />

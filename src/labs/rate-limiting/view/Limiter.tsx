@@ -1,5 +1,5 @@
-import { formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import { Route } from '../../../view/scene/Route.tsx'
+import { formatDuration, formatQuantity } from '../../../base/units.ts'
+import { down, Route } from '../../../view/scene/Route.tsx'
 import { type Box, Place } from '../../../view/scene/Scene.tsx'
 import { Timer } from '../../../view/scene/shapes.tsx'
 import type { PlaceMarkers } from '../../../view/scene/traffic.ts'
@@ -7,18 +7,14 @@ import { Vessel } from '../../../view/scene/Vessel.tsx'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
-import type { LimiterRow, LimiterSystemData } from './data.ts'
+import type { LimiterSystemData } from './data.ts'
 import { type LimiterLayout, TO_GATE } from './layout.ts'
-import { formatLevel } from './level.ts'
-
-type Level = Pick<LimiterRow, 'level' | 'top'>
+import { formatFill, type Level } from './level.ts'
 
 /** A capacity with a wider range gets a scale that favours small values. */
 const MAX_EVEN_RANGE = 30
 /** A denser stream of tokens per second would overlap on its short route. */
 const MAX_TOKEN_RATE = 6
-
-const formatFill = ({ level, top }: Level): string => `${formatLevel(level)} of ${formatNumber(top)}`
 
 /** Whether the charted limiter has just rejected a call, or would reject one now. */
 const isAtLimit = ({ rows, senders }: LimiterSystemData): boolean =>
@@ -121,26 +117,15 @@ function FallingTokens({
   const added = { rate: charted.level < charted.top ? Math.min(MAX_TOKEN_RATE, refill) : 0, events: refills }
   return (
     <>
-      {' '}
       {refill > 0 && (
         <Route
           look="tokens"
-          points={[
-            [gate, Math.max(6, top - 24)],
-            [gate, (top + floor) / 2],
-          ]}
+          points={down(Math.max(6, top - 24), (top + floor) / 2, gate)}
           markers={place([0, 400], added)}
         />
       )}
       {content === 'tokens' && (
-        <Route
-          look="tokens"
-          points={[
-            [gate, floor],
-            [gate, roads[0]!],
-          ]}
-          markers={place(TO_GATE, ...taken)}
-        />
+        <Route look="tokens" points={down(floor, roads[0]!, gate)} markers={place(TO_GATE, ...taken)} />
       )}
     </>
   )
@@ -236,7 +221,7 @@ function Bucket({ box, content, fill, half, object, param }: BucketProps) {
         capacity={fill.top}
         content={content}
       />
-      <Grip param={param} label="Rim of the bucket" place={rim} vertical />
+      <Grip param={param} place={rim} vertical />
     </Place>
   )
 }

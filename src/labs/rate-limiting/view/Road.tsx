@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../../../base/units.ts'
-import { Route, turnBack } from '../../../view/scene/Route.tsx'
+import { across, Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { People } from '../../../view/scene/shapes.tsx'
 import type { Flow, PlaceMarkers } from '../../../view/scene/traffic.ts'
@@ -26,7 +26,7 @@ export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsP
         <h2>Clients</h2>
         <People />
         {tone ? `mean ${mean}` : formatCount(sender.allowed + rejected, 'calls')}
-        <Press name="Clients" act="burst" label="Flood" quiet={isLow} />
+        <Press name="Clients" act="burst" label="Send burst" quiet={isLow} />
       </Place>
     )
   return (
@@ -39,7 +39,7 @@ export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsP
       <People isAlone={isFirst} />
       <b>{isFirst ? 'User 1' : 'Others'}</b>
       {isFirst ? rate : `${mean} each`}
-      {isFirst && <Press name="User 1" act="burst" label="Flood" quiet />}
+      {isFirst && <Press name="User 1" act="burst" label="Send burst" quiet />}
     </Place>
   )
 }
@@ -77,21 +77,8 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
           markers={place(FROM_GATE, { ...rejected, tone: 'refused' })}
         />
       )}
-      <Route
-        points={[
-          [start, y],
-          [gate, y],
-        ]}
-        markers={place(TO_GATE, allowed, rejected)}
-      />
-      <Route
-        points={[
-          [gate, y],
-          [end, y],
-        ]}
-        markers={leaving}
-        hasTokens={hasGate && content === 'tokens'}
-      />
+      <Route points={across(start, gate, y)} markers={place(TO_GATE, allowed, rejected)} />
+      <Route points={across(gate, end, y)} markers={leaving} hasTokens={hasGate && content === 'tokens'} />
       {hasGate && (
         <>
           <Place box={[gate + 12, y - 18, 6, 36]} className="limiter-gate" tone={isLimited ? 'refused' : 'fine'}>

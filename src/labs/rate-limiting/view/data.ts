@@ -20,7 +20,7 @@ import { showsOnlySelected, visibilityParamName } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { readMechanism } from './mechanism.ts'
 import { getQuotaStatus, getTierStatuses } from './quota-status.ts'
-import { backendCapacity, isUnlimited, readDesignStats, readSenders } from './traffic.ts'
+import { backendCapacity, countReceived, isUnlimited, readDesignStats, readSenders } from './traffic.ts'
 
 /** One limiter's row in the side-by-side view. */
 export interface LimiterRow {
@@ -213,17 +213,17 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     by: tier.by,
     level: tier.remaining,
     top: tier.burst,
-    levelLabel: 'left',
   }))
   return {
     now,
     window: params.window,
     refill: params.focus === 'tokenBucket' && !world.designSlot ? params.refill : NaN,
-    rows: rows.slice(0, SYSTEM_ROWS),
+    rows,
     limits,
     ...readMechanism(world, params, now),
     hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designSlot,
     senders: readSenders(world, params, now),
+    received: countReceived(world, params, now),
     capacity: backendCapacity(params),
     isUnlimited: isUnlimited(params),
   }

@@ -1,3 +1,4 @@
+import { valueAt } from '../../../base/ring-buffer.ts'
 import type { Millis } from '../../../base/units.ts'
 import { type ActivityEntry, measureActivityRates, recentActivity } from '../../../kits/activity-log.ts'
 import { nominalLimit } from '../model/bounds.ts'
@@ -73,6 +74,17 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
     sender(true, totals.followedFirst, totals.droppedFirst, 0),
     sender(false, totals.followedOthers, totals.droppedOthers, 0),
   ]
+}
+
+/** Returns the cost units that the charted limiter allowed in the last window. Like the peak, it is a lower bound under heavy load. */
+export function countReceived(world: LimiterWorld, { focus, window }: LimiterParams, now: Millis): number {
+  const designStats = readDesignStats(world)
+  const lane = designStats ? 0 : limiterIndex[focus]
+  const { recent, stride } = designStats ?? world.stats
+  const times = recent[lane]!
+  let first = 0
+  while (first < times.size && valueAt(times, first) <= now - window) first += 1
+  return Math.max(0, (times.size - first - 1) * stride[lane]! + 1)
 }
 
 /** The backend's capacity in calls per window, or NaN if it is unknown or several users share it. */
