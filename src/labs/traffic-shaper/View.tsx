@@ -1,6 +1,7 @@
 import { memo, useState } from 'react'
 import { formatCount, formatDuration, formatTimestamp } from '../../base/units.ts'
 import { schedulingReasons } from '../../engines/scheduling/packet.ts'
+import { Card } from '../../view/Card.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { CALLS, trafficNames } from './model/world.ts'
@@ -29,8 +30,7 @@ const Queues = memo(({ viewData }: { viewData: ShaperViewData }) => {
     blocks.find((block) => block.id === id) ?? blocks.filter(({ type }) => type === CALLS).at(-1) ?? blocks[0]
   if (marked?.id !== id) mark(marked?.id)
   return (
-    <section className="shaper-queues">
-      <h2>{router.scheduler}</h2>
+    <Card title={router.scheduler} note="Packet widths show transmission time.">
       {lanes.map((lane) => (
         <PacketLane key={lane.label} lane={lane} marked={marked} onMark={mark} />
       ))}
@@ -44,7 +44,7 @@ const Queues = memo(({ viewData }: { viewData: ShaperViewData }) => {
           onChange={({ target }) => mark(blocks[target.valueAsNumber]?.id)}
         />
       </footer>
-    </section>
+    </Card>
   )
 })
 
@@ -64,9 +64,9 @@ export default function View(props: LabViewProps) {
       />
     )
   return (
-    <ViewFrame className="shaper shaper-detail">
+    <ViewFrame className="shaper">
       <Queues viewData={viewData} />
-      <Link viewData={viewData} values={values} compact={compact} />
+      <Link viewData={viewData} values={values} />
     </ViewFrame>
   )
 }

@@ -1,4 +1,4 @@
-import { type MouseEvent, useId, useRef } from 'react'
+import { type MouseEvent, useRef } from 'react'
 import { formatDuration } from '../../../base/units.ts'
 import { useSize } from '../../../view/use-width.ts'
 import { CALLS, MISLABELLED, UPLOADS, VIDEO, WEB } from '../model/world.ts'
@@ -44,7 +44,6 @@ function layOut({ blocks, folds, span }: Lane, width: number, height: number) {
  */
 export function PacketLane({ lane, marked, onMark }: LaneProps) {
   const container = useRef<HTMLDivElement>(null)
-  const stripes = useId()
   const { boxes, thick, track } = layOut(lane, ...useSize(container))
   const outline = (has: (block: PacketBlock) => boolean): string =>
     boxes.map(({ block, h, w, x, y }) => (has(block) ? `M${x.toFixed(1)} ${y}h${w}v${h}h${-w}z` : '')).join('')
@@ -53,20 +52,16 @@ export function PacketLane({ lane, marked, onMark }: LaneProps) {
     const nearest = boxes[distances.indexOf(Math.min(...distances))]
     if (nearest) onMark(nearest.block.id)
   }
-  const fillOf = (type: number): string => (type === WEB ? `url(#${stripes})` : 'var(--fill)')
   const lettered = boxes.filter(({ block, h, w }) => !Number.isNaN(block.sentAt) && w >= 10 && h >= 12)
   return (
     <div className="packet-lane" style={{ flex: lane.folds, maxHeight: lane.folds * 110 }}>
       <span>{lane.label}</span>
       <div ref={container} onPointerDown={markNearest}>
         <svg aria-hidden="true">
-          <pattern id={stripes} width="4" height="4" patternUnits="userSpaceOnUse">
-            <rect width="4" height="1.5" fill="var(--ink-2)" />
-          </pattern>
           <path d={track} fill="none" stroke="var(--line-strong)" strokeWidth={lane.folds > 1 ? thick + 2 : 0} />
           <path d={track} fill="none" stroke="var(--sunk)" strokeWidth={thick} />
           {[MISLABELLED, UPLOADS, WEB, VIDEO, CALLS].map((type) => (
-            <path key={type} data-type={type} fill={fillOf(type)} d={outline((block) => block.type === type)} />
+            <path key={type} data-packet={type} d={outline((block) => block.type === type)} />
           ))}
           <path className="packet-marked" d={outline(({ id }) => id === marked?.id)} />
           {lettered.map(({ block, h, w, x, y }) => (

@@ -1,7 +1,7 @@
 import { Snail, X } from 'lucide-react'
 import { formatNumber, type Millis } from '../../../base/units.ts'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
-import { across, bend, Route } from '../../../view/scene/Route.tsx'
+import { across, bend, down, Route } from '../../../view/scene/Route.tsx'
 import { Place, Scene } from '../../../view/scene/Scene.tsx'
 import { type Flow, type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
@@ -9,10 +9,10 @@ import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import type { LaneMarker } from '../../../view/system/lane-animation.ts'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
-import { Press } from '../../../view/touch/Press.tsx'
 import { FULL_PACKET_BYTES, trafficNames, UPLOADS } from '../model/world.ts'
 import { type ShaperParams, usesFqCodel } from '../params.ts'
 import type { ShaperViewData } from './data.ts'
+import { LinkPress } from './LinkPress.tsx'
 import { arrangePath, type PathLayout } from './layout.ts'
 import { PacketQueue, PacketShape } from './PacketQueue.tsx'
 import { Router } from './Router.tsx'
@@ -142,13 +142,7 @@ function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offere
         note={count > 0 && pitch >= 26 && result}
         tone={tone}
         object={object}
-        badge={
-          tone === 'failed' && (
-            <Chip tone="failed">
-              <X />
-            </Chip>
-          )
-        }
+        badge={(tone === 'failed' || tone === 'caution') && <Chip tone={tone} icon={X} />}
       >
         <Icon size={size / 2} />
       </Node>
@@ -173,22 +167,9 @@ function LinkRoad(props: PartProps) {
         markers={place([0, 0], ...viewData.shares.map(({ gets }, type) => packets(type, gets)))}
       />
       <Place box={[link[0] + 3, road - 52, link[1] - link[0] + 6, 68]} className="shaper-link" object="link">
-        <h2>
-          Link{' '}
-          {values.halfSpeed && (
-            <Chip tone="caution">
-              <Snail />
-            </Chip>
-          )}
-        </h2>
+        <h2>Link {values.halfSpeed && <Chip tone="caution" icon={Snail} />}</h2>
         {link[1] - link[0] > 45 && `${formatNumber(viewData.speed)} Mbit/s`}
-        <Press
-          name="Link"
-          param="halfSpeed"
-          value={!values.halfSpeed}
-          label={values.halfSpeed ? 'Restore' : 'Slow down'}
-          quiet
-        />
+        <LinkPress isSlow={values.halfSpeed} quiet />
       </Place>
       <Drops {...props} edges={link} from={road} site="link" count={viewData.lost} />
     </>
@@ -235,10 +216,7 @@ function Drops({ count, edges: [left, right], from, layout, place, site, viewDat
     <>
       <Route
         look="bare"
-        points={[
-          [x, from],
-          [x, heap - 2],
-        ]}
+        points={down(from, heap - 2, x)}
         markers={place([0, 600], { ...viewData.drops[site], tone: 'failed' })}
       />
       <Place box={[left, heap, right - left]} className={layout.isLow || layout.isNarrow ? 'scene-count' : ''}>

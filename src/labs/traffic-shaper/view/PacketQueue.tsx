@@ -5,15 +5,17 @@ import type { Lane } from './data.ts'
 import { listPacketCells } from './packet-cells.ts'
 
 /** The side of a packet's cell, in pixels. */
-const PITCH = 11
+const PITCH = 10
+/** The part of the box's height that the label of its delay takes. */
+const LABEL = 6
 
 /** Voice packets are discs, or triangles once they are late. The larger packets are squares. */
 const outline = (type: number | 'late'): string =>
-  type === 'late' ? 'm4.5 0l5 9h-10z' : type === CALLS ? 'm0 4.5a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0' : 'h9v9h-9z'
+  type === 'late' ? 'm4 0l4.5 8h-9z' : type === CALLS ? 'm0 4a4 4 0 1 0 8 0a4 4 0 1 0-8 0' : 'h8v8h-8z'
 
 /** A packet on a route. */
 export const PacketShape = ({ type }: { readonly type: number }) => (
-  <svg width="9" height="9" aria-hidden="true">
+  <svg width="8" height="8" aria-hidden="true">
     <path data-packet={type} d={`M0 0${outline(type)}`} />
   </svg>
 )
@@ -30,11 +32,11 @@ interface PacketQueueProps {
 /** A queue whose packets keep the shape and colour of their sender. The head is on the right. */
 export function PacketQueue({ box, capacity, delaysVoice, lane: { blocks, label, length }, now }: PacketQueueProps) {
   const [, , width, height] = box
-  const rows = Math.max(1, Math.floor((height - 3) / PITCH))
+  const rows = Math.max(1, Math.floor((height - LABEL - 2) / PITCH))
   const places = rows * Math.max(1, Math.floor((width - 4) / PITCH))
   const cells = listPacketCells(blocks, capacity, places, now)
   const corner = (cell: number): string =>
-    `M${width - 1 - (Math.floor(cell / rows) + 1) * PITCH} ${height / 2 + 1 + ((cell % rows) - rows / 2) * PITCH}`
+    `M${width - 1 - (Math.floor(cell / rows) + 1) * PITCH} ${(height + LABEL) / 2 + 1 + ((cell % rows) - rows / 2) * PITCH}`
   return (
     <Place box={box} className="packet-queue" tone={delaysVoice ? 'failed' : undefined}>
       <svg width={width} height={height} aria-hidden="true">

@@ -21,7 +21,8 @@ export function Router({ capacity, layout, viewData: { now, router, tokens } }: 
   const { bottom, isNarrow, queues, road, scheduler, shaper, top } = layout
   const [left, right] = layout.router
   const { delaysVoice, lanes, selected, shapedTo } = router
-  const bucket = isNarrow ? 20 : 32
+  const bucket = isNarrow ? 24 : 32
+  const hasHeadroom = road - top > 94 && !isNarrow
   return (
     <>
       <Place box={[left, top, right - left, bottom - top]} className="shaper-device">
@@ -66,9 +67,14 @@ export function Router({ capacity, layout, viewData: { now, router, tokens } }: 
           <span className="scene-name">Scheduler</span>
         </Place>
       )}
+      {shapedTo !== undefined && !hasHeadroom && (
+        <Place box={[right - 44, road + (isNarrow ? 9 : 1), 42]}>
+          <span className="scene-name">Shaper</span>
+        </Place>
+      )}
       {shapedTo !== undefined && (
         <Place box={[shaper - bucket / 2, road - 11 - bucket, bucket]} className="shaper-bucket" object="shaper">
-          {road - top > 94 && !isNarrow && (
+          {hasHeadroom && (
             <span>
               <span className="scene-name">Shaper</span> <small>{formatQuantity(shapedTo, 'Mbit/s')}</small>
             </span>

@@ -9,7 +9,7 @@ interface ShareBarProps {
   readonly tick?: number | undefined
   /** The value that would be enough, if this one falls short of it. */
   readonly needs?: number | undefined
-  /** Sets `data-type`, which the stylesheet uses to choose `--fill` and `--edge`. */
+  /** The traffic type, which colours the bar. */
   readonly type?: number
 }
 
@@ -23,7 +23,7 @@ export function ShareBar({ label, max, needs, tick, type, value }: ShareBarProps
         {formatNumber(value)}
         {needs !== undefined && ` of ${formatNumber(Math.round(needs * 10) / 10)}`}
       </b>
-      <span data-type={type} style={{ width: percent(value) }} />
+      <span data-packet={type} style={{ width: percent(value) }} />
       {tick !== undefined && <u style={{ left: percent(tick) }} />}
     </div>
   )

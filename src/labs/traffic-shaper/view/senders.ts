@@ -38,7 +38,7 @@ export function listSenders(
       count: values.calls,
       note: formatCount(values.calls, 'calls'),
       result: describeCalls(calls),
-      action: { act: 'mislabel', label: 'Impersonate' },
+      action: { act: 'mislabel', label: 'Mislabel' },
     },
     {
       type: VIDEO,
@@ -46,7 +46,7 @@ export function listSenders(
       Icon: Video,
       count: values.films,
       note: formatCount(values.films, 'streams'),
-      result: videoShortfall > 0 ? ['failed', `gets ${formatPercent(1 - videoShortfall)}`] : ['fine', gets(VIDEO)],
+      result: videoShortfall > 0 ? ['caution', `gets ${formatPercent(1 - videoShortfall)}`] : ['fine', gets(VIDEO)],
     },
     {
       type: WEB,
