@@ -2,7 +2,7 @@ import { Ban, Gauge, KeyRound, ShieldCheck, Split } from 'lucide-react'
 import { Fragment } from 'react'
 import { formatQuantity } from '../../../base/units.ts'
 import { Node } from '../../../view/scene/Node.tsx'
-import { across, bend, Route } from '../../../view/scene/Route.tsx'
+import { across, bend, down, Route } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import type { PlaceMarkers } from '../../../view/scene/traffic.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
@@ -58,16 +58,11 @@ export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gat
               points={[...bend(floodAt, [left, road]), [x, road], [x, isBalancer ? road : ground]]}
               markers={place([0, 0], abusive)}
             />
-            {!isBalancer && (
-              <Route
-                look={refused > 0 ? 'wire' : 'bare'}
-                points={[
-                  [x, road],
-                  [x, ground],
-                ]}
-                markers={place([travel, LEG], { ...own, tone })}
-              />
-            )}
+            <Route
+              look={refused > 0 ? 'wire' : 'bare'}
+              points={down(road, ground, x)}
+              markers={isBalancer ? [] : place([travel, LEG], { ...own, tone })}
+            />
             <Node
               at={[x, road]}
               size={size}
@@ -86,7 +81,8 @@ export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gat
               {refused > 0 ? (
                 <>
                   {isMajor && !isLow && <Ban size={20} />}
-                  {isBalancer ? 'fails' : 'rejects'} {perSecond(refused)}
+                  {isBalancer ? 'fails ' : gatePitch < 44 ? '−' : 'rejects '}
+                  {perSecond(refused)}
                 </>
               ) : (
                 isBalancer && retries > 0 && `retries ${perSecond(retries)}`

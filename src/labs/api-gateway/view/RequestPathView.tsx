@@ -55,7 +55,7 @@ export function RequestPathView({
         const floodAt =
           isLow && !isNarrow
             ? ([layout.users + 14, road - 58] as const)
-            : ([layout.users / 2 + 4, road - (isLow ? 59 : 64)] as const)
+            : ([isNarrow ? layout.users - 8 : layout.users / 2 + 4, road - (isLow ? 59 : 64)] as const)
         const intruder = {
           at: floodAt,
           size: isLow || isNarrow ? 28 : 36,

@@ -2,13 +2,13 @@ import type { SceneSize } from '../../../view/scene/Scene.tsx'
 
 /** Positions the clients, the gateway with its `gates`, and `rows` backends, in pixels. */
 export function arrangeGateway({ height, isNarrow, width }: SceneSize, gates: number, rows: number) {
-  const users = isNarrow ? 54 : 76
-  const left = users + (isNarrow ? 16 : 46)
-  const right = width * (isNarrow ? 0.56 : 0.54)
+  const users = isNarrow ? 58 : 76
+  const left = users + (isNarrow ? 14 : 46)
+  const right = width * (isNarrow ? 0.6 : 0.54)
   const gatePitch = (right - left) / gates
   const rowPitch = Math.min(62, (height - 6) / rows)
   const road = Math.max(76, height / 2)
-  const backend = width - (isNarrow ? 88 : rowPitch < 32 ? 200 : 150)
+  const backend = width - (isNarrow ? 84 : rowPitch < 32 ? 200 : 150)
   return {
     isNarrow,
     users,
@@ -22,7 +22,7 @@ export function arrangeGateway({ height, isNarrow, width }: SceneSize, gates: nu
     isLow: height < 250,
     back: road + 28,
     /** Where the wire to a backend turns horizontal. */
-    elbow: right + (backend - right) * 0.36,
+    elbow: right + (backend - right) * (isNarrow ? 0.3 : 0.36),
     gate: (index: number): number => left + (index + 0.5) * gatePitch,
     row: (index: number): number => height / 2 + (index - (rows - 1) / 2) * rowPitch,
   }
