@@ -34,9 +34,9 @@ function arrange({ height, isNarrow, width }: SceneSize) {
   const back = top + span - 18
   const half = road - top - 18
   const clients = isNarrow ? 58 : 88
-  const loop = width * 0.27
-  const queue = width * 0.54
-  const service = width - (isNarrow ? 92 : 144)
+  const loop = width * (isNarrow ? 0.25 : 0.27)
+  const queue = width * (isNarrow ? 0.5 : 0.54)
+  const service = width - (isNarrow ? 114 : 144)
   return { back, clients, half, loop, queue, road, service, span, top }
 }
 
@@ -45,7 +45,7 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
   const system = data as LoopViewData
   const settings = params as FeedbackParams
   const { capacity, expired, failed, held, queued, repeated, users, work } = system
-  const { errors, room } = settings
+  const { room } = settings
   const attempts = users - held + repeated
   const summary =
     `Clients send ${formatCount(attempts, 'attempts')} per second, including ${formatCount(repeated, 'retries')}. ` +
@@ -101,7 +101,7 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
               )}
             </Place>
             <Place box={[service, top, size.width - service, span - 6]}>
-              <Service system={system} errors={errors} />
+              <Service system={system} />
             </Place>
           </>
         )
@@ -140,7 +140,7 @@ function Attempts({ layout: { back, clients, loop, queue, road, service }, setti
         tone={failures > 0 ? 'failed' : undefined}
       />
       <Route look="return" points={across(loop + 16, clients + 8, back)} markers={responses(failures - repeated)} />
-      <Place box={[loop, road - 31, queue - loop, 44]} object="attempts">
+      <Place box={[loop - 8, road - 31, queue - loop + 8, 44]} object="attempts">
         {formatNumber(attempts)} attempts/s
       </Place>
       <Place

@@ -24,3 +24,13 @@ test('the retry budget is drawn as spent only when errors exceed it', () => {
   expect(readView(2900, { errors: 0.2, budget: 0.05 }).budgetUsed).toBeGreaterThan(0.9)
   expect(readView(2900, { errors: 0.2, budget: 0.5 }).budgetUsed).toBeLessThan(0.6)
 })
+
+test('the service’s state has the diagram’s name, and a pause turns red once it has collapsed', () => {
+  const statuses = [2900, 3100, 4900, 7000].map((time) => readView(time, { late: 'none' }).status)
+  expect(statuses).toEqual([
+    ['fine', 'steady'],
+    ['caution', 'paused'],
+    ['failed', 'paused'],
+    ['failed', 'collapsed'],
+  ])
+})

@@ -3,7 +3,7 @@ import { defineMachine } from '../../../machine/machine.ts'
 import { createPartRegistry } from '../../../machine/part.ts'
 
 /** Service health states, also shown as a strip above the charts. */
-const condition = defineMachine({
+export const condition = defineMachine({
   title: 'Service health',
   initial: 'steady',
   states: {

@@ -9,15 +9,19 @@ import { EVALUATIONS_PER_SECOND } from '../probes.ts'
 
 /** Says whether the service keeps up with the attempts of the last second. */
 export function caption({ last, now, params: { errors }, world }: RunState<typeof params, FeedbackWorld>): Caption {
-  if (now < world.resumeAt) return { tone: 'caution', text: 'The service is **paused**, and requests are queueing.' }
+  if (now < world.resumeAt)
+    return {
+      tone: world.state === 'collapsed' ? 'failed' : 'caution',
+      text: 'The service is **paused**, and requests are queueing.',
+    }
   const { again, expires, holds, leaves } = partRegistry.parts.call
   if (world.state === 'steady') {
     const steady: Caption = { tone: 'fine', text: 'The queue is short, so the service **responds in time**.' }
     const throttled = addFailureNotice(steady, now - last(holds), 'Clients are throttling requests.')
-    const retried =
-      errors > 0
-        ? addFailureNotice(throttled, now - last(again), 'Some responses are errors, and their retries add load.')
-        : throttled
+    const notice = isRecentFailure(now - last(leaves))
+      ? 'Errors are retried, which adds load, but some requests still fail.'
+      : 'Some responses are errors, and their retries add load.'
+    const retried = errors > 0 ? addFailureNotice(throttled, now - last(again), notice) : throttled
     return addFailureNotice(retried, now - last(leaves), 'Some requests have just failed.')
   }
   const rate = (counter: 'users' | 'repeated' | 'held'): number =>

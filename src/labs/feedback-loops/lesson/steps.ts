@@ -137,7 +137,7 @@ export const lesson: Lesson<P> = {
           {
             key: 'pause',
             label: 'Pause the service for 2 s',
-            on: { object: 'service', label: 'Freeze for 2 s' },
+            on: { object: 'service', label: 'Pause for 2 s' },
             acts: [pauseAction(3000)],
           },
         ],

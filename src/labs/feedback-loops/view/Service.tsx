@@ -1,20 +1,12 @@
 import { formatNumber, formatRoundedDuration } from '../../../base/units.ts'
-import type { Tone } from '../../../machine/part.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Column } from '../../../view/system/Column.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import { NOMINAL_CAPACITY } from '../model/index.ts'
 import type { LoopViewData } from './data.ts'
 
-/** The least rate that fills the column. It has room for a retry storm, so that paired runs share a scale. */
-const FULL_RATE = 1.5 * NOMINAL_CAPACITY
-
-function describeStatus({ expired, now, queued, resumeAt }: LoopViewData, errors: number): readonly [Tone, string] {
-  if (now < resumeAt) return ['failed', 'paused']
-  if (expired > 0) return ['failed', 'overloaded']
-  if (errors > 0) return ['caution', 'errors']
-  return queued > NOMINAL_CAPACITY / 2 ? ['caution', 'behind'] : ['fine', 'up']
-}
+/** The rate that fills the column. It is fixed, so that the capacity's line moves only if the capacity does. */
+const FULL_RATE = 2 * NOMINAL_CAPACITY
 
 function describeCause({ capacity, now, resumeAt }: LoopViewData): string | undefined {
   if (capacity < 0.95 * NOMINAL_CAPACITY) return 'the queue cuts capacity'
@@ -22,27 +14,30 @@ function describeCause({ capacity, now, resumeAt }: LoopViewData): string | unde
   return resumeAt >= 0 && now > resumeAt ? `pause ended ${formatRoundedDuration(now - resumeAt)} ago` : undefined
 }
 
-/** The service, with the attempts that it receives stacked against its capacity. */
-export function Service({ errors, system }: { readonly errors: number; readonly system: LoopViewData }) {
-  const { held, now, repeated, resumeAt, users } = system
+/** The service, with the attempts that it receives stacked against its capacity. Those above it are the excess. */
+export function Service({ system }: { readonly system: LoopViewData }) {
+  const { held, now, repeated, resumeAt, status, users } = system
   const capacity = now < resumeAt ? 0 : system.capacity
   const attempts = users - held + repeated
+  const admitted = Math.min(users - held, capacity)
+  const scale = Math.max(FULL_RATE, capacity)
   return (
-    <ServiceBox title="Service" state={describeStatus(system, errors)} note={describeCause(system)} object="service">
+    <ServiceBox title="Service" state={status} note={describeCause(system)} object="service">
       <span className="loops-capacity" data-object="capacity">
         Capacity {formatNumber(Math.round(capacity))}/s
       </span>
       <Column
         parts={[
-          ['plain', users - held, 'new requests'],
-          ['caution', repeated, 'retries'],
+          ['plain', admitted, 'new requests'],
+          ['caution', Math.min(repeated, capacity - admitted), 'retries'],
+          ['failed', Math.min(attempts, scale) - capacity, 'excess load'],
           ['idle', capacity - attempts, 'spare'],
         ]}
-        scale={Math.max(FULL_RATE, attempts, capacity)}
+        scale={scale}
         limit={capacity}
         object="spare"
       />
-      <Press object="service" name="Service" act="pause" label="Freeze" />
+      <Press object="service" name="Service" act="pause" label="Pause service" />
     </ServiceBox>
   )
 }

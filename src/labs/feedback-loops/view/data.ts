@@ -3,6 +3,8 @@ import type { Point, XYPlot } from '../../../contract/chart.ts'
 import { xyPlot } from '../../../contract/declare.ts'
 import type { View } from '../../../contract/lab.ts'
 import { recentHistoryRows } from '../../../kits/control/loop.ts'
+import type { Tone } from '../../../machine/part.ts'
+import { condition } from '../diagrams/parts.ts'
 import { backlogSeconds, counterIncrease, type FeedbackWorld, NOMINAL_CAPACITY } from '../model/index.ts'
 import type { params } from '../params.ts'
 import { EVALUATIONS_PER_MINUTE, EVALUATIONS_PER_SECOND } from '../probes.ts'
@@ -10,6 +12,7 @@ import { EVALUATIONS_PER_MINUTE, EVALUATIONS_PER_SECOND } from '../probes.ts'
 /** What the system view draws. */
 export interface LoopViewData {
   readonly now: Millis
+  readonly status: readonly [Tone, string]
   /** Rates over the last second. */
   readonly users: number
   readonly repeated: number
@@ -31,6 +34,12 @@ export interface LoopViewData {
 
 /** The retry budget's window, in evaluations. */
 const BUDGET_WINDOW = 10 * EVALUATIONS_PER_SECOND
+
+/** Returns the service's state as the diagram and the timeline name it, unless the service is paused. */
+function readStatus({ resumeAt, state }: FeedbackWorld, now: Millis): LoopViewData['status'] {
+  const { label, tone } = condition.states[state]!
+  return now < resumeAt ? [state === 'collapsed' ? tone : 'caution', 'paused'] : [tone, label.toLowerCase()]
+}
 
 function countExpired({ requests: { calls, services } }: FeedbackWorld, now: Millis): number {
   let expired = 0
@@ -77,6 +86,7 @@ export const views: readonly View<typeof params, FeedbackWorld>[] = [
     first: true,
     read: (world, { budget }, now): LoopViewData => ({
       now,
+      status: readStatus(world, now),
       users: counterIncrease(world, 'users', EVALUATIONS_PER_SECOND),
       repeated: counterIncrease(world, 'repeated', EVALUATIONS_PER_SECOND),
       held: counterIncrease(world, 'held', EVALUATIONS_PER_SECOND),

@@ -1,0 +1,27 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { feedbackLoops } from '../../../src/labs/feedback-loops/lab.ts'
+import type { LoopViewData } from '../../../src/labs/feedback-loops/view/data.ts'
+import { Service } from '../../../src/labs/feedback-loops/view/Service.tsx'
+import { createRunState } from '../../../src/worker/explain.ts'
+import { openPlay, playUntil } from '../../contract/play-session.ts'
+
+const play = (set: Record<string, number>) => playUntil(feedbackLoops, openPlay(feedbackLoops, set), 9)
+
+function drawService(arrivalRate: number): string {
+  const { now, params, world } = play({ arrivalRate })
+  const system = feedbackLoops.views![0]!.read(world as never, params as never, now) as LoopViewData
+  return renderToStaticMarkup(<Service system={system} />)
+}
+
+test('more load rises above the capacity’s line, which stays in place', () => {
+  const [calm, overloaded] = [drawService(100), drawService(420)]
+  expect(calm).not.toContain('excess load')
+  expect(overloaded).toContain('excess load')
+  expect(overloaded).toContain(/<u .*?>/.exec(calm)![0])
+})
+
+test('the caption admits that requests fail although their errors are retried', () => {
+  const state = createRunState(feedbackLoops, play({ errors: 0.7 }))
+  expect(feedbackLoops.caption(state as never).text).toContain('some requests still fail')
+})
