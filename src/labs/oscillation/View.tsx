@@ -1,5 +1,6 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
 import { Card } from '../../view/Card.tsx'
+import { Legend, Swatch } from '../../view/Legend.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Plot } from '../../view/Plot.tsx'
 import type { LoopParams } from './params.ts'
@@ -8,43 +9,46 @@ import type { RunPlotData } from './view/data.ts'
 import { DelayGrip, Instances } from './view/Instances.tsx'
 import './view/view.css'
 
+const legend = [
+  [
+    <b key="needed" aria-hidden>
+      - -
+    </b>,
+    'instances needed',
+  ],
+  [<Swatch key="few" className="loop-missing" object="missing" />, 'too few'],
+  [<Swatch key="many" className="loop-idle" object="idle" />, 'too many'],
+  [<Swatch key="unseen" className="loop-unseen" />, 'unobserved'],
+] as const
+
 /** Shows the current run, with the manual controls beside it or the stability map below it. */
 export default function View({ compact, compared, data, map, onAct, params, view }: LabViewProps) {
-  const { blind, delay, gain, rule } = params as LoopParams
+  const { blind, delay, rule } = params as LoopParams
   const run = data as RunPlotData
   const hand = rule === 'hand'
-  const corrects = hand ? 'manual control' : rule === 'thresholds' ? rule : `gain ${formatQuantity(gain, 'share')}`
   const late = delay > 0 ? `${formatDuration(delay)} late` : 'immediately'
   const required = formatNumber(run.needed.at(-1) ?? NaN)
   const hasMap = view === 'map' && !hand
   if (hasMap && compact) return map('map')
   const drawing = { run, other: compared as RunPlotData | undefined, delay }
-  const plot = (
-    <>
-      <div className="loop-run">
-        <Plot
-          height={84}
-          overlay={(width, height) => !blind && <DelayGrip {...drawing} width={width} height={height} />}
-        >
-          {(width, height) => <Instances {...drawing} width={width} height={height} />}
-        </Plot>
-        {!blind && run.terms.length > 0 && <Controller terms={run.terms} />}
-      </div>
-      <p className="unseen">
-        {!blind && `The service has ${formatCount(Math.round(run.present), 'instances')} and needs ${required}. `}
-        The controller sees {formatCount(Math.round(run.seen), 'instances')}.
-      </p>
-    </>
-  )
   return (
-    <div className="loop-view" data-map={hasMap} data-compact={compact}>
-      {compact ? (
-        plot
-      ) : (
-        <Card isHighlighted title="Current run" note={`${corrects}, ${hand ? 'you see' : 'sees'} metrics ${late}`}>
-          {plot}
-        </Card>
-      )}
+    <div className="loop-view" data-map={hasMap}>
+      <div className="loop-figure">
+        <Legend items={legend.slice(0, delay > 0 ? 4 : 3)} />
+        <div className="loop-run">
+          <Plot
+            height={70}
+            overlay={(width, height) => !blind && <DelayGrip {...drawing} width={width} height={height} />}
+          >
+            {(width, height) => <Instances {...drawing} width={width} height={height} />}
+          </Plot>
+          {!blind && run.terms.length > 0 && <Controller terms={run.terms} />}
+        </div>
+        <p className="unseen">
+          {!blind && `The service has ${formatCount(Math.round(run.present), 'instances')} and needs ${required}. `}
+          The controller sees {formatCount(Math.round(run.seen), 'instances')}.
+        </p>
+      </div>
       {hand ? <ManualControls run={run} late={late} blind={blind} onAct={onAct} /> : hasMap && map('map')}
     </div>
   )

@@ -5,8 +5,8 @@ import type { RunPlotData } from './data.ts'
 
 const LEFT = 32
 const RIGHT = 92
-const TOP = 20
-const BOTTOM = 26
+const TOP = 8
+const BOTTOM = 22
 /** The time axis grows with the run from this many evaluations. */
 const MIN_POINTS = 14
 const LINE_HEIGHT = 14
@@ -67,7 +67,8 @@ export function Instances({ delay, height, other, run, width }: InstancesProps) 
   const side = (edge: number): string => `${demand.join(' ')} ${x(now)},${edge} ${LEFT},${edge}`
   const back = open ? Math.max(0, last - delay / every) : last
   // Separate the two labels if they would overlap.
-  const apart = (Math.max(0, LINE_HEIGHT - Math.abs(y(present) - y(seen))) / 2) * (present < seen ? 1 : -1)
+  const overlap = delay > 0 ? Math.max(0, LINE_HEIGHT - Math.abs(y(present) - y(seen))) : 0
+  const apart = (overlap / 2) * (present < seen ? 1 : -1)
   return (
     <>
       <rect
@@ -78,14 +79,6 @@ export function Instances({ delay, height, other, run, width }: InstancesProps) 
         height={height - TOP - BOTTOM}
         data-object="delay"
       />
-      {delay > 0 && (
-        <>
-          <rect className="loop-unseen" x={242} y={3} width={10} height={10} />
-          <text x={256} y={8}>
-            {width < 360 ? 'unobserved' : 'not observed yet'}
-          </text>
-        </>
-      )}
       <Axes ticks={ticks} y={y} wide={wide} from={from} to={from + span * every} />
       <clipPath id={`${id}-below`}>
         <polygon points={side(height)} />
@@ -131,7 +124,7 @@ interface AxesProps {
   readonly to: number
 }
 
-/** The grid, the times at both ends and the legend. */
+/** The grid and the times at both ends. */
 function Axes({ from, ticks, to, wide, y }: AxesProps) {
   const bottom = y(ticks[0] ?? 0) + 14
   const formatTime = (time: number): string => formatDuration(Math.floor(time / 1000) * 1000)
@@ -151,22 +144,6 @@ function Axes({ from, ticks, to, wide, y }: AxesProps) {
       <text x={LEFT + wide} y={bottom} textAnchor="end">
         {formatTime(to)}
       </text>
-      <path className="plot-line" strokeDasharray="5 4" d="M4 8h14" />
-      <text x={22} y={8} className="scene-name">
-        instances needed
-      </text>
-      <g data-object="missing">
-        <rect className="loop-missing" x={130} y={3} width={10} height={10} />
-        <text x={144} y={8}>
-          too few
-        </text>
-      </g>
-      <g data-object="idle">
-        <rect className="loop-idle" x={196} y={3} width={10} height={10} />
-        <text x={210} y={8}>
-          idle
-        </text>
-      </g>
     </>
   )
 }

@@ -10,10 +10,9 @@ import { observedInstances, observedShortfall } from '../probes.ts'
 /** Evenly spaced samples of the current run, for plotting. */
 export interface RunPlotData {
   readonly now: Millis
-  /** Time of the first point, followed by the sampling interval and the maximum number of points. */
+  /** Time of the first point, followed by the sampling interval. */
   readonly from: Millis
   readonly every: Millis
-  readonly maxPoints: number
   readonly needed: readonly number[]
   /** Actual instance count at each evaluation. */
   readonly ready: readonly number[]
@@ -62,7 +61,6 @@ function readRunPlot(world: LoopWorld, values: LoopParams, now: Millis): RunPlot
     now,
     from: history.time[rows[0] ?? 0]!,
     every: CONTROL_PERIOD,
-    maxPoints,
     needed: known.map((at) => history.needed[at]!),
     ready: known.map((at) => history.ready[at]!),
     present: blind ? NaN : world.ready,
