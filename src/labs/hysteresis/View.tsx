@@ -11,7 +11,8 @@ export default function View({ compact, data, params, view }: LabViewProps) {
   const values = params as SwitchingParams
   if (view === 'delay') return <FlappingDelayPlot values={values} />
   const planes = data as SwitchPlotData
-  if (view === 'readings') return <ReadingsPlot comparesSwitches={!compact} planes={planes} values={values} />
+  if (view === 'readings')
+    return <ReadingsPlot switches={compact ? ['own'] : ['own', 'single']} planes={planes} values={values} />
   return (
     <div className="switch-planes">
       <SwitchPlot which="single" planes={planes} values={values} />

@@ -6,27 +6,20 @@ import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
+import { STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
 
 const LEFT = 88
 const RIGHT = 92
 const TOP = 12
-/** Height of the pool's strip, its legend and the time labels below the readings. */
-const FOOTER = 50
-const STRIP = 16
+/** Height of the pool's strip below the readings. */
+const FOOTER = 28
 const STRIP_PITCH = 26
 /** Utilization plotted on each side of the center threshold. */
 const REACH = 0.24
 /** The time axis grows in steps of this many readings. */
 const AXIS_STEP = 20
 
-/** What the spare pool does during a reading, and whether that is right. */
-const stateOf = (
-  { needed, ...isOn }: SwitchReading,
-  which: keyof typeof switchNames,
-): keyof typeof stateLabels | 'off' => (isOn[which] ? (needed ? 'on' : 'needless') : needed ? 'missed' : 'off')
-
 const switchNames = { own: 'Your switch', single: 'One threshold' } as const
-const stateLabels = { on: 'on', needless: 'on, not needed', missed: 'off, but needed' } as const
 
 /** The height of a utilization in the plot, from 0 to 1. */
 const placeShare = (share: number, { threshold }: SwitchingParams): number =>
@@ -37,14 +30,19 @@ const countSlots = (reads: readonly SwitchReading[]): number =>
 
 /** Plots the readings against the thresholds over time, above the state of the spare pool. */
 export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
-  const { comparesSwitches, planes } = props
-  const last = planes.reads.at(-1)
-  const extra = comparesSwitches ? STRIP_PITCH : 0
+  const { planes, switches } = props
+  const { reads } = planes
+  const last = reads.at(-1)
+  const extra = (switches.length - 1) * STRIP_PITCH
+  const first = reads[0]?.number ?? 0
+  const formatTime = (index: number): string => formatQuantity((first + index) * CONTROL_PERIOD, 'ms')
+  const period = `${first === 0 ? '0 s' : formatTime(0)} to ${formatTime(countSlots(reads))}`
   return (
     <div className="switch-readings">
-      <Plot height={110} overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}>
+      <Plot height={90} overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}>
         {(width, height) => <Readings {...props} width={width} height={height - extra} />}
       </Plot>
+      <StripLegend reads={reads} switches={switches} note={period} />
       <p className="unseen">
         The spare pool is {last?.own ? 'on' : 'off'}, after {formatCount(planes.own, 'changes')}. The last reading was{' '}
         {formatPercent(last?.value ?? NaN)}.
@@ -54,8 +52,8 @@ export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
 }
 
 interface ReadingsProps {
-  /** Adds a strip for a switch with one threshold. A lesson compares two runs instead. */
-  readonly comparesSwitches: boolean
+  /** The switches that have a strip. */
+  readonly switches: readonly Which[]
   readonly planes: SwitchPlotData
   readonly values: SwitchingParams
   readonly width: number
@@ -90,19 +88,18 @@ const listAverages = (reads: readonly SwitchReading[], count: number): readonly 
     (_, n) => sum(reads.slice(Math.max(0, n + 1 - count), n + 1).map(({ value }) => value)) / Math.min(count, n + 1),
   )
 
-function Readings({ comparesSwitches, height, planes, values, width }: ReadingsProps) {
+function Readings({ height, planes, switches, values, width }: ReadingsProps) {
   const { reads } = planes
-  const switches = comparesSwitches ? (['own', 'single'] as const) : (['own'] as const)
-  const hasLevelGrip = usePictureControls().number('level') !== undefined
+  const comparesSwitches = switches.length > 1
+  const controls = usePictureControls()
+  const hasLevelGrip = controls.number('level') !== undefined
   const slots = countSlots(reads)
-  const first = reads[0]?.number ?? 0
   const right = width - RIGHT
   const bottom = height - FOOTER
   const x = (index: number): number => LEFT + (Math.min(index, slots) * (right - LEFT)) / slots
   const y = (share: number): number => bottom - placeShare(share, values) * (bottom - TOP)
   const radius = height > 300 ? 4 : 2.5
   const windowStart = x(Math.max(0, reads.length - values.averaged))
-  const formatTime = (index: number): string => formatQuantity((first + index) * CONTROL_PERIOD, 'ms')
   return (
     <>
       <Thresholds values={values} y={y} right={right} />
@@ -137,10 +134,12 @@ function Readings({ comparesSwitches, height, planes, values, width }: ReadingsP
               .map((mean, n) => `${x(n)},${y(mean)}`)
               .join(' ')}
           />
-          <text x={right + 4} y={TOP + 4}>
-            mean of {values.averaged}
-          </text>
         </g>
+      )}
+      {(values.averaged > 1 || controls.number('averaged')) && (
+        <text x={right + 14} y={bottom - 2}>
+          mean of {values.averaged}
+        </text>
       )}
       <g data-object="readings">
         <polyline className="switch-trace" points={reads.map(({ value }, n) => `${x(n)},${y(value)}`).join(' ')} />
@@ -154,50 +153,18 @@ function Readings({ comparesSwitches, height, planes, values, width }: ReadingsP
           data-object={which === 'own' ? 'pool' : undefined}
           transform={`translate(0 ${bottom + 8 + row * STRIP_PITCH})`}
         >
-          <text className="scene-name" x={LEFT - 6} y={STRIP / 2} textAnchor="end">
+          <text className="scene-name" x={LEFT - 6} y={STRIP_HEIGHT / 2} textAnchor="end">
             {comparesSwitches ? switchNames[which] : 'Spare pool'}
           </text>
           <Strip reads={reads} which={which} x={x} />
-          <text className="plot-main" x={right + 4} y={STRIP / 2}>
+          <text className="plot-main" x={right + 4} y={STRIP_HEIGHT / 2}>
             {formatCount(planes[which], 'changes')}
           </text>
         </g>
       ))}
-      <g transform={`translate(0 ${height - 14 + (switches.length - 1) * STRIP_PITCH})`}>
-        <text x={4}>
-          {first === 0 ? '0 s' : formatTime(0)} to {formatTime(slots)}
-        </text>
-        <StateLegend states={reads.flatMap((read) => switches.map((which) => stateOf(read, which)))} left={LEFT + 10} />
-      </g>
     </>
   )
 }
-
-interface StripProps {
-  readonly reads: readonly SwitchReading[]
-  readonly which: keyof typeof switchNames
-  readonly x: (index: number) => number
-}
-
-/** A switch's output as a square wave, coloured by whether the pool was needed. */
-const Strip = ({ reads, which, x }: StripProps) => (
-  <>
-    {reads.map((read, n) => (
-      <rect
-        key={read.number}
-        className="switch-state"
-        data-state={stateOf(read, which)}
-        x={x(n)}
-        width={x(n + 1) - x(n)}
-        height={STRIP}
-      />
-    ))}
-    <path
-      className="switch-output"
-      d={`M${LEFT} ${STRIP}${reads.map((read, n) => `V${read[which] ? 0 : STRIP}H${x(n + 1)}`).join('')}`}
-    />
-  </>
-)
 
 interface ThresholdsProps {
   readonly values: SwitchingParams
@@ -222,16 +189,4 @@ function Thresholds({ right, values, y }: ThresholdsProps) {
       ))}
     </g>
   )
-}
-
-/** Names the states that the strip contains. */
-function StateLegend({ left, states }: { readonly left: number; readonly states: readonly string[] }) {
-  const shown = Object.entries(stateLabels).filter(([state]) => states.includes(state))
-  const widths = shown.map(([, label]) => 26 + 5.6 * label.length)
-  return shown.map(([state, label], n) => (
-    <g key={state} transform={`translate(${widths.slice(0, n).reduce((sum, width) => sum + width, left)} 0)`}>
-      <rect className="switch-state" data-state={state} y={-5} width={10} height={10} />
-      <text x={14}>{label}</text>
-    </g>
-  ))
 }

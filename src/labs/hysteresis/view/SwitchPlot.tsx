@@ -5,6 +5,7 @@ import { Plot } from '../../../view/Plot.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, singleThresholdRules, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
+import { STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
 
 /** Pixel offsets: the On line from the top, and the Off line and the axis from the bottom. */
 const ON = 12
@@ -19,8 +20,8 @@ const ABOVE = 0.2
 const NARROW = 240
 /** Number of recent readings drawn. */
 const TRAIL = 21
+const READINGS_PER_MINUTE = 120
 
-type Which = 'single' | 'own'
 type Scale = (share: number) => number
 type Rule = ReturnType<typeof userSwitchRules>
 
@@ -72,8 +73,12 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
           </>
         )}
       </Plot>
-      <small className="switch-strips">Spare pool in the last minute</small>
-      <Strips reads={planes.reads} which={which} />
+      <div className="switch-strip">
+        <Plot height={STRIP_HEIGHT + 2}>
+          {(width) => <Strip reads={planes.reads} which={which} x={(n) => (n * width) / READINGS_PER_MINUTE} />}
+        </Plot>
+        <StripLegend reads={planes.reads} switches={[which]} note="Spare pool in the last minute" />
+      </div>
       <p className="unseen">
         Now {last?.[which] ? 'on' : 'off'}. The last reading was {formatPercent(last?.value ?? NaN)}.
       </p>
@@ -157,28 +162,4 @@ function Trail({ off, reads, which, x }: TrailProps) {
       </g>
     )
   })
-}
-
-/** Number of readings per strip (one minute). */
-const READINGS_PER_MINUTE = 120
-
-/** Compares when the spare pool was needed with when it ran during the last minute. */
-function Strips({ reads, which }: Pick<TrailProps, 'reads' | 'which'>) {
-  return (
-    <dl className="switch-strips">
-      {(['needed', which] as const).map((key) => (
-        <div key={key}>
-          <dt>{key === 'needed' ? 'needed' : 'running'}</dt>
-          <dd>
-            <svg viewBox={`0 0 ${READINGS_PER_MINUTE} 10`} preserveAspectRatio="none" aria-hidden>
-              {reads.map((read, n) =>
-                // Overlap adjacent rectangles slightly to avoid visible seams.
-                read[key] ? <rect key={read.number} data-wrong={!read.needed} x={n} width="1.1" height="10" /> : null,
-              )}
-            </svg>
-          </dd>
-        </div>
-      ))}
-    </dl>
-  )
 }

@@ -16,7 +16,6 @@ export interface SwitchReading {
 export interface SwitchPlotData {
   /** Readings from the last minute, oldest first. */
   readonly reads: readonly SwitchReading[]
-  readonly level: number
   readonly single: number
   readonly own: number
   /** Number of consecutive readings past the threshold. */
@@ -36,7 +35,6 @@ function planes({ loop, own, single }: SwitchingWorld, values: SwitchingParams):
       own: history.own[at] === 1,
       needed: history.needed[at] === 1,
     })),
-    level: values.level,
     single: single.switch.changeCount,
     own: own.switch.changeCount,
     asked: own.switch.consecutiveBreaches,

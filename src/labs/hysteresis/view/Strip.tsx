@@ -1,0 +1,54 @@
+import { Legend, Swatch } from '../../../view/Legend.tsx'
+import type { SwitchReading } from './data.ts'
+
+export const STRIP_HEIGHT = 16
+
+export type Which = 'single' | 'own'
+
+const stateLabels = { on: 'on', needless: 'on, not needed', missed: 'off, but needed' } as const
+
+/** What the spare pool does during a reading, and whether that is right. */
+const stateOf = ({ needed, ...isOn }: SwitchReading, which: Which): keyof typeof stateLabels | 'off' =>
+  isOn[which] ? (needed ? 'on' : 'needless') : needed ? 'missed' : 'off'
+
+interface StripProps {
+  readonly reads: readonly SwitchReading[]
+  readonly which: Which
+  readonly x: (index: number) => number
+}
+
+/** A switch's output as a square wave, coloured by whether the pool was needed. */
+export const Strip = ({ reads, which, x }: StripProps) => (
+  <>
+    {reads.map((read, n) => (
+      <rect
+        key={read.number}
+        className={`switch-state ${stateOf(read, which)}`}
+        x={x(n)}
+        width={x(n + 1) - x(n)}
+        height={STRIP_HEIGHT}
+      />
+    ))}
+    <path
+      className="switch-output"
+      d={`M${x(0)} ${STRIP_HEIGHT}${reads.map((read, n) => `V${read[which] ? 0 : STRIP_HEIGHT}H${x(n + 1)}`).join('')}`}
+    />
+  </>
+)
+
+interface StripLegendProps extends Pick<StripProps, 'reads'> {
+  readonly switches: readonly Which[]
+  readonly note: string
+}
+
+/** Names the states that the strips contain. */
+export function StripLegend({ note, reads, switches }: StripLegendProps) {
+  const states: readonly string[] = reads.flatMap((read) => switches.map((which) => stateOf(read, which)))
+  const shown = Object.entries(stateLabels).filter(([state]) => states.includes(state))
+  return (
+    <Legend
+      items={shown.map(([state, label]) => [<Swatch key={state} className={`switch-state ${state}`} />, label])}
+      note={note}
+    />
+  )
+}
