@@ -42,6 +42,9 @@ const ejectionCauses = {
   error: 'server errors',
 }
 
+const hasCrashedBackend = ({ now, world }: GatewayRunState): boolean =>
+  pooledBackends(world).some(({ crashedUntil }) => now < crashedUntil)
+
 /** Says why the first ejected backend was ejected, or returns an empty string. */
 function describeEjectionCause(world: GatewayWorld): string {
   const ejected = pooledBackends(world).find(({ state }) => state !== 'used')
@@ -75,15 +78,14 @@ function addNoRetryReasons(text: string, { world, params: values }: GatewayRunSt
 
 /** Describes the most significant backend problem, or returns an empty string. */
 function describeBackends(state: GatewayRunState): string {
-  const { world, params: values, now } = state
+  const { world, params: values } = state
   const { health, watched } = world
   const backends = pooledBackends(world)
   const { condition, state: watchedState } = backends[watched]!
   const out = backends.filter((backend) => backend.state !== 'used').length
   if (backends.some((backend) => backend.state === 'usedAnyway'))
     return 'Panic mode: ejected backends also receive traffic.'
-  if (backends.some(({ crashedUntil }) => now < crashedUntil))
-    return 'A poison request crashed each backend it reached.'
+  if (hasCrashedBackend(state)) return 'A poison request crashed each backend it reached.'
   if (condition !== 'healthy' && watchedState === 'used') {
     const rule = world.code ? 'Your code' : `“${params.balance.options[values.balance].label}”`
     const share = trafficShares(world)[watched]!
@@ -112,6 +114,7 @@ function describeBackends(state: GatewayRunState): string {
 function causeAt(gate: GatewayStage, state: GatewayRunState): string {
   if (gate === 'backend') return describeBackends(state) || 'Attempts failed or timed out.'
   if (gate === 'balancer') {
+    if (hasCrashedBackend(state)) return 'A poison request crashed each backend it reached, which left none available.'
     const cause = describeEjectionCause(state.world)
     return cause && state.params.guard === 'breaker'
       ? `Circuit breakers opened${cause}, which left no backend available.`

@@ -130,6 +130,7 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
             {index + 1}
           </b>
           : {state === 'used' ? `${percent}%` : guard.label}
+          {note && ','}
         </span>{' '}
         <span data-tone={shownTone}>{note}</span>
       </Place>
