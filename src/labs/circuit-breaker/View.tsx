@@ -21,7 +21,7 @@ export default function View({ data, speed }: LabViewProps) {
   const { callers, expired, failures, isDesigned, queued, rate, state, traffic, waits } = system
   const { hasSliders } = usePictureControls()
   const hasBreaker = state !== 'disabled'
-  const harm = traffic.timedOut > 0 && callers > 0 ? 'failed' : undefined
+  const harm = traffic.timedOut > traffic.succeeded / 10 && callers > 0 ? 'failed' : undefined
   const summary =
     `Users make ${formatCount(rate, 'calls')} per second. ` +
     (hasBreaker ? `The breaker is ${breakerStates[state][0]}: ${waits}. ` : 'There is no breaker. ') +

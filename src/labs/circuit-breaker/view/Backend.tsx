@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Queue } from '../../../view/system/Queue.tsx'
@@ -23,7 +23,7 @@ export function describeBackend(system: SystemViewData): readonly [Tone, string]
 function describeWork({ backend, busy, wasted, workers }: SystemViewData): string {
   if (backend === 'down') return 'no response'
   if (wasted === 0) return `${formatNumber(busy)} of ${formatNumber(workers)} busy`
-  return wasted >= workers ? 'all work is wasted' : `${formatNumber(busy)} busy, ${formatNumber(wasted)} wasted`
+  return wasted >= workers ? 'all work is wasted' : `${formatNumber(wasted)} of ${formatCount(busy, 'calls')} wasted`
 }
 
 export function BackendQueue({ system: { expired, queueCapacity, queued } }: { readonly system: SystemViewData }) {

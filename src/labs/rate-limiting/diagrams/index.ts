@@ -13,7 +13,7 @@ import { formatLevel } from '../view/level.ts'
 import { getTierStatuses } from '../view/quota-status.ts'
 import { algorithmFlow, selectedBranch } from './algorithm-flow.ts'
 
-const of = (tokens: number, capacity: number): string => `${formatLevel(tokens)} / ${formatNumber(capacity)}`
+const of = (tokens: number, capacity: number): string => `${formatLevel(tokens)} of ${formatNumber(capacity)}`
 
 function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Millis): Highlight {
   const lane = flowchartLimiter(settings.code)

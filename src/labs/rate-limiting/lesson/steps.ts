@@ -81,9 +81,7 @@ export const lesson: Lesson<P> = {
       screen: backendOnly,
       controls: [{ param: 'patternCalls', min: 5, max: 100, step: 5 }],
       turn: {
-        goal:
-          'Drag the [clients’](clients) handle until the backend gets at least twice as many ' +
-          'calls as it can handle.',
+        goal: 'Drag the [burst](rules) up until the backend gets at least twice as many ' + 'calls as it can handle.',
         hint: 'The backend can handle {backendLimit} calls in {window}, and every call of the burst reaches it.',
         solution: { set: { patternCalls: 100 } },
         misses: [

@@ -181,11 +181,11 @@ function Modem(props: PartProps) {
   const { modem } = viewData
   const { bottom, road } = layout
   const modemWidth = layout.modem[1] - layout.modem[0]
-  const half = Math.min(52, bottom - road - 5)
+  const half = Math.min(52, bottom - road - 8)
   return (
     modem && (
       <>
-        <Place box={[layout.modem[0], road - half - 22, modemWidth, 2 * half + 27]} className="shaper-device">
+        <Place box={[layout.modem[0], road - half - 28, modemWidth, 2 * half + 33]} className="shaper-device">
           <ServiceBox title="Modem" object="modem" />
         </Place>
         <PacketQueue

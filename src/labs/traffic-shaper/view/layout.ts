@@ -24,7 +24,7 @@ export function arrangePath({ height, isNarrow, width }: SceneSize, hasModem: bo
     road,
     isLow,
     isNarrow,
-    shaper: router[1] - step * 0.6,
+    shaper: router[1] - step * (isNarrow ? 0.65 : 0.72),
     queues: [router[0] + 6, scheduler - step * 0.75] as const,
     link: [hasModem ? modem[1] : router[1], x(0.86)] as const,
     /** Returns the centre of one of `count` rows, and their pitch. */
