@@ -102,6 +102,15 @@ describe('patterns of calls', () => {
     expect(run(...crashed).read('successRate')).toBeCloseTo(expected, expected === 0.5 ? 1 : 9)
   })
 
+  test('linked backends keep their error rate, because a failure does not show which of them would read', async () => {
+    const { differences, run } = await traced((i) =>
+      i % 20 < 8 ? door([serve('api0', 0, failed)], { ...failed, took: 25 }) : backends((n) => readsIf(i % 2 === n, n)),
+    )
+    expect(differences).toEqual([])
+    expect(run().read('successRate')).toBeCloseTo(0.6, 1)
+    expect(run('db').read('successRate')).toBe(0)
+  })
+
   test('alternatives are a route, also if one always fails', async () => {
     expect((await traced(choice)).calls).toMatchObject([{ weight: 50 }, { weight: 50 }])
     const { calls } = await traced((i) =>

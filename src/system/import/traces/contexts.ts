@@ -159,19 +159,33 @@ function listSharedServices(key: string, links: Links): readonly string[] {
 /**
  * Finds the calls of one operation whose use of `service` depends on each other, as when exactly one of two backends
  * reads a store. Returns the called visits that use it, or none if independent calls explain how many requests do.
+ *
+ * A failure cuts a request short, so only successes are evidence. Failed calls that did not reach the service are
+ * divided in the same ratio as the successes. Otherwise the variant without the service would get all of the errors.
  */
 function findLinkedUses(visits: readonly Visit[], service: string, below: Below): readonly Visit[] {
   const uses = (visit: Visit): boolean => visit.service === service || !!below.get(visit)?.has(service)
-  const targets = visits.flatMap(({ calls }) => calls.map(({ target }) => target))
+  const succeeded = visits.filter(({ span }) => !span.isError)
+  const targets = succeeded.flatMap(({ calls }) => calls.map(({ target }) => target))
   const shares = new Map(
     [...groupBy(targets, targetKey)].map(([key, own]) => [key, own.filter(uses).length / own.length]),
   )
-  const observed = visits.map(({ calls }) => Number(calls.some(({ target }) => uses(target))))
-  const independent = visits.map(
+  const observed = succeeded.map(({ calls }) => Number(calls.some(({ target }) => uses(target))))
+  const independent = succeeded.map(
     ({ calls }) => 1 - calls.reduce((none, { target }) => none * (1 - shares.get(targetKey(target))!), 1),
   )
-  return differ([observed, independent], MIN_SHARE_DIFFERENCE, 1) ? targets.filter(uses) : []
+  if (!differ([observed, independent], MIN_SHARE_DIFFERENCE, 1)) return []
+  const calls = visits.flatMap((visit) => visit.calls)
+  const cutShort = calls.filter(({ target }) => target.span.isError && !uses(target))
+  const assigned = [...groupBy(cutShort, ({ target }) => targetKey(target))].flatMap(([key, own]) =>
+    takeShare(own, shares.get(key) ?? 0),
+  )
+  return [...calls.filter(({ target }) => uses(target)), ...assigned].flatMap(attemptsOf).map(({ target }) => target)
 }
+
+/** Takes evenly spaced items: with a share of 0.5, every second one. */
+const takeShare = <Item>(items: readonly Item[], share: number): readonly Item[] =>
+  items.filter((_, index) => Math.floor((index + 1) * share) > Math.floor(index * share))
 
 /**
  * Gives a caller or call site its own copy of an operation that behaves differently for it, as long as the system stays
@@ -208,8 +222,9 @@ export function splitByContext(visits: readonly Visit[]): void {
       (a, b) => Number(!b[0]!.caller) - Number(!a[0]!.caller) || b.length - a.length,
     )
     const variants = groups.map((own) => {
-      const [, ...others] = linked.size > 0 ? groupBy(own, (visit) => linked.get(visit)).values() : []
-      return others.length > 0 ? others : findVariants(own, below)
+      const bySite = findVariants(own, below)
+      if (bySite.length > 0 || linked.size === 0) return bySite
+      return [...groupBy(own, (visit) => linked.get(visit)).values()].slice(1)
     })
     const moved = new Set(variants.flat(2))
     const [main, ...rest] = groups.map((own) => own.filter((visit) => !moved.has(visit)))
