@@ -54,7 +54,7 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
   const gauges = (
     <>
       <Gauge param="arrivalRate" />
-      <Gauge param="budget" zero="off" />
+      <Gauge param="budget" />
     </>
   )
   return (

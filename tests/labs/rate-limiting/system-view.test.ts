@@ -47,6 +47,22 @@ test('a user’s limiter is drawn in place of the built-in one before its first 
   expect(readSystem(run.world, run.params, run.now)).toMatchObject({ hasBuckets: false, rows: [{ level: NaN }] })
 })
 
+test('the calls that a user’s limiter decides travel along the road', () => {
+  const lab = labOf(rateLimiting, { design: rateLimiting.designSlot!.empty }) as typeof rateLimiting
+  const run = runnerOf(lab, lab.model).play(3000, { ...bucket, background: 5 })
+  const { allowed, allowedCalls, rejected, rejectedCalls } = readSystem(run.world, run.params, run.now).senders[0]!
+  expect(allowed + rejected).toBeGreaterThan(0)
+  expect([allowedCalls.length, rejectedCalls.length]).toEqual([allowed, rejected])
+})
+
+test('the hybrid limiter shows which of its three limits ran out', () => {
+  const { limits } = afterBurst({ focus: 'hybrid', hybridBurst: 50, hybridLimit: 100, hybridAddress: 20 })
+  expect(limits.slice(1)).toMatchObject([
+    { name: 'Sustained', level: 80 },
+    { name: 'IP', level: 0 },
+  ])
+})
+
 test('a token falls whenever the refill completes one, until the bucket is full', () => {
   const fallen = (capacity: number) => afterBurst({ capacity, refill: 10 }).refills.map(([, , at]) => at)
   expect(fallen(10)).toEqual([5500, 5400, 5300, 5200, 5100])

@@ -21,7 +21,7 @@ import { RequestTrace } from './Requests.tsx'
 /** Markers that represent the users' request rate. */
 const MARKERS_AT_USER_RATE = 8
 
-const gauges = (['noisyRate', 'userRate', 'tries'] as const).map((name) => <Gauge key={name} param={name} zero="off" />)
+const gauges = (['noisyRate', 'userRate', 'tries'] as const).map((name) => <Gauge key={name} param={name} />)
 
 /** Share of slow responses from which users count as waiting. A healthy pool has a few. */
 const NOTABLY_SLOW = 0.05

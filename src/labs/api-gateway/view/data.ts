@@ -22,6 +22,8 @@ function listedBackends(world: GatewayWorld): readonly number[] {
 
 /** Queued attempts per worker from which a backend is drawn as overloaded. */
 const OVERLOADED_FROM = 4
+/** A share of connection errors that leaves a backend healthy. Marking every backend would hide the faulty ones. */
+const BACKGROUND_ERRORS = 0.01
 
 /** Returns the status of a backend: its fault, or else its overload, connection errors or service time. */
 function describeBackend(world: GatewayWorld, index: number, values: GatewayParams, now: Millis): [Tone, string] {
@@ -32,7 +34,9 @@ function describeBackend(world: GatewayWorld, index: number, values: GatewayPara
   if (condition !== 'healthy')
     return ['failed', { fails: 'fails in 2 ms', silent: 'hangs', refuses: 'refuses' }[condition]]
   if (world.requests.services.waiting[index]! > OVERLOADED_FROM * workers) return ['caution', 'overloaded']
-  return flaky > 0 ? ['caution', `${formatQuantity(flaky, 'share')} errors`] : ['fine', formatDuration(serviceTime)]
+  return flaky > BACKGROUND_ERRORS
+    ? ['caution', `${formatQuantity(flaky, 'share')} errors`]
+    : ['fine', formatDuration(serviceTime)]
 }
 
 /** Names the abusive clients that are sending, if any. */

@@ -18,7 +18,7 @@ function threadsHighlight({ breaker, config, threads, totals }: BreakerWorld, { 
     notes: {
       state: breakerMachine.states[topLevelState(breaker.state)]?.label ?? breaker.state,
       failures: formatNumber(countedFailures(breaker, config)),
-      lastFailure: breaker.hasFailed ? formatTimestamp(breaker.lastFailure) : '–',
+      lastFailure: breaker.hasFailed ? formatTimestamp(breaker.lastFailure) : 'none',
       lock: lock ? 'acquire lock' : 'no lock',
       release: lock ? 'release lock' : 'no lock',
       line: formatCount(threads.queue.size, 'calls'),

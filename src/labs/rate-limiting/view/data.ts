@@ -19,7 +19,7 @@ import type { LimiterParams, params } from '../params/index.ts'
 import { showsOnlySelected, visibilityParamName } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { readMechanism } from './mechanism.ts'
-import { getQuotaStatus, getTierStatuses } from './quota-status.ts'
+import { getHybridLevels, getQuotaStatus, getTierStatuses } from './quota-status.ts'
 import { backendCapacity, countReceived, isUnlimited, readDesignStats, readSenders } from './traffic.ts'
 
 /** One limiter's row in the side-by-side view. */
@@ -194,7 +194,7 @@ const SYSTEM_ROWS = 3
 
 /**
  * Returns the charted limiter, the one in the Overview's diagram, and as many other visible ones as fit. `limits` lists
- * the tiers of a multi-tier limiter, which are shown instead of the other limiters.
+ * the tiers of a multi-tier or hybrid limiter, which are shown instead of the other limiters.
  */
 export function readSystem(world: LimiterWorld, params: LimiterParams, now: Millis) {
   const charted = limiterIndex[params.focus]
@@ -219,7 +219,7 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     window: params.window,
     refill: params.focus === 'tokenBucket' && !world.designSlot ? params.refill : NaN,
     rows,
-    limits,
+    limits: params.focus === 'hybrid' && !world.designSlot ? getHybridLevels(world, params, now) : limits,
     ...readMechanism(world, params, now),
     hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designSlot,
     senders: readSenders(world, params, now),

@@ -61,6 +61,18 @@ export function getTierStatuses(
   return listTierLimits(params).map((limit, i) => ({ ...limit, ...(statuses[i] as QuotaStatus) }))
 }
 
+/** Returns the hybrid limiter's burst, sustained and IP limits, with the quota that the selected user has left. */
+export function getHybridLevels({ configs, limiters, offset }: LimiterWorld, params: LimiterParams, now: Millis) {
+  const user = selectedUser(params)
+  const statuses = previewEachTier(configs.hybrid, limiters.hybrid, user, addressOf(params, user), now + offset)
+  const limits = [
+    { name: 'Burst', by: 'user', top: params.hybridBurst },
+    { name: 'Sustained', by: 'user', top: params.hybridLimit },
+    { name: 'IP', by: 'address', top: params.hybridAddress },
+  ] as const
+  return limits.map((limit, i) => ({ ...limit, level: statuses[i]!.remaining }))
+}
+
 function previewTiers(config: TiersConfig, tiers: Tiers, user: number, address: number, clock: Millis): QuotaStatus {
   let remaining = Infinity
   let wait = 0

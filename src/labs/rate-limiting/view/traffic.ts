@@ -2,7 +2,8 @@ import { valueAt } from '../../../base/ring-buffer.ts'
 import type { Millis } from '../../../base/units.ts'
 import { type ActivityEntry, measureActivityRates, recentActivity } from '../../../kits/activity-log.ts'
 import { nominalLimit } from '../model/bounds.ts'
-import { limiterIndex } from '../model/lanes.ts'
+import { historySlot, oldestHistoryIndex } from '../model/history.ts'
+import { LIMITER_COUNT, limiterIndex } from '../model/lanes.ts'
 import { createLimiterStats } from '../model/metrics.ts'
 import { decisionCode } from '../model/outcomes.ts'
 import type { LimiterWorld } from '../model/world.ts'
@@ -40,17 +41,32 @@ function sustainedRate({ cost, focus, limit, refill, tierLimits, userRate, windo
 export const readDesignStats = ({ designSlot, designStats }: LimiterWorld): LimiterWorld['designStats'] =>
   designStats ?? (designSlot && createLimiterStats(0))
 
+/** Returns the design's latest decisions, newest first. Only the call history records them. */
+function listDesignDecisions({ history }: LimiterWorld): readonly ActivityEntry[] {
+  const bit = 1 << LIMITER_COUNT
+  const found: ActivityEntry[] = []
+  for (let index = history.total - 1; index >= oldestHistoryIndex(history); index -= 1) {
+    const at = historySlot(index)
+    if (history.decided[at]! & bit)
+      found.push([decisionCode(true, (history.admitted[at]! & bit) !== 0), index, history.time[at]!])
+  }
+  return found
+}
+
 /** A single user's counts restart with the limits, like the metrics. Those of several users cover the whole run. */
 export function readSenders(world: LimiterWorld, params: LimiterParams, now: Millis): readonly Sender[] {
   const { passing, stats, totals } = world
   const designStats = readDesignStats(world)
   const rates = measureActivityRates(passing, now)
-  const recent = designStats ? [] : recentActivity(passing, now).slice(0, MAX_CALLS)
+  const decisions = designStats ? listDesignDecisions(world) : recentActivity(passing, now)
+  const recent = decisions.slice(0, MAX_CALLS)
+  const rateOf = (kind: number): number =>
+    designStats ? decisions.filter(([code, , at]) => code === kind && now - at < 1000).length : rates[kind]!
   const sender = (isFirst: boolean, allowed: number, rejected: number, since: Millis): Sender => {
     const seconds = Math.max(1, (now - since) / 1000)
     const meanRate = (allowed + rejected) / seconds / (isFirst ? 1 : params.users - 1)
-    const allowedRate = rates[decisionCode(isFirst, true)]!
-    const rejectedRate = rates[decisionCode(isFirst, false)]!
+    const allowedRate = rateOf(decisionCode(isFirst, true))
+    const rejectedRate = rateOf(decisionCode(isFirst, false))
     return {
       isFirst,
       allowed,
@@ -63,11 +79,10 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
       isUnderLimit: meanRate < sustainedRate(params),
     }
   }
-  if (designStats) {
-    // The activity log does not record the design's decisions.
-    const counts = sender(true, designStats.admitted[0]!, designStats.refused[0]!, designStats.since)
-    return [{ ...counts, allowedRate: 0, rejectedRate: 0, isUnderLimit: false }]
-  }
+  if (designStats)
+    return [
+      { ...sender(true, designStats.admitted[0]!, designStats.refused[0]!, designStats.since), isUnderLimit: false },
+    ]
   const lane = limiterIndex[params.focus]
   if (params.users === 1) return [sender(true, stats.admitted[lane]!, stats.refused[lane]!, stats.since)]
   return [

@@ -1,5 +1,6 @@
 import { Merge } from 'lucide-react'
 import { Fragment } from 'react'
+import { CHARACTER_WIDTH } from '../../../base/time-ticks.ts'
 import { formatQuantity } from '../../../base/units.ts'
 import { Node } from '../../../view/scene/Node.tsx'
 import { across, bend, Route } from '../../../view/scene/Route.tsx'
@@ -9,6 +10,9 @@ import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import type { ShaperViewData } from './data.ts'
 import type { PathLayout } from './layout.ts'
 import { PacketQueue } from './PacketQueue.tsx'
+
+/** The pixels that the router's name and padding take from the line that also names its scheduler. */
+const TITLE_WIDTH = 66
 
 interface RouterProps {
   readonly viewData: ShaperViewData
@@ -27,7 +31,7 @@ export function Router({ capacity, layout, viewData: { now, router, tokens } }: 
     <>
       <Place box={[left, top, right - left, bottom - top]} className="shaper-device">
         <ServiceBox title="Router" object="router">
-          {right - left > 170 && <span>{router.scheduler}</span>}
+          {right - left > TITLE_WIDTH + CHARACTER_WIDTH * router.scheduler.length && <span>{router.scheduler}</span>}
         </ServiceBox>
       </Place>
       {lanes.map((lane, index) => {

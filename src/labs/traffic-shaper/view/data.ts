@@ -86,11 +86,7 @@ function readDevices(
   const delaysVoice = ({ length }: { readonly length: Millis }) => calls.state !== 'good' && length > LONG_QUEUE
   return {
     router: {
-      scheduler: runsCode(values)
-        ? 'Your code'
-        : isShared
-          ? 'Shared FIFO queue'
-          : params.scheduler.options[values.scheduler].label,
+      scheduler: runsCode(values) ? 'Your code' : params.scheduler.options[values.scheduler].label,
       /** The shaper's rate in Mbit/s. */
       shapedTo: values.shapedTo > 0 ? rootRate(values) : undefined,
       lanes: [...limits, ...queues],
