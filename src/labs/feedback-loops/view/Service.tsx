@@ -11,7 +11,7 @@ const FULL_RATE = 2 * NOMINAL_CAPACITY
 function describeCause({ capacity, now, resumeAt }: LoopViewData): string | undefined {
   if (capacity < 0.95 * NOMINAL_CAPACITY) return 'the queue cuts capacity'
   if (capacity > 1.05 * NOMINAL_CAPACITY) return 'the queue adds capacity'
-  return resumeAt >= 0 && now > resumeAt ? `pause ended ${formatRoundedDuration(now - resumeAt)} ago` : undefined
+  return resumeAt >= 0 && now > resumeAt ? `resumed ${formatRoundedDuration(now - resumeAt)} ago` : undefined
 }
 
 /** The service, with the attempts that it receives stacked against its capacity. Those above it are the excess. */

@@ -136,7 +136,7 @@ function Readings({ height, planes, switches, values, width }: ReadingsProps) {
           />
         </g>
       )}
-      {(values.averaged > 1 || controls.number('averaged')) && (
+      {(values.averaged > 1 || controls.number('averaged')) && y(values.threshold - values.band) < bottom - 14 && (
         <text x={right + 14} y={bottom - 2}>
           mean of {values.averaged}
         </text>

@@ -26,7 +26,7 @@ export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsP
         <h2>Clients</h2>
         <People />
         {tone ? `mean ${mean}` : formatCount(sender.allowed + rejected, 'calls')}
-        <Press name="Clients" act="burst" label="Send burst" quiet={isLow} />
+        <Press name="Clients" act="burst" label="Burst" quiet={isLow} />
       </Place>
     )
   return (
@@ -39,7 +39,7 @@ export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsP
       <People isAlone={isFirst} />
       <b>{isFirst ? 'User 1' : 'Others'}</b>
       {isFirst ? rate : `${mean} each`}
-      {isFirst && <Press name="User 1" act="burst" label="Send burst" quiet />}
+      {isFirst && <Press name="User 1" act="burst" label="Burst" quiet />}
     </Place>
   )
 }
