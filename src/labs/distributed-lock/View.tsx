@@ -1,8 +1,10 @@
 import { formatCount } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
+import { findPace } from '../../view/scene/Messages.tsx'
 import { Place, Scene } from '../../view/scene/Scene.tsx'
 import { MAX_ANIMATED_SPEED } from '../../view/system/lane-animation.ts'
 import { Options } from '../../view/touch/Options.tsx'
+import { holdingParams } from './params/lease.ts'
 import { Clients, describeClient } from './view/Clients.tsx'
 import type { LockSystem } from './view/data/system.ts'
 import { arrangeLock } from './view/layout.ts'
@@ -10,32 +12,26 @@ import { describeLock, LockService, Storage } from './view/Services.tsx'
 import { Traffic } from './view/Traffic.tsx'
 import './view/system.css'
 
-const fencingOptions = {
-  none: 'off',
-  maxSeen: 'highest seen',
-  stamped: 'registered by holder',
-  published: 'registered by service',
-}
+const { label, options } = holdingParams.fencing
+const fencingOptions = Object.fromEntries(Object.entries(options).map(([key, option]) => [key, option.label]))
 
 /** Draws the clients between the lock service and the storage. */
-export default function View({ compact, data, params, speed }: LabViewProps) {
+export default function View({ compact, data, params, playing, speed }: LabViewProps) {
   const system = data as LockSystem
-  const { clientCount, clients, lateRelease, lockCount, staleWrite } = system
-  const note = staleWrite?.text ?? (lateRelease && `Client ${lateRelease.sender}’s late release freed the lock`)
+  const { clientCount, clients, late, lockCount, staleWrite } = system
+  const note = late
+    ? `Client ${late.sender}’s late ${late.isRelease ? 'release freed' : 'heartbeat reached'} client ${late.holder}’s lock`
+    : staleWrite?.text
+  const pace = findPace(speed, playing)
   const states = clients.map((client) => `Client ${client.number}: ${describeClient(client)}.`)
   return (
     <Scene
       controls={
         compact && (
-          <Options
-            param="fencing"
-            label="Fencing token check"
-            current={String(params['fencing'])}
-            options={fencingOptions}
-          />
+          <Options param="fencing" label={label} current={String(params['fencing'])} options={fencingOptions} />
         )
       }
-      summary={`Lock 1: ${describeLock(system)}. ${states.join(' ')}`}
+      summary={`Lock 1: ${describeLock(system)}. ${states.join(' ')}${note ? ` ${note}.` : ''}`}
     >
       {(size) => {
         const parts = { system, layout: arrangeLock(size, system) }
@@ -46,9 +42,9 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
             </div>
             <LockService {...parts} />
             <Storage {...parts} />
-            {speed <= MAX_ANIMATED_SPEED && <Traffic {...parts} speed={speed} />}
+            {pace <= MAX_ANIMATED_SPEED && <Traffic {...parts} speed={pace} />}
             {(!parts.layout.hasLabels || lockCount > 1) && (
-              <Place box={[0, 0, size.width]}>
+              <Place box={[0, 0, size.width]} className="lock-count">
                 {clients.length < clientCount && `${clients.length} of `}
                 {formatCount(clientCount, 'clients')}
                 {lockCount > 1 && `, lock 1 of ${lockCount}`}
@@ -56,10 +52,10 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
             )}
             {note && (
               <Place
-                box={[size.width - 260, size.height - 17, 260]}
+                box={[0, size.height - 17, size.width]}
                 className="lock-note"
-                tone="failed"
-                object={staleWrite ? 'stale-write' : 'late-release'}
+                tone={late || staleWrite?.accepted ? 'failed' : 'caution'}
+                object={late ? 'late-message' : 'stale-write'}
               >
                 {note}
               </Place>

@@ -57,6 +57,9 @@ export function Messages({ messages, now, speed }: MessagesProps) {
   )
 }
 
+/** The speed at which to draw a fast protocol. A paused picture would otherwise show long-delivered messages in flight. */
+export const findPace = (speed: number, playing = false): number => (playing ? speed : Math.min(1, speed))
+
 type Traced = Readonly<Record<'from' | 'to' | 'kind' | 'sentAt', number>>
 
 /** Of messages that are oldest first, keeps about one of each kind on a link at a time, which stands for the others. */

@@ -33,7 +33,11 @@ export const lockClaims: readonly CaptionClaim[] = [
     ],
   ],
   [/crashed still holds (?:the lock|lock (1)), and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
-  [/(?:the lock|lock (1)) is free, and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
+  [/(?:the lock|lock (1)) is available, and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
+  [
+    /^A late release from client (\d+) freed the lock while client (\d+)/,
+    (run) => [run.number('life.snatches', 'client'), run.number('life.snatches', 'holder')],
+  ],
   [/^Client (\d+) wrote after/, (run) => [run.number('storage.conflicts', 'client')]],
   [/rejected the write of client (\d+)/, (run) => [run.number('storage.rejects', 'client')]],
   [/^The lease of client (\d+) expired/, (run) => [run.number('life.expires', 'client')]],

@@ -11,6 +11,7 @@ import { messageLabels, receivers } from '../model/message-kinds.ts'
 import { ringIndexes, STALE, STORED } from '../model/spans.ts'
 import type { LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { findLateMessage } from '../view/data/late-messages.ts'
 import { electionCaption, formatRounded } from './election-captions.ts'
 
 type LockRunState = RunState<typeof params, LockWorld>
@@ -34,7 +35,7 @@ export function caption(run: LockRunState): Caption {
     const sinceRejection = run.now - run.last(storage.rejects)
     return conflict(run) ?? addFailureNotice(electionCaption(run), sinceRejection, 'A stale write was just rejected.')
   }
-  const summary = conflict(run) ?? paused(run) ?? rejection(run) ?? expiry(run) ?? currentState(run)
+  const summary = conflict(run) ?? lateRelease(run) ?? paused(run) ?? rejection(run) ?? expiry(run) ?? currentState(run)
   const { gaveUp, gaveUpAt } = run.world.totals
   return addFailureNotice(
     summary,
@@ -51,6 +52,13 @@ function conflict(run: LockRunState): Caption | undefined {
     ? 'The storage had not seen a higher token.'
     : 'The storage accepts every write, even a stale one.'
   return { tone: 'failed', text: `${text} ${reason}` }
+}
+
+function lateRelease({ world, now }: LockRunState): Caption | undefined {
+  const late = findLateMessage(world, now)
+  if (!late?.isRelease) return undefined
+  const text = `A **late release** from client ${late.sender} freed the lock while client ${late.holder} was using it.`
+  return { tone: 'failed', text }
 }
 
 function paused({ world, now }: LockRunState): Caption | undefined {
@@ -97,7 +105,7 @@ function currentState(run: LockRunState): Caption {
   const holder = findAssumedHolder(world)
   if (!holder && (world.groundTruth.orphanedAt[0] as number) >= 0)
     return { tone: 'failed', text: `A client that crashed still **holds** ${name}, and ${wait}.` }
-  if (!holder) return { tone: 'idle', text: `As far as the clients know, ${name} is **free**, and ${wait}.` }
+  if (!holder) return { tone: 'idle', text: `As far as the clients know, ${name} is **available**, and ${wait}.` }
   const { lock } = holder
 
   const owner = world.groundTruth.holder[lock.resource] as number

@@ -64,17 +64,17 @@ export const lesson: Lesson<P> = {
         faults: [
           {
             key: 'idle',
-            label: 'Crash a client between jobs',
+            label: 'Crash client 3 at the start',
             on: { object: 'client-3', label: 'Crash' },
             acts: [{ at: 0, do: 'crash', with: { client: 3 } }],
           },
           {
             key: 'second',
-            label: 'Crash client 2 before its first job',
+            label: 'Crash client 2 at the start',
             on: { object: 'client-2', label: 'Crash' },
             acts: [{ at: 0, do: 'crash', with: { client: 2 } }],
           },
-          { key: 'holder', label: 'Crash the holder', on: { object: 'client-1', label: 'Crash' }, acts: [crash] },
+          { key: 'holder', label: 'Crash client 1 at 2 s', on: { object: 'client-1', label: 'Crash' }, acts: [crash] },
         ],
         hint: 'Follow the lock. At 2 s, which client has something that all the others need?',
         solution: { faults: ['holder'] },
@@ -223,7 +223,7 @@ export const lesson: Lesson<P> = {
         metrics: [validWrites, 'longestWait'],
       },
       result:
-        '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A ' +
+        '**The crash [blocked](orphaned) every client for {orphanTime}** instead of {against.orphanTime}. A ' +
         'longer TTL slows recovery from every crash, and a pause can still outlast it. Only the storage ' +
         'can stop a stale write.',
       claims: [
@@ -303,10 +303,10 @@ export const lesson: Lesson<P> = {
         'working. The 1.9 s pause happens again.',
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
       pauseAt: { at: 4000 },
-      screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'], pictureHeight: 250 },
+      screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'], pictureHeight: 270 },
       controls: ['fencing'],
       turn: {
-        goal: 'Below the [storage](storage), choose a token check that rejects the former holder’s write.',
+        goal: 'Choose a token check with which the [storage](storage) rejects the former holder’s write.',
         hint: 'The storage must know the new token before the old write arrives.',
         solution: { set: { fencing: 'stamped' } },
         misses: [

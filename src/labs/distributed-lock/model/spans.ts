@@ -8,8 +8,6 @@ export const ASSUMED_HELD = 1
 export const GRANTED = 2
 export const PAUSED = 3
 export const DOWN = 4
-/** Timeline span kind: any client holds the lock. Used only by views. */
-export const HELD = 5
 
 /** The number of spans and writes retained for views. */
 const CAPACITY = 384

@@ -4,7 +4,7 @@ import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import { GRANTED, PAUSED } from '../model/spans.ts'
-import type { HoldersTimeline } from './data/timeline.ts'
+import type { LockTimeline } from './data/timeline.ts'
 
 /** The least height of a button, and of one that has room for its label below the client's name, in pixels. */
 const MIN_TARGET = 24
@@ -46,7 +46,7 @@ export function ClientButtons({ bar, clients, row, top }: ClientButtonsProps) {
 }
 
 /** Returns when the latest paused holder last renewed its lease, ignoring network latency. */
-function findLastRenewal({ spans }: HoldersTimeline, heartbeat: Millis): Millis | undefined {
+function findLastRenewal({ spans }: LockTimeline, heartbeat: Millis): Millis | undefined {
   const pause = spans.findLast(({ kind }) => kind === PAUSED)
   if (!pause) return undefined
   const grant = spans.find(
@@ -57,7 +57,7 @@ function findLastRenewal({ spans }: HoldersTimeline, heartbeat: Millis): Millis 
 }
 
 interface TtlRulerProps {
-  readonly timeline: HoldersTimeline
+  readonly timeline: LockTimeline
   readonly heartbeat: Millis
   readonly x: TimeScale
   readonly top: number

@@ -21,7 +21,7 @@ export default function Messages({ data }: { readonly data: unknown }) {
   return (
     <div className="lock-picture" ref={container}>
       {width > 0 && chart.messages.length > 0 && <SequenceChart chart={chart} width={width} />}
-      {chart.messages.length === 0 && <p className="lock-story">{`Client ${chart.client} has sent nothing yet.`}</p>}
+      {chart.messages.length === 0 && <p>{`Client ${chart.client} has sent nothing yet.`}</p>}
     </div>
   )
 }

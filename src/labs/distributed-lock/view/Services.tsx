@@ -8,16 +8,19 @@ import { STALE } from '../model/spans.ts'
 import type { LockSystem } from './data/system.ts'
 import type { LockPartProps } from './layout.ts'
 
-export const describeLock = ({ holder, isOrphaned }: LockSystem): string =>
-  isOrphaned ? 'holder crashed' : holder > 0 ? `held by client ${holder}` : 'available'
+export function describeLock({ holder, isOrphaned, late }: LockSystem): string {
+  if (isOrphaned) return 'holder crashed'
+  if (holder > 0) return `held by client ${holder}`
+  return late?.isRelease ? 'freed while in use' : 'available'
+}
 
 /** The lock on each server, inside a ring that runs down with its lease, above the clients that wait for it. */
 export function LockService({ layout: { margin, serverSize, servers }, system }: LockPartProps) {
-  const { isOrphaned, leases, waiting } = system
+  const { isOrphaned, late, leases, waiting } = system
   const held = isOrphaned ? 'failed' : 'fine'
   return (
     <>
-      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 39, 2 * margin + 12]}>
+      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 40, 2 * margin + 18]}>
         <h2>Lock service</h2>
         {describeLock(system)}
       </Place>
@@ -30,7 +33,7 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
             size={serverSize}
             name="Lock service"
             label="none"
-            tone={client > 0 ? held : 'idle'}
+            tone={late?.isRelease ? 'failed' : client > 0 ? held : 'idle'}
             ring={left === undefined ? undefined : { fraction: left, tone: held }}
             object={isOrphaned ? 'lock orphaned' : 'lock'}
           >

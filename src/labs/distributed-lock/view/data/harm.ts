@@ -7,7 +7,7 @@ export const ORPHANED = 6
 /** View-only span kind: the client is waiting for a lock whose holder has crashed. */
 export const BLOCKED = 7
 /** View-only span kinds: the storage holds the value of a client's valid or stale write. */
-export const VALID_VALUE = 8
+const VALID_VALUE = 8
 export const STALE_VALUE = 9
 
 /** Returns the periods in which a crashed client held a lock, and the waits that overlap them. */
@@ -40,15 +40,8 @@ export function findStoredValues(writes: readonly TimelineWrite[], now: Millis):
   }))
 }
 
-/** The latest stale write and its effect on the data. */
-export interface StaleWrite {
-  readonly at: Millis
-  readonly accepted: boolean
-  readonly text: string
-}
-
 /** Describes the latest stale write, if it arrived at or after `from`. */
-export function describeStaleWrite(writes: readonly TimelineWrite[], from: Millis): StaleWrite | undefined {
+export function describeStaleWrite(writes: readonly TimelineWrite[], from: Millis) {
   const index = writes.findLastIndex(({ flags }) => (flags & STALE) !== 0 || (flags & STORED) === 0)
   const write = writes[index]
   if (!write || write.at < from) return undefined

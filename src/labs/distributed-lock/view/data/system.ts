@@ -2,19 +2,17 @@ import type { Millis } from '../../../../base/units.ts'
 import { isAcquiring, isHolding } from '../../../../engines/lock/client.ts'
 import { messagesBetween } from '../../../../kits/tracing.ts'
 import { hasTokens } from '../../model/config.ts'
-import { RELEASE } from '../../model/message-kinds.ts'
 import { localTime } from '../../model/network.ts'
 import { GRANTED, STORED } from '../../model/spans.ts'
 import { type ClientActor, FIRST_TOKEN, type LockWorld, serverNode } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
 import { describeStaleWrite } from './harm.ts'
-import { spansBetween, writesBetween } from './timeline.ts'
+import { findLateMessage, RECENT } from './late-messages.ts'
+import { listWrites, spansBetween } from './timeline-items.ts'
 
 const MAX_CLIENTS = 16
 const MAX_MESSAGES = 120
 const MAX_VALUES = 5
-/** How long a stale write stays marked. */
-const RECENT: Millis = 4000
 
 /** Returns each server's holder of the first lock, or 0, and the fraction of its lease that is left. */
 function readLeases(world: LockWorld, params: LockParams, now: Millis) {
@@ -50,25 +48,6 @@ function statusOf({ groundTruth }: LockWorld, { lock }: ClientActor) {
   return isAcquiring(lock) ? 'waiting' : 'idle'
 }
 
-/** Returns the latest release that ended a newer grant, while its client still acts as the holder. */
-function findLateRelease(
-  world: LockWorld,
-  messages: ReturnType<typeof messagesBetween>,
-  grants: ReturnType<typeof spansBetween>,
-) {
-  const lateReleases = messages.flatMap(({ about, arrivesAt, from, kind }) =>
-    // The trace does not say which of several locks a release concerns.
-    kind === RELEASE && world.unfenced.length === 1
-      ? grants
-          .filter(({ ongoing, to, token }) => !ongoing && to === arrivesAt && token > about)
-          .map(({ client }) => ({ sender: from + 1, holder: client }))
-      : [],
-  )
-  return lateReleases.findLast(({ holder }) =>
-    world.actors.some((actor) => actor.lock.number === holder && statusOf(world, actor) === 'stale'),
-  )
-}
-
 /** Collects the Overview's data. The service and the storage show the first lock. */
 export function readLockSystem(world: LockWorld, params: LockParams, now: Millis) {
   const { actors, groundTruth, totals, tracked, tracking } = world
@@ -76,7 +55,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
   const rank = ({ lock }: ClientActor): number =>
     Number(lock.number === holder || lock.number === tracked.id || (isHolding(lock) && lock.resource === 0))
   const shown = new Set(actors.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_CLIENTS))
-  const writes = writesBetween(world.writes, 0, now).filter(({ resource }) => resource === 0)
+  const writes = listWrites(world.writes).filter(({ resource }) => resource === 0)
   const grants = spansBetween(world.spans, now - RECENT, now, now).filter(({ kind }) => kind === GRANTED)
   const messages = messagesBetween(world.tracing, now - RECENT, now, MAX_MESSAGES)
   return {
@@ -96,6 +75,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
             token: actor.lock.token,
             resource: actor.lock.resource,
             status: statusOf(world, actor),
+            hasLock: isHolding(actor.lock),
             isPaused: now < actor.pausedUntil,
             isCut: tracking.partitionedClient === actor.lock.number,
           }) as const,
@@ -106,7 +86,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
     values: writes.filter(({ flags }) => (flags & STORED) !== 0).slice(-MAX_VALUES),
     staleWrite: describeStaleWrite(writes, now - RECENT),
     rejected: totals.rejected,
-    lateRelease: findLateRelease(world, messages, grants),
+    late: findLateMessage(world, now),
     messages: messages.map((message) => ({
       ...message,
       /** Its token was replaced before it arrived. The trace does not say which of several locks it concerns. */

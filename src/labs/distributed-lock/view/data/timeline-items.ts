@@ -1,24 +1,32 @@
 import type { Millis } from '../../../../base/units.ts'
+import { OPEN, ringIndexes, type SpanLog, spanIndexes, type WriteLog } from '../../model/spans.ts'
 
-/** An interval on a client's or lock's timeline. An ongoing span ends at the current time. */
-export interface TimelineSpan {
-  readonly kind: number
-  readonly client: number
-  readonly resource: number
-  /** The fencing token, or 0 if there is none. */
-  readonly token: number
-  readonly from: Millis
-  readonly to: Millis
-  readonly ongoing: boolean
-}
+/** Returns the spans that overlap a time window, oldest first. An ongoing span ends now. */
+export const spansBetween = (log: SpanLog, from: Millis, to: Millis, now: Millis) =>
+  spanIndexes(log)
+    .filter((at) => (log.to[at] === OPEN ? now : log.to[at]!) >= from && log.from[at]! <= to)
+    .map((at) => ({
+      kind: log.kind[at]!,
+      client: log.client[at]!,
+      resource: log.resource[at]!,
+      /** The fencing token, or 0 if there is none. */
+      token: log.token[at]!,
+      from: log.from[at]!,
+      to: log.to[at] === OPEN ? now : log.to[at]!,
+      ongoing: log.to[at] === OPEN,
+    }))
 
-/** A write that reached the storage. */
-export interface TimelineWrite {
-  readonly client: number
-  readonly resource: number
-  readonly token: number
-  readonly sentAt: Millis
-  readonly at: Millis
-  /** Bit flags from `model/spans.ts`, such as `STALE`. */
-  readonly flags: number
-}
+/** Returns the retained writes that reached the storage, oldest first. */
+export const listWrites = (log: WriteLog) =>
+  ringIndexes(log).map((at) => ({
+    client: log.client[at]!,
+    resource: log.resource[at]!,
+    token: log.token[at]!,
+    sentAt: log.sentAt[at]!,
+    at: log.at[at]!,
+    /** Bit flags from `model/spans.ts`, such as `STALE`. */
+    flags: log.flags[at]!,
+  }))
+
+export type TimelineSpan = ReturnType<typeof spansBetween>[number]
+export type TimelineWrite = ReturnType<typeof listWrites>[number]

@@ -1,0 +1,69 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { probes } from '../../../src/labs/distributed-lock/probes.ts'
+import { Clients } from '../../../src/labs/distributed-lock/view/Clients.tsx'
+import { readFencing } from '../../../src/labs/distributed-lock/view/data/fencing.ts'
+import { BLOCKED, ORPHANED, STALE_VALUE } from '../../../src/labs/distributed-lock/view/data/harm.ts'
+import { readLockSystem } from '../../../src/labs/distributed-lock/view/data/system.ts'
+import { readHolders } from '../../../src/labs/distributed-lock/view/data/timeline.ts'
+import { arrangeLock } from '../../../src/labs/distributed-lock/view/layout.ts'
+import { describeLock } from '../../../src/labs/distributed-lock/view/Services.tsx'
+import { type LockRun, preset, runLab } from './run.ts'
+
+const crashed = (acquireTimeout: number): LockRun =>
+  runLab({ ttl: 600_000, acquireTimeout }, [{ at: 2000, do: 'crash' }], 10_000)
+
+test('the axis fits the run rather than the TTL, and shows who is blocked by a crashed holder', () => {
+  const { now, params, world } = crashed(60_000)
+  const { from, spans, to } = readHolders(world, params, now)
+  expect([from, to]).toEqual([0, 12_000])
+  expect(spans.filter(({ kind }) => kind === ORPHANED)).toMatchObject([{ to: now }])
+  expect(spans.filter(({ kind, ongoing }) => kind === BLOCKED && ongoing)).toHaveLength(params.clients)
+})
+
+test('the lock wait includes clients that are still waiting or have timed out', () => {
+  const longest = ({ now, params, world }: LockRun): number => probes.longestWait.read(world, params, now)
+  expect(longest(crashed(60_000))).toBeGreaterThan(7000)
+  expect(longest(crashed(5000))).toBe(5000)
+})
+
+test('a stale write is drawn as an overwritten value unless fencing rejects it', () => {
+  const read = ({ now, params, world }: LockRun): ReturnType<typeof readHolders> => readHolders(world, params, now)
+  const unfenced = read(preset('pause', 10_000))
+  expect(unfenced.staleWrite?.text).toMatch(/^Client \d overwrote client \d’s newer data$/)
+  expect(unfenced.values.filter(({ kind }) => kind === STALE_VALUE)).toHaveLength(1)
+  const fenced = read(preset('pause', 10_000, { fencing: 'maxSeen' }))
+  expect(fenced.staleWrite?.accepted).toBe(false)
+  expect(fenced.values.filter(({ kind }) => kind === STALE_VALUE)).toEqual([])
+})
+
+const watch = (...[set, acts]: Parameters<typeof runLab>) =>
+  Array.from({ length: 60 }, (_, step) => runLab({ ttl: 2000, workTime: 1500, ...set }, acts, 3000 + 100 * step)).map(
+    ({ now, params, world }) => readLockSystem(world, params, now),
+  )
+
+test.each(['anyone', 'owner'] as const)('a late release is marked only if it frees the lock: %s', (releaseBy) => {
+  const marked = watch({ releaseBy }, [{ at: 0, do: 'loseRelease', with: { late: 3000 } }]).filter(({ late }) => late)
+  expect(marked.length > 0).toBe(releaseBy === 'anyone')
+  for (const { clients, late } of marked) expect(clients[late!.holder - 1]?.status).toBe('stale')
+})
+
+test('a late release is drawn on its sender’s link, and the lock is not described as healthy', () => {
+  const frames = watch({ releaseBy: 'anyone' }, [{ at: 0, do: 'loseRelease', with: { late: 3000 } }])
+  const system = frames.find(({ late }) => late)!
+  const layout = arrangeLock({ width: 700, height: 240, isNarrow: false }, system)
+  expect(renderToStaticMarkup(<Clients system={system} layout={layout} />)).toMatch(/"late-message".*late release/)
+  expect(describeLock({ ...system, holder: 0 })).toBe('freed while in use')
+})
+
+test('a delayed heartbeat is marked when it reaches a newer holder’s lock', () => {
+  const frames = watch({ heartbeat: 500 }, [{ at: 0, do: 'delayRenewal', with: { late: 3000 } }])
+  expect(frames.find(({ late }) => late)?.late?.isRelease).toBe(false)
+  expect(frames.at(-1)?.late).toBeUndefined()
+})
+
+test('the Fencing view shows one stale write as accepted without fencing and as rejected with it', () => {
+  const { now, params, world } = preset('pause', 9500)
+  const { fenced, incident, unfenced } = readFencing(world, params, now)
+  expect([incident, unfenced.staleWrite?.accepted, fenced.staleWrite?.accepted]).toEqual(['staleWrite', true, false])
+})
