@@ -73,7 +73,7 @@ export const charts: readonly Chart<typeof params>[] = [
   ),
   lines(
     'mistakes',
-    'False alarms',
+    'False positives',
     'so far',
     'Failure detection is off.',
     [series('falseSuspicions', 'suspected', 'suspect'), series('falseDeaths', 'declared dead', 'failed')],

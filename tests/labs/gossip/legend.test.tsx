@@ -12,13 +12,14 @@ const frame = {
   slow: 0,
 }
 
-function listShapes(asPixels: boolean): readonly string[] {
-  const html = renderToStaticMarkup(<NodeLegend frame={frame as unknown as PropagationFrame} asPixels={asPixels} />)
+/** Returns each kind of outline in the legend, as the commands of its path. */
+function listShapes(asSquares: boolean): readonly string[] {
+  const html = renderToStaticMarkup(<NodeLegend frame={frame as unknown as PropagationFrame} asSquares={asSquares} />)
   const [states = ''] = html.split('gossip-source')
-  return [...new Set(states.match(/(?<=<)(rect|circle|path)/g))]
+  return [...new Set(states.match(/(?<= d=")[^"]+/g)?.map((path) => path.replace(/[^a-z]/g, '')))]
 }
 
 test('the legend shows only squares when the nodes are drawn as squares', () => {
-  expect(listShapes(false)).toEqual(['circle', 'path', 'rect'])
-  expect(listShapes(true)).toEqual(['rect'])
+  expect(listShapes(false)).toEqual(['maa', 'mlhz', 'mlllz', 'mhvhz'])
+  expect(listShapes(true)).toEqual(['mhvhz'])
 })

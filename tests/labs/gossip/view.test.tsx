@@ -129,10 +129,9 @@ test('the legend has no entry for sending nodes once all have stopped', () => {
 
 test('a large cluster shows a bounded sample of the current round’s messages', () => {
   const run = play(4190, { watch: 'off', nodes: 10_000 })
-  const { kinds, pairs, sent } = readPropagationFrame(run.world, run.params, run.now)
-  expect(kinds.length).toBeGreaterThan(500)
-  expect(kinds.length).toBeLessThanOrEqual(1200)
-  expect(pairs.length).toBe(2 * kinds.length)
-  expect(Math.min(...sent)).toBeGreaterThanOrEqual(run.world.round.at)
-  expect(Math.max(...pairs)).toBeLessThan(10_000)
+  const { recent } = readPropagationFrame(run.world, run.params, run.now)
+  expect(recent.length).toBeGreaterThan(500)
+  expect(recent.length).toBeLessThanOrEqual(1200)
+  expect(Math.min(...recent.map(({ sentAt }) => sentAt))).toBeGreaterThanOrEqual(run.world.round.at)
+  expect(Math.max(...recent.flatMap(({ from, to }) => [from, to]))).toBeLessThan(10_000)
 })

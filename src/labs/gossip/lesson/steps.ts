@@ -297,23 +297,22 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Summary: spread fast, repair slowly',
       text:
-        'Gossip spreads an update in a few rounds, a stop rule limits [duplicates](known), and anti-entropy repairs ' +
-        'the gaps. Here each node sends the rumor {k} times and compares its state every {antiEntropy}.',
+        'Gossip spreads an update fast, a stop rule limits [duplicates](known), and anti-entropy repairs the gaps. ' +
+        'Here each node sends the rumor {k} times and compares its state every {antiEntropy}.',
       scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
       speed: 2,
       pauseAt: { at: 9500 },
       baseline: { title: 'with gossip alone', set: { interest: 'kept', antiEntropy: 0 } },
       screen: {
         compare: 'With a stop rule and anti-entropy',
-        pictureHeight: 160,
+        pictureHeight: 134,
         metrics: ['informed', 'messagesPerNode'],
         chart: 'traffic',
         series: ['rumorTraffic'],
       },
       result:
-        'Both clusters converged, but this one sent **{messagesPerNode} messages per node instead of ' +
-        '{against.messagesPerNode}**: {k} for the rumor, and about one for each comparison. In the lab’s settings, ' +
-        'this stop rule is Counter in Blind mode, which needs no replies.',
+        'This cluster converged with **{messagesPerNode} messages per node instead of {against.messagesPerNode}**: ' +
+        '{k} for the rumor, and about one per comparison. Its stop rule is Counter in Blind mode.',
       claims: [
         { value: 'informed', equals: 1 },
         { value: 'against.informed', equals: 1 },

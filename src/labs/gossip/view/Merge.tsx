@@ -9,9 +9,10 @@ import {
   mergeTables,
   toMembershipTable,
 } from '../../../engines/gossip/merge.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { MembershipTablePair } from './data/tables.ts'
 import { MergeSettings } from './MergeSettings.tsx'
-import { StateShape } from './StateShape.tsx'
+import { memberLooks } from './member-looks.ts'
 
 const alive = (version: number): MembershipEntry => ({ state: 'alive', version })
 const dead = (version: number): MembershipEntry => ({ state: 'dead', version })
@@ -34,7 +35,8 @@ interface Draft {
 export function Merge({ data }: { readonly data: unknown }) {
   const live = data as MembershipTablePair
   const [edited, setDraft] = useState<Draft>()
-  const draft: Draft = edited ?? (live.isSplit ? { local: live.localTable, remote: live.remoteTable } : example)
+  const loaded = { local: live.localTable, remote: live.remoteTable }
+  const draft: Draft = edited ?? (live.isSplit ? loaded : example)
   const [config, setConfig] = useState<MergeConfig>({ rule: 'incarnation', remoteDead: 'dead' })
   const rows = mergeTables(draft.local, draft.remote, config)
   const back = mergeTables(draft.remote, draft.local, config)
@@ -42,6 +44,11 @@ export function Merge({ data }: { readonly data: unknown }) {
     const { [member]: _, ...rest } = draft[side]
     setDraft({ ...draft, [side]: entry ? { ...rest, [member]: entry } : rest })
   }
+  const button = (label: string, next: Draft) => (
+    <button type="button" className="button small" onClick={() => setDraft(next)}>
+      {label}
+    </button>
+  )
   return (
     <div className="gossip-merge">
       <MergeSettings config={config} members={rows.map(({ member }) => member)} onChange={setConfig} />
@@ -68,35 +75,11 @@ export function Merge({ data }: { readonly data: unknown }) {
           : `Merging in reverse order gives a different result${otherwise(config)}`}
       </p>
       <p className="gossip-merge-buttons">
-        <button type="button" className="button small" onClick={() => setDraft(example)}>
-          Load example
-        </button>
-        <button type="button" className="button small" onClick={() => setDraft(withMember(draft))}>
-          Add a member
-        </button>
-        <button
-          type="button"
-          className="button small"
-          onClick={() => setDraft({ local: draft.remote, remote: draft.local })}
-        >
-          Swap tables
-        </button>
-        <button
-          type="button"
-          className="button small"
-          onClick={() => setDraft({ ...draft, local: toMembershipTable(rows) })}
-        >
-          Apply merge
-        </button>
-        {live.local !== '' && (
-          <button
-            type="button"
-            className="button small"
-            onClick={() => setDraft({ local: live.localTable, remote: live.remoteTable })}
-          >
-            {`Load tables of ${live.local} and ${live.remote}`}
-          </button>
-        )}
+        {button('Load example', example)}
+        {button('Add a member', withMember(draft))}
+        {button('Swap tables', { local: draft.remote, remote: draft.local })}
+        {button('Apply merge', { ...draft, local: toMembershipTable(rows) })}
+        {live.local !== '' && button(`Load tables of ${live.local} and ${live.remote}`, loaded)}
       </p>
     </div>
   )
@@ -140,8 +123,8 @@ function Row({ row: { member, local, remote, merged, reason }, onEdit }: RowProp
         <EntryEditor name={`${member}, remote`} entry={remote} onEdit={(entry) => onEdit('remote', member, entry)} />
       </td>
       <td>
-        <span className="gossip-merged" data-state={merged.state}>
-          <StateShape state={merged.state} />
+        <span className="gossip-merged">
+          <ToneShape tone={memberLooks[merged.state].tone} />
           {`${merged.state} v${merged.version}`}
         </span>
       </td>

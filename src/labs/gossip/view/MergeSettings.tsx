@@ -32,7 +32,7 @@ export function MergeSettings({ config, members, onChange }: SettingsProps) {
         </select>
       </label>
       {config.rule === 'incarnation' && (
-        <label className="gossip-check">
+        <label>
           <input
             type="checkbox"
             checked={config.remoteDead === 'suspect'}

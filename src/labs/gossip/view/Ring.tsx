@@ -7,18 +7,10 @@ import { Messages } from '../../../view/scene/Messages.tsx'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { findCrossing, Partition } from '../../../view/scene/Partition.tsx'
 import { Scene, type SceneSize } from '../../../view/scene/Scene.tsx'
+import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE, MEMBERSHIP_MESSAGE } from '../model/world.ts'
-import {
-  DECLARED_DEAD_FLAG,
-  type NodeStatus,
-  nodeStatuses,
-  PARTITIONED_FLAG,
-  type PropagationFrame,
-  SLOW_FLAG,
-  STATUS_MASK,
-  SUSPECTED_FLAG,
-} from './data/propagation.ts'
-import { describeNode, pressNode } from './nodes.ts'
+import { type NodeStatus, PARTITIONED_FLAG, type PropagationFrame } from './data/propagation.ts'
+import { describeNode, listMarks, pressNode } from './nodes.ts'
 
 const looks: Readonly<Record<NodeStatus, Pick<ComponentProps<typeof Node>, 'tone' | 'state'>>> = {
   ignorant: {},
@@ -44,7 +36,7 @@ export const badges: Readonly<Record<string, ReactNode>> = {
 const contents: Readonly<Record<number, ReactNode>> = {
   [FIRST_DELIVERY]: <Chip icon={Mail} />,
   [DUPLICATE_DELIVERY]: <Mail size={13} className="gossip-duplicate" />,
-  [MEMBERSHIP_MESSAGE]: <Heart size={10} fill="currentColor" />,
+  [MEMBERSHIP_MESSAGE]: <Heart size={10} className="gossip-probe" />,
 }
 
 /** The least size in pixels of a node that has a name and a button. */
@@ -67,12 +59,18 @@ function arrange({ height, width }: SceneSize, flags: Uint8Array) {
       arrangeRing(
         side.length,
         [span * (nth + 0.5), height / 2],
-        Math.min(1.6 * radius, span / 2 - size / 2 - span / 40),
+        Math.min(1.6 * radius, span / 2 - size / 2 - 5),
         radius,
       ).map((point, rank) => [side[rank]!, point] as const),
     ),
   )
   return { size, at: (node: number) => points.get(node)!, partitions: sides.length > 1 ? [span] : [] }
+}
+
+/** The side of a node that faces the middle of the picture, where a label covers no neighbour. */
+function findInside([x, y]: Point, { height, width }: SceneSize) {
+  if (Math.abs(y - height / 2) > height / 3) return y > height / 2 ? 'above' : 'below'
+  return x > width / 2 ? 'left' : 'right'
 }
 
 /** A small cluster with its messages. A line joins each informed node to the node that informed it. */
@@ -102,9 +100,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
             ))}
             <Messages messages={messages} now={now} speed={speed} />
             {nodes.map((node) => {
-              const mark = flags[node]!
-              const status = nodeStatuses[mark & STATUS_MASK]!
-              const belief = mark & DECLARED_DEAD_FLAG ? 'condemned' : mark & SUSPECTED_FLAG ? 'suspect' : undefined
+              const [status, overlay] = listMarks(flags[node]!)
               const isNamed = size >= MIN_NAMED
               return (
                 <Node
@@ -113,19 +109,11 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
                   at={at(node)}
                   size={size}
                   name={`n${node}`}
-                  label={
-                    status === 'down'
-                      ? at(node)[1] > scene.height / 2
-                        ? 'above'
-                        : 'below'
-                      : isNamed
-                        ? 'inside'
-                        : 'none'
-                  }
+                  label={status === 'down' ? findInside(at(node), scene) : isNamed ? 'inside' : 'none'}
                   {...looks[status]}
                   ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
                   object={status === 'down' || status === 'missed' ? `n${node} ${status}` : `n${node}`}
-                  badge={badges[belief ?? (mark & SLOW_FLAG ? 'slow' : isNamed && rumor > 0 ? status : '')]}
+                  badge={badges[overlay ?? (isNamed && rumor > 0 ? status : '')]}
                   press={isNamed || node === Math.max(0, source) ? pressNode(frame, node) : undefined}
                 />
               )

@@ -1,12 +1,14 @@
+import { useRef } from 'react'
 import { formatDuration, formatTimestamp, type Millis } from '../../../base/units.ts'
 import { Legend } from '../../../view/Legend.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
+import { PeriodSign, TimeRow } from '../../../view/TimeRow.tsx'
 import { createTimeScale } from '../../../view/time-scale.ts'
+import { useWidth } from '../../../view/use-width.ts'
 import type { DetectionRow, DetectionTimeline, MemberStateSegment, TimelineState } from './data/detection.ts'
-import { StateShape } from './StateShape.tsx'
-import { useSizeAndTheme } from './surface.ts'
+import { memberLooks } from './member-looks.ts'
 
-const LABEL = 128
+const LABEL = 108
 const RIGHT = 72
 const ROW = 30
 const BAR = 20
@@ -18,22 +20,16 @@ const MIN_SPAN: Millis = 25_000
 
 /** Timeline that compares a member's actual state with each observer's view of it. */
 export function Timeline({ data }: { readonly data: unknown }) {
-  const { containerRef, width } = useSizeAndTheme()
-  return (
-    <div className="gossip-picture" ref={containerRef}>
-      {width > 0 && <Lines detection={data as DetectionTimeline} width={width} />}
-    </div>
-  )
-}
-
-function Lines({ detection, width }: { readonly detection: DetectionTimeline; readonly width: number }) {
+  const container = useRef<HTMLDivElement>(null)
+  const width = useWidth(container)
+  const detection = data as DetectionTimeline
   const { from, member, now, rows } = detection
   const to = Math.max(from + MIN_SPAN, Math.ceil((now + 1) / 5000) * 5000)
   const x = createTimeScale(from, to, width, LABEL, RIGHT)
   const first = firstDeath(detection)
   const height = TOP + rows.length * ROW + 8
   return (
-    <div className="gossip-timeline">
+    <div className="gossip-timeline" ref={container}>
       <svg width={width} height={height} aria-hidden>
         <TimeAxis from={from} to={to} now={now} x={x} top={TOP - 4} bottom={height - 4} />
         {rows.map((row, i) => (
@@ -62,18 +58,15 @@ interface LineProps {
 function Line({ row, y, member, now, x, first }: LineProps) {
   const death = deathIn(row)
   const behind = first === undefined || death === undefined || row.node === member ? undefined : death - first
+  const periods = row.segments
+    .map(({ as, from }, index) => ({ state: as, from, to: row.segments[index + 1]?.from ?? now, labels: [as] }))
+    .filter(({ from, to }) => x(to) > x(from))
+  const name = row.node === member ? `n${member} actual state` : `n${row.node}’s view`
   return (
-    <g>
-      <text className="who" x={16} y={y + BAR / 2}>
-        {row.node === member ? `n${member} actual state` : `n${row.node}’s view`}
-      </text>
-      {row.segments.map(({ as, from }, i) => {
-        const left = x(from)
-        const right = x(Math.min(now, row.segments[i + 1]?.from ?? now))
-        return right > left ? <Bar key={from} as={as} left={left} right={right} y={y} /> : null
-      })}
+    <g className="time-row">
+      <TimeRow name={name} y={y} height={BAR} x={x} looks={memberLooks} periods={periods} />
       {behind !== undefined && (
-        <text className="delay" x={x(now) + 8} y={y + BAR / 2}>
+        <text x={x(now) + 8} y={y + BAR / 2}>
           {behind < TOGETHER ? 'first' : `+${formatDuration(Math.round(behind / 10) * 10)}`}
         </text>
       )}
@@ -81,32 +74,8 @@ function Line({ row, y, member, now, x, first }: LineProps) {
   )
 }
 
-interface BarProps {
-  readonly as: TimelineState
-  readonly left: number
-  readonly right: number
-  readonly y: number
-}
-
-function Bar({ as, left, right, y }: BarProps) {
-  const width = right - left
-  return (
-    <g className="stretch" data-state={as}>
-      <rect x={left} y={y} width={width} height={BAR} rx="2" />
-      {width > as.length * 7 + 8 && (
-        <>
-          <rect className="patch" x={left + 3} y={y + 3} width={as.length * 6.6 + 6} height={BAR - 6} rx="2" />
-          <text x={left + 6} y={y + BAR / 2}>
-            {as}
-          </text>
-        </>
-      )}
-    </g>
-  )
-}
-
 const states: readonly TimelineState[] = ['alive', 'suspect', 'dead', 'left', 'unknown']
-const signs = states.map((state) => [<StateShape key={state} state={state} />, state] as const)
+const signs = states.map((state) => [<PeriodSign key={state} {...memberLooks[state]} />, state] as const)
 
 /** Returns when the observer marked the member dead, if that is still its state. */
 function deathIn({ segments }: DetectionRow): Millis | undefined {

@@ -8,6 +8,7 @@ import {
   STATUS_MASK,
   SUSPECTED_FLAG,
 } from './data/propagation.ts'
+import type { MarkName } from './Mark.tsx'
 
 const statusText: Readonly<Record<NodeStatus, string>> = {
   ignorant: 'has not received the rumor',
@@ -19,20 +20,34 @@ const statusText: Readonly<Record<NodeStatus, string>> = {
   missed: 'has not received the rumor, and no node is spreading it',
 }
 
+const overlays = [
+  ['condemned', DECLARED_DEAD_FLAG],
+  ['suspect', SUSPECTED_FLAG],
+  ['slow', SLOW_FLAG],
+] as const
+
+/** Returns a node's status, followed by what else is marked on it, the most serious first. */
+export const listMarks = (flag: number): readonly [NodeStatus, ...MarkName[]] => [
+  nodeStatuses[flag & STATUS_MASK]!,
+  ...overlays.filter(([, bit]) => flag & bit).map(([name]) => name),
+]
+
 /** Describes a node in a tooltip or to screen readers. */
 export function describeNode({ flags, observer, rumor }: PropagationFrame, node: number): string {
-  const mark = flags[node] as number
-  const status = nodeStatuses[mark & STATUS_MASK] ?? 'ignorant'
-  const parts = [rumor === 0 && status === 'knows' ? 'is up' : statusText[status]]
-  if ((mark & SLOW_FLAG) !== 0) parts.push('is slow or distant')
-  if ((mark & SUSPECTED_FLAG) !== 0) parts.push(`is suspected by n${observer}`)
-  if ((mark & DECLARED_DEAD_FLAG) !== 0) parts.push(`is marked dead by n${observer}`)
+  const texts: Partial<Record<MarkName, string>> = {
+    ...statusText,
+    ...(rumor === 0 && { knows: 'is up' }),
+    slow: 'is slow or distant',
+    suspect: `is suspected by n${observer}`,
+    condemned: `is marked dead by n${observer}`,
+  }
+  const parts = listMarks(flags[node]!).map((name) => texts[name])
   return `n${node} ${parts.join(', ')}`
 }
 
 /** Pressing a node crashes or restarts it. */
 export function pressNode({ flags }: PropagationFrame, node: number): PressRequest {
-  const status = nodeStatuses[flags[node]! & STATUS_MASK]
+  const [status] = listMarks(flags[node]!)
   const action =
     status === 'down' || status === 'away' ? { act: 'restart', label: 'Restart' } : { act: 'crash', label: 'Crash' }
   return { ...action, object: `n${node}`, args: { node } }

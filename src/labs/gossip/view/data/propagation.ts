@@ -3,9 +3,9 @@ import { ALIVE, DEAD, SUSPECT, stateOf } from '../../../../engines/gossip/member
 import { REMOVED, SUSCEPTIBLE } from '../../../../engines/gossip/rumor.ts'
 import { viewOf } from '../../../../engines/gossip/swim.ts'
 import { DEPARTED, RUNNING } from '../../../../kits/replicas/nodes.ts'
-import { LOST, messagesBetween, type TracedMessage } from '../../../../kits/tracing.ts'
+import { messagesBetween } from '../../../../kits/tracing.ts'
 import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
-import { type GossipWorld, LOST_MESSAGE, MEMBERSHIP_MESSAGE, NEVER, type RumorTotals } from '../../model/world.ts'
+import { type GossipWorld, MEMBERSHIP_MESSAGE, NEVER, type RumorTotals } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
 /**
@@ -28,44 +28,8 @@ const MAX_SHOWN = 1200
 const LINGER_TIME: Millis = 2000
 const MAX_RECENT = 300
 
-/** Data for one frame of the Propagation view. */
-export interface PropagationFrame {
-  /** Per node: display status and flag bits. */
-  readonly flags: Uint8Array
-  /** Number of nodes in each display status. */
-  readonly counts: readonly number[]
-  readonly suspected: number
-  readonly condemned: number
-  /** How often any node has declared a running node dead. */
-  readonly falseDeaths: number
-  /** The node whose membership list is displayed. */
-  readonly observer: number
-  readonly slow: number
-  readonly now: Millis
-  readonly source: number
-  readonly rumor: number
-  readonly round: number
-  /** The rounds that the rumor took to reach every node, or 0 if it has not. */
-  readonly convergedIn: number
-  readonly up: number
-  /** The messages of the current rumor, by outcome. */
-  readonly deliveries: { readonly news: number; readonly known: number; readonly lost: number }
-  /** The anti-entropy messages since the current rumor began. */
-  readonly comparisons: number
-  /** The number of earlier rumors that missed a node. */
-  readonly incompleteRumors: number
-  /** A small cluster's messages. Membership messages are left out once there is a rumor. */
-  readonly recent: readonly TracedMessage[]
-  readonly tree: readonly (readonly [from: number, to: number])[]
-  /** Sender and receiver of each message in a large cluster, interleaved. */
-  readonly pairs: Int32Array
-  readonly kinds: Uint8Array
-  readonly sent: Float64Array
-  readonly cutShare: number
-}
-
 /** Builds a view frame from the simulation state. */
-export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipParams, now: Millis): PropagationFrame {
+export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipParams, now: Millis) {
   const { partitioned, nodes, up } = world.replicas
   const flags = new Uint8Array(nodes.used)
   const counts = nodeStatuses.map(() => 0)
@@ -82,33 +46,37 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     if ((mark & DECLARED_DEAD_FLAG) !== 0) condemned += 1
   }
   return {
+    /** Per node: display status and flag bits. */
     flags,
+    /** Number of nodes in each display status. */
     counts,
     slow,
     suspected,
     condemned,
+    /** How often any node has declared a running node dead. */
     falseDeaths: world.stats.falseDeaths,
+    /** The node whose membership list is displayed. */
     observer: world.stats.observer,
     now,
     source: world.source,
     rumor: world.number,
     round: world.round.number,
+    /** The rounds that the rumor took to reach every node, or 0 if it has not. */
     convergedIn: world.complete === NEVER ? 0 : world.rounds,
     up,
+    /** The messages of the current rumor, by outcome. */
     deliveries: { news: count('news'), known: count('known'), lost: count('lost') },
+    /** The anti-entropy messages since the current rumor began. */
     comparisons: count('comparisons'),
     cutShare: partitioned ? cutShare : 0,
+    /** The number of earlier rumors that missed a node. */
     incompleteRumors: world.incompleteRumors,
-    recent: messagesBetween(
-      world.replicas.messages,
-      now - LINGER_TIME,
-      now,
-      nodes.used <= MAX_CIRCLE_NODES ? MAX_RECENT : 0,
-    ).filter(({ kind, sentAt }) => world.number === 0 || (kind !== MEMBERSHIP_MESSAGE && sentAt >= world.began)),
-    tree: Object.entries(world.informedBy).map(([to, from]) => [from, Number(to)]),
-    ...messages(world),
+    recent: listMessages(world, now),
+    tree: Object.entries(world.informedBy).map(([to, from]) => [from, Number(to)] as const),
   }
 }
+
+export type PropagationFrame = ReturnType<typeof readPropagationFrame>
 
 function flagsOf(world: GossipWorld, node: number): number {
   const { partitioned, network, nodes } = world.replicas
@@ -136,28 +104,11 @@ function statusOf({ inFlight, number, replicas, rumor, round }: GossipWorld, nod
   return round.number > 0 && (rumor.receivedAt[node] as number) >= round.at ? FRESH : KNOWS
 }
 
-type Messages = Pick<PropagationFrame, 'pairs' | 'kinds' | 'sent'>
-
-/** Selects the messages of a large cluster's current round. */
-function messages({ replicas, round }: GossipWorld): Messages {
-  const { messages: recent, nodes } = replicas
-  const limit = nodes.used <= MAX_CIRCLE_NODES ? 0 : MAX_SHOWN
-  const capacity = recent.fate.length
-  const first = Math.max(0, recent.total - capacity)
-  const slots: number[] = []
-  for (let i = recent.total - 1; i >= first && slots.length < limit; i -= 1) {
-    const at = i % capacity
-    if (recent.sentAt[at]! < round.at) break
-    slots.push(at)
-  }
-  const pairs = new Int32Array(slots.length * 2)
-  slots.forEach((at, i) => {
-    pairs[2 * i] = recent.from[at] as number
-    pairs[2 * i + 1] = recent.to[at] as number
-  })
-  return {
-    pairs,
-    kinds: Uint8Array.from(slots, (at) => (recent.fate[at] === LOST ? LOST_MESSAGE : (recent.kind[at] as number))),
-    sent: Float64Array.from(slots, (at) => recent.sentAt[at] as number),
-  }
+/** Returns a large cluster's current round, or a small one's latest messages, which leave out probes once there is a rumor. */
+function listMessages({ began, number, replicas: { messages, nodes }, round }: GossipWorld, now: Millis) {
+  if (nodes.used > MAX_CIRCLE_NODES)
+    return messagesBetween(messages, round.at, now, MAX_SHOWN).filter(({ sentAt }) => sentAt >= round.at)
+  return messagesBetween(messages, now - LINGER_TIME, now, MAX_RECENT).filter(
+    ({ kind, sentAt }) => number === 0 || (kind !== MEMBERSHIP_MESSAGE && sentAt >= began),
+  )
 }

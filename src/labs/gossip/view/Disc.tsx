@@ -1,0 +1,76 @@
+import { memo, useState } from 'react'
+import { LOST } from '../../../kits/tracing.ts'
+import { Press } from '../../../view/touch/Press.tsx'
+import { getPointerPosition } from '../../../view/use-width.ts'
+import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE } from '../model/world.ts'
+import type { PropagationFrame } from './data/propagation.ts'
+import { findNearest, type NodeLayout } from './layout.ts'
+import { Mark, type MarkName, MIN_SHAPED_RADIUS, marks } from './Mark.tsx'
+import { describeNode, listMarks, pressNode } from './nodes.ts'
+
+/** The outcomes of messages by their kind, as in `Deliveries`. */
+const outcomes: Readonly<Record<number, string>> = {
+  [FIRST_DELIVERY]: 'news',
+  [DUPLICATE_DELIVERY]: 'known',
+  [LOST_MESSAGE]: 'lost',
+}
+
+/** With more messages than this, their lines are fainter. */
+const CROWD = 600
+
+interface NodeMarksProps {
+  /** One ASCII character per node, so that an unchanged cluster is not drawn again. */
+  readonly flags: string
+  readonly layout: NodeLayout
+  readonly source: number
+}
+
+const NodeMarks = memo(function NodeMarks({ flags, layout: { centres, radius }, source }: NodeMarksProps) {
+  const groups = new Map<number, string[]>()
+  centres.forEach((centre, node) => {
+    const flag = flags.charCodeAt(node)
+    if (!groups.has(flag)) groups.set(flag, [])
+    groups.get(flag)!.push(centre)
+  })
+  const select = (name: MarkName) => [...groups].flatMap(([flag, own]) => (listMarks(flag).includes(name) ? own : []))
+  return (Object.keys(marks) as MarkName[]).map((name) => (
+    <Mark
+      key={name}
+      name={name}
+      centres={name === 'source' && source >= 0 ? [centres[source]!] : select(name)}
+      radius={radius}
+      asSquares={radius < MIN_SHAPED_RADIUS}
+    />
+  ))
+})
+
+/** A large cluster and the messages of its round. Its one button is on the node under the pointer, or on the source. */
+export function Disc({ frame, layout }: { readonly frame: PropagationFrame; readonly layout: NodeLayout }) {
+  const { flags, recent, rumor, source } = frame
+  const { centres, points } = layout
+  const [pointed, setPointed] = useState(-1)
+  const node = pointed < flags.length ? pointed : -1
+  const target = node >= 0 ? node : Math.max(0, source)
+  const [x, y] = points[target]!
+  const lines: Record<string, string> = { other: '', known: '', news: '', lost: '' }
+  for (const { fate, from, kind, to } of recent)
+    lines[outcomes[fate === LOST ? LOST_MESSAGE : kind] ?? 'other'] += `M${centres[from]}L${centres[to]}`
+  return (
+    <div
+      className="gossip-disc"
+      onPointerMove={(event) => setPointed(findNearest(layout, getPointerPosition(event)))}
+      onPointerLeave={() => setPointed(-1)}
+    >
+      <svg aria-hidden>
+        {Object.entries(lines).map(([outcome, path]) => (
+          <path key={outcome} data-line={outcome} strokeOpacity={recent.length > CROWD ? 0.3 : 0.7} d={path} />
+        ))}
+        <NodeMarks flags={new TextDecoder().decode(flags)} layout={layout} source={rumor > 0 ? source : -1} />
+      </svg>
+      <span className="scene-node" data-kind="peer" style={{ left: x - 12, top: y - 12, width: 24, height: 24 }}>
+        <Press name={`n${target}`} quiet {...pressNode(frame, target)} />
+      </span>
+      {node >= 0 && <p>{describeNode(frame, node)}</p>}
+    </div>
+  )
+}
