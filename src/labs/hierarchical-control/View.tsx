@@ -1,6 +1,7 @@
 import { sum } from '../../base/math.ts'
 import { formatCount, formatQuantity } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
+import { findPace } from '../../view/scene/Messages.tsx'
 import { Node } from '../../view/scene/Node.tsx'
 import { Place, Scene } from '../../view/scene/Scene.tsx'
 import { StrategyRow } from '../../view/scene/StrategyRow.tsx'
@@ -11,7 +12,7 @@ import { Options } from '../../view/touch/Options.tsx'
 import { type BudgetParams, params as definitions } from './params.ts'
 import { Cell, formatRate } from './view/Cell.tsx'
 import type { AllocationData, CellAllocation } from './view/data.ts'
-import { arrangeCells } from './view/layout.ts'
+import { arrangeCells, type CellLayout } from './view/layout.ts'
 import { Parent } from './view/Parent.tsx'
 import './view/view.css'
 
@@ -27,7 +28,7 @@ const describeCell = ({ admitted, demand, isExpired, number }: CellAllocation): 
   `Cell ${number} admits ${formatRate(admitted)} of ${formatRate(demand)}${isExpired ? ' and has no lease' : ''}.`
 
 /** Shows the parent, its cells and their database, and compares the three strategies on the same traffic. */
-export default function View({ compact, compared, data, onSet, params, speed }: LabViewProps) {
+export default function View({ compact, compared, data, onSet, params, playing, speed }: LabViewProps) {
   const allocation = data as AllocationData
   const settings = params as BudgetParams
   const { cells, hotspot, now, results } = allocation
@@ -35,7 +36,6 @@ export default function View({ compact, compared, data, onSet, params, speed }: 
   const drawn = [...cells, ...((compared as AllocationData | undefined)?.cells ?? [])]
   const scale = Math.max(MIN_SCALE_RATIO * budget, ...drawn.map(({ demand, limit = 0 }) => Math.max(demand, limit)))
   const load = sum(cells.map(({ admitted }) => admitted))
-  const isOverloaded = load - budget >= MIN_EXCESS
   const place = useTraffic(now, speed, load, budget / MARKERS_PER_BUDGET)
   const strategies = results.map(({ messages, served, strategy }) => ({
     key: strategy,
@@ -59,11 +59,17 @@ export default function View({ compact, compared, data, onSet, params, speed }: 
     <Scene summary={cells.map(describeCell).join(' ')} controls={controls}>
       {(scene) => {
         const layout = arrangeCells(scene)
-        const { bottom, database, size, top, width } = layout
+        const { bottom, top, width } = layout
         return (
           <>
             <Place box={[0, top, width, bottom - top]} object="cells" />
-            <Parent allocation={allocation} layout={layout} settings={settings} place={place} speed={speed} />
+            <Parent
+              allocation={allocation}
+              layout={layout}
+              settings={settings}
+              place={place}
+              speed={findPace(speed, playing)}
+            />
             {cells.map((cell, index) => (
               <Cell key={cell.number} cell={cell} layout={layout} settings={settings} scale={scale} place={place}>
                 {index === hotspot && <Grip param="crowd" vertical place={(crowd) => (crowd * rate) / scale} />}
@@ -72,28 +78,33 @@ export default function View({ compact, compared, data, onSet, params, speed }: 
                 )}
               </Cell>
             ))}
-            <Node
-              at={[width / 2, database]}
-              size={size + 8}
-              kind="store"
-              name="Database"
-              label="none"
-              level={load / budget}
-              tone={isOverloaded ? 'failed' : 'fine'}
-              object="database"
-            />
-            <Place
-              box={[(width + size) / 2 + 10, database + 5, width / 2 - size]}
-              className="hierarchy-note"
-              tone={isOverloaded ? 'failed' : undefined}
-            >
-              <span>
-                <b className="scene-name">Database</b>: {formatRate(load)} of {formatRate(budget)}
-              </span>
-            </Place>
+            <Database layout={layout} load={load} budget={budget} />
           </>
         )
       }}
     </Scene>
+  )
+}
+
+interface DatabaseProps {
+  readonly layout: CellLayout
+  readonly load: number
+  readonly budget: number
+}
+
+function Database({ budget, layout: { database, size, width }, load }: DatabaseProps) {
+  const isOverloaded = load - budget >= MIN_EXCESS
+  return (
+    <Node
+      at={[width / 2, database]}
+      size={size + 8}
+      kind="store"
+      name="Database"
+      label="right"
+      note={`${formatRate(load)} of ${formatRate(budget)}`}
+      level={load / budget}
+      tone={isOverloaded ? 'failed' : 'fine'}
+      object="database"
+    />
   )
 }

@@ -1,5 +1,6 @@
 import { formatCount } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
+import { findPace } from '../../view/scene/Messages.tsx'
 import { Scene } from '../../view/scene/Scene.tsx'
 import { StrategyRow } from '../../view/scene/StrategyRow.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
@@ -28,7 +29,7 @@ function Results({ summary }: { readonly summary: StrategySummary }) {
 }
 
 /** Draws the selected delivery strategy. Outside a lesson, the results of all four stand below it. */
-export default function View({ compact, data, onSet, params, speed }: LabViewProps) {
+export default function View({ compact, data, onSet, params, playing, speed }: LabViewProps) {
   const fleet = data as FleetViewData
   const settings = params as FleetParams
   const { desiredWorkers, summaries } = fleet
@@ -56,7 +57,7 @@ export default function View({ compact, data, onSet, params, speed }: LabViewPro
       summary={`The controller wants ${formatCount(desiredWorkers, 'workers')} on each agent. Agents: ${status}.`}
       controls={controls}
     >
-      {(scene) => <Fleet fleet={fleet} settings={settings} scene={scene} speed={speed} />}
+      {(scene) => <Fleet fleet={fleet} settings={settings} scene={scene} speed={findPace(speed, playing)} />}
     </Scene>
   )
 }

@@ -3,7 +3,7 @@ import { Legend } from '../../view/Legend.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Cluster } from './view/Cluster.tsx'
 import type { ClusterViewData, NodeViewData } from './view/data.ts'
-import { roleOf } from './view/roles.ts'
+import { entryLooks, roleOf } from './view/roles.ts'
 import './view/view.css'
 
 /** Renders the cluster, the log table or the comparison of split brain resolvers. */
@@ -22,7 +22,7 @@ function Log({ entries, last }: NodeViewData) {
       aria-label={`${open} of the last ${entries.length} ${pluralize(entries.length, 'entry', 'entries')} uncommitted`}
     >
       {entries.toReversed().map(({ index, state, term }) => (
-        <i key={last - index} className="brain-entry" data-entry={state} data-even={term % 2 === 0}>
+        <i key={last - index} className="brain-entry" data-tone={entryLooks[state][0]} data-even={term % 2 === 0}>
           {term}
         </i>
       ))}
@@ -30,7 +30,10 @@ function Log({ entries, last }: NodeViewData) {
   )
 }
 
-const meanings = { confirmed: 'committed', open: 'uncommitted', risk: 'committed, but missing from the newest leader' }
+const signs = (['confirmed', 'open', 'risk'] as const).map((state) => {
+  const [tone, meaning] = entryLooks[state]
+  return [<i key={state} className="brain-entry" data-tone={tone} />, meaning] as const
+})
 
 /** Pixels from one entry to the next. */
 const CELL = 24
@@ -38,7 +41,6 @@ const CELL = 24
 /** Shows each node's log, aligned by index unless a log is too far behind. */
 function Logs({ nodes }: ClusterViewData) {
   const longest = Math.max(...nodes.map(({ last }) => last))
-  const sign = (state: string) => <i className="brain-entry" data-entry={state} />
   return (
     <div className="brain-table">
       <table>
@@ -55,8 +57,8 @@ function Logs({ nodes }: ClusterViewData) {
         </tbody>
       </table>
       <Legend
-        items={Object.entries(meanings).map(([state, text]) => [sign(state), text])}
-        note="Each cell shows the entry’s term."
+        items={signs}
+        note="Each cell shows the entry’s term. A conflicting entry is committed, but missing from the newest leader."
       />
     </div>
   )

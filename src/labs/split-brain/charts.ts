@@ -16,14 +16,14 @@ const steps = { stepped: true, floor: 2 }
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
   bars('decisions', 'Writes', 'per second', EMPTY, decisions, { tall: true }),
-  lines('leaders', 'Concurrent leaders', '', EMPTY, [series('leaders', 'leaders')], {
+  lines('leaders', 'Concurrent leaders', '', EMPTY, [series('leaders', 'acting as leader')], {
     ...steps,
-    marks: [referenceLine('one', () => 1)],
+    marks: [referenceLine('expected', () => 1)],
   }),
   lines('term', 'Highest term', '', EMPTY, [series('term', 'term')], steps),
   bars('reads', 'Reads', 'per second', EMPTY, [series('fresh', 'fresh', 'fine'), series('stale', 'stale', 'failed')]),
   lines('harm', 'Lost and conflicting writes', 'so far', EMPTY, harm, steps),
-  lines('queue', 'Queued writes', 'writes', EMPTY, queue, { shownWhen: when('minority', 'queue') }),
+  lines('queue', 'Queued writes', '', EMPTY, queue, { shownWhen: when('minority', 'queue') }),
   lines('time', 'Commit latency', 'ms', EMPTY, [series('p50', 'p50', 'solid'), series('p95', 'p95', 'dashed')]),
   bars('messages', 'Messages', 'per second', EMPTY, [series('messages', 'sent', 'idle')]),
 ]

@@ -4,6 +4,7 @@ import { Legend } from '../../view/Legend.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { StatusGrid } from '../../view/StatusGrid.tsx'
 import { StrategyCard, StrategyGroup } from '../../view/Strategies.tsx'
+import { findPace } from '../../view/scene/Messages.tsx'
 import { ToneShape } from '../../view/ToneShape.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { shopName } from './lesson/captions.ts'
@@ -35,20 +36,20 @@ const localValueLabels: Readonly<Record<ShopParams['shared'], string>> = {
   tickets: 'stock as each shop sees it',
   likes: 'likes known to each shop',
   basket: 'items in each shop’s basket',
-  price: 'price version at each shop',
+  price: 'price versions that each shop has not seen',
 }
 
 const ROW = 15
 
 /** Draws the shops that share a count. For other data, and in a tab of its own, it compares all strategies. */
-export default function View({ compact = false, data, onSet, params, speed, view }: LabViewProps) {
+export default function View({ compact = false, data, onSet, params, playing, speed, view }: LabViewProps) {
   const shops = data as ShopsViewData
   if (view === 'counters') return <MergeTable shops={shops} />
   const shared = params['shared'] as ShopParams['shared']
   const tickets = shared === 'tickets'
   const [wrong, signs] = kinds[shared]
   if (view === 'shops' && (tickets || shared === 'likes'))
-    return <Shops shops={shops} settings={params as ShopParams} speed={speed} compact={compact} />
+    return <Shops shops={shops} settings={params as ShopParams} speed={findPace(speed, playing)} compact={compact} />
   // Oversold tickets follow the stock, and all strategies share one scale.
   const scale = Math.max(...shops.columns.map(({ all, incorrect }) => all + incorrect))
   const unit = tickets && scale > MAX_CELLS ? `Square: ${(scale / MAX_CELLS).toFixed(1)} tickets. ` : ''
@@ -67,7 +68,7 @@ export default function View({ compact = false, data, onSet, params, speed, view
               result={{ count: incorrect, word: wrong, bad: incorrect > 0 }}
               note={rejected > 0 ? `${formatNumber(rejected)} rejected` : undefined}
             >
-              <LocalValues column={column} shops={shops} />
+              <LocalValues column={column} shops={shops} isLag={shared === 'price'} />
               <StatusGrid
                 cells={encodeResults(column, tickets ? scale : column.all)}
                 row={ROW}
@@ -86,8 +87,16 @@ export default function View({ compact = false, data, onSet, params, speed, view
   )
 }
 
+interface LocalValuesProps {
+  readonly column: StrategyColumn
+  readonly shops: ShopsViewData
+  /** Shows how far each value is below the highest. */
+  readonly isLag: boolean
+}
+
 /** Shows each shop's local value, with a divider at the partition. */
-function LocalValues({ column, shops }: { readonly column: StrategyColumn; readonly shops: ShopsViewData }) {
+function LocalValues({ column, isLag, shops }: LocalValuesProps) {
+  const highest = Math.max(...column.localValues.filter(Number.isFinite))
   return (
     <ol className="shops-row" aria-label="Local value at each shop">
       {column.localValues.map((value, shop) => (
@@ -98,7 +107,7 @@ function LocalValues({ column, shops }: { readonly column: StrategyColumn; reado
           data-object={`${column.way}-${shopName(shop)}`}
         >
           {shopName(shop)}
-          <b>{formatNumber(value)}</b>
+          <b>{formatNumber(isLag ? highest - value : value)}</b>
         </li>
       ))}
     </ol>

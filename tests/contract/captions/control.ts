@@ -1,6 +1,8 @@
 import { entryRow } from '../../../src/base/circular-log.ts'
 import { formatDuration } from '../../../src/base/units.ts'
+import { isRecentFailure } from '../../../src/kits/failure-notice.ts'
 import type { FeedbackWorld } from '../../../src/labs/feedback-loops/model/index.ts'
+import type { BudgetWorld } from '../../../src/labs/hierarchical-control/model/index.ts'
 import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 
 // Labs about control loops.
@@ -42,6 +44,13 @@ export const quotaClaims: readonly CaptionClaim[] = [
       Math.round(run.setting('rate') * run.setting('crowd')),
       Math.round(run.probe(`limit${cell}`)),
     ],
+  ],
+  [
+    /Cell (\d), whose quota now covers/,
+    (run, [cell = '']) => {
+      const { rejectedAt } = (run.world as BudgetWorld).latest[Number(cell) - 1]!
+      return [isRecentFailure(run.now - rejectedAt.handed) ? cell : 'a cell that has just rejected a request']
+    },
   ],
   [/Each cell receives (\S+) requests per second\./, (run) => [Math.round(run.setting('rate'))]],
   [/(\S+) cells? ha(?:s|ve) no lease/, (run) => [run.times('lease.expires') - run.times('lease.returns')]],

@@ -6,7 +6,7 @@ import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate } from 
 import type { params } from '../params.ts'
 import { listCells } from '../view/data.ts'
 
-const { exceeds, limitNo, parentNo, quarterNo } = partRegistry.parts.call
+const { exceeds, parentNo, quarterNo } = partRegistry.parts.call
 
 /** Describes the cells, and warns while the selected strategy rejects requests or overloads the database. */
 export function caption(state: RunState<typeof params, BudgetWorld>): Caption {
@@ -19,15 +19,13 @@ export function caption(state: RunState<typeof params, BudgetWorld>): Caption {
   if (isRecentFailure(now - last(exceeds)))
     return { tone: 'failed', text: `${summary.text} Together, the cells overload the database.` }
   const { hotspotCell } = state.world
-  const short = listCells(state.world, state.params, now).findIndex(
-    ({ admitted, demand, isRejecting }) => isRejecting && admitted < demand,
-  )
-  const which = state.params.crowd === 1 ? 'A' : short === hotspotCell ? 'The busiest' : 'A quieter'
-  const notice =
-    short < 0
-      ? 'Some requests were just rejected, by a cell whose quota now covers its load.'
-      : `${which} cell rejects the requests above its quota.`
-  const needsNotice = summary.tone !== 'failed' && isRecentFailure(now - last(limitNo))
+  const rejecting = listCells(state.world, state.params, now).filter(({ isRejecting }) => isRejecting)
+  const short = rejecting.find(({ admitted, demand }) => admitted < demand)
+  const which = state.params.crowd === 1 ? 'A' : short?.number === hotspotCell + 1 ? 'The busiest' : 'A quieter'
+  const notice = short
+    ? `${which} cell rejects the requests above its quota.`
+    : `Cell ${rejecting[0]?.number}, whose quota now covers its load, has just rejected a few requests.`
+  const needsNotice = summary.tone !== 'failed' && rejecting.length > 0
   return needsNotice ? { tone: 'caution', text: `${summary.text} ${notice}` } : summary
 }
 

@@ -14,35 +14,16 @@ import type { CellLayout } from './layout.ts'
 
 /** A cell's report, and the lease that came back. */
 function listMessages({ id, isLost, sentAt }: Report, from: Point, to: Point): readonly Message[] {
-  const report = {
-    key: id,
-    from,
-    to,
+  const report = { key: id, from, to, sentAt, isLost, content: <Chip icon={Gauge} /> }
+  const lease = {
+    key: `${id} lease`,
+    from: to,
+    to: from,
     sentAt,
-    isLost,
-    content: (
-      <Chip>
-        <Gauge />
-      </Chip>
-    ),
+    hop: 1,
+    content: <Chip icon={ChartPie} tone="fine" />,
   }
-  return isLost
-    ? [report]
-    : [
-        report,
-        {
-          key: `${id} lease`,
-          from: to,
-          to: from,
-          sentAt,
-          hop: 1,
-          content: (
-            <Chip tone="fine">
-              <ChartPie />
-            </Chip>
-          ),
-        },
-      ]
+  return isLost ? [report] : [report, lease]
 }
 
 interface ParentProps {
@@ -59,9 +40,9 @@ export function Parent({ allocation: { cells, now }, layout, place, settings, sp
   const { budget, reportEvery, way } = settings
   const isDown = cells.every(({ isConnected }) => !isConnected)
   const role = {
-    handed: `leases quotas every ${formatDuration(reportEvery)}`,
-    own: 'sets equal, fixed quotas',
-    central: 'checks every request',
+    handed: `${isNarrow ? 'leases' : 'leases quotas'} every ${formatDuration(reportEvery)}`,
+    own: 'sets static quotas',
+    central: isNarrow ? 'checks requests' : 'checks every request',
   }
   const port: Point = [width / 2, parent + size / 2]
   return (
@@ -101,7 +82,7 @@ export function Parent({ allocation: { cells, now }, layout, place, settings, sp
         note={isDown ? 'is down' : role[way]}
         state={isDown ? 'down' : undefined}
         object="parent"
-        press={isDown ? { act: 'heal', label: 'Restore' } : { act: 'cutAll', label: 'Take down' }}
+        press={isDown ? { act: 'heal', label: 'Restore' } : { act: 'cutAll', label: 'Stop' }}
       />
       <Place
         box={[(width + size) / 2 + 10, parent - 12, isNarrow ? width / 2 - size : 260]}

@@ -47,12 +47,8 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
       text: `${text}. Most round trips are lost. Push needs none, and its stale agents can match by chance.`,
     }
   if (disconnected) {
-    const cause = world.partitioned
-      ? 'The partition broke'
-      : values.loss > 0
-        ? 'Lost messages broke'
-        : 'An outage broke'
-    return { tone: 'caution', text: `${text}. ${cause} their streams, so they must reconnect.` }
+    const obstacle = world.partitioned ? ' after the partition' : values.loss > 0 ? ' despite the message loss' : ''
+    return { tone: 'caution', text: `${text}. Their streams are broken, so they must reconnect${obstacle}.` }
   }
   if (way >= PULL) return { tone: 'caution', text: `${text}. The next reconciliation will correct this.` }
   const repeats = way === ACK ? unacked.filter((bits) => bits !== 0).length : 0

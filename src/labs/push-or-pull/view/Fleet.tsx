@@ -32,7 +32,7 @@ const describeTraffic = ({ disconnected }: FleetViewData, { agents, pullEvery, w
     push: 'Commands are sent once',
     ack: 'Commands are retried until acked',
     pull: `Agents send ${formatNumber(Math.round((agents * 1000) / pullEvery))} polls/s`,
-    watch: disconnected > 0 ? `${formatCount(disconnected, 'streams')} reconnecting` : 'Changes are streamed',
+    watch: disconnected > 0 ? `${formatCount(disconnected, 'streams')} broken` : 'Changes are streamed',
   })[way]
 
 export const describeSync = ({ outOfSync }: StrategySummary): string =>
@@ -121,16 +121,7 @@ function Network({
   wires,
 }: Omit<FleetProps, 'scene'> & { readonly wires: readonly Wire[] }) {
   const { links, now } = fleet
-  const upward =
-    way === 'ack' ? (
-      <Chip tone="fine">
-        <Check />
-      </Chip>
-    ) : (
-      <Chip tone="idle">
-        <Eye />
-      </Chip>
-    )
+  const upward = way === 'ack' ? <Chip icon={Check} tone="fine" /> : <Chip icon={Eye} tone="idle" />
   const messages = fleet.messages.map(({ link, workers, ...message }): Message => {
     const { from, to } = wires[link]!
     const timed = { ...message, arrivesAt: message.sentAt + latency }
@@ -149,11 +140,12 @@ function Network({
   })
   return (
     <>
-      {[...links.entries()].map(([link, { isCut }]) => (
+      {[...links.entries()].map(([link, { isCut, isReconnecting }]) => (
         <Link
           key={link}
           {...wires[link]!}
-          state={isCut ? 'cut' : way === 'watch' ? undefined : 'unused'}
+          state={isCut ? 'cut' : way === 'watch' && !isReconnecting ? undefined : 'unused'}
+          tone={isReconnecting ? 'failed' : undefined}
           press={link === links.length - 1 ? { name: 'Half of the fleet', act: 'cut', label: 'Cut half' } : undefined}
         />
       ))}

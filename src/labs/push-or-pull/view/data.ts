@@ -22,7 +22,7 @@ export interface FleetViewData {
   readonly desiredWorkers: number
   readonly isDown: boolean
   /** The links that are drawn, and their latest messages, under the selected strategy. */
-  readonly links: readonly { readonly isCut: boolean }[]
+  readonly links: readonly { readonly isCut: boolean; readonly isReconnecting: boolean }[]
   readonly messages: ReturnType<typeof listMessages>
   /** Agents without an open watch stream. */
   readonly disconnected: number
@@ -48,8 +48,8 @@ function read(
     desiredWorkers: desired.workers,
     isDown: controllerDown,
     links: Array.from({ length: Math.ceil(stream.length / stride) }, (_, link) => ({
-      isCut:
-        (partitioned && link * stride >= stream.length >> 1) || (way === 'watch' && stream[link * stride] !== WATCHING),
+      isCut: partitioned && link * stride >= stream.length >> 1,
+      isReconnecting: way === 'watch' && stream[link * stride] !== WATCHING,
     })),
     messages: listMessages(messageLogs[strategies.indexOf(way)]!),
     disconnected: stream.filter((state) => state !== WATCHING).length,

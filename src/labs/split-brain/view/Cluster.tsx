@@ -2,6 +2,7 @@ import { Clock, Crown, Eye, Vote } from 'lucide-react'
 import { useState } from 'react'
 import { formatNumber, nodeLetter } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { findPace } from '../../../view/scene/Messages.tsx'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { Partition } from '../../../view/scene/Partition.tsx'
 import { Place, Scene } from '../../../view/scene/Scene.tsx'
@@ -17,7 +18,7 @@ import { Traffic } from './Traffic.tsx'
 import './partition.css'
 
 /** Draws the nodes on their sides of the network, beside their logs. */
-export function Cluster({ compact, data, followed, onAct, onFollow, params, speed }: LabViewProps) {
+export function Cluster({ compact, data, followed, onAct, onFollow, params, playing, speed }: LabViewProps) {
   const cluster = data as ClusterViewData
   const { lost, nodes } = cluster
   const controls = usePictureControls()
@@ -44,7 +45,7 @@ export function Cluster({ compact, data, followed, onAct, onFollow, params, spee
             {layout.partitions.map((x) => (
               <Partition key={x} x={x} height={size.height} />
             ))}
-            <Traffic {...parts} speed={speed} writeRate={Number(params['writeRate'])} />
+            <Traffic {...parts} speed={findPace(speed, playing)} writeRate={Number(params['writeRate'])} />
             {nodes.map((node) => (
               <Member key={node.id} node={node} layout={layout} />
             ))}
@@ -86,7 +87,10 @@ function Member({ layout, node }: Pick<ClusterPartProps, 'layout'> & { readonly 
   const leads = isLeading(node)
   const tone = toneOf(node)
   const isStopped = stalled || role === 'down'
-  const noteTop = at[1] < layout.top + 1 ? -layout.size * 0.65 - 18 : layout.size * 0.65 + 1
+  const press = { object: `node-${name}`, label: 'Cut off' }
+  // A button's label stands below its node.
+  const isAbove = usePictureControls().action(press) !== undefined || at[1] < layout.top + 1
+  const noteTop = isAbove ? -layout.size * 0.65 - 18 : layout.size * 0.65 + 1
   return (
     <>
       <Node
@@ -99,7 +103,7 @@ function Member({ layout, node }: Pick<ClusterPartProps, 'layout'> & { readonly 
         state={role === 'down' ? 'down' : stalled ? 'paused' : leads ? 'active' : undefined}
         ring={timeLeft === undefined ? undefined : { fraction: timeLeft, tone }}
         object={`node-${name} ${leads ? 'leader' : 'followers'}`}
-        press={{ object: `node-${name}`, label: 'Cut off' }}
+        press={press}
         badge={
           <>
             {leads && (

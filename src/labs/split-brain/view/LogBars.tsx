@@ -4,6 +4,7 @@ import { Place } from '../../../view/scene/Scene.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import type { ClusterPartProps } from './layout.ts'
 import type { LogSpan } from './log-spans.ts'
+import { entryLooks as looks } from './roles.ts'
 
 /** In pixels: the usual width of an entry, the least at which entries are told apart, and the width of a row's name. */
 const PITCH = 12
@@ -11,13 +12,6 @@ const MIN_PITCH = 4
 const NAME_WIDTH = 14
 /** The number of agreed entries before the first difference. */
 const LEAD_IN = 4
-
-const looks = {
-  confirmed: ['fine', 'committed'],
-  open: ['caution', 'uncommitted'],
-  risk: ['failed', 'conflicting'],
-  lost: ['failed', 'overwritten'],
-} as const
 
 /** Draws the end of every node's log on one axis, from where the logs differ, and the writes that were overwritten. */
 export function LogBars({

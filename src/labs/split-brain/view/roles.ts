@@ -31,3 +31,11 @@ export function describeNode(node: NodeViewData): string {
   const cuts = node.cutTo.length > 0 ? `, cut to ${node.cutTo.map(nodeLetter).join(' ')}` : ''
   return `${nodeLetter(node.id)} ${roleOf(node)}, term ${node.term}${cuts}`
 }
+
+/** The colour and name of each state of a log entry. */
+export const entryLooks = {
+  confirmed: ['fine', 'committed'],
+  open: ['caution', 'uncommitted'],
+  risk: ['failed', 'conflicting'],
+  lost: ['failed', 'overwritten'],
+} as const

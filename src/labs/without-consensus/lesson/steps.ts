@@ -141,7 +141,7 @@ export const lesson: Lesson<P> = {
           {
             key: 'partition',
             label: 'Partition the network at 2 s',
-            on: { object: 'partition', label: 'Cut' },
+            on: { object: 'partition', label: 'Partition' },
             acts: partitionBetween(2000, 12_000),
           },
         ],

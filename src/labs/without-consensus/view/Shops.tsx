@@ -39,7 +39,7 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
       <Options
         param="firstShare"
         label="Initial quotas"
-        options={{ equal: 'equal', demand: 'by demand' }}
+        options={{ equal: 'Equal', demand: 'By demand' }}
         current={settings.firstShare}
       />
     ) : (
@@ -110,11 +110,11 @@ function describeShop(
   isSale: boolean,
 ): readonly [Tone, string] {
   if (Number.isNaN(value)) return ['caution', 'no majority']
-  if (way === 'rights')
-    return value === 0 && correct < all ? ['caution', 'out of quota'] : ['fine', `${formatNumber(value)} in quota`]
+  if (way === 'rights' && value === 0) return correct < all ? ['caution', 'no quota'] : ['fine', 'sold out']
+  if (way === 'rights') return ['fine', `quota ${formatNumber(value)}`]
   if (!isSale && incorrect > 0) return ['failed', `${formatNumber(all - value)} missing`]
   const unseen = isSale ? correct + incorrect - (all - value) : correct - value
-  if (unseen <= 0) return [value < 0 ? 'failed' : 'fine', 'up to date']
+  if (unseen <= 0) return value < 0 ? ['failed', 'oversold'] : ['fine', 'up to date']
   const isOverselling = isSale && value > 0 && correct === all
   return [
     isOverselling || value < 0 ? 'failed' : unseen > STALE_SHARE * all ? 'caution' : 'fine',

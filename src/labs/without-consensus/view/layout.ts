@@ -5,8 +5,8 @@ import type { Point } from '../../../view/system/LaneMarkers.tsx'
 export function arrangeShops({ height, isNarrow, width }: SceneSize, count: number, together: number) {
   const outcomeWidth = isNarrow ? 92 : 150
   const hasBuyers = !isNarrow && count <= 5
-  const margin = hasBuyers ? 88 : 34
-  const gap = isNarrow ? 20 : 28
+  const margin = hasBuyers ? 88 : 35
+  const gap = 28
   const pitch = (width - gap - outcomeWidth - 2 * margin - (isNarrow ? 0 : 12)) / (count - 1)
   const hasNotes = pitch >= 34
   const size = Math.max(16, Math.min(isNarrow ? 38 : 54, height / 4.6, 1.6 * pitch))
