@@ -35,7 +35,7 @@ function arrange({ height, isNarrow, width }: SceneSize) {
   const half = road - top - 18
   const clients = isNarrow ? 58 : 88
   const loop = width * (isNarrow ? 0.25 : 0.27)
-  const queue = width * (isNarrow ? 0.5 : 0.54)
+  const queue = width * (isNarrow ? 0.49 : 0.54)
   const service = width - (isNarrow ? 114 : 144)
   return { back, clients, half, loop, queue, road, service, span, top }
 }

@@ -63,6 +63,17 @@ test('the hybrid limiter shows which of its three limits ran out', () => {
   ])
 })
 
+test('the caption is about the limiter in the picture when it is not among the compared ones', () => {
+  const bursts = [4900, 5100].map((at) => ({ at, do: 'burst', with: { calls: 30, user: 1 } }))
+  const run = play(
+    begin({ ...bucket, backendLimit: 0, focus: 'gcra', showGcra: false, showFixedWindow: true }, bursts),
+    5500,
+  )
+  const { text } = rateLimiting.caption(createRunState(rateLimiting, run as never) as never)
+  expect(text).toContain('GCRA allowed')
+  expect(text).not.toContain('fixed window')
+})
+
 test('a token falls whenever the refill completes one, until the bucket is full', () => {
   const fallen = (capacity: number) => afterBurst({ capacity, refill: 10 }).refills.map(([, , at]) => at)
   expect(fallen(10)).toEqual([5500, 5400, 5300, 5200, 5100])

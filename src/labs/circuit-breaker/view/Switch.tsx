@@ -1,3 +1,4 @@
+import { capitalize } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { Timer } from '../../../view/scene/shapes.tsx'
@@ -14,6 +15,9 @@ export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [w
   disabled: ['disabled', 'idle'],
 }
 
+/** A narrower housing, in pixels, has room for only the name of a long state. */
+const TITLE_WIDTH = 140
+
 /** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
 export function Switch({ layout, system }: { readonly layout: BreakerLayout; readonly system: SystemViewData }) {
   const { leaks, results, state, waited, waits } = system
@@ -24,7 +28,9 @@ export function Switch({ layout, system }: { readonly layout: BreakerLayout; rea
   const opening = leaks || state === 'closed' ? 0 : state === 'halfOpen' ? 0.5 : 1
   return (
     <Place box={layout.breaker} className="breaker-housing" tone={tone} object="breaker">
-      <h2>Breaker: {word}</h2>
+      <h2>
+        {layout.breaker[2] < TITLE_WIDTH && word.length > 'closed'.length ? capitalize(word) : `Breaker: ${word}`}
+      </h2>
       <div className="breaker-switch" style={{ top: wire }}>
         <i style={{ rotate: `${-opening * openAngle}rad` }} />
       </div>

@@ -95,7 +95,7 @@ function describeViolation({ world, params: settings, now }: LimiterRunState): C
   const displayTime = showsOnlySelected(settings) ? BRIEF_DURATION : Math.max(CAPTION_DURATION, 2 * settings.window)
   let worst = -1
   let factor = 1
-  for (const lane of visibleLimiters(settings)) {
+  for (const lane of listComparedLimiters(settings)) {
     const times = (max[lane] as number) / nominalLimit(settings, lane)
     if (times <= factor || now - (peakAt[lane] as number) > displayTime) continue
     worst = lane
@@ -205,7 +205,7 @@ function burst({ world, params: settings, now }: LimiterRunState): Caption | und
   if (at < world.stats.since || sent < 2 || now - at > CAPTION_DURATION) return undefined
   const admitted = (lane: number): number =>
     Math.min(sent, (world.stats.admitted[lane] as number) - (before[lane] as number))
-  const shown = visibleLimiters(settings).slice(0, 4)
+  const shown = listCaptionLimiters(settings)
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted(lane))}`)
   return {
     tone: 'caution',
@@ -278,13 +278,18 @@ function summary({ world, params: settings }: LimiterRunState): Caption {
 
 const MAX_LISTED = 4
 
-/** The first limiters that are compared, or only the one in the picture if that list would omit it. */
-function listCaptionLimiters(settings: LimiterRunState['params']): readonly number[] {
+/** The limiters that are compared, or only the one in the picture if it is not among them. */
+function listComparedLimiters(settings: LimiterParams): readonly number[] {
   const visible = visibleLimiters(settings)
   const focus = limiterIndex[settings.focus]
-  return visible.indexOf(focus) >= MAX_LISTED || (!visible.includes(focus) && settings.code === 'correct')
-    ? [focus]
-    : visible.slice(0, MAX_LISTED)
+  return visible.includes(focus) || settings.code !== 'correct' ? visible : [focus]
+}
+
+/** The first limiters that are compared, or only the one in the picture if that list would omit it. */
+function listCaptionLimiters(settings: LimiterParams): readonly number[] {
+  const compared = listComparedLimiters(settings)
+  const focus = limiterIndex[settings.focus]
+  return compared.indexOf(focus) >= MAX_LISTED ? [focus] : compared.slice(0, MAX_LISTED)
 }
 
 const listed = (parts: readonly string[]): string =>

@@ -19,7 +19,7 @@ interface BackendProps {
 export function Backend({ allowed, otherPeak, system }: BackendProps) {
   // Play follows the latest window. A lesson or a task judges the busiest one.
   const showsPeak = !usePictureControls().hasSliders
-  const { capacity, now, received, rows, senders, window } = system
+  const { capacity, limits, now, received, rows, senders, window } = system
   const { bound, peak, peakAt } = rows[0]!
   const isKnown = capacity > 0
   const most = isKnown ? capacity : bound
@@ -51,9 +51,11 @@ export function Backend({ allowed, otherPeak, system }: BackendProps) {
           Last {formatDuration(window)}: {formatNumber(received)}
         </b>
       )}
-      <span>
-        Peak: {formatNumber(peak)} in {formatDuration(window)}
-      </span>
+      {(showsPeak || limits.length === 0) && (
+        <span>
+          Peak: {formatNumber(peak)} in {formatDuration(window)}
+        </span>
+      )}
       <Pile
         groups={[
           ['fine', count - excess],
