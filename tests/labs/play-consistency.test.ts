@@ -53,6 +53,7 @@ const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp
     /quota of 2\d\d\. The busiest/,
   ],
   ['push-or-pull', { loss: 0.5 }, /stale agents can match by chance/],
+  ['traffic-shaper', { scheduler: 'drr', uploads: 4 }, /video is delayed/],
   ['without-consensus', { way: 'majority', loss: 0.5 }, /loss is not modelled for quorums/],
 ]
 

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber, formatQuantity, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatRoundedDuration } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Clients } from '../../view/scene/Clients.tsx'
 import { across, Route } from '../../view/scene/Route.tsx'
@@ -36,7 +36,7 @@ function arrange({ height, isNarrow, width }: SceneSize) {
   const clients = isNarrow ? 58 : 88
   const loop = width * (isNarrow ? 0.25 : 0.27)
   const queue = width * (isNarrow ? 0.49 : 0.54)
-  const service = width - (isNarrow ? 114 : 144)
+  const service = width - (isNarrow ? 114 : 168)
   return { back, clients, half, loop, queue, road, service, span, top }
 }
 
@@ -82,7 +82,8 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
               <Queue
                 label={
                   <>
-                    <span className="scene-name">Queue</span>: {formatRoundedDuration(work)}
+                    <span className="scene-name">Queue</span>:{' '}
+                    {work < 1000 ? formatDuration(Math.round(work)) : formatRoundedDuration(work)}
                   </>
                 }
                 groups={[

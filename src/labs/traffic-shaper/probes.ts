@@ -61,6 +61,15 @@ export function getVideoShortfall({ flows }: ShaperWorld, now: Millis): number {
   return now >= 1000 && shortfall > TOLERATED_SHORTFALL ? shortfall : 0
 }
 
+/** The delay above which a conversation becomes difficult (ITU-T G.114). */
+export const TOLERABLE_DELAY: Millis = 150
+
+/** Returns the last second's p99 delay of video packets, or 0 if it is tolerable. */
+export function getVideoLag({ waits }: ShaperWorld, now: Millis): Millis {
+  const delay = percentile(waits[VIDEO]!, 0.99, now, 1000)
+  return delay > TOLERABLE_DELAY ? delay : 0
+}
+
 const wait = (label: string, type: number, share: number): ShaperProbe =>
   gauge(label, 'ms', ({ waits }, _, now) => percentile(waits[type]!, share, now, 1000))
 const pageTime = (label: string, share: number): ShaperProbe =>

@@ -24,7 +24,7 @@ function describeRetries(
   { budgetUsed, expired, repeated }: LoopViewData,
   { budget, tryAfter }: FeedbackParams,
 ): string {
-  if (budget > 0) return `${formatQuantity(budget, 'share')} budget${budgetUsed >= SPENT ? ' spent' : ''}`
+  if (budget > 0) return budgetUsed >= SPENT ? 'budget spent' : `budget of ${formatQuantity(budget, 'share')}`
   if (tryAfter > 0) return `mean backoff ${formatRoundedDuration(tryAfter)}`
   return expired > 0 && repeated > 0 ? 'reinforcing loop' : ''
 }

@@ -21,7 +21,14 @@ import {
   trafficNames,
 } from '../model/world.ts'
 import { type params, type ShaperParams, trafficTypes } from '../params.ts'
-import { getVideoShortfall, modemDelay, routerDelay, throughputByType, totalThroughput } from '../probes.ts'
+import {
+  getVideoLag,
+  getVideoShortfall,
+  modemDelay,
+  routerDelay,
+  throughputByType,
+  totalThroughput,
+} from '../probes.ts'
 
 /** Throughput this far above the root rate is a burst rather than a measurement effect. */
 const BURST_MARGIN = 1.1
@@ -111,6 +118,8 @@ function describeLink({ now, params: values, world }: RunState<typeof params, Sh
   if (state === 'suffering') return say(`Voice calls were **degraded** in the last second: packets ${calls}.`)
   if (getVideoShortfall(world, now) > 0)
     return say('The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.')
+  const lag = getVideoLag(world, now)
+  if (lag > 0) return say(`The **video is delayed**: its packets waited up to ${formatDuration(lag)} for their turn.`)
   const page = percentile(world.pageTimes, 1, now, 10_000, 1)
   if (values.evenPages && page > 0)
     return say(`The last page took **${formatDuration(page)}**. Voice packets ${calls}.`, 'fine')

@@ -23,7 +23,7 @@ import {
   viewTimeScale,
 } from '../model/world.ts'
 import { classLabels, households, params, type ShaperParams } from '../params.ts'
-import { getVideoShortfall, throughputByType } from '../probes.ts'
+import { getVideoLag, getVideoShortfall, throughputByType } from '../probes.ts'
 
 /** A drawn packet. `from` is its time offset from the head of the lane, and `sentAt` is NaN while it is queued. */
 export type PacketBlock = ReturnType<typeof blockOf>
@@ -127,6 +127,7 @@ function readViewData(world: ShaperWorld, values: ShaperParams, now: Millis) {
     /** How full the shaper's token bucket is, from 0 to 1. */
     tokens: root ? tokensOf(root, now) / root.capacity : 0,
     videoShortfall: getVideoShortfall(world, now),
+    videoLag: getVideoLag(world, now),
     speed: linkSpeed(values) / MBIT,
     shares: throughputByType(world, values, now),
     homes: households.map((name, home) => ({

@@ -1,9 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { CALLS } from '../model/world.ts'
+import { TOLERABLE_DELAY } from '../probes.ts'
 import type { PacketBlock } from './data.ts'
-
-/** The delay above which a conversation becomes difficult (ITU-T G.114). */
-const TOLERABLE_DELAY: Millis = 150
 
 /**
  * Returns the traffic type of each filled cell of a queue, head first, where `places` cells hold `capacity` packets.

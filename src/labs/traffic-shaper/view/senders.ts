@@ -25,11 +25,13 @@ function describeCalls({ state, wait }: ShaperViewData['calls']): Sender['result
 }
 
 export function listSenders(
-  { calls, shares, videoShortfall }: ShaperViewData,
+  { calls, shares, videoLag, videoShortfall }: ShaperViewData,
   values: ShaperParams,
 ): readonly Sender[] {
   const uploads = values.uploads + values.uploadsB
   const gets = (type: number): string => `${formatNumber(Number(shares[type]!.gets.toPrecision(2)))} Mbit/s`
+  const lag = videoLag > 0 && `p99 ${formatDuration(Math.round(videoLag))}`
+  const videoHarm = videoShortfall > 0 ? `gets ${formatPercent(1 - videoShortfall)}` : lag
   return [
     {
       type: CALLS,
@@ -46,7 +48,7 @@ export function listSenders(
       Icon: Video,
       count: values.films,
       note: formatCount(values.films, 'streams'),
-      result: videoShortfall > 0 ? ['caution', `gets ${formatPercent(1 - videoShortfall)}`] : ['fine', gets(VIDEO)],
+      result: videoHarm ? ['caution', videoHarm] : ['fine', gets(VIDEO)],
     },
     {
       type: WEB,
