@@ -40,13 +40,19 @@ await describeTasks(distributedLock, {
     },
   },
   '3.3': {
-    correct: [{ fencing: 'stamped', guard: 'service', ttl: 2500 }],
+    correct: [{ fencing: 'stamped', guard: 'service', ttl: 3000 }],
     mistakes: {
       'only the client checks': { answer: { fencing: 'none', guard: 'service' }, says: /already on its way/ },
       'the storage learns tokens from writes': {
         answer: { fencing: 'maxSeen' },
         says: /not yet seen the newer token.*beyond the textbook/,
       },
+      'only the lesson’s choice': {
+        answer: { fencing: 'stamped', ttl: 1500 },
+        says: /work is wasted.*the storage rejects it/,
+        at: [2200, 2500],
+      },
+      'a check in the client for slow jobs': { answer: { guard: 'ownClock', ttl: 2000 }, says: /abandon its write/ },
       'a long TTL': { answer: { ttl: 8000 }, says: /blocked every client/ },
     },
   },

@@ -171,9 +171,9 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '3.3',
     kind: 'settings',
     problem:
-      'Three clients take turns writing to one store. A holder can pause, its write can be delayed in the network, ' +
-      'and it can crash. A write that is accepted after its client has lost the lock is **stale**. Choose the checks ' +
-      'and the time to live (TTL) that prevent stale writes without blocking the other clients for long.',
+      'Three clients share a lock and send no heartbeats. A job takes 0.9 s, or 2.2 s on a busy day. A holder can ' +
+      'pause or crash, and its write can be delayed. Choose the checks and the time to live (TTL) so that the ' +
+      'storage accepts no **stale write** from a former holder (**safety**), and jobs still finish (**liveness**).',
     controls: [{ param: 'fencing' }, { param: 'guard' }, { param: 'ttl', min: 1500, max: 8000, step: 500 }],
     starter: { fencing: 'none', guard: 'none', ttl: 1500 },
     requirements: [
@@ -200,6 +200,29 @@ export const tasks: readonly CourseTask<P>[] = [
           'from writes: here it must know a new token before the first write with it.',
       ),
       {
+        key: 'slow',
+        title: 'Make 6 valid writes in 18 s on a busy day',
+        scenario: { preset: 'fenced', keepActs: false, set: { workTime: 2200 } },
+        until: 18_000,
+        claims: [{ value: 'rightWrites', atLeast: 6 }],
+        misses: [
+          {
+            when: [{ value: 'rejected', atLeast: 1 }],
+            text:
+              'The data is safe, but the work is wasted. The TTL of {ttl} runs out during each job, so the next client ' +
+              'has a higher token by the time that the write arrives, and the storage rejects it.',
+            showAt: { part: 'storage.rejects' },
+          },
+          {
+            when: [],
+            text:
+              'The data is safe, but the work is wasted. The TTL of {ttl} runs out during each job, so the pre-write ' +
+              'check makes the client abandon its write.',
+            showAt: { probe: 'lost', atLeast: 1 },
+          },
+        ],
+      },
+      {
         key: 'crash',
         title: 'Free a crashed holder’s lock within 3 s',
         scenario: { preset: 'fenced', keepActs: false, acts: [{ at: 3000, do: 'crash' }] },
@@ -221,13 +244,15 @@ export const tasks: readonly CourseTask<P>[] = [
         'sees the write arrive.',
       'With fencing, the storage rejects a token that is lower than the highest it knows. ' +
         'Consider when it learns a new token.',
-      'Have the new token registered with the storage before its holder starts to work, and keep the TTL short.',
+      'Fencing also rejects a healthy client whose job outlasts its lock. Without heartbeats, the TTL must cover the ' +
+        'longest job, and a crash blocks the others for that long.',
+      'Have each new token registered before its holder starts to work, and set the TTL just above 2.2 s.',
     ],
-    reference: { fencing: 'published', guard: 'none', ttl: 1500 },
+    reference: { fencing: 'published', guard: 'none', ttl: 2500 },
     explanation:
-      'Each grant has a higher token, and the storage learns it before the new holder starts. From then on it ' +
-      'rejects every older token, however late that write arrives. ' +
-      'Safety no longer depends on timing, so the TTL can be short.',
+      'The storage learns each new token before its holder starts, and rejects every older one, so safety does not ' +
+      'depend on timing. Liveness still does: a TTL below the longest job wastes every such job, and a longer one ' +
+      'slows recovery from a crash. Heartbeats would remove that conflict.',
     screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'], chart: 'writes' },
   },
 ]
