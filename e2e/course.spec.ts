@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { button, clockOf, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
@@ -48,6 +49,7 @@ for (const viewport of [
     await page.setViewportSize(viewport)
     await page.goto('./#/circuit-breaker?challenge=outage&check')
     await expect(verdictOf(page)).toContainText('kept rejecting calls')
+    await expect(page.getByText('goal missed').first()).toBeAttached()
     await expect(page.locator('.metric').first()).toContainText(/1\.\d+% +at the end.*3\.\d+% at the moment shown/)
     await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('at most 4 s: missed Your result: 5 s')
     const picture = page.locator('.step-picture')
@@ -70,6 +72,16 @@ for (const viewport of [
     expect(errors).toEqual([])
   })
 }
+
+test('a verdict keeps the last of several goals in view, and calls no final value “so far”', extended, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  const arrows = ['Free --> Held : acquire', 'Held --> Free : release', 'Held --> Free : after ttl', 'Held --> Held : extend']
+  const design = ['stateDiagram-v2', '%% setpoint: 2', '[*] --> Free', ...arrows].join('\n')
+  await page.goto(`./#${encodeAnswerLink('distributed-lock', '3.2', { design })}`)
+  await button(page, 'Check').click()
+  await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
+  await expect(page.locator('.metric').first()).toContainText(/^Valid writes\d+ +at the end/)
+})
 
 test('a link with course=1.1 shows its run and leads to the task', async ({ page }) => {
   await page.goto('./#/circuit-breaker/outage?acts=5000:kill;13000:heal&at=20000&picture=machine&course=1.1&end')

@@ -8,7 +8,7 @@ import { selectPausePointTime, usePresetPlayback } from './preset-playback.ts'
 
 const none: readonly TimelineMarker[] = []
 
-/** Returns timeline markers for the run's actions, plus the pause point or a design's first difference. */
+/** Returns timeline markers for the run's actions, plus a verdict's failure, the pause point or a design's first difference. */
 export function useTimelineMarkers(): readonly TimelineMarker[] {
   const flags = useDisplayedRun((state) => state.detail?.flags ?? none)
   const playback = usePresetPlayback()
@@ -17,10 +17,11 @@ export function useTimelineMarkers(): readonly TimelineMarker[] {
   // Comparisons mark their own first difference.
   const designing = useReferenceRun((state) => state.lab !== undefined)
   const differs = useSession((session) => (designing ? selectDesignReport(session)?.difference?.time : undefined))
+  const missedAt = useSession(({ judged }) => judged?.missedAt)
   return useMemo(() => {
-    const at = pauseTime ?? differs
+    const at = missedAt ?? pauseTime ?? differs
     if (at === undefined) return flags
-    const text = pauseTime === undefined ? 'first difference' : 'key moment'
+    const text = missedAt !== undefined ? 'goal missed' : pauseTime === undefined ? 'first difference' : 'key moment'
     return [...flags, { at, text, isPausePoint: true as const }].sort((a, b) => a.at - b.at)
-  }, [flags, pauseTime, differs])
+  }, [flags, missedAt, pauseTime, differs])
 }

@@ -42,6 +42,8 @@ export interface Session {
         readonly time: Millis
         readonly readings: Readonly<Record<string, number>>
         readonly overdue: number | undefined
+        /** The moment that shows why the verdict failed. A preview has none. */
+        readonly missedAt: Millis | undefined
       }
     | undefined
   /** The displayed caption, held long enough to be read. */

@@ -124,7 +124,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       </strong>
       {missed && (
         <p className="task-missed">
-          {verdict.isHalted ? 'Stopped while checking' : 'Missed'}: {missed}
+          {verdict.isHalted ? 'Stopped while checking' : 'Missed'} “{missed}”
         </p>
       )}
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>

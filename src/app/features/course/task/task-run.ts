@@ -28,8 +28,12 @@ export function findRunEnd(task: CourseTask, run: TaskRun | undefined): Millis |
   return task.kind === 'challenge' ? task.challenge.until : task.requirements[0]?.until
 }
 
-/** Opens a run paused at its moment. It first runs to its end, so that the chart also shows what follows. */
-export async function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end }: TaskRun): Promise<void> {
+/**
+ * Opens a run paused at its moment. It first runs to its end, so that the chart also shows what follows. Only a verdict that
+ * failed has a later end, and its moment is marked.
+ */
+export async function showRun(lab: AnyLab, task: CourseTask, run: TaskRun, isVerdict = false): Promise<void> {
+  const { scenario, position, end } = run
   const opening = openSession({
     lab,
     scenario,
@@ -46,7 +50,10 @@ export async function showRun(lab: AnyLab, task: CourseTask, { scenario, positio
   if (final) {
     const { levels, totals, pending } = final.samples.here
     const judged = Object.entries({ ...levels, ...totals, ...pending }).filter(([probe]) => isJudgedAtEnd(task, probe))
-    useSession.setState({ judged: { time: end, readings: Object.fromEntries(judged), overdue: final.overdue } })
+    const missedAt = isVerdict ? position.time : undefined
+    useSession.setState({
+      judged: { time: end, readings: Object.fromEntries(judged), overdue: final.overdue, missedAt },
+    })
   }
   seekPosition(position)
 }

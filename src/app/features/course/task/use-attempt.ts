@@ -90,7 +90,7 @@ function useTaskRun(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Pick<Att
   const show = (run: TaskRun): Promise<void> => {
     cancelPreview()
     setHasRun(true)
-    return showRun(lab, task, run)
+    return showRun(lab, task, run, true)
   }
   const play = (): void => {
     if (task.kind !== 'code') return
