@@ -45,7 +45,7 @@ const layers = {
     'experiment',
     'formats/syntax',
     'system/analysis/judge',
-    'system/drills/link.ts',
+    'system/drills/(changes|link).ts',
   ],
   worker: [
     'base',

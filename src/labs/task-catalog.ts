@@ -1,5 +1,6 @@
 import type { CodingTask } from '../course/model/coding-task.ts'
 import { addFurtherRuns } from '../course/model/further-requirements.ts'
+import type { FurtherRuns } from '../course/model/further-run.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
 
 /** The labs of the course's exercises. Only they have `lesson/tasks.ts`. */
@@ -38,10 +39,21 @@ export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {
 }
 
 /** The labs that have `lesson/further-runs.ts`. */
-const WITH_FURTHER_RUNS: readonly string[] = [...EXERCISES, 'split-brain', 'api-gateway', 'deployment-controller']
+const WITH_FURTHER_RUNS: readonly string[] = [
+  ...EXERCISES,
+  'split-brain',
+  'api-gateway',
+  'deployment-controller',
+  'feedback-loops',
+]
+
+async function loadFurtherRuns(id: string): Promise<FurtherRuns | undefined> {
+  if (id === 'system') return (await import('./builder-further-runs.ts')).furtherRuns
+  return WITH_FURTHER_RUNS.includes(id) ? (await import(`./${id}/lesson/further-runs.ts`)).furtherRuns : undefined
+}
 
 /** Completes a challenge or a design challenge before it is shown or checked. Other tasks stay as they are. */
-export const withFurtherRuns = async <Task extends CourseTask>(id: string, task: Task): Promise<Task> =>
-  WITH_FURTHER_RUNS.includes(id)
-    ? addFurtherRuns(task, (await import(`./${id}/lesson/further-runs.ts`)).furtherRuns)
-    : task
+export async function withFurtherRuns<Task extends CourseTask>(id: string, task: Task): Promise<Task> {
+  const runs = await loadFurtherRuns(id)
+  return runs ? addFurtherRuns(task, runs) : task
+}

@@ -1,4 +1,4 @@
-import { listSweeps } from '../tasks/challenge/sweeps.ts'
+import { type Candidate, listSweeps } from '../tasks/challenge/sweeps.ts'
 import { printTable } from './table.ts'
 
 /** No challenge uses a seed from here on. */
@@ -6,12 +6,14 @@ const FIRST_SEED = 200
 const MIN_PASS_RATE = 0.95
 
 /** Checks every generated answer. Fails if one passes without a listed reason, or if a reference depends on luck. */
-export function reportChallenges(seed: number, seedCount: number, names: readonly string[]): void {
+export async function reportChallenges(seed: number, seedCount: number, names: readonly string[]): Promise<void> {
   const chosen = listSweeps(seed).filter(
     ({ name }) => names.length === 0 || names.some((each) => `${name}/`.startsWith(`${each}/`)),
   )
-  const rows = chosen.map(({ name, kind, candidates, referencePasses }) => {
-    const passing = candidates.filter(({ passes }) => passes())
+  const rows: string[][] = []
+  for (const { name, kind, candidates, referencePasses } of chosen) {
+    const passing: Candidate[] = []
+    for (const candidate of candidates) if (await candidate.passes()) passing.push(candidate)
     for (const { change, reason } of passing) console.log(`${name} | ${change} | ${reason ?? 'UNEXPLAINED'}`)
     const unexplained = passing.filter(({ reason }) => !reason).length
     const isSolved = referencePasses()
@@ -20,8 +22,8 @@ export function reportChallenges(seed: number, seedCount: number, names: readonl
       Boolean,
     ).length
     if (unexplained > 0 || !isSolved || passed < MIN_PASS_RATE * seedCount) process.exitCode = 1
-    return [name, kind, ...[candidates.length, passing.length - unexplained, unexplained, passed].map(String)]
-  })
+    rows.push([name, kind, ...[candidates.length, passing.length - unexplained, unexplained, passed].map(String)])
+  }
   printTable(`Generated answers to challenges, seed ${seed}`, [
     ['challenge', 'kind', 'answers', 'sound', 'unexplained', `reference passes, of ${seedCount} seeds`],
     ...rows,

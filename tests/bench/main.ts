@@ -137,7 +137,7 @@ if (values.measure !== undefined) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)
 } else if (values.ends) await (await import('./ends.ts')).reportEnds(values.quick, positionals)
 else if (values.challenges)
-  (await import('./challenges.ts')).reportChallenges(
+  await (await import('./challenges.ts')).reportChallenges(
     Number(values['mutant-seed']),
     Number(values.rounds ?? 100),
     positionals,

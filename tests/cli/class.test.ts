@@ -179,6 +179,8 @@ test('a diagram is read from Markdown and from a text file', async () => {
   const markdown = `# My lock\n\nIt has a lease.\n\n\`\`\`mermaid\n${design}\n\`\`\`\n\nThat is all.`
   const { sheet } = await check({ 'Ada.md': markdown, 'Bea.txt': design }, ['--task', '3.2'])
   expect(sheet).toEqual(['Ada: solved', 'Bea: solved'])
+  writeFileSync(join(root, 'lock.md'), markdown)
+  expect(await runSimCommand(['--task', '3.2', '--design', join(root, 'lock.md')])).toMatchObject({ status: 0 })
 }, 30_000)
 
 describe('a challenge', () => {

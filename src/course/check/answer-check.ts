@@ -10,17 +10,12 @@ import type { TaskVerdict } from '../model/task-run.ts'
 import { endOf } from './goal-check.ts'
 import { checkTask } from './task-check.ts'
 
-/** Returns the first run beyond the incident in which an answer does clearly worse than the reference, if any. */
-async function findFailure(lab: AnyLab, { challenge, reference }: ChallengeTask, answer: TaskAnswer) {
-  const [{ describeIncident }, { judgeBeyondIncident }] = await Promise.all([
-    import('../../system/analysis/judge/incident.ts'),
-    import('../../system/analysis/judge/reference.ts'),
-  ])
-  const { fixed, seeds, until } = challenge
+/** Returns the YAML of a challenge's system and its faults, with the settings of the starter, the reference and an answer. */
+async function writeSystems(lab: AnyLab, { challenge, reference, starter }: ChallengeTask, answer: TaskAnswer) {
+  const { describeIncident } = await import('../../system/analysis/judge/incident.ts')
   const write = async (settings: TaskAnswer): Promise<string> =>
-    (await describeIncident(lab, challengeScenario(lab, challenge, settings), until)).spec
-  const texts = { spec: specOf(fixed as ParamValues), reference: await write(reference), answer: await write(answer) }
-  return judgeBeyondIncident(lab, { ...texts, seeds, until })
+    (await describeIncident(lab, challengeScenario(lab, challenge, settings), challenge.until)).spec
+  return { starter: await write(starter), reference: await write(reference), answer: await write(answer) }
 }
 
 /** A misspelt setting is undefined, which breaks a rule in a way that hides the cause. The parser loads only for this. */
@@ -34,12 +29,26 @@ async function leadWithUnknownSetting(
   return unknown ? { ...failure, text: `${unknown.message} ${failure.text}`, line: unknown.line } : failure
 }
 
-/** Checks an answer to any task. One that meets the goals of a builder's challenge then faces the judge of systems. */
-export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
-  const verdict = checkTask(lab, task, answer)
-  if (task.kind === 'code' && !verdict.passed && verdict.run) return leadWithUnknownSetting(verdict, task, answer)
-  if (task.kind !== 'challenge' || !lab.derive || !verdict.passed) return verdict
-  const failure = await findFailure(lab, task, answer)
+/**
+ * Judges an answer that has met the goals of a builder's challenge. Beyond its controls, it may change only what a drill's fix
+ * may. It then faces the judge of systems.
+ */
+async function checkSystem(
+  lab: AnyLab,
+  task: ChallengeTask,
+  answer: TaskAnswer,
+  verdict: TaskVerdict,
+): Promise<TaskVerdict> {
+  const [{ findObjectionInTexts }, { judgeBeyondIncident }, { starter, ...texts }] = await Promise.all([
+    import('../../system/drills/changes.ts'),
+    import('../../system/analysis/judge/reference.ts'),
+    writeSystems(lab, task, answer),
+  ])
+  const objection = findObjectionInTexts(starter, texts.reference, texts.answer, Object.keys(task.starter))
+  if (objection) return { passed: false, text: objection }
+  const { challenge } = task
+  const spec = specOf(challenge.fixed as ParamValues)
+  const failure = await judgeBeyondIncident(lab, { ...texts, spec, seeds: challenge.seeds, until: challenge.until })
   const met = [...verdict.met!, !failure]
   if (!failure) return { ...verdict, met }
   const { acts, seed, text, until } = failure
@@ -53,4 +62,13 @@ export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAns
     met,
     run: { scenario, position, end: until },
   }
+}
+
+/** Checks an answer to any task. */
+export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
+  const verdict = checkTask(lab, task, answer)
+  if (task.kind === 'code' && !verdict.passed && verdict.run) return await leadWithUnknownSetting(verdict, task, answer)
+  return task.kind === 'challenge' && lab.derive && verdict.passed
+    ? await checkSystem(lab, task, answer, verdict)
+    : verdict
 }

@@ -12,6 +12,9 @@ import { challengeScenario } from '../answers/challenge-answer.ts'
 import type { ChallengeTask } from '../model/challenge-task.ts'
 import { FURTHER_SEEDS } from '../model/further-run.ts'
 
+/** Retries at several layers can keep a check busy for hours. This is over four times the events of any reference. */
+const MAX_SYSTEM_EVENTS = 500_000
+
 /** The result of one test run of a challenge or a design. */
 export interface ChallengeResult {
   readonly seed: number
@@ -24,6 +27,8 @@ export interface ChallengeResult {
   readonly cause?: string
   /** When `cause` first shows. Without one, the time from which a goal was missed, or the end of a passing run. */
   readonly failsAt?: Millis
+  /** When a system's run reached `MAX_SYSTEM_EVENTS`. It then fails, and its goals were measured at that time. */
+  readonly stoppedAt?: Millis
 }
 
 /** Returns each further run as a challenge of its own. */
@@ -60,8 +65,10 @@ export function runChallenge(
   if (held && designOf(params) !== '')
     throw new Error(`A design cannot run with this challenge’s “${lab.params[held].label}”.`)
   const measured = watchGoals(labOf(lab, scenario.params), run, challenge.goals)
-  advanceOrThrow(lab, scenario, run, { time: challenge.until, event: Infinity })
+  const event = lab.derive ? MAX_SYSTEM_EVENTS : Infinity
+  advanceOrThrow(lab, scenario, run, { time: challenge.until, event })
   const goals = measured()
+  if (run.number >= event) return { seed, scenario, passed: false, goals, stoppedAt: run.now }
   const broken = designOf(params) === '' ? undefined : findViolatedInvariant(lab, run)
   return { seed, scenario, passed: broken === undefined && goals.every((goal) => goal.passed), goals, broken }
 }

@@ -22,7 +22,7 @@ export function addFurtherRuns<Task extends CourseTask>(task: Task, { challenges
   if (task.kind === 'challenge') {
     const furtherRuns = challenges?.[task.challenge.key] ?? []
     const added = furtherRuns.map(({ title }, index) => ({ key: keyAt(index), title }))
-    return { ...task, furtherRuns, requirements: [...task.requirements, ...added] }
+    return { ...task, furtherRuns, requirements: task.requirements.toSpliced(task.challenge.goals.length, 0, ...added) }
   }
   if (task.kind !== 'diagram' || !task.goalTitles) return task
   const { goalTitles, requirements } = task

@@ -165,13 +165,18 @@ const MAX_TTL = 120_000
 const longestTtl = ({ services }: SystemSpec): number =>
   Math.max(0, ...services.flatMap(callsOf).map(({ call }) => call.cache?.ttl ?? 0))
 
-/** Returns why a change is not allowed as a fix regardless of its simulated result, or undefined if it is allowed. */
-export function findObjection(spec: SystemSpec, solution: SystemSpec, fix: SystemSpec): string | undefined {
+/** Returns why a change is not allowed as a fix regardless of its simulated result. `offered` settings are always allowed. */
+export function findObjection(
+  spec: SystemSpec,
+  solution: SystemSpec,
+  fix: SystemSpec,
+  offered: readonly string[] = [],
+): string | undefined {
   if (JSON.stringify(fix.faults) !== JSON.stringify(spec.faults))
     return 'Removing or changing the trigger is not a fix. The system must survive it.'
   if (structureOf(fix) !== structureOf(spec))
     return 'A fix must keep the services, calls, queues and traffic sources as they are. Change their settings instead.'
-  const fixed = findChanges(spec, fix).find(({ key }) => !isFixable(key))
+  const fixed = findChanges(spec, fix).find(({ key }) => !isFixable(key) && !offered.includes(key))
   if (fixed)
     return fixed.scope === 'traffic'
       ? `${fixed.title} cannot be changed: the clients and their traffic are not under your control.`
@@ -180,6 +185,17 @@ export function findObjection(spec: SystemSpec, solution: SystemSpec, fix: Syste
   if (longestTtl(fix) > limit)
     return `A cache may keep its entries for at most ${formatSetting(limit, 'ms')}. Users would see stale data after that.`
   return undefined
+}
+
+/** `findObjection` for three valid texts. */
+export function findObjectionInTexts(
+  spec: string,
+  solution: string,
+  fix: string,
+  offered: readonly string[],
+): string | undefined {
+  const parse = (text: string): SystemSpec => parseSystem(text).spec!
+  return findObjection(parse(spec), parse(solution), parse(fix), offered)
 }
 
 /**

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
+import { specOf } from '../../../src/contract/derive.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { checkAnswer } from '../../../src/course/check/answer-check.ts'
-import { toChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import { system } from '../../../src/system/lab.ts'
+import { builderChallenges } from '../../tasks/challenge/subjects.ts'
+
+const taskOf = (key: string) => builderChallenges.find(({ name }) => name === `system/${key}`)!.task
 
 async function check(key: string, changes: ParamValues) {
-  const task = toChallengeTask(system, system.challenges.find((challenge) => challenge.key === key)!)
+  const task = taskOf(key)
   const verdict = await checkAnswer(system, task, { ...task.starter, ...changes })
   expect(verdict.met).toHaveLength(task.requirements.length)
   return verdict
@@ -15,6 +18,7 @@ test.each<[string, ParamValues]>([
   ['autoscaling-overload', { 'orders.calls.database.propagateDeadline': true }],
   ['retry-amplification', { 'gateway.calls.orders.retry.attempts': 1, 'inventory.calls.database.retry.attempts': 1 }],
   ['cold-cache', { 'database.queue': 10 }],
+  ['cache-server-failure', { 'catalog.pools.database.size': 3, 'catalog.calls.database.timeout': 1900 }],
   ['redelivery-backlog', { 'worker.workers': 10 }],
   ['redelivery-backlog', { 'invoices.visibilityTimeout': 120_000 }],
 ])('%s accepts the sensible alternative %o', async (key, changes) => {
@@ -36,4 +40,36 @@ test.each<[string, ParamValues, string, string | undefined]>([
   expect([passed, met]).toEqual([false, [true, true, true, false]])
   expect(text).toContain(condition)
   expect(run!.scenario.acts[0]?.do).toBe(act)
+})
+
+const TIMEOUT = 'orders.calls.database.timeout'
+const ATTEMPTS = 'orders.calls.database.retry.attempts'
+
+test.each<[string, ParamValues, string]>([
+  ['autoscaling-overload', { 'database.queue': 2000, [TIMEOUT]: 0 }, 'when the database hangs'],
+  ['autoscaling-overload', { [TIMEOUT]: 620, [ATTEMPTS]: 12 }, 'more than five queries per request'],
+  ['cache-server-failure', { 'catalog.calls.database.timeout': 0 }, 'when the database hangs'],
+  ['cache-server-failure', { 'catalog.pools.database.size': 1 }, 'when database is 6× slower'],
+  ['connection-exhaustion', { 'api.rollingUpdate.maxSurge': 0 }, 'too few replicas'],
+  ['cold-cache', { 'database.queue': 0 }, 'rejects ordinary misses'],
+  ['cold-cache', { 'catalog.calls.database.cache.ttl': 600_000 }, 'Users would see stale data'],
+  ['autoscaling-overload', { 'orders.serviceTime': 5 }, 'a fact about the application'],
+  ['cache-server-failure', { 'traffic.1.timeout': 60_000 }, 'not under your control'],
+  [
+    'retry-amplification',
+    { 'gateway.calls.orders.retry.attempts': 100, 'orders.calls.inventory.retry.attempts': 100 },
+    'the check stopped at',
+  ],
+])('%s rejects its reference with %o', async (key, changes, cause) => {
+  const task = taskOf(key)
+  expect(await checkAnswer(system, task, { ...task.reference, ...changes })).toMatchObject({
+    passed: false,
+    text: expect.stringContaining(cause),
+  })
+})
+
+test('a fact cannot be changed in the system’s text either', async () => {
+  const task = taskOf('cold-cache')
+  const spec = specOf(task.challenge.fixed as ParamValues).replace('keys: 1000', 'keys: 1000, skew: 2')
+  expect((await checkAnswer(system, task, { ...task.reference, spec })).text).toContain('a fact about the application')
 })

@@ -1,11 +1,13 @@
+import { labOf } from '../../../src/contract/derive.ts'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import { type Param, type ParamValue, roundToGrid } from '../../../src/contract/param.ts'
+import { type Param, type ParamValue, type ParamValues, roundToGrid } from '../../../src/contract/param.ts'
 import { listFurtherRuns, runChallenge } from '../../../src/course/check/challenge.ts'
 import { challengeParams, factsOf } from '../../../src/course/model/challenge-params.ts'
 import type { ChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import type { DiagramTask, TaskAnswer } from '../../../src/course/model/course-task.ts'
 import type { Random } from '../../../src/sim/random.ts'
+import { isFixable } from '../../../src/system/drills/changes.ts'
 import { mutateDiagrams } from '../diagram/mutate.ts'
 import { createRandom, type Mutant } from '../mutant.ts'
 
@@ -31,10 +33,11 @@ function drawValue(param: Param, random: Random): ParamValue {
  */
 export function generateAnswers(
   lab: AnyLab,
-  { starter, reference }: ChallengeTask,
+  { challenge, starter, reference }: ChallengeTask,
   seed: number,
 ): readonly TaskAnswer[] {
-  const controls = Object.keys(starter).map((name): [string, Param] => [name, lab.params[name]])
+  const { params } = labOf(lab, challenge.fixed as ParamValues)
+  const controls = Object.keys(starter).map((name): [string, Param] => [name, params[name]])
   const random = createRandom(seed)
   const extremes = [starter, reference].flatMap((base) =>
     controls.flatMap(([name, param]) => listExtremes(param).map((value) => ({ ...base, [name]: value }))),
@@ -52,15 +55,19 @@ export function generateAnswers(
   return [...answers.values()]
 }
 
-/** Lists each extreme of each mechanism setting that Play shows for a challenge, and for which its page has no control. */
+/**
+ * Lists each extreme of each mechanism setting that Play shows for a challenge, and for which its page has no control. A
+ * system's facts are left out, because a check refuses any change to them.
+ */
 export function listPlayChanges(
   lab: AnyLab,
   { challenge, starter }: ChallengeTask,
 ): readonly (readonly [string, ParamValue])[] {
   const given = { ...factsOf(lab, challenge), ...starter }
   const values = challengeParams(lab, challenge, starter)
-  return Object.entries<Param>(lab.params)
+  return Object.entries<Param>(labOf(lab, values).params)
     .filter(([name, { shownWhen }]) => !(name in given) && shownWhen?.(values) !== false)
+    .filter(([name]) => !lab.derive || isFixable(name))
     .flatMap(([name, param]) =>
       listExtremes(param).flatMap((value) =>
         typeof value === typeof param.default && value !== param.default ? [[name, value] as const] : [],

@@ -1,17 +1,20 @@
 import { expect, test } from 'vitest'
 import { checkTask } from '../../../src/course/check/task-check.ts'
 import { createRandom, shuffle } from '../mutant.ts'
-import { challenges, designChallenges } from './subjects.ts'
+import { builderChallenges, challenges, designChallenges } from './subjects.ts'
 import { listSweeps } from './sweeps.ts'
 
 // `npm run bench -- --challenges` checks all of them.
-test.each(listSweeps(1))('$name ($kind) rejects a generated answer that is not listed as sound', ({ candidates }) => {
-  const wrong = shuffle(candidates, createRandom(1)).find(({ reason }) => !reason)!
-  expect(wrong.passes(), wrong.change).toBe(false)
-})
+test.each(listSweeps(1))(
+  '$name ($kind) rejects a generated answer that is not listed as sound',
+  async ({ candidates }) => {
+    const wrong = shuffle(candidates, createRandom(1)).find(({ reason }) => !reason)!
+    expect(await wrong.passes(), wrong.change).toBe(false)
+  },
+)
 
 const extended = [
-  ...challenges.filter(({ task }) => task.furtherRuns?.length),
+  ...[...challenges, ...builderChallenges].filter(({ task }) => task.furtherRuns?.length),
   ...designChallenges.filter(({ task }) => task.requirements.length > 1),
 ]
 

@@ -135,6 +135,31 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
   },
   'hierarchical-control/few-words': { 'A partitioned cell stays within the budget with any lease.': [/^lease=1\.?5$/] },
   'hierarchical-control/only-use': { 'Less headroom still lets a busy cell’s share grow.': [/^extra=0\.05$/] },
+  'system/autoscaling-overload': {
+    'The queue is still short enough to drain once the database recovers.': [/^database\.queue=200$/],
+    'The database skips the queries that have timed out.': [/^starter with \S+\.(cancelOnTimeout|propagateDeadline)=true$/],
+  },
+  'system/hpa-scale-down': { 'With the timeout, a worker is almost always free.': [/^api\.queue=(0|1|50|100)$/] },
+  'system/cold-cache': {
+    'The rate limit keeps the queue short, whatever its capacity.': [/^database\.queue=(20|2000|10000)$/],
+    'The database skips the queries that have timed out.': [/^starter with \S+\.cancelOnTimeout=true$/],
+  },
+  'system/probe-cascade': { [NEAR]: [/^api\.queue=31$/] },
+  'system/expensive-operation': { 'The rate limit keeps the queue short, whatever its capacity.': [/^web\.queue=5000$/] },
+  'system/connection-exhaustion': {
+    'Nineteen replicas with twelve connections each fit within the limit.': [/^\S+size=12 \S+maxSurge=0\.84$/],
+    'Closing idle connections leaves room for the new replicas.': [/^starter with \S+\.idleTimeout=10000$/],
+  },
+  'system/cache-server-failure': {
+    'The bulkhead keeps the queue short, whatever its capacity.': [/^database\.queue=(20|2000|10000)$/],
+  },
+  'system/redelivery-backlog': {
+    [NEAR]: [/^invoices\.visibilityTimeout=100000$/],
+    'Few workers keep each job short, so repeats end with the slowdown.': [
+      /^(invoices\.visibilityTimeout=(813|5000|6761) )?worker\.workers=[145]$/,
+    ],
+    'The backlog moves to the database, which drains it within the timeout.': [/^worker\.workers=(400|1000)$/],
+  },
 }
 
 const oneProbe = { 'It still allows one probe at a time.': [/⇒ .*in flight >= 0\.1/] }

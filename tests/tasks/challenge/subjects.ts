@@ -5,6 +5,7 @@ import { withDesignChallenges } from '../../../src/course/model/design-challenge
 import type { CourseTask } from '../../../src/course/model/task-kinds.ts'
 import { loadLabs } from '../../../src/labs/catalog.ts'
 import { loadTasks, withFurtherRuns } from '../../../src/labs/task-catalog.ts'
+import { system } from '../../../src/system/lab.ts'
 
 /** A challenge with its further runs. Its name is `lab/key`. */
 export interface Subject<Task> {
@@ -17,7 +18,6 @@ async function toSubject<Task extends CourseTask>(lab: AnyLab, key: string, task
   return { name: `${lab.id}/${key}`, lab, task: await withFurtherRuns(lab.id, task) }
 }
 
-/** The builder's challenges are not among them: they have the judge of systems. */
 export const challenges: Subject<ChallengeTask>[] = []
 export const designChallenges: Subject<DiagramTask>[] = []
 
@@ -27,3 +27,8 @@ for (const lab of await loadLabs()) {
   for (const task of withDesignChallenges(lab, await loadTasks(lab.id)))
     if (task.kind === 'diagram' && task.goalTitles) designChallenges.push(await toSubject(lab, task.key, task))
 }
+
+/** Only `checkAnswer` gives their whole verdict, because the judge of systems loads on demand. */
+export const builderChallenges: readonly Subject<ChallengeTask>[] = await Promise.all(
+  system.challenges.map((each) => toSubject(system, each.key, toChallengeTask(system, each as never))),
+)

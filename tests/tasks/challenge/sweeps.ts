@@ -1,31 +1,34 @@
+import { checkAnswer } from '../../../src/course/check/answer-check.ts'
 import { runDesignTask } from '../../../src/course/check/task.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
 import { findReason } from '../mutant.ts'
 import { describeChange, generateAnswers, listPlayChanges, mutateDesign, passes } from './answers.ts'
 import { soundAnswers, soundDesigns } from './sound.ts'
-import { challenges, designChallenges } from './subjects.ts'
+import { builderChallenges, challenges, designChallenges } from './subjects.ts'
 
-interface Candidate {
+export interface Candidate {
   readonly change: string
   /** Why it is right to pass, if it is listed as sound. */
   readonly reason: string | undefined
-  passes(): boolean
+  passes(): boolean | Promise<boolean>
 }
 
 /** The generated answers to one challenge or design challenge. Nothing runs until it is called. */
 interface Sweep {
   readonly name: string
-  readonly kind: 'settings' | 'design'
+  readonly kind: 'settings' | 'design' | 'system'
   readonly candidates: readonly Candidate[]
-  /** Without a seed, this is the verdict. With one, scripts do not run, because their seed is fixed. */
+  /** Without a seed, this is the verdict. With one, scripts do not run, because their seed is fixed. Neither does the judge of
+   * systems, which would compare the reference with itself.
+   */
   referencePasses(seed?: number): boolean
 }
 
 export const listSweeps = (answerSeed: number): readonly Sweep[] => [
-  ...challenges.map(
+  ...[...challenges, ...builderChallenges].map(
     ({ name, lab, task }): Sweep => ({
       name,
-      kind: 'settings',
+      kind: lab.derive ? 'system' : 'settings',
       candidates: [
         ...generateAnswers(lab, task, answerSeed).map((answer) => ({ answer, change: describeChange(task, answer) })),
         ...listPlayChanges(lab, task).map(([key, value]) => ({
@@ -35,7 +38,7 @@ export const listSweeps = (answerSeed: number): readonly Sweep[] => [
       ].map(({ answer, change }) => ({
         change,
         reason: findReason(soundAnswers[name] ?? {}, { change }),
-        passes: () => passes(lab, task, answer),
+        passes: async () => passes(lab, task, answer) && (!lab.derive || (await checkAnswer(lab, task, answer)).passed),
       })),
       referencePasses: (seed) => passes(lab, task, task.reference, seed === undefined ? undefined : [seed]),
     }),

@@ -90,3 +90,7 @@ test('a solved task shows a run that meets its first goal', async () => {
     readProbe(lab, runToCondition(lab, scenario, { at: position.time }, position.time)!, 'servedShare'),
   ).toBeGreaterThan(0.95)
 })
+
+test('a design challenge for one of several clients says whose diagram it is', () => {
+  for (const key of ['clock', 'look', 'alone']) expect(openDesign(`distributed-lock/${key}`).task.problem).toContain('client 1')
+})

@@ -82,6 +82,7 @@ test.each<[string, ParamValues, string]>([
   ['health-checks/gray', { outliers: true, outlierShare: 0.7, liveReads: 'none' }, 'was not restarted'],
   ['api-gateway/three', { balance: 'peakEwma', tries: 12, budget: 'none' }, 'multiply the load'],
   ['split-brain/timeouts', { electionTimeout: 400, copiesNeeded: 1 }, 'partitioned leader'],
+  ['feedback-loops/second-try', { tryAfter: 60_000 }, 'only postpones retries'],
   ['health-checks/gray', ejecting, 'still gets no traffic'],
 ])('%s rejects %j in a further run', (name, changes, cause) => {
   const { lab, task } = open(name)

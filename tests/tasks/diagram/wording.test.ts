@@ -42,6 +42,7 @@ describe('a lock', { timeout: 30_000 }, () => {
 
   test('fails alike under every word for a release by anyone, and says how it was read', async () => {
     const plain = await check('3.2', lock('release'))
+    expect(await check('3.2', lock('Release'))).toMatchObject({ verdict: 'failed' })
     for (const label of [
       'release without checking the owner',
       'anyone releases',

@@ -48,7 +48,7 @@ export const coldCache: Incident = {
     title: 'Refill the cache under load',
     text:
       'The cache is flushed at 10 s. Without adding database capacity or changing the timeout, serve at least 90% of ' +
-      'requests in every second from 45 s to 60 s.',
+      'requests in every second from 45 s to 60 s. Cached data may be at most 2 min old.',
     until: 60_000,
     goals: [{ probe: 'recentSuccessRate', atLeast: 0.9, for: 15_000 }],
     controls: ['database.rateLimit.rate', 'database.queue', 'catalog.calls.database.cache.ttl'],
