@@ -73,15 +73,24 @@ for (const viewport of [
   })
 }
 
-test('a verdict keeps the last of several goals in view, and calls no final value “so far”', extended, async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
-  const arrows = ['Free --> Held : acquire', 'Held --> Free : release', 'Held --> Free : after ttl', 'Held --> Held : extend']
-  const design = ['stateDiagram-v2', '%% setpoint: 2', '[*] --> Free', ...arrows].join('\n')
-  await page.goto(`./#${encodeAnswerLink('distributed-lock', '3.2', { design })}`)
-  await button(page, 'Check').click()
-  await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
-  await expect(page.locator('.metric').first()).toContainText(/^Valid writes\d+ +at the end/)
-})
+test(
+  'a verdict keeps the last of several goals in view, and calls no final value “so far”',
+  extended,
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 })
+    const arrows = [
+      'Free --> Held : acquire',
+      'Held --> Free : release',
+      'Held --> Free : after ttl',
+      'Held --> Held : extend',
+    ]
+    const design = ['stateDiagram-v2', '%% setpoint: 2', '[*] --> Free', ...arrows].join('\n')
+    await page.goto(`./#${encodeAnswerLink('distributed-lock', '3.2', { design })}`)
+    await button(page, 'Check').click()
+    await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
+    await expect(page.locator('.metric').first()).toContainText(/^Valid writes\d+ +at the end/)
+  },
+)
 
 test('a link with course=1.1 shows its run and leads to the task', async ({ page }) => {
   await page.goto('./#/circuit-breaker/outage?acts=5000:kill;13000:heal&at=20000&picture=machine&course=1.1&end')

@@ -60,7 +60,8 @@ function* tryFurtherRun(
     else {
       const lab = labOf(base, scenario.params)
       const index = values.findIndex((value) => !value.passed)
-      const [goal, missed] = [goals[index]!, values[index]!]
+      const goal = goals[index]!
+      const missed = values[index]!
       const reference = challengeScenario(base, test, task.reference, seed)
       const { run, time } = findHarm({ lab, scenario, goal, missed, until, reference })
       yield {

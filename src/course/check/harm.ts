@@ -68,7 +68,8 @@ function findLongest(samples: readonly Sample[], until: Millis): Millis {
   const settled = samples.filter(({ time, value }) => time >= WARM_UP * until && !Number.isNaN(value))
   const longest = settled.reduce((most, { value }) => Math.max(most, value), 0)
   const peak = settled.findIndex(({ value }) => value === longest)
-  const [before, last] = [settled[peak - 2], settled[peak - 1]]
+  const before = settled[peak - 2]
+  const last = settled[peak - 1]
   return (before && last && before.value < last.value ? last : settled[peak])?.time ?? until
 }
 

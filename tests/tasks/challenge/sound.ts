@@ -137,7 +137,9 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
   'hierarchical-control/only-use': { 'Less headroom still lets a busy cell’s share grow.': [/^extra=0\.05$/] },
   'system/autoscaling-overload': {
     'The queue is still short enough to drain once the database recovers.': [/^database\.queue=200$/],
-    'The database skips the queries that have timed out.': [/^starter with \S+\.(cancelOnTimeout|propagateDeadline)=true$/],
+    'The database skips the queries that have timed out.': [
+      /^starter with \S+\.(cancelOnTimeout|propagateDeadline)=true$/,
+    ],
   },
   'system/hpa-scale-down': { 'With the timeout, a worker is almost always free.': [/^api\.queue=(0|1|50|100)$/] },
   'system/cold-cache': {
@@ -145,7 +147,9 @@ export const soundAnswers: Readonly<Record<string, SoundMutants>> = {
     'The database skips the queries that have timed out.': [/^starter with \S+\.cancelOnTimeout=true$/],
   },
   'system/probe-cascade': { [NEAR]: [/^api\.queue=31$/] },
-  'system/expensive-operation': { 'The rate limit keeps the queue short, whatever its capacity.': [/^web\.queue=5000$/] },
+  'system/expensive-operation': {
+    'The rate limit keeps the queue short, whatever its capacity.': [/^web\.queue=5000$/],
+  },
   'system/connection-exhaustion': {
     'Nineteen replicas with twelve connections each fit within the limit.': [/^\S+size=12 \S+maxSurge=0\.84$/],
     'Closing idle connections leaves room for the new replicas.': [/^starter with \S+\.idleTimeout=10000$/],

@@ -92,5 +92,6 @@ test('a solved task shows a run that meets its first goal', async () => {
 })
 
 test('a design challenge for one of several clients says whose diagram it is', () => {
-  for (const key of ['clock', 'look', 'alone']) expect(openDesign(`distributed-lock/${key}`).task.problem).toContain('client 1')
+  for (const key of ['clock', 'look', 'alone'])
+    expect(openDesign(`distributed-lock/${key}`).task.problem).toContain('client 1')
 })
