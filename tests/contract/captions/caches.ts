@@ -12,7 +12,7 @@ export const herdClaims: readonly CaptionClaim[] = [
   [/(\S+) readers are recomputing/, (run) => [refreshing(run)]],
   [/version (\d+) of (\d+)/, (run) => ['stored', 'current'].map((name) => run.number('read.storesOutdated', name))],
   [
-    /missing since (.+?s)\./,
+    /absent since (.+?s)\./,
     (run) => [
       formatRoundedDuration(
         run.last(run.latest(['entry.expires', 'entry.graceEnds', 'entry.drops', 'entry.dropsStale'])),

@@ -19,7 +19,7 @@ const probeStreak = (run: RunRecorder, part: string): readonly (string | number)
 
 export const healthClaims: readonly CaptionClaim[] = [
   [/(\S+) of (\S+) replicas (?:is|are) in rotation/, (run) => [run.probe('available'), 3 * run.setting('replicas')]],
-  [/(\S+) of (\S+) requests? served/, (run) => [run.probe('served'), run.probe('requests')]],
+  [/(\S+) requests? served/, (run) => [run.probe('served')]],
   [/(\S+) requests? rejected so far/, (run) => [run.probe('refused')]],
   [/(\S+) came into rotation because (?:one probe|(\S+) probes)/, (run) => probeStreak(run, 'flow.letsIn')],
   [/(\S+) went out of rotation because (?:one probe|(\S+) probes)/, (run) => probeStreak(run, 'flow.takesOut')],
@@ -41,7 +41,7 @@ export const healthClaims: readonly CaptionClaim[] = [
   [/a query that takes (.+?)\.(?: |$)/, (run) => [formatDuration(run.setting('slowLatency'))]],
   [/fewer than (\S+) of the replicas/, (run) => [formatRatio(run.setting('panicThreshold'))]],
   [
-    /(\S+) of (\S+) replicas are down or terminating/,
+    /(\S+) of (\S+) replicas are down or stopping/,
     (run) => {
       // The diagram has no totals while it follows one replica.
       const down = (run.world as HealthWorld).replicas.filter(({ container }) =>

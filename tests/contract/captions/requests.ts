@@ -108,7 +108,7 @@ const allowForCancelled = (
   // The log may have evicted some of the calls that ended at `from`.
   const min = run.times(parts, from + 0.001)
   const max = run.times(parts, from) + run.times('call.cancelled', from)
-  const count = text === 'none' ? 0 : Number(text?.replace(',', ''))
+  const count = Number(text?.replace(',', ''))
   return count >= min && count <= max ? (text ?? '') : `${min} to ${max}`
 }
 export const timeoutClaims: readonly CaptionClaim[] = [

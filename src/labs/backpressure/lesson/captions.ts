@@ -5,6 +5,7 @@ import {
   formatEventTime,
   formatNumber,
   formatQuantity,
+  type Millis,
   pluralize,
 } from '../../../base/units.ts'
 import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
@@ -33,6 +34,9 @@ import type { params } from '../params/index.ts'
 type PressureRunState = RunState<typeof params, PressureWorld>
 
 const { flow, machine } = partRegistry.parts
+
+/** A shorter wait changes with every item, too quickly to be read. */
+const NOTABLE_WAIT: Millis = 1000
 
 const items = (count: number): string => formatCount(count, 'items')
 const wait = (count: number): string => `${items(count)} ${pluralize(count, 'is queued', 'are queued')}`
@@ -101,9 +105,8 @@ function accepting(state: PressureRunState): Caption {
   let backlog = 0
   for (const pending of senders.pending) backlog += pending
   const held = backlog > 0 ? ` Producers are holding back ${formatNumber(backlog)}.` : describeBottleneck(state)
-  const text =
-    'The queue is **accepting** new items, ' +
-    `and ${depth > 0 ? `the oldest has waited ${head}` : 'nothing is waiting'}.${held}`
+  const isBacklog = depth > 0 && now - arrivalTimeAt(queue.fifo, 0) >= NOTABLE_WAIT
+  const text = `The queue is **accepting** new items, and ${isBacklog ? `the oldest has waited ${head}` : wait(depth)}.${held}`
   return { tone: depth * 2 > params.capacity ? 'caution' : 'fine', text }
 }
 
@@ -123,14 +126,13 @@ function pressuring(state: PressureRunState): Caption {
   }
   if (params.reaction === 'credit')
     return { tone: 'caution', text: `${wait(queue.fifo.size)}. Producers send only while they have **credit**.` }
-  if (queue.state === 'pressuring.signaling') {
-    return {
-      tone: 'caution',
-      text: '**Backpressure** started, but its signal reaches the producers only after a delay.',
-    }
+  // One wording serves while the signal travels and after it, so that the rate on screen follows the picture.
+  return {
+    tone: 'caution',
+    text:
+      '**Backpressure** started, and its signal slows the producers once it reaches them. ' +
+      `The producers now send ${rounded(sum(state))} items per second.`,
   }
-  const effect = sum(state) > 0 ? `now send ${rounded(sum(state))} items per second` : 'wait for the queue to drain'
-  return { tone: 'caution', text: `The backpressure signal has **arrived**, so the producers ${effect}.` }
 }
 
 const rounded = (rate: number): string => formatNumber(Math.round(rate * 10) / 10)

@@ -134,7 +134,7 @@ function describeService(state: ChainRunState): Caption {
     tone: line > 0 ? 'caution' : 'fine',
     text:
       `C finished **${calls(recent.length)}** in the last ${last}, ` +
-      `${wasted.length === 0 ? 'none' : wasted.length} of them wasted. Its capacity is ` +
+      `${formatNumber(wasted.length)} of them wasted. Its capacity is ` +
       `${formatNumber(serviceCapacity(params))} per second.${freed}`,
   }
 }

@@ -135,11 +135,11 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
   if (last?.isFailure && state !== 'promoting') {
     const left = config.failureLimit + 1 - analysis.failed
     const next = left > 0 ? `After ${left} more it is rolled back.` : 'The failure limit is exceeded.'
-    return { tone: 'caution', text: `${version} failed a check (**${describeCheck(last, set).label}**). ${next}` }
+    return { tone: 'failed', text: `${version} failed a check (**${describeCheck(last, set).label}**). ${next}` }
   }
   return {
     tone: isHealthyRelease(run) ? 'fine' : 'caution',
-    text: `${version} has **${share}**, on ${formatCount(canary.available, 'available pods')}.${explainRounding(world)}`,
+    text: `${version} has **${share}**, on ${formatCount(canary.available, 'ready pods')}.${explainRounding(world)}`,
   }
 }
 

@@ -89,7 +89,7 @@ function explainProbeTimeouts(summary: Caption, { params: values, world }: Healt
   return { tone: summary.tone === 'fine' ? 'caution' : summary.tone, text: `${summary.text} ${reason}` }
 }
 
-/** Caption for when at least half of the replicas are down or terminating. */
+/** Caption for when at least half of the replicas are down or stopping. */
 function restartStormCaption({ world, params: { startTime } }: HealthRunState): Caption | undefined {
   const down = world.replicas.filter(({ container: { state } }) => state === 'waiting' || state === 'stopping').length
   if (down * 2 < world.replicas.length || down < 2) return undefined
@@ -103,7 +103,7 @@ function restartStormCaption({ world, params: { startTime } }: HealthRunState): 
   return {
     tone: 'failed',
     text:
-      `**${formatNumber(down)} of ${replicas(world.replicas.length)}** are down or terminating. Failed probes ` +
+      `**${formatNumber(down)} of ${replicas(world.replicas.length)}** are down or stopping. Failed probes ` +
       `have killed ${formatNumber(kills)} ${pluralize(kills, 'process', 'processes')}` +
       `${killsDuringStartup > 0 ? young : healthy || pending}.`,
   }

@@ -73,12 +73,12 @@ export function statusCaption({ world }: HealthRunState): Caption {
     }
   }
   const available = world.rotations.reduce((sum, rotation) => sum + rotation.available, 0)
-  const { requests, served } = world.totals
+  const { served } = world.totals
   const are = pluralize(available, 'is', 'are')
   return {
     tone: available < world.replicas.length ? 'caution' : 'fine',
     text:
       `**${formatNumber(available)} of ${formatCount(world.replicas.length, 'replicas')}** ${are} in rotation, with ` +
-      `${formatNumber(served)} of ${formatQuantity(requests, 'requests')} served so far.`,
+      `${formatQuantity(served, 'requests')} served so far.`,
   }
 }

@@ -4,8 +4,8 @@ import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import type { HerdEvent, HerdWorld } from '../model/world.ts'
 import { params } from '../params.ts'
 
-/** How long the caption reports a refill, which can be over too quickly to see. */
-const REFILL_NOTICE: Millis = 1200
+/** How long the caption reports a refill, which can be over too quickly to read. */
+const REFILL_NOTICE: Millis = 3000
 
 /** Formats a count, such as “1 query” or “857 queries”. */
 export const formatQueries = (count: number): string => `${formatNumber(count)} ${pluralize(count, 'query', 'queries')}`
@@ -24,8 +24,7 @@ function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Capt
   const { cache, queries, readers, rules, trace, versions, watched } = world
   const current = versions[watched % rules.keys]!
   const { from, state, version } = trace.history.at(-1)!
-  const waiting =
-    readers.used > 1 ? `${formatNumber(readers.used)} readers are waiting` : `${readers.used || 'no'} reader is waiting`
+  const waiting = `${formatCount(readers.used, 'readers')} ${pluralize(readers.used, 'is', 'are')} waiting`
   const load = `The database has **${formatQueries(queries.used)}**, and ${waiting}.`
   const tone = queries.used > rules.cores ? 'failed' : readers.used > 0 ? 'caution' : 'fine'
   if (state !== 'absent' && version < current)
@@ -41,21 +40,24 @@ function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Capt
       : { tone: 'caution', text: 'The database is **down**, but readers still get cached values.' }
   if (cache.state.length > 1) return { tone, text: load }
   if (state === 'stale') return { tone: 'caution', text: `The key is stale, but may be served. ${load}` }
-  const perServer = rules.scope === 'process' && queries.used > 1 ? ' Coalescing allows one query per server.' : ''
+  const hasDuplicates = trace.herd.size > 1
+  const perServer = rules.scope === 'process' && hasDuplicates ? ' Coalescing allows one query per server.' : ''
+  const isRefill = trace.history.at(-2)?.state === 'absent' && trace.herd.from <= from
+  // One wording lasts until the duplicates have finished, so that its figures follow the picture down to zero.
+  if (state === 'fresh' && isRefill && (queries.used > 0 || now - from < REFILL_NOTICE))
+    return {
+      tone,
+      text: `The key was absent, and ${hasDuplicates ? 'duplicate queries' : 'one query'} refilled it. ${load}${perServer}`,
+    }
   // A routine early refresh is too brief for a caption of its own.
   const isRoutine = rules.early !== 'never' && queries.used === 1 && readers.used === 0
   if (state === 'fresh' && queries.used > 0 && !isRoutine)
     return { tone, text: `New readers get a fresh value. ${load}${perServer}` }
-  if (state === 'fresh' && trace.history.at(-2)?.state === 'absent' && now - from < REFILL_NOTICE)
-    return {
-      tone,
-      text: `The key was missing, and **${trace.herd.size > 1 ? 'duplicate queries' : 'one query'}** refilled it.`,
-    }
   const hint = rules.ttl > params.ttl.max ? ' The TTL is long: use “Expire the key” to see the expiry now.' : ''
   if (state === 'fresh' && rules.early !== 'never')
     return { tone, text: `Every read is a **hit**. Early refresh tries to renew the key before it expires.${hint}` }
   if (state === 'fresh') return { tone, text: `Every read is a **hit**, and the database is idle.${hint}` }
-  const gone = `The key has been missing since ${formatRoundedDuration(from)}.`
+  const gone = `The key has been absent since ${formatRoundedDuration(from)}.`
   const copies = cache.running[0]!
   if (copies > 1)
     return {
