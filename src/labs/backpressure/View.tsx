@@ -1,28 +1,16 @@
 import type { LabViewProps } from '../../view/lab-view.ts'
-import { Buffers } from './view/Buffers.tsx'
-import { Consumers } from './view/Consumers.tsx'
 import type { QueueViewData } from './view/data.ts'
-import { Producers } from './view/Producers.tsx'
-import { QueueGauge } from './view/QueueGauge.tsx'
+import { Figures } from './view/Figures.tsx'
 import { QueueSystem } from './view/QueueSystem.tsx'
-import { SignalPath } from './view/SignalPath.tsx'
-import './view/view.css'
 
-/** Shows the producers, queue, consumers and backpressure signal. */
+/** Draws the pipeline. The Buffers view adds the figures of each producer, the queue and the consumers. */
 export default function View(props: LabViewProps) {
-  const view = props.data as QueueViewData
-  if (props.view === 'queue') return <QueueSystem {...props} />
+  if (props.view === 'queue' || props.compact) return <QueueSystem {...props} />
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-    <section className="pressure" data-system={view.system} tabIndex={0} aria-label="Item pipeline">
-      <div className="pressure-row">
-        <Producers view={view} />
-        {view.system === 'inbound' && <Buffers view={view} />}
-        <QueueGauge view={view} />
-        <Consumers view={view} />
-        {view.system === 'outbound' && <Buffers view={view} />}
-      </div>
-      <SignalPath view={view} />
+    <section className="queue-pipeline" tabIndex={0} aria-label="Item pipeline">
+      <QueueSystem {...props} />
+      <Figures view={props.data as QueueViewData} />
     </section>
   )
 }

@@ -86,7 +86,7 @@ export function ProducerNodes({ layout, place, view }: ProducerNodesProps) {
         )
       })}
       {held > 0 && (
-        <Place box={[0, road - (count * pitch) / 2, x - size / 2 - 3, count * pitch]}>
+        <Place box={[0, road - (count * pitch) / 2 - 14, x - size / 2 - 3, count * pitch + 14]}>
           <Queue
             label={`${formatNumber(held)} held`}
             groups={[['waiting', held]]}

@@ -21,7 +21,7 @@ import { formatRate, ProducerNodes, sumRates } from './ProducerNodes.tsx'
 import './queue.css'
 
 /** Tone and status label for each signal. */
-const signals: Readonly<Record<Signal, readonly [Tone, string]>> = {
+export const signals: Readonly<Record<Signal, readonly [Tone, string]>> = {
   green: ['fine', 'accepting'],
   yellow: ['caution', 'pressuring'],
   red: ['failed', 'rejecting'],
@@ -186,5 +186,6 @@ function marksOf(view: QueueViewData): readonly (readonly [number, string])[] {
     })
   if (pressureAt >= rejectAt) return []
   const gap = (pressureAt - 1 - resumeAt) / capacity
-  return [[pressureAt, 'high'], ...(gap > 0 ? [[resumeAt, gap > LABEL_DISTANCE ? 'low' : ''] as const] : [])]
+  // The state changes one item beyond each watermark.
+  return [[pressureAt - 1, 'high'], ...(gap > 0 ? [[resumeAt + 1, gap > LABEL_DISTANCE ? 'low' : ''] as const] : [])]
 }

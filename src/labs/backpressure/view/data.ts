@@ -47,8 +47,6 @@ export interface QueueViewData {
   readonly flows: ReturnType<typeof readItemFlows>
   readonly system: PressureParams['system']
   readonly producers: readonly ProducerViewData[]
-  /** The highest actual or desired producer rate, used to scale the bars. */
-  readonly fastest: number
   readonly reaction: PressureParams['reaction']
   /** Burst items that flow control is holding at the producers. */
   readonly heldBack: number
@@ -135,7 +133,6 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     flows: readItemFlows(world, now),
     system: params.system,
     producers,
-    fastest: producers.reduce((fastest, { rate, desiredRate }) => Math.max(fastest, rate, desiredRate), 0),
     reaction: params.reaction,
     heldBack: world.senders.pending.reduce((sum, pending) => sum + pending, 0),
     credit: world.producers.reduce((sum, { demand }) => sum + demand, 0),
