@@ -41,7 +41,7 @@ test('502s from stopped pods are shown, and their settings come first', async ({
   await openAt(page, '/deployment-controller/stale-endpoints?endpointLag=25000&preStop=0', 68_000)
   const system = page.locator('.overview-system')
   await expect(system.getByRole('region', { name: 'Version 1' })).toContainText('502: 100%')
-  await expect(system.getByRole('region', { name: 'Stable' })).toContainText('25% of requests get a 502')
+  await expect(system.getByRole('region', { name: 'Controller' })).toContainText('25% of requests get a 502')
   await expect(page.locator('.settings [aria-label="Deployment controller"] [data-param]').first()).toHaveAttribute(
     'data-param',
     'preStop',

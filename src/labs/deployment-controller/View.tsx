@@ -64,7 +64,6 @@ export default function View({ compact = false, compared, data, onAct, speed, vi
               <VersionBox key={pods.version} system={system} pods={pods} box={layout.versions[index]!} />
             ))}
             <Place box={layout.controller} className="release-controller">
-              <h2>Controller</h2>
               <ControllerBox {...system} />
             </Place>
           </div>

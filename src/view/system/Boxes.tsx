@@ -2,7 +2,6 @@ import type { ReactNode, Ref } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import { ToneShape } from '../ToneShape.tsx'
 import './system.css'
-import './dense.css'
 
 interface SystemLayoutProps {
   /** Text alternative for screen readers: one sentence that includes the current figures. */
@@ -18,7 +17,7 @@ interface SystemLayoutProps {
 export function SystemLayout({ children, className = '', dense = false, ref, summary }: SystemLayoutProps) {
   return (
     <section className={`system ${className}`} aria-label="System overview" data-dense={dense || undefined} ref={ref}>
-      <p className="system-words">{summary}</p>
+      <p className="unseen">{summary}</p>
       <div className="system-row">{children}</div>
     </section>
   )
@@ -49,32 +48,6 @@ export function ServiceBox({ children, note, object, state, title }: ServiceBoxP
       </h2>
       {children}
       {note !== undefined && <p>{note}</p>}
-    </section>
-  )
-}
-
-interface MechanismBoxProps {
-  /** The name by which lesson text points at the box. */
-  readonly object?: string
-  /** Name and state, such as "Circuit breaker: open". */
-  readonly title: string
-  readonly tone: Tone
-  /** The mechanism's current counter or timer. */
-  readonly note: string
-  readonly children?: ReactNode
-}
-
-/** The box for the mechanism that the lab teaches. It is the only box filled with its status color. */
-export function MechanismBox({ children, note, object, title, tone }: MechanismBoxProps) {
-  return (
-    <section className="mechanism" aria-label={title} data-tone={tone} data-object={object}>
-      <header>
-        <h2>
-          <ToneShape tone={tone} /> {title}
-        </h2>
-        <p>{note}</p>
-      </header>
-      {children}
     </section>
   )
 }

@@ -1,4 +1,3 @@
-import './tiles.css'
 import './pieces.css'
 
 interface WorkersProps {

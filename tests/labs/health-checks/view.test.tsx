@@ -92,7 +92,7 @@ const readFrame = ({ now, params, world }: HealthRun) => readSystemFrame(world, 
 
 function summarize(run: HealthRun): string | undefined {
   act(() => root.render(<View view="system" data={readFrame(run)} params={run.params} {...viewProps} />))
-  return page.querySelector('.system-words')?.textContent
+  return page.querySelector('.system > .unseen')?.textContent
 }
 
 test('a hung pod collects requests until its probes time out', () => {

@@ -275,7 +275,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'leakAfter', min: 30_000, max: 420_000, step: 30_000 }],
       turn: {
         goal:
-          'Drag the [start of the leak](rules) later, until the canary misses it and ' +
+          'Drag the [delayed fault onset](rules) later, until the canary misses it and ' +
           'version 2 gets all the traffic.',
         hint: '[Checks](checks) run only during the release. Add up its pauses, and the time that pods need to start.',
         solution: { set: { leakAfter: 300_000 } },

@@ -4,7 +4,7 @@ import { Link } from '../../../view/scene/Link.tsx'
 import { type Message, Messages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
-import { MechanismBox } from '../../../view/system/Boxes.tsx'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import type { SystemData } from './data.ts'
@@ -36,9 +36,10 @@ function CheckPlot({ limit, measured }: Pick<SystemData, 'limit' | 'measured'>) 
 
 /** Draws the controller's state, its latest checks, and what the release has cost in time and pods. */
 export function ControllerBox({ checks, checkSummary, duration, extraPods, limit, measured, state }: SystemData) {
-  const note = state.note || (extraPods > 0 ? `${formatCount(extraPods, 'extra pods')} at peak` : '')
+  const detail = state.note || (extraPods > 0 && `${formatCount(extraPods, 'extra pods')} at peak`)
+  const note = [state.strategy, detail].filter(Boolean).join(': ')
   return (
-    <MechanismBox {...state} note={note} object="controller">
+    <ServiceBox title="Controller" state={[state.tone, state.label]} note={note || undefined} object="controller">
       <ul className="release-checks" aria-label="Latest checks" data-object="checks">
         {limit !== undefined && <li>Error limit: {formatQuantity(limit, 'share')}</li>}
         <li>{checkSummary}</li>
@@ -55,7 +56,7 @@ export function ControllerBox({ checks, checkSummary, duration, extraPods, limit
           {duration.words} <span>{duration.time}</span>
         </div>
       )}
-    </MechanismBox>
+    </ServiceBox>
   )
 }
 

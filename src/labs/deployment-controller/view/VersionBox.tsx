@@ -28,9 +28,11 @@ export function VersionBox({ system, pods, box }: VersionBoxProps) {
       ? `502: ${formatQuantity(badGateway, 'share')}`
       : overload > 0
         ? 'overloaded'
-        : `${formatQuantity(errors, 'share')} fail`
+        : share === 0 && version === 1
+          ? 'no traffic'
+          : `${formatQuantity(errors, 'share')} fail`
   const ready = formatCount(available, share === 0 && available > 0 ? 'idle pods' : 'ready pods')
-  const verdict = isFaulty ? 'faulty, rolled back' : 'healthy, yet rolled back'
+  const verdict = isFaulty ? 'faulty, rolled back' : 'healthy, rolled back'
   const [left, top, width, height] = box
   // In a narrow box, the status wraps below the title.
   const heading = width < 160 ? 35 : 27

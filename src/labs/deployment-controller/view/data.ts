@@ -98,10 +98,8 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
   return {
     now,
     state: {
-      title:
-        rollout.state === 'stable'
-          ? label
-          : `${world.code ? 'Your code' : params.strategy.options[set.strategy].label}: ${label}`,
+      label,
+      strategy: rollout.state !== 'stable' && (world.code ? 'Your code' : params.strategy.options[set.strategy].label),
       tone: badGateway > 0 && tone === 'fine' ? 'caution' : tone,
       note: progressing
         ? formatStep(world, now)

@@ -18,7 +18,7 @@ export function arrangeRelease({ height, isNarrow, width }: SceneSize) {
     users: isNarrow ? 50 : 70,
     router: width * 0.215,
     versions: [margin, middle + margin].map((top): Required<Box> => [left, top, right - left, boxHeight]),
-    controller: [right + gap, margin / 2, width - right - gap, height - 1.5 * margin] as const,
+    controller: [right + gap, margin, width - right - gap, height - 2 * margin] as const,
   }
 }
 
