@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import { lesson } from '../../../src/labs/autoscaling/lesson/steps.ts'
 import { readSystem } from '../../../src/labs/autoscaling/view/data/system.ts'
 import { describeAutoscaler } from '../../../src/labs/autoscaling/view/status.ts'
-import { play } from './run.ts'
+import { play, playPreset } from './run.ts'
 
 test('the system view reports desired and ready instances', () => {
   const run = play(300_000, {
@@ -38,6 +39,16 @@ test('the instance that is pressed crashes in its place, and a replacement start
   const run = play(2000, { startInstances: 3 }, [{ at: 1000, do: 'kill', with: { position: 2 } }])
   const { instances } = readSystem(run.world, run.params, run.now)
   expect(instances.map(({ phase }) => phase)).toEqual(['ready', 'crashed', 'ready', 'starting'])
+})
+
+test('an autoscaler that flaps is not called stable by the picture or by the lesson’s diagram', () => {
+  const run = playPreset('flapping', 480_000)
+  expect(run.world.autoscaler.scaler.state).toBe('stable')
+  expect(describeAutoscaler(readSystem(run.world, run.params, run.now))).toEqual([
+    expect.stringMatching(/^Flapping/),
+    'failed',
+  ])
+  expect(lesson.steps.find(({ key }) => key === 'flapping')?.screen.diagram).toBe('decision')
 })
 
 test('the picture names the state that the diagram highlights, also just after an action', () => {

@@ -26,6 +26,8 @@ const instanceCount: StepScreen<P> = {
   chart: 'instances',
   series: ['desired'],
 }
+/** Without a cooldown, the state machine is back in Stable as soon as it acts. The flowchart shows each action. */
+const everyEvaluation: StepScreen<P> = { ...instanceCount, diagram: 'decision' }
 
 export const lesson: Lesson<P> = {
   goal:
@@ -146,7 +148,7 @@ export const lesson: Lesson<P> = {
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      screen: instanceCount,
+      screen: everyEvaluation,
       prediction: {
         question: 'What does the instance count do?',
         options: [
@@ -182,13 +184,13 @@ export const lesson: Lesson<P> = {
       key: 'cooldown',
       title: 'Stop the flapping',
       text:
-        'A [cooldown](machine.cooldown) blocks further scaling for a fixed time, so that the autoscaler ' +
+        'A [cooldown](decision.cooling) blocks further scaling for a fixed time, so that the autoscaler ' +
         'sees the effect of one action before it takes the next. An [instance](instances) still takes ' +
         'about {startUp} to start.',
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      screen: instanceCount,
+      screen: everyEvaluation,
       controls: [{ param: 'cooldownUp', min: 0, max: 180_000, step: 15_000 }],
       turn: {
         goal:

@@ -90,6 +90,9 @@ function listThresholds(params: ScalingParams) {
   ] as const
 }
 
+/** The utilization at the top of the meter. A forecast may plan for more load than an instance can serve. */
+export const getMeterScale = ({ policy }: ScalingParams): number => (policy === 'predictive' ? 1.2 : 1)
+
 interface MeterProps {
   readonly system: ScalingSystemData
   readonly params: ScalingParams
@@ -101,8 +104,7 @@ export function Meter({ box, params, system }: MeterProps) {
   const [left, top, width, height] = box
   const cpu = Math.min(1, system.cpu || 0)
   const thresholds = system.canScale && !system.isDesigned ? listThresholds(params) : []
-  // A forecast may plan for more load than an instance can serve.
-  const scale = params.policy === 'predictive' ? 1.2 : 1
+  const scale = getMeterScale(params)
   const tone = describeCapacity(system)?.[0] ?? 'fine'
   return (
     <>
@@ -128,7 +130,7 @@ export function Meter({ box, params, system }: MeterProps) {
           </div>
         ))}
       </Place>
-      <Place box={[left - 20, top + height + 2, width + 50]}>
+      <Place box={[left - 12, top + height + 2, width + 42]}>
         <span>
           <b className="scene-name">CPU</b> {formatPercent(cpu)}
         </span>

@@ -1,7 +1,8 @@
 import { useRef } from 'react'
 import { formatDuration, formatQuantity, formatTimestamp, type Millis } from '../../../base/units.ts'
 import { Legend } from '../../../view/Legend.tsx'
-import { computeTimeTicks, createTimeScale } from '../../../view/time-scale.ts'
+import { TimeAxis } from '../../../view/TimeAxis.tsx'
+import { AXIS_TOP_MARGIN, createTimeScale } from '../../../view/time-scale.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ActionMark, InstanceBar, InstanceTimelineData, TimelineStage } from './data/instances.ts'
 import './view.css'
@@ -39,9 +40,6 @@ export default function InstanceTimeline({ data }: { readonly data: unknown }) {
   )
 }
 
-/** A longer timeline is labelled in hours or days, because clock times would overlap. */
-const MAX_CLOCK_SPAN: Millis = 12 * 3_600_000
-
 const second = (time: Millis): string => formatTimestamp(time).slice(0, -4)
 
 function Bars({ lives: instanceHistory, width }: { readonly lives: InstanceTimelineData; readonly width: number }) {
@@ -53,12 +51,11 @@ function Bars({ lives: instanceHistory, width }: { readonly lives: InstanceTimel
   return (
     <div className="scaling-timeline">
       <svg width={width} height={height} aria-hidden>
-        <Ticks from={from} to={to} height={height} x={x} />
+        <TimeAxis from={from} to={to} now={now} x={x} top={AXIS_TOP_MARGIN} bottom={height - 4} />
         {bars.map((bar, i) => (
           <Bar key={bar.id} bar={bar} y={TOP + i * row} high={row - 5} x={x} />
         ))}
         <Actions actions={actions} height={height} x={x} />
-        <path className="now" d={`M${x(now)} ${TOP - 8}V${height - 4}`} />
       </svg>
       <Legend items={signs} {...(hidden > 0 && { note: `${formatQuantity(hidden, 'instances')} not shown` })} />
       <ul className="unseen">
@@ -68,24 +65,6 @@ function Bars({ lives: instanceHistory, width }: { readonly lives: InstanceTimel
       </ul>
     </div>
   )
-}
-
-interface TicksProps {
-  readonly from: Millis
-  readonly to: Millis
-  readonly height: number
-  readonly x: (time: Millis) => number
-}
-
-function Ticks({ from, to, height, x }: TicksProps) {
-  return computeTimeTicks(from, to, x(to) - x(from), 64).map(({ at: time, text }) => (
-    <g key={time} className="tick">
-      <path d={`M${x(time)} ${TOP - 4}V${height - 4}`} />
-      <text x={x(time)} y={14}>
-        {to - from > MAX_CLOCK_SPAN ? text : second(time)}
-      </text>
-    </g>
-  ))
 }
 
 interface BarProps {
@@ -136,7 +115,7 @@ function Actions({ actions, height, x }: ActionsProps) {
     return (
       <g key={at} className="action" data-way={to > from ? 'up' : 'down'}>
         <path d={`M${left} ${TOP - 8}V${height - 4}`} />
-        {labelled && <text x={left} y={29}>{`${from} → ${to}`}</text>}
+        {labelled && <text x={left} y={TOP - 13}>{`${from} → ${to}`}</text>}
       </g>
     )
   })

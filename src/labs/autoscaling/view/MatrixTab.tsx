@@ -1,6 +1,6 @@
 import { formatNumber, formatPercent, formatTimestamp } from '../../../base/units.ts'
-import type { MatrixRow } from '../../../engines/autoscaling/matrix.ts'
 import type { ScalingOutcome } from '../../../engines/autoscaling/scaler.ts'
+import { matrixRowLabels } from '../diagrams/decision-highlight.ts'
 import type { DecisionTable, PastDecision, TableRow } from './data/matrix.ts'
 import './view.css'
 
@@ -69,14 +69,6 @@ function Row({ row, live, now }: RowProps) {
   )
 }
 
-const rowNames: Readonly<Record<MatrixRow, string>> = {
-  overloaded: '+3',
-  busy: '+2',
-  idle: '−2',
-  quiet: '−1',
-  between: 'hold',
-}
-
 function Past({ past }: { readonly past: readonly PastDecision[] }) {
   if (past.length === 0) return <p className="scaling-none">No evaluations yet.</p>
   return (
@@ -100,7 +92,7 @@ function Past({ past }: { readonly past: readonly PastDecision[] }) {
             <td>{formatPercent(cpu)}</td>
             <td>{formatPercent(memory)}</td>
             <td>{Number.isNaN(each) ? '–' : `${formatNumber(Math.round(each))}/s`}</td>
-            <td>{row === undefined ? '–' : rowNames[row]}</td>
+            <td>{row === undefined ? '–' : matrixRowLabels[row]}</td>
             <td>{desired === current ? current : `${current} → ${desired}`}</td>
             <td>{outcome === 'skipped' ? `${verdicts.skipped}: ${wanted} recommended` : verdicts[outcome]}</td>
           </tr>

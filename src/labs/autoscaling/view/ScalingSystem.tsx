@@ -10,7 +10,7 @@ import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { ScalingParams } from '../params/index.ts'
-import { Autoscaler, Meter } from './Autoscaler.tsx'
+import { Autoscaler, getMeterScale, Meter } from './Autoscaler.tsx'
 import type { ScalingSystemData } from './data/system.ts'
 import { Fleet } from './Fleet.tsx'
 import { arrangeScaling } from './layout.ts'
@@ -63,6 +63,7 @@ export function ScalingSystem({ compact, data, params, speed }: LabViewProps) {
         const { bottom, isLow, isNarrow, left, meter, middle, right, top, y } = layout
         // In a narrow box, the status wraps below the title.
         const heading = right - left < 150 ? 37 : 28
+        const column = bottom - top - 18
         return (
           <>
             <Requests system={system} layout={layout} params={params} speed={speed} />
@@ -76,17 +77,13 @@ export function ScalingSystem({ compact, data, params, speed }: LabViewProps) {
               />
             </Place>
             <Fleet system={system} box={[left + 4, top + heading, right - left - 8, bottom - top - heading - 24]} />
-            <Meter
-              system={system}
-              params={params as ScalingParams}
-              box={[meter, top, isNarrow ? 20 : 30, bottom - top - 18]}
-            />
+            <Meter system={system} params={params as ScalingParams} box={[meter, top, isNarrow ? 20 : 30, column]} />
             {canScale && (
               <Autoscaler
                 system={system}
                 at={[middle, isLow ? 22 : 34]}
                 size={isLow ? 30 : 46}
-                meter={[meter + (isNarrow ? 10 : 15), top]}
+                meter={[meter + (isNarrow ? 10 : 15), top + column * (1 - 1 / getMeterScale(params as ScalingParams))]}
                 fleet={[middle, top]}
                 speed={speed}
               />
@@ -113,7 +110,6 @@ function Requests({ layout, params, speed, system }: RequestsProps) {
       <Place box={[0, y - half - 28, users, 2 * half + 56]} object="users">
         <Crowd count={Math.ceil(load)} capacity={FULL_CROWD} />
         <h2>Users</h2>
-
         {formatRate(load)}
       </Place>
       <Route points={across(users + 12, queue, y)} markers={place([0, 0], { rate: load })} />

@@ -7,7 +7,7 @@ export function arrangeScaling({ height, isNarrow, width }: SceneSize, canScale:
   const [queue, queueEnd, left] = isNarrow ? [66, 116, 136] : [0.2 * width, 0.32 * width, 0.39 * width]
   const meter = width - (isNarrow ? 66 : 138)
   const right = meter - (isNarrow ? 14 : 24)
-  const top = isLow ? 46 : canScale ? 88 : 50
+  const top = canScale ? (isLow ? 46 : 88) : isLow ? 16 : 50
   const bottom = height - (isLow ? 4 : 12)
   const y = (top + bottom) / 2 - (isLow ? 14 : 0)
   const half = isLow ? 22 : 36

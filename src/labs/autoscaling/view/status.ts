@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import { scalerMachine } from '../../../engines/autoscaling/machine.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import type { Tone } from '../../../machine/part.ts'
@@ -9,13 +9,17 @@ const IDLE_BELOW = 0.4
 
 export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
 
-/** Returns the autoscaler's state, as its diagram names and colours it, and the figure behind that state. */
+/**
+ * Returns the autoscaler's state, as its diagram names and colours it, and the figure behind that state.
+ * An autoscaler that flaps passes through Stable between its actions, which would be a misleading name for it.
+ */
 export function describeAutoscaler(system: ScalingSystemData): readonly [status: string, tone: Tone] {
-  const { actions, cooldownLeft, isDesigned, isFlapping, reading, state } = system
+  const { actions, cooldownLeft, desired, isDesigned, isFlapping, reading, state } = system
   if (isDesigned) return [`Saw ${reading}`, 'plain']
   const { label, tone } = scalerMachine.states[topLevelState(state)]!
   if (cooldownLeft >= 0) return [`${label}: ${formatTimeLeft(cooldownLeft)} left`, tone]
-  if (isFlapping) return [`${label} only briefly: ${formatCount(actions, 'actions')}`, tone]
+  if (state !== 'stable') return [`${label} to ${formatNumber(desired)}`, tone]
+  if (isFlapping) return [`Flapping: ${formatCount(actions, 'actions')}`, 'failed']
   return [`${label}: saw ${reading}`, tone]
 }
 
