@@ -19,7 +19,7 @@ function callHighlight({ requests }: ChainWorld, values: ChainParams): Highlight
   return {
     current: [],
     population: countCallsByState(requests, service),
-    notes: queued > 0 ? { orphan: `${formatNumber(queued)} in queue` } : {},
+    notes: queued > 0 ? { orphan: `queued: ${formatNumber(queued)}` } : {},
   }
 }
 

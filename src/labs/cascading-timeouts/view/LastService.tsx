@@ -40,8 +40,9 @@ function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [
 
 function describeWork(chain: ChainViewData, load: ServiceLoad): string {
   const busy = formatNumber(countBusy(load))
-  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? `${busy} busy, all wasted` : 'all will time out'
-  if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)} wasted`
+  if (load.wasted >= load.workers)
+    return load.abandonedAtWork > 0 ? `${busy} busy, all\u00a0wasted` : 'all will time out'
+  if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)}\u00a0wasted`
   return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
 }
 
@@ -66,9 +67,10 @@ export function LastService(props: Props) {
   const { abandoned, late, waiting, workers } = load
   const isUnbounded = queueRoom === declared.queueRoom.default
   const half = back - road - 10
+  const bin = isNarrow ? 14 : 20
   return (
     <>
-      <Place box={[queue, road - half - 18, left - queue + 1, 2 * half + 18]}>
+      <Place box={[queue, road - half - 18, left - queue + 1, 2 * half + 18]} className="chain-queue">
         <Queue
           label={
             queueRoom === 0 ? (
@@ -90,7 +92,7 @@ export function LastService(props: Props) {
         />
       </Place>
       <Place box={[layout.users, bottom + 5, left - layout.users - 6]} className="chain-keys scene-count">
-        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="caution" object="rejected" />
+        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="refused" object="rejected" />
         <QueueKey look="late" count={late}>
           too late
         </QueueKey>
@@ -112,14 +114,14 @@ export function LastService(props: Props) {
       <Route
         look="bare"
         points={[
-          [left + 12, bottom - 4],
-          [left + 12, bottom + 14],
+          [left + bin / 2, bottom - 8],
+          [left + bin / 2, bottom + 4],
         ]}
         markers={place([0, 600], { ...chain.discarded, tone: 'failed' })}
       />
       {chain.discarded.total > 0 && (
         <Place box={[left, bottom + 4, width]} className="chain-bin" tone="failed">
-          <Trash2 size={isNarrow ? 14 : 20} /> <b>{formatNumber(chain.discarded.total)} wasted</b>
+          <Trash2 size={bin} /> <b>{formatNumber(chain.discarded.total)} wasted</b>
         </Place>
       )}
     </>

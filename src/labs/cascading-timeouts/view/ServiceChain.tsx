@@ -88,7 +88,7 @@ function Users({ chain: { hops, served }, layout }: PartProps) {
   const outcomes = [
     ['fine', served.succeeded, 'succeeded'],
     ['failed', served.failed, 'failed'],
-    ['caution', served.rejected, 'rejected'],
+    ['refused', served.rejected, 'rejected'],
   ] as const
   return (
     <Clients
@@ -103,7 +103,7 @@ function Users({ chain: { hops, served }, layout }: PartProps) {
           count > 0 && (
             <span key={word} className="queue-key chain-outcome" data-tone={tone}>
               <ToneShape tone={tone} /> {formatNumber(count)}{' '}
-              <span className={layout.isNarrow ? 'unseen' : undefined}>{word}</span>
+              <span className={layout.isNarrow && tone !== 'refused' ? 'unseen' : undefined}>{word}</span>
             </span>
           ),
       )}
@@ -177,8 +177,8 @@ function Calls({ hops, index, layout, place }: CallsProps) {
         markers={place(
           [(2 * hops.length - 1 - index) * LEG, LEG],
           { ...flows.successes, tone: 'fine' },
-          { ...flows.timeouts, content: TIMEOUT },
-          { ...flows.rejections, tone: 'caution' },
+          { ...flows.timeouts, tone: 'failed', content: layout.isNarrow ? undefined : TIMEOUT },
+          { ...flows.rejections, tone: 'refused' },
           { ...flows.errors, tone: 'failed' },
         )}
       />

@@ -69,7 +69,9 @@ function Bar({ from, variant, to, width, labels, y }: LaneSegment & { readonly y
     <g className="time-bar" data-look={variant}>
       <rect x={-width / 2} y={y(from)} width={width} height={height} rx={Math.min(3, height / 2)} />
       {height >= LINE_HEIGHT - 2 && (
-        <text y={y(from) + height / 2}>{findFittingLabel(labels, width + LINE_HEIGHT)}</text>
+        <text y={y(from) + height / 2}>
+          {findFittingLabel(labels, width + (variant === 'failed' ? 0 : LINE_HEIGHT))}
+        </text>
       )}
     </g>
   )

@@ -166,25 +166,19 @@ const rotationTones: Readonly<Record<RotationStatus, Tone>> = {
   ejected: 'caution',
   panic: 'caution',
 }
-const rotationLabels: Readonly<Record<RotationStatus, string>> = {
-  in: 'in',
-  out: 'out',
-  ejected: 'ejected',
-  panic: 'panic',
-}
 const stateLabels: Readonly<Record<ReplicaRow['state'], string>> = {
   waiting: ', waiting to start',
   starting: ', starting',
   unready: '',
   ready: '',
-  stopping: ', terminating',
+  stopping: ', stopping',
 }
 
 function RotationLabel({ state, rotation }: Pick<ReplicaRow, 'state' | 'rotation'>) {
   return (
     <span className="health-turn">
       <ToneShape tone={rotationTones[rotation]} />
-      {rotationLabels[rotation]}
+      {rotation}
       {stateLabels[state]}
     </span>
   )

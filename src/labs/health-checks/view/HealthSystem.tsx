@@ -147,7 +147,7 @@ function Dependencies({ compact, frame: { dependencies, probes }, layout }: Part
   const top = Math.max(pitch / 2 - 6, row - (pitch * (shown.length - 1)) / 2)
   const isProbed = probes.some(({ scope }) => scope !== 'own')
   return shown.map(([index, state], position) => {
-    const x = width - 26
+    const x = width - (layout.isNarrow ? 21 : 26)
     const y = top + position * pitch
     return (
       <div key={index}>

@@ -39,10 +39,10 @@ function arrange({ height, isNarrow, width }: SceneSize) {
     road,
     database,
     clients: isNarrow ? 60 : 92,
-    cache: width * 0.31,
+    cache: width * (isNarrow ? 0.29 : 0.31),
     cacheSize: isNarrow || height < 170 ? 42 : 68,
-    queue: [width * 0.44, width * 0.17, Math.min(84, height - 84)] as const,
-    lock: width * 0.69,
+    queue: [width * (isNarrow ? 0.42 : 0.44), width * 0.17, Math.min(84, height - 84)] as const,
+    lock: width * (isNarrow ? 0.665 : 0.69),
     store: width - database / 2 - 4,
     back: Math.min(road + 84, height - 10),
   }
@@ -159,7 +159,7 @@ function Reads({
       <Route
         look="wire"
         points={[
-          ...turnBack([door + 20, road], [left + width, back]),
+          ...turnBack([door + at.database / 10, road], [left + width, back]),
           ...turnBack([-cache - 10, road], [-left, back])
             .map(([x, y]) => [-x, y] as const)
             .toReversed(),

@@ -36,8 +36,8 @@ export function Database({ at, compact, onWhy, params, size, system: { cells, no
   const row = COLUMN_STEP * Math.max(2, Math.ceil(Math.sqrt(ASPECT * grid.length) / COLUMN_STEP))
   const load =
     running === 0
-      ? `${formatCount(cores, 'cores')}, all idle`
-      : `${formatQueries(running)}${wasted > 0 ? `, ${formatNumber(wasted)} wasted` : ' running'}`
+      ? formatCount(cores, 'idle cores')
+      : `${formatQueries(running)}${wasted > 0 ? `, ${formatNumber(wasted)}\u00a0wasted` : ' running'}`
   const note = read[cursor] ? text : `${load}${each > 1 && running > 0 ? ` (${each} per cell)` : ''}`
   return (
     <>
@@ -61,7 +61,7 @@ export function Database({ at, compact, onWhy, params, size, system: { cells, no
           )}
         </div>
       </Node>
-      <Place box={[at[0] - size / 2, at[1] - size / 2 - (compact ? 20 : 30), size, 24]}>
+      <Place box={[at[0] - size / 2, at[1] - size / 2 - (compact ? 20 : 30), size, 24]} className="herd-title">
         <h2>Database</h2>
         <Press
           name="Database"
