@@ -14,7 +14,7 @@ export const releaseClaims: readonly CaptionClaim[] = [
   [/because (\S+) checks? failed/, (run) => [run.number(run.latest(['machine.fails', 'machine.failsLate']), 'bad')]],
   [/(?:not ready within|became available for) (.+?)\. /, (run) => [formatDuration(run.setting('deadline'))]],
   [/Its weight is (\S+),/, (run) => [formatQuantity(run.number('machine.weighs', 'weight'), 'share')]],
-  [/on (\S+) available/, (run) => [run.probe('available2')]],
+  [/on (\S+) ready/, (run) => [run.probe('available2')]],
   [/([\d,]+) of (\S+) failed/, (run) => [run.number('judge.bad', 'failed'), run.number('judge.bad', 'answers')]],
   [/check \((\S+ ms)\)/, (run) => [formatDuration(run.number('judge.slow', 'time'))]],
   [

@@ -104,7 +104,7 @@ const allowForCancelled = (
   parts: string | readonly string[],
   from: Millis,
 ): string => {
-  if (run.params['watched'] !== 'c') return String(countLogged(run, parts !== finished, from) || 'none')
+  if (run.params['watched'] !== 'c') return String(countLogged(run, parts !== finished, from))
   // The log may have evicted some of the calls that ended at `from`.
   const min = run.times(parts, from + 0.001)
   const max = run.times(parts, from) + run.times('call.cancelled', from)
