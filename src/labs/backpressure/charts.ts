@@ -90,7 +90,12 @@ export const charts: readonly Chart<typeof params>[] = [
     'Producer rates',
     'per second',
     'No producer is sending.',
-    [series('rate1', '1'), series('rate2', '2'), series('rate3', '3'), series('rate4', '4', 'dashed')],
+    [
+      series('rate1', 'producer 1'),
+      series('rate2', 'producer 2'),
+      series('rate3', 'producer 3'),
+      series('rate4', 'producer 4', 'dashed'),
+    ],
     { stepped: true, floor: 10 },
   ),
   lines(

@@ -33,6 +33,19 @@ test('without backpressure, old items are late and the caption mentions no signa
   expect(view.caption).not.toMatch(/backpressure|signal/i)
 })
 
+test('items that a buffer turns away are not drawn as lost by the queue', () => {
+  const view = show(5000, {
+    system: 'outbound',
+    answers: true,
+    obeys: false,
+    reaction: 'ignore',
+    offered: 60,
+    networkRate: 20,
+  })
+  expect(view).toMatchObject({ lost: 0, isLosing: false })
+  expect(view.lostAtBuffers).toBeGreaterThan(0)
+})
+
 test('the thresholds of a user’s diagram are marked, unless they depend on another reading', () => {
   const design = `stateDiagram-v2
     [*] --> Accepting

@@ -21,7 +21,7 @@ export function Figures({ view }: { readonly view: QueueViewData }) {
   const { blocked, busy, consumers, headWait, limit, peakDepth, pressureAt, rejectAt, resumeAt } = view
   const figures = {
     Signal: describeSignal(view),
-    'Pause, resume and reject at': [pressureAt, resumeAt, rejectAt].map((depth) => formatNumber(depth)).join(', '),
+    Depth: `pause at ${formatNumber(pressureAt)}, resume at ${formatNumber(resumeAt)}, reject at ${formatNumber(rejectAt)}`,
     'Peak depth': formatNumber(peakDepth),
     'Wait of the oldest item': formatDuration(Math.round(headWait || 0)),
     'Blocked items': formatNumber(blocked),

@@ -72,7 +72,7 @@ export function QueueSystem({ compact, compared, data, params, speed }: LabViewP
                 [left - 7, road],
                 [left - 7, floor - 6],
               ]}
-              markers={place([LEG, LEG], { ...flows.lost, tone: 'failed' })}
+              markers={lost > 0 ? place([LEG, LEG], { ...flows.lost, tone: 'failed' }) : []}
             />
             <Place box={[left, road - half - 18, right - left, 2 * half + 18]} className="queue-box">
               <ItemQueue view={view} fullLength={Number(params['capacity'])} />
@@ -124,7 +124,7 @@ function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly
           </>
         )
       }
-      tone={usesSignal ? signalTone : isLosing ? 'failed' : undefined}
+      tone={(usesSignal && signalTone) || (isLosing && (!usesSignal || depth >= capacity) ? 'failed' : undefined)}
     />
   )
 }

@@ -77,7 +77,9 @@ export interface QueueViewData {
   /** Wait time of the oldest item, or NaN if the queue is empty. */
   readonly headWait: Millis
   readonly blocked: number
+  /** Items that the queue lost, and those that the first buffer turned away. */
   readonly lost: number
+  readonly lostAtBuffers: number
   readonly served: number
   readonly busy: number
   readonly consumers: number
@@ -128,6 +130,8 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
   const producers = world.producers.map((_, index) => readProducer(world, params, index))
   const depth = queue.fifo.size
   const max = currentLimit(limiter, limit)
+  const lostAtBuffers = totals.overloaded + totals.tooMany + totals.osDropped
+  const lost = totalLost(totals) - lostAtBuffers
   return {
     now,
     flows: readItemFlows(world, now),
@@ -138,7 +142,7 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     credit: world.producers.reduce((sum, { demand }) => sum + demand, 0),
     maxCredit: params.prefetch * producers.length,
     late: countLate(world, now),
-    isLosing: now - world.lostAt < 1000,
+    isLosing: lost > 0 && now - world.lostAt < 1000,
     ...readConsumerLoad(world, params, now),
     signal: currentSignal(world),
     signalsInTransit: signalsInTransit(signalLog, now),
@@ -152,7 +156,8 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     peakDepth: queue.peakDepth,
     headWait: depth > 0 ? now - arrivalTimeAt(queue.fifo, 0) : NaN,
     blocked: queue.blocked.size,
-    lost: totalLost(totals),
+    lost,
+    lostAtBuffers,
     served: total(world.flows.delivered),
     busy: world.busy,
     consumers: params.consumers,
