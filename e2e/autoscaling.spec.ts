@@ -19,6 +19,12 @@ test('a scale-up appears in the log, the Why panel and the instance timeline', a
   expect(errors).toEqual([])
 })
 
+test('on a phone, the instance timeline draws its bars', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openAt(page, '/autoscaling/morning?picture=instances', 45_000)
+  await expect(page.locator('rect[data-stage="ready"]').first()).toBeVisible()
+})
+
 test('the decision table highlights the matching row, and a surge triggered by keyboard is logged', async ({
   page,
 }) => {

@@ -85,7 +85,7 @@ function Bar({ bar, y, high, x }: BarProps) {
         return (
           <rect
             key={as}
-            className="stage"
+            className="scaling-phase"
             data-stage={as}
             x={left}
             y={y}
@@ -134,7 +134,7 @@ const signs = [
 function StageSign({ stage }: { readonly stage: TimelineStage }) {
   return (
     <svg width="18" height="11" aria-hidden>
-      <rect className="stage" data-stage={stage} x="0.5" y="0.5" width="17" height="10" />
+      <rect className="scaling-phase" data-stage={stage} x="0.5" y="0.5" width="17" height="10" />
     </svg>
   )
 }
