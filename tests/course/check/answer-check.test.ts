@@ -28,7 +28,7 @@ test.each<[string, ParamValues]>([
 test.each<[string, ParamValues, string, string | undefined]>([
   [
     'hpa-scale-down',
-    { 'api.calls.recommendations.timeout': 1, 'api.calls.recommendations.optional': true },
+    { 'api.calls.recommendations.timeout': 1, 'api.calls.recommendations.optional': true, 'api.queue': 38 },
     'without a fault',
     undefined,
   ],
@@ -47,7 +47,12 @@ const ATTEMPTS = 'orders.calls.database.retry.attempts'
 
 test.each<[string, ParamValues, string]>([
   ['autoscaling-overload', { 'database.queue': 2000, [TIMEOUT]: 0 }, 'when the database hangs'],
-  ['autoscaling-overload', { [TIMEOUT]: 620, [ATTEMPTS]: 12 }, 'more than five queries per request'],
+  ['autoscaling-overload', { [TIMEOUT]: 620, [ATTEMPTS]: 82 }, 'more than five queries per request'],
+  [
+    'retry-amplification',
+    { 'gateway.calls.orders.retry.attempts': 100, 'orders.calls.inventory.retry.attempts': 100 },
+    'the check stopped at',
+  ],
   ['cache-server-failure', { 'catalog.calls.database.timeout': 0 }, 'when the database hangs'],
   ['cache-server-failure', { 'catalog.pools.database.size': 1 }, 'when database is 6× slower'],
   ['connection-exhaustion', { 'api.rollingUpdate.maxSurge': 0 }, 'too few replicas'],
@@ -55,11 +60,6 @@ test.each<[string, ParamValues, string]>([
   ['cold-cache', { 'catalog.calls.database.cache.ttl': 600_000 }, 'Users would see stale data'],
   ['autoscaling-overload', { 'orders.serviceTime': 5 }, 'a fact about the application'],
   ['cache-server-failure', { 'traffic.1.timeout': 60_000 }, 'not under your control'],
-  [
-    'retry-amplification',
-    { 'gateway.calls.orders.retry.attempts': 100, 'orders.calls.inventory.retry.attempts': 100 },
-    'the check stopped at',
-  ],
 ])('%s rejects its reference with %o', async (key, changes, cause) => {
   const task = taskOf(key)
   expect(await checkAnswer(system, task, { ...task.reference, ...changes })).toMatchObject({
