@@ -53,7 +53,12 @@ export default function View({ compact = false, compared, data, speed }: LabView
             ))}
             {hasLimiter && <Limiter system={system} layout={layout} place={place} compact={compact} />}
             <Place box={layout.backend} className="limiter-backend">
-              <Backend system={system} allowed={allowed} otherPeak={other?.peak ?? 0} />
+              <Backend
+                system={system}
+                allowed={allowed}
+                isShort={layout.isLow && system.limits.length > 0}
+                otherPeak={other?.peak ?? 0}
+              />
             </Place>
           </>
         )

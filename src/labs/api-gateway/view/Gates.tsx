@@ -59,7 +59,7 @@ export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gat
               markers={place([0, 0], abusive)}
             />
             <Route
-              look={refused > 0 ? 'wire' : 'bare'}
+              look={refused > 0 || (isBalancer && retries > 0) ? 'wire' : 'bare'}
               points={down(road, ground, x)}
               markers={isBalancer ? [] : place([travel, LEG], { ...own, tone })}
             />

@@ -13,17 +13,19 @@ interface BackendProps {
   readonly allowed: number
   /** The peak of the compared run, which is drawn on the same scale. */
   readonly otherPeak: number
+  /** The box has room for only a count and its pile. */
+  readonly isShort: boolean
 }
 
 /** Draws one window's calls against the backend's capacity or, if that is unknown, the limiter's own limit. */
-export function Backend({ allowed, otherPeak, system }: BackendProps) {
+export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
   // Play follows the latest window. A lesson or a task judges the busiest one.
   const showsPeak = !usePictureControls().hasSliders
   const { capacity, limits, now, received, rows, senders, window } = system
   const { bound, peak, peakAt } = rows[0]!
   const isKnown = capacity > 0
   const most = isKnown ? capacity : bound
-  if (senders.length > 1 || most === Infinity)
+  if (isShort || senders.length > 1 || most === Infinity)
     return (
       <ServiceBox title="Backend" note={`${formatCount(allowed, 'calls')} received`} object="backend">
         <Pile groups={[['fine', allowed]]} capacity={growCapacity(MIN_PILE, allowed)} />

@@ -3,6 +3,7 @@ import { across, Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { People } from '../../../view/scene/shapes.tsx'
 import type { Flow, PlaceMarkers } from '../../../view/scene/traffic.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Press } from '../../../view/touch/Press.tsx'
 import type { LimiterSystemData } from './data.ts'
 import { FROM_GATE, type LimiterLayout, TO_GATE } from './layout.ts'
@@ -17,7 +18,9 @@ interface ClientsProps {
 /** A sender that loses calls although it stays under the rate limit is drawn as a victim. */
 export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsProps) {
   const { allowedRate, isFirst, isUnderLimit, meanRate, rejected, rejectedRate } = sender
-  const tone = isUnderLimit && rejected > 0 ? 'failed' : undefined
+  // Play shows the present, and a lesson or a task the result of the whole run.
+  const lost = usePictureControls().hasSliders ? rejectedRate : rejected
+  const tone = isUnderLimit && lost > 0 ? 'failed' : undefined
   const mean = `${formatNumber(Math.round(meanRate * 10) / 10)}/s`
   const rate = `${formatNumber(Math.round(allowedRate + rejectedRate))}/s`
   if (roads.length === 1)

@@ -1,0 +1,22 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { readSystem } from '../../../src/labs/rate-limiting/view/data.ts'
+import { arrangeLimiter } from '../../../src/labs/rate-limiting/view/layout.ts'
+import { Clients } from '../../../src/labs/rate-limiting/view/Road.tsx'
+import { NO_CONTROLS, PictureControlsContext } from '../../../src/view/touch/controls.ts'
+import { begin, play } from './run.ts'
+
+test('clients that lost calls in a past burst recover in Play, and stay marked in a lesson', () => {
+  const burst = { at: 1000, do: 'burst', with: { calls: 30, user: 1 } }
+  const run = play(begin({ focus: 'tokenBucket', pattern: 'none', background: 0 }, [burst]), 60_000)
+  const sender = readSystem(run.world, run.params, run.now).senders[0]!
+  const layout = arrangeLimiter({ width: 700, height: 300, isNarrow: false }, 1, true, false)
+  const draw = (hasSliders: boolean): string =>
+    renderToStaticMarkup(
+      <PictureControlsContext value={{ ...NO_CONTROLS, hasSliders }}>
+        <Clients sender={sender} layout={layout} y={0} />
+      </PictureControlsContext>,
+    )
+  expect(draw(true)).not.toContain('data-tone="failed"')
+  expect(draw(false)).toContain('data-tone="failed"')
+})
