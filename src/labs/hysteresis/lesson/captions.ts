@@ -29,7 +29,7 @@ export function caption({ params, world: { own, single } }: SwitchingRunState): 
     single.switch.changeCount > changeCount
       ? `; a single threshold would have made ${formatCount(single.switch.changeCount, 'changes')}`
       : ''
-  return { tone: wrong ? 'failed' : 'fine', text: `${state} The switch has ${changes}${plain}.` }
+  return { tone: !wrong ? 'fine' : on ? 'caution' : 'failed', text: `${state} The switch has ${changes}${plain}.` }
 }
 
 const shown = new Set<number>(Object.values({ ...partRegistry.parts.own, ...partRegistry.parts.single }))

@@ -70,7 +70,7 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
     current: [],
     notes: {
       userLimits: `${users.join(', ')} of ${formatNumber(settings.userBurst)}`,
-      addressLimits: `IP ${address}: ${of(tokens(1, address), settings.addressRate)}`,
+      addressLimits: `IP ${address}: ${formatNumber(tokens(1, address))} left`,
       globalLimit: of(tokens(2, 0), settings.globalRate),
     },
   }
