@@ -103,7 +103,7 @@ interface RequestsProps extends Pick<LabViewProps, 'params' | 'speed'> {
 /** The users, and the queue in which their requests wait or fail. */
 function Requests({ layout, params, speed, system }: RequestsProps) {
   const { capacity, failed, isOverloaded, late, load, now, queued } = system
-  const { half, isNarrow, left, queue, queueEnd, users, y } = layout
+  const { half, isLow, isNarrow, left, queue, queueEnd, users, y } = layout
   const place = useTraffic(now, speed, load, RATE_PER_MARKER)
   return (
     <>
@@ -132,7 +132,7 @@ function Requests({ layout, params, speed, system }: RequestsProps) {
           tone={isOverloaded ? 'failed' : undefined}
         />
       </Place>
-      <Place box={[users, y + half + 4, left - users - 4]}>
+      <Place box={[users, y + half + 4, left - users - 4]} className={isLow ? 'scene-count' : ''}>
         <QueueKey look="late" count={late}>
           {isNarrow ? 'slow' : `over ${formatDuration(Number(params['latencyGoal']))}`}
         </QueueKey>

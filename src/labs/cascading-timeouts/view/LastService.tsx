@@ -52,7 +52,6 @@ export function LastService(props: Props) {
     chain,
     layout,
     params: { queueRoom, service },
-    place,
   } = props
   const {
     back,
@@ -67,7 +66,6 @@ export function LastService(props: Props) {
   const { abandoned, late, waiting, workers } = load
   const isUnbounded = queueRoom === declared.queueRoom.default
   const half = back - road - 10
-  const bin = isNarrow ? 14 : 20
   return (
     <>
       <Place box={[queue, road - half - 18, left - queue + 1, 2 * half + 18]} className="chain-queue">
@@ -92,7 +90,12 @@ export function LastService(props: Props) {
         />
       </Place>
       <Place box={[layout.users, bottom + 5, left - layout.users - 6]} className="chain-keys scene-count">
-        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="refused" object="rejected" />
+        <DroppedWork
+          count={chain.rejectedAtC}
+          label={isNarrow ? 'rejected' : 'rejected by C'}
+          tone="refused"
+          object="rejected"
+        />
         <QueueKey look="late" count={late}>
           too late
         </QueueKey>
@@ -111,6 +114,18 @@ export function LastService(props: Props) {
           />
         </ServiceBox>
       </Place>
+      <Bin {...props} />
+    </>
+  )
+}
+
+/** The work that nobody waited for drops into a bin. */
+function Bin({ chain, layout, place }: Props) {
+  const [left, width] = layout.last
+  const { bottom, isNarrow } = layout
+  const bin = isNarrow ? 14 : 20
+  return (
+    <>
       <Route
         look="bare"
         points={[
