@@ -297,8 +297,8 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Summary: spread fast, repair slowly',
       text:
-        'Gossip spreads an update fast, a stop rule limits [duplicates](known), and anti-entropy repairs the gaps. ' +
-        'Here each node sends the rumor {k} times and compares its state every {antiEntropy}.',
+        'A stop rule limits [duplicates](known), and anti-entropy fills the gaps. Here each node sends the rumor ' +
+        '{k} times and compares state every {antiEntropy}.',
       scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
       speed: 2,
       pauseAt: { at: 9500 },
