@@ -33,7 +33,14 @@ export const lockClaims: readonly CaptionClaim[] = [
     ],
   ],
   [/crashed still holds (?:the lock|lock (1)), and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
-  [/(?:the lock|lock (1)) is available, and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
+  [
+    /^No client holds (?:the lock|lock (1)), so it is available, and (\S+) (?:clients? )?(?:is|are) waiting/,
+    (run) => [1, (run.world as LockWorld).groundTruth.holder[0] ? 'a holder' : waiting(run)],
+  ],
+  [
+    /^Client (\d+) has been granted (?:the lock|lock (1)) but .*, and (\S+) (?:clients? )?(?:is|are) waiting/,
+    (run) => [(run.world as LockWorld).groundTruth.holder[0]!, 1, waiting(run)],
+  ],
   [
     /^A late release from client (\d+) freed the lock while client (\d+)/,
     (run) => [run.number('life.snatches', 'client'), run.number('life.snatches', 'holder')],

@@ -105,7 +105,11 @@ function currentState(run: LockRunState): Caption {
   const holder = findAssumedHolder(world)
   if (!holder && (world.groundTruth.orphanedAt[0] as number) >= 0)
     return { tone: 'failed', text: `A client that crashed still **holds** ${name}, and ${wait}.` }
-  if (!holder) return { tone: 'idle', text: `As far as the clients know, ${name} is **available**, and ${wait}.` }
+  const listed = world.groundTruth.holder[0]
+  // Its grant or its release is on the way, or was lost.
+  if (!holder && listed)
+    return { tone: 'idle', text: `Client ${listed} **has been granted** ${name} but is not using it, and ${wait}.` }
+  if (!holder) return { tone: 'idle', text: `No client holds ${name}, so it is **available**, and ${wait}.` }
   const { lock } = holder
 
   const owner = world.groundTruth.holder[lock.resource] as number

@@ -106,9 +106,9 @@ function Arrow({ now, message, x, y }: ArrowProps) {
       )}
       <text
         className="words"
-        x={x1 + (x2 - x1) * (side > 0 ? 0.04 : 0.16)}
+        x={x1 + (x2 - x1) * 0.04}
         y={y1 + (end - y1) * 0.1 + (side > 0 ? -7 : 10)}
-        data-side={side}
+        textAnchor={side > 0 ? 'start' : 'end'}
       >
         {label}
       </text>

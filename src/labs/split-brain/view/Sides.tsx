@@ -29,7 +29,7 @@ const severities = [
 function describeOutcomes({ responses: latest }: SideViewData): string {
   for (const [kinds, words] of severities) {
     const { length } = latest.filter(({ outcome }) => kinds.some((kind) => kind === outcome))
-    if (length > 0) return `${length} of last ${latest.length} ${words}`
+    if (length > 0) return `${length} of ${latest.length} ${words}`
   }
   return latest.length > 0 ? `last ${latest.length} served` : ''
 }
