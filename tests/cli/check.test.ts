@@ -77,6 +77,11 @@ test('the commands of the Teaching guide run', async () => {
 }, 60_000)
 
 describe('one answer', () => {
+  test('keeps its released TTL if it omits one, although task 3.3 starts with a shorter one', async () => {
+    expect((await sim('--task', '3.3', '--set', 'fencing=published')).status).toBe(0)
+    expect((await sim('--task', '3.3', '--set', 'fencing=published', '--set', 'ttl=1s')).status).toBe(5)
+  })
+
   test('gets the page’s verdict, also from a Windows file without a version marker', async () => {
     const text = designOf(lock.task.starter).replace(/.*setpoint: 2\n/, '')
     const file = save('starter.mmd', `\uFEFF${text.replaceAll('\n', '\r\n')}`)

@@ -44,7 +44,7 @@ function fitsTask(lab: AnyLab, task: CourseTask, name: string, value: unknown): 
   )
 }
 
-/** Returns the values that the task accepts. The starter supplies the others, or in a challenge the lab's defaults. */
+/** Returns the values that the task accepts. Its defaults supply the others, or else its starter. */
 export function validateAnswer(lab: AnyLab, task: CourseTask, raw: object): ReadAnswer {
   const problems: string[] = []
   const accepted = Object.entries(raw).filter(([name, value]) => {
@@ -54,7 +54,7 @@ export function validateAnswer(lab: AnyLab, task: CourseTask, raw: object): Read
     return fits
   })
   return {
-    answer: { ...(task.kind === 'challenge' ? task.defaults : task.starter), ...Object.fromEntries(accepted) },
+    answer: { ...(task.defaults ?? task.starter), ...Object.fromEntries(accepted) },
     problems,
   }
 }

@@ -40,7 +40,7 @@ await describeTasks(distributedLock, {
     },
   },
   '3.3': {
-    correct: [{ fencing: 'stamped', guard: 'service', ttl: 3000 }],
+    correct: [{ fencing: 'stamped', guard: 'service', ttl: 2500 }],
     mistakes: {
       'only the client checks': { answer: { fencing: 'none', guard: 'service' }, says: /already on its way/ },
       'the storage learns tokens from writes': {
@@ -48,11 +48,11 @@ await describeTasks(distributedLock, {
         says: /not yet seen the newer token.*beyond the textbook/,
       },
       'only the lesson’s choice': {
-        answer: { fencing: 'stamped', ttl: 1500 },
+        answer: { fencing: 'stamped', ttl: 1000 },
         says: /work is wasted.*the storage rejects it/,
-        at: [2200, 2500],
+        at: [1200, 1500],
       },
-      'a check in the client for slow jobs': { answer: { guard: 'ownClock', ttl: 2000 }, says: /abandon its write/ },
+      'a check in the client for slow jobs': { answer: { guard: 'ownClock', ttl: 1000 }, says: /abandon its write/ },
       'a long TTL': { answer: { ttl: 8000 }, says: /blocked every client/ },
     },
   },

@@ -22,6 +22,13 @@ const contention: Pick<SettingsRequirement<P>, 'scenario' | 'seeds' | 'until'> =
 
 const lockStates = [VERSION_MARKER, '[*] --> Available', 'Available --> Held : acquire']
 
+const UNSEEN_TOKEN =
+  'The stale write arrived before the new holder’s first one. The storage had not yet seen the newer token, so ' +
+  'it accepted the old one. This task goes beyond the textbook answer, in which the storage learns tokens only ' +
+  'from writes: here it must know a new token before the first write with it.'
+
+const staleWrite = { value: 'conflictsSoFar', atLeast: 1 }
+
 /** The requirement that a fault, injected twice, causes no stale write. */
 const noStaleWrite = (
   key: string,
@@ -38,7 +45,13 @@ const noStaleWrite = (
     { value: 'rightWrites', atLeast: 5 },
   ],
   misses: [
-    { when: [{ value: 'conflictsSoFar', atLeast: 1 }], text, showAt: { part: 'storage.conflicts' } },
+    // A storage that rejects other writes has fencing, so the fault alone does not explain this one.
+    {
+      when: [staleWrite, { value: 'rejected', atLeast: 1 }],
+      text: UNSEEN_TOKEN,
+      showAt: { part: 'storage.conflicts' },
+    },
+    { when: [staleWrite], text, showAt: { part: 'storage.conflicts' } },
     { when: [], text: 'The clients made only {rightWrites} valid writes.' },
   ],
 })
@@ -171,11 +184,12 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '3.3',
     kind: 'settings',
     problem:
-      'Three clients share a lock and send no heartbeats. A job takes 0.9 s, or 2.2 s on a busy day. A holder can ' +
+      'Three clients share a lock and send no heartbeats. A job takes 0.9 s, or 1.2 s on a busy day. A holder can ' +
       'pause or crash, and its write can be delayed. Choose the checks and the time to live (TTL) so that the ' +
       'storage accepts no **stale write** from a former holder (**safety**), and jobs still finish (**liveness**).',
-    controls: [{ param: 'fencing' }, { param: 'guard' }, { param: 'ttl', min: 1500, max: 8000, step: 500 }],
-    starter: { fencing: 'none', guard: 'none', ttl: 1500 },
+    controls: [{ param: 'fencing' }, { param: 'guard' }, { param: 'ttl', min: 1000, max: 8000, step: 500 }],
+    starter: { fencing: 'none', guard: 'none', ttl: 1000 },
+    defaults: { fencing: 'none', guard: 'none', ttl: 1500 },
     requirements: [
       noStaleWrite(
         'pause',
@@ -195,14 +209,12 @@ export const tasks: readonly CourseTask<P>[] = [
         'gap',
         'No stale write after a 1.2 s delay',
         { do: 'delayWrite', with: { late: 1200 } },
-        'The stale write arrived before the new holder’s first one. The storage had not yet seen the newer token, so ' +
-          'it accepted the old one. This task goes beyond the textbook answer, in which the storage learns tokens only ' +
-          'from writes: here it must know a new token before the first write with it.',
+        UNSEEN_TOKEN,
       ),
       {
         key: 'slow',
         title: 'Make 6 valid writes in 18 s on a busy day',
-        scenario: { preset: 'fenced', keepActs: false, set: { workTime: 2200 } },
+        scenario: { preset: 'fenced', keepActs: false, set: { workTime: 1200 } },
         until: 18_000,
         claims: [{ value: 'rightWrites', atLeast: 6 }],
         misses: [
@@ -246,9 +258,9 @@ export const tasks: readonly CourseTask<P>[] = [
         'Consider when it learns a new token.',
       'Fencing also rejects a healthy client whose job outlasts its lock. Without heartbeats, the TTL must cover the ' +
         'longest job, and a crash blocks the others for that long.',
-      'Have each new token registered before its holder starts to work, and set the TTL just above 2.2 s.',
+      'Have each new token registered before its holder starts to work, and set the TTL just above 1.2 s.',
     ],
-    reference: { fencing: 'published', guard: 'none', ttl: 2500 },
+    reference: { fencing: 'published', guard: 'none', ttl: 1500 },
     explanation:
       'The storage learns each new token before its holder starts, and rejects every older one, so safety does not ' +
       'depend on timing. Liveness still does: a TTL below the longest job wastes every such job, and a longer one ' +
