@@ -78,7 +78,6 @@ function decisionOmits(params: ScalingParams, taken: Taken): readonly string[] {
 function cooldownLabels(params: ScalingParams): Labels {
   if (!hasSharedCooldown(params)) return {}
   const { cooldownDown, cooldownUp } = params
-  if (cooldownUp + cooldownDown === 0) return {}
   if (cooldownUp === cooldownDown)
     return { added: 'action taken', removed: 'action taken', expires: `after<br/>${formatDuration(cooldownUp)}` }
   // These labels must fit the space of those that they replace.

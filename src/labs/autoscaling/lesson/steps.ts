@@ -184,13 +184,13 @@ export const lesson: Lesson<P> = {
       key: 'cooldown',
       title: 'Stop the flapping',
       text:
-        'A [cooldown](decision.cooling) blocks further scaling for a fixed time, so that the autoscaler ' +
+        'A [cooldown](machine.cooldown) blocks further scaling for a fixed time, so that the autoscaler ' +
         'sees the effect of one action before it takes the next. An [instance](instances) still takes ' +
         'about {startUp} to start.',
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      screen: everyEvaluation,
+      screen: instanceCount,
       controls: [{ param: 'cooldownUp', min: 0, max: 180_000, step: 15_000 }],
       turn: {
         goal:
