@@ -25,6 +25,10 @@ test('simultaneous messages do not hide each other', () => {
   expect(new Set(positions([0, 0, 0], 500)).size).toBe(3)
 })
 
+test('the markers of a large burst have arrived two seconds later', () => {
+  expect(positions(Array(100).fill(0), 2000)).toEqual([])
+})
+
 test('at a high rate, a marker stands for several messages', () => {
   expect(positions([0], 500, 1, 100)).toHaveLength(4)
 })

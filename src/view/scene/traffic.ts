@@ -14,6 +14,8 @@ const STREAM_FROM = 24
 const SINGLE_FROM = 16
 /** Wall-clock time between the markers of simultaneous messages, which would otherwise look like one. */
 const MIN_HEADWAY: Millis = 30
+/** The rest of a large burst shares one position, so that its markers do not outlast it by more than this. */
+const MAX_LAG: Millis = 900
 
 /** One kind of message. Without `events`, newest first, it is always drawn as a stream. */
 export interface Flow extends LaneTraffic {
@@ -36,7 +38,7 @@ function placeMessages(
   return events
     .toReversed()
     .map(([kind, nth, at]) => {
-      start = Math.max(at / speed, start + MIN_HEADWAY)
+      start = Math.min(Math.max(at / speed, start + MIN_HEADWAY), at / speed + MAX_LAG)
       return { key: `${kind} ${nth}`, at: (now / speed - start - delay) / duration, content, retry, tone, duration }
     })
     .filter(({ at }) => at > -0.4 && at < 1)
