@@ -1,3 +1,4 @@
+import type { Millis } from '../../base/units.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
@@ -21,6 +22,19 @@ export function findLatestTransitions(
     event = at
   })
   return parts
+}
+
+/** Wall-clock time for which a flowchart's path stays highlighted once busier paths have been taken after it. */
+const LINGER: Millis = 1500
+
+/** Whether another part of the diagram fired so much later than `part` that the latter no longer describes the run. */
+export function isSuperseded(
+  lastTimes: ArrayLike<number>,
+  part: number,
+  later: readonly number[],
+  speed: number,
+): boolean {
+  return later.some((other) => (lastTimes[other] ?? 0) - (lastTimes[part] ?? 0) > LINGER * speed)
 }
 
 /** The edges highlighted as the latest transition. */

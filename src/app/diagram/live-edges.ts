@@ -6,7 +6,7 @@ import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
 import { type EdgeGraphics, setEdgeCount } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
-import { createTransitionHighlight, findLatestTransitions } from './last-taken.ts'
+import { createTransitionHighlight, findLatestTransitions, isSuperseded } from './last-taken.ts'
 import { createTransitionDot } from './token.ts'
 import { getEdgeEndpoints } from './topology.ts'
 
@@ -59,6 +59,10 @@ export function createLiveEdges(
       return edge !== undefined && among(edge)
     })
   const isHot = (key = '') => byPart.get(keys.indexOf(key))?.hot
+  // A state machine's latest transition explains its current state, however old it is.
+  const flowParts = definition.kind === 'flow' ? [...byPart.keys()].map((part) => offset + part) : []
+  const isStale = ({ parts }: LiveEdge, { lastTime }: DiagramFrame, speed: number): boolean =>
+    parts.every((part) => isSuperseded(lastTime, offset + part, flowParts, speed))
   return {
     latest: () => last.keys.at(-1),
     show(frame, settings, now) {
@@ -75,7 +79,9 @@ export function createLiveEdges(
       hasPlacedBadges ||= showCounts
       if (showCounts) for (const edge of edges) writeCounts(edge)
       const wanted = newest(frame, (edge) =>
-        playing ? !edge.inner && !edge.hot : !edge.inner || isCurrentEvent(edge, frame, offset),
+        playing
+          ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
+          : !edge.inner || isCurrentEvent(edge, frame, offset),
       )
       const signature = wanted.join(' ')
       let wait = 0

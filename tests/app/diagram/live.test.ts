@@ -3,7 +3,7 @@ import { createRateTracker, edgeWidthForRate } from '../../../src/app/diagram/ac
 import { centerCamera, clampCamera, fitCamera, zoomCamera } from '../../../src/app/diagram/camera.ts'
 import { fitScale } from '../../../src/app/diagram/fit.ts'
 import { createFlashLimiter } from '../../../src/app/diagram/flash-limiter.ts'
-import { findLatestTransitions } from '../../../src/app/diagram/last-taken.ts'
+import { findLatestTransitions, isSuperseded } from '../../../src/app/diagram/last-taken.ts'
 import { formatTimeInState } from '../../../src/app/diagram/live-states.ts'
 import { findLastEntryTransition, getEdgeEndpoints, nodeInfo, sortByPath } from '../../../src/app/diagram/topology.ts'
 import { breaker, lock, request } from '../../machine/samples.ts'
@@ -121,6 +121,12 @@ test('the latest parts are those of the most recent event', () => {
   expect(findLatestTransitions(['a', 'b', 'c', 'd'], frame, 1, () => true)).toEqual(['d'])
   expect(findLatestTransitions(['a', 'b', 'c', 'd'], frame, 1, (part) => part < 3)).toEqual(['b', 'c'])
   expect(findLatestTransitions(['a'], frame, 0, () => true)).toEqual([])
+})
+
+test('a path is superseded once another has fired for a while of playback', () => {
+  const lastTimes = [1000, 4000, Number.NaN]
+  expect([1, 10].map((speed) => isSuperseded(lastTimes, 0, [0, 1, 2], speed))).toEqual([true, false])
+  expect(isSuperseded(lastTimes, 1, [0, 1, 2], 1)).toBe(false)
 })
 
 test('time in state has two decimals below one minute', () => {
