@@ -53,7 +53,7 @@ test('unknown placeholders are left unchanged', () => {
 test('a marker label includes arguments and setting changes', () => {
   expect(markerLabel(toyLab, { at: 0, do: 'burst', with: { calls: 9 } }, values)).toBe('burst of 9')
   expect(markerLabel(toyLab, { at: 0, do: 'burst' }, values)).toBe('burst of 5')
-  expect(markerLabel(toyLab, { at: 0, set: { rate: 4, load: 'even' } }, values)).toBe('rate 4/s, load even')
+  expect(markerLabel(toyLab, { at: 0, set: { rate: 4, load: 'even' } }, values)).toBe('rate = 4/s, load = even')
 })
 
 test.each([

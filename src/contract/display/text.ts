@@ -141,7 +141,7 @@ export function markerLabel(lab: AnyLab, act: PlannedAct, values: ParamValues): 
     const param = (lab.params as Params)[name]
     if (!param) return []
     if (param.kind === 'switch' && param.markers) return param.markers[value ? 'on' : 'off']
-    return qualifiedLabel({ ...param, label: `${param.label} ${formatParamValue(param, value)}`.toLowerCase() })
+    return qualifiedLabel({ ...param, label: `${param.label} = ${formatParamValue(param, value)}`.toLowerCase() })
   })
   if (!declared) return parts.join(', ')
   const args = Object.entries(declared.args ?? {}) as [string, Param][]
