@@ -250,9 +250,9 @@ test.describe('on a phone', () => {
     await page.setViewportSize({ width: 390, height: 700 })
     await page.goto(addressOf('parts'))
     // Playwright's own tap would scroll first, which already shows the result.
-    const cue = (await button(page, 'Read the result').boundingBox({ timeout: 30_000 }))!
+    const cue = (await button(page, 'See result').boundingBox({ timeout: 30_000 }))!
     await page.touchscreen.tap(cue.x + cue.width / 2, cue.y + cue.height / 2)
-    await expect(button(page, 'Read the result')).toBeHidden()
+    await expect(button(page, 'See result')).toBeHidden()
     const { y, height } = (await page.locator('.step-outcome').boundingBox())!
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
   })

@@ -6,7 +6,7 @@ const MAX_VISIBLE = 160
 
 /**
  * A button that scrolls to the result, shown while the step's own buttons cover it, or any part of a goal's
- * verdict. For a verdict it stands among those buttons, because above them it would cover the goal's controls.
+ * verdict. It stands among those buttons, because above them it would cover the step's text or controls.
  */
 export function ResultCue({ isVerdict }: { readonly isVerdict: boolean }) {
   const root = useRef<HTMLDivElement>(null)
@@ -35,11 +35,11 @@ export function ResultCue({ isVerdict }: { readonly isVerdict: boolean }) {
     findResult()?.scrollIntoView({ block: 'nearest' })
   }
   return (
-    <div ref={root} className="step-result-cue" data-inline={isVerdict}>
+    <div ref={root} className="step-result-cue">
       {isCovered && (
         // Tab would scroll the page and remove the focused button. The keyboard scrolls to the result by itself.
         <button type="button" className="button" tabIndex={-1} onClick={show}>
-          <ArrowDown size={16} strokeWidth={1.75} aria-hidden /> {isVerdict ? 'See verdict' : 'Read the result'}
+          <ArrowDown size={16} strokeWidth={1.75} aria-hidden /> {isVerdict ? 'See verdict' : 'See result'}
         </button>
       )}
     </div>
