@@ -2,8 +2,8 @@
 import { beforeEach, expect, test } from 'vitest'
 import { restoreBackup, serializeBackup } from '../../src/app/features/backup/backup-file.ts'
 import { getLabStatus } from '../../src/app/features/course/progress.ts'
-import { saveAnswer, saveSolution } from '../../src/app/features/sequence/saved-work.ts'
-import { listSequence } from '../../src/app/features/sequence/sequence.ts'
+import { listOutline } from '../../src/app/features/outline/outline.ts'
+import { saveAnswer, saveSolution } from '../../src/app/features/outline/saved-work.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/storage/progress.ts'
 import { readOwnAnswer } from '../../src/course/answers/saved-answer.ts'
 import type { CourseTask } from '../../src/course/model/task-kinds.ts'
@@ -22,7 +22,7 @@ const [machine, , threads] = (await loadTasks(lab.id)) as [CourseTask, CourseTas
 const clear = (): void => useProgress.setState({ labs: {} })
 const own = (task: CourseTask) => readOwnAnswer(lab, task, selectLabProgress(useProgress.getState(), lab.id))
 const doneIn = (id: string): readonly string[] =>
-  listSequence(id, useProgress.getState()).flatMap(({ kind, key, done }) => (done ? [`${kind} ${key}`.trim()] : []))
+  listOutline(id, useProgress.getState()).flatMap(({ kind, key, done }) => (done ? [`${kind} ${key}`.trim()] : []))
 
 const restoreReleased = (id: string, stored: object) =>
   restoreBackup(JSON.stringify({ setpointBackup: 1, progress: { labs: { [id]: stored } } }))
@@ -40,7 +40,7 @@ test.each([storage2, storage3])(
 
 type ReleasedNames = Readonly<Record<string, { readonly designTasks?: string[]; readonly challenges?: string[] }>>
 
-test.each<ReleasedNames>([names2, names3])('whatever was solved in a release is done in the sequence', (labs) => {
+test.each<ReleasedNames>([names2, names3])('whatever was solved in a release is done in the outline', (labs) => {
   expect(labs[lab.id]?.designTasks).toContain('backoff')
   for (const [id, { designTasks = [], challenges = [] }] of Object.entries(labs)) {
     if (!labIds.includes(id)) continue
@@ -48,7 +48,7 @@ test.each<ReleasedNames>([names2, names3])('whatever was solved in a release is 
       designs: Object.fromEntries(designTasks.map((key) => [key, 'a design'])),
       solved: Object.fromEntries(challenges.map((key) => [key, {}])),
     })
-    const items = listSequence(id, useProgress.getState())
+    const items = listOutline(id, useProgress.getState())
     expect(items.filter(({ designs, done }) => designs !== undefined && !done)).toEqual([])
     expect(doneIn(id)).toEqual(expect.arrayContaining(challenges.map((key) => `challenge ${key}`)))
   }

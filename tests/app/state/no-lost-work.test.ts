@@ -30,7 +30,7 @@ async function openTab() {
     ...(await import('../../../src/app/state/storage/progress.ts')),
     ...(await import('../../../src/app/state/storage/lesson-progress.ts')),
     ...(await import('../../../src/app/state/session/session.ts')),
-    ...(await import('../../../src/app/features/sequence/saved-work.ts')),
+    ...(await import('../../../src/app/features/outline/saved-work.ts')),
     ...(await import('../../../src/app/features/drill/progress.ts')),
     ...(await import('../../../src/app/features/backup/backup-file.ts')),
   }

@@ -11,7 +11,7 @@ import { DrillCard } from '../drill/DrillCard.tsx'
 import { PageBar } from '../navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
 import { learningGoalOf } from './goals.ts'
-import { LabEntry, Sequence, Status } from './LabEntry.tsx'
+import { LabEntry, LabOutline, Status } from './LabEntry.tsx'
 import { elementIdOf, revealCourseItem } from './position.ts'
 import { getLabStatus, type LabStatus } from './progress.ts'
 
@@ -88,7 +88,7 @@ function Capstone({ status }: { readonly status: LabStatus }) {
           </h3>
           <Status {...status} />
         </header>
-        <Sequence lab={SYSTEM} status={status} />
+        <LabOutline lab={SYSTEM} status={status} />
       </div>
     </section>
   )

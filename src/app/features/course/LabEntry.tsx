@@ -1,14 +1,14 @@
 import { Check } from 'lucide-react'
 import type { ListedLab } from '../catalog/lab-list.ts'
-import { SequenceBar } from '../sequence/SequenceMenu.tsx'
-import { describeItem } from '../sequence/sequence.ts'
+import { OutlineBar } from '../outline/OutlineProgress.tsx'
+import { describeItem } from '../outline/outline.ts'
 import { AnswerBody } from './AnswerBody.tsx'
 import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
 import { elementIdOf, rememberCourseItem } from './position.ts'
 import { type LabStatus, reflectionPrompts } from './progress.ts'
 
-/** One lab of the course: its number, goal and progress, followed by its sequence and questions. */
+/** One lab of the course: its number, goal and progress, followed by its outline and questions. */
 export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly status: LabStatus }) {
   const { id, number, title, question } = lab
   // The reflection is its own chapter, which already has this id.
@@ -24,7 +24,7 @@ export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly st
         <Status {...status} />
       </header>
       <p>{learningGoalOf(id) ?? question}</p>
-      <Sequence lab={id} status={status} />
+      <LabOutline lab={id} status={status} />
       <Answers lab={id} />
       {id === 'reflection' && <ReflectionQuestions />}
     </article>
@@ -36,17 +36,17 @@ export function Status({ stage, label, items }: LabStatus) {
     <p className="course-status">
       {stage === 'finished' && <Check size={16} aria-hidden />}
       {label}
-      <SequenceBar items={items} />
+      <OutlineBar items={items} />
     </p>
   )
 }
 
 /** A lab's lesson, tasks and challenges in order. Once it is started, the first open one is marked. */
-export function Sequence({ lab, status: { stage, items } }: { readonly lab: string; readonly status: LabStatus }) {
+export function LabOutline({ lab, status: { stage, items } }: { readonly lab: string; readonly status: LabStatus }) {
   const next = stage === 'new' ? undefined : items.find(({ done }) => !done)
   if (items.length === 0) return null
   return (
-    <ol className="course-links course-sequence">
+    <ol className="course-links course-outline">
       {items.map((item) => {
         const { kind, key, link, heading, title, done } = item
         const note = describeItem(item) ?? (item === next && 'Next')

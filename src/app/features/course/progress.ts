@@ -1,14 +1,14 @@
 import type { Progress } from '../../../course/answers/progress.ts'
 import { selectLabProgress } from '../../state/storage/progress.ts'
 import { entriesForQuestion, NOTEBOOK_HEADINGS, type Notebook } from '../notebook/notebook.ts'
-import { describeSequence, isRequired, listSequence, type SequenceItem } from '../sequence/sequence.ts'
+import { describeOutline, isRequired, listOutline, type OutlineItem } from '../outline/outline.ts'
 
 /** How far the user has come in one lab. */
 export interface LabStatus {
   readonly stage: 'new' | 'started' | 'finished'
   readonly label: string
   /** The lab's lesson, tasks and challenges. */
-  readonly items: readonly SequenceItem[]
+  readonly items: readonly OutlineItem[]
 }
 
 /** The reflection questions, with their numbers in the notebook. */
@@ -18,10 +18,10 @@ export const reflectionPrompts = NOTEBOOK_HEADINGS.map((text, number) => ({ numb
 export function getLabStatus(id: string, progress: Progress, notebook: Notebook): LabStatus {
   if (id === 'reflection') return getReflectionStatus(notebook)
   const { opened, tourStep } = selectLabProgress(progress, id)
-  const items = listSequence(id, progress)
+  const items = listOutline(id, progress)
   if (!opened && tourStep < 0 && !items.some(({ done }) => done)) return { stage: 'new', label: 'Not started', items }
   const isFinished = items.filter(isRequired).every(({ done }) => done)
-  return { stage: isFinished ? 'finished' : 'started', label: describeSequence(items), items }
+  return { stage: isFinished ? 'finished' : 'started', label: describeOutline(items), items }
 }
 
 function getReflectionStatus(notebook: Notebook): LabStatus {

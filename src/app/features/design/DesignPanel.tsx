@@ -15,7 +15,7 @@ import { setPreferences, usePreferences } from '../../state/storage/preferences.
 import { selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
-import { useEarlierVersions } from '../sequence/use-earlier-versions.tsx'
+import { useEarlierVersions } from '../outline/use-earlier-versions.tsx'
 import { DesignTasks } from './DesignTasks.tsx'
 import { DesignWorkspace } from './DesignWorkspace.tsx'
 import { ReferenceComparison } from './ReferenceComparison.tsx'

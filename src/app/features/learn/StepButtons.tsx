@@ -6,7 +6,7 @@ import { continueInPlay } from '../../state/routing/lab-tabs.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/session/lesson.ts'
 import { useProgress } from '../../state/storage/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
-import { findNextLab, findNextStep, LESSON } from '../sequence/sequence.ts'
+import { findNextLab, findNextStep, LESSON } from '../outline/outline.ts'
 import { focusStepTitle } from './focus.ts'
 import { ResultCue } from './ResultCue.tsx'
 

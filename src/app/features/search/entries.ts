@@ -7,7 +7,7 @@ import { symptomKeys, symptomTitles } from '../../state/routing/symptom-routes.t
 import type { ListedLab } from '../catalog/lab-list.ts'
 import { tasks } from '../course/tasks.ts'
 import { glossaryTerms } from '../glossary/glossary-terms.ts'
-import { codingTasks, taskLink, WRITE_THE_CODE } from '../sequence/sequence.ts'
+import { codingTasks, taskLink, WRITE_THE_CODE } from '../outline/outline.ts'
 import { builderTopics } from './vocabulary/builder.ts'
 import { builderKeywords, labKeywords, symptomKeywords } from './vocabulary/keywords.ts'
 import { keysFor } from './vocabulary/systems.ts'

@@ -10,7 +10,7 @@ const LabThumbnail = lazyComponent('The thumbnail', () => afterFirstPicture(() =
 })
 const LabCount = lazyComponent(
   'The progress',
-  () => afterFirstPicture(() => import('../../features/sequence/LabCount.tsx')),
+  () => afterFirstPicture(() => import('../../features/outline/LabCount.tsx')),
   {
     frame: () => null,
   },

@@ -20,7 +20,7 @@ interface DrillColumnsProps extends DrillProps {
 
 const nextDrill = (
   <div className="task-check">
-    <a className="button primary sequence-next" href="#/drill?new">
+    <a className="button primary outline-next" href="#/drill?new">
       Next drill
     </a>
   </div>

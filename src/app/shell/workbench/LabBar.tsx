@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { Brand } from '../../features/navigation/Brand.tsx'
 import { SwitcherButton } from '../../features/navigation/SwitcherButton.tsx'
 import { switchTheme, ThemeButton } from '../../features/navigation/ThemeButton.tsx'
-import type { SequencePlace } from '../../features/sequence/sequence.ts'
+import type { OutlinePlace } from '../../features/outline/outline.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
 import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
@@ -15,7 +15,7 @@ import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 
 const PracticeTab = lazyComponent(
   'Practice',
-  () => afterFirstPicture(() => import('../../features/sequence/PracticeTab.tsx')),
+  () => afterFirstPicture(() => import('../../features/outline/PracticeTab.tsx')),
   {
     fallback: <span className="lab-tab">Practice</span>,
     frame: () => (
@@ -32,7 +32,7 @@ interface LabBarProps {
   /** Puts the tabs on a row of their own. */
   readonly compact: boolean
   /** The open task, in Practice. */
-  readonly place?: SequencePlace
+  readonly place?: OutlinePlace
   /** Follows the lab's name. */
   readonly beside?: ReactNode
   /** Precedes the tools. */

@@ -14,7 +14,7 @@ import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/t
 import { AnswerBanner, revealRun, TaskCheck, TaskStatus } from '../../features/course/task/TaskCheck.tsx'
 import { createTaskControls, TaskControls } from '../../features/course/task/TaskControls.tsx'
 import { DesignWorkspace } from '../../features/design/DesignWorkspace.tsx'
-import type { SequenceItem } from '../../features/sequence/sequence.ts'
+import type { OutlineItem } from '../../features/outline/outline.ts'
 import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
 import { StepResults } from '../../features/stage/StepResults.tsx'
 import { StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
@@ -31,7 +31,7 @@ const LOW_CHART_HEIGHT = 150
 const LONE_CHART_HEIGHT = 208
 
 interface TaskColumnsProps extends AttemptProps {
-  readonly item: SequenceItem
+  readonly item: OutlineItem
   /** The lab of the task's run, with the learner's design installed. Undefined while no run is shown. */
   readonly running: AnyLab | undefined
   readonly stacked: boolean

@@ -7,9 +7,9 @@ import { TaskShare } from '../../features/course/task/TaskShare.tsx'
 import { findRunEnd } from '../../features/course/task/task-run.ts'
 import { useAttempt } from '../../features/course/task/use-attempt.ts'
 import { PageBar } from '../../features/navigation/PageBar.tsx'
+import { listOutline, type OutlineItem, taskLink } from '../../features/outline/outline.ts'
+import { useEarlierVersions } from '../../features/outline/use-earlier-versions.tsx'
 import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
-import { listSequence, type SequenceItem, taskLink } from '../../features/sequence/sequence.ts'
-import { useEarlierVersions } from '../../features/sequence/use-earlier-versions.tsx'
 import { createRunLink } from '../../state/page/bookmark.ts'
 import { STACKED_LAYOUT_QUERY, showSideTool, usePanels } from '../../state/page/panels.ts'
 import { setPageShortcuts } from '../../state/page/shortcuts.ts'
@@ -33,7 +33,7 @@ export default function TaskPage({ id }: { readonly id: string }) {
   // The page's error boundary offers to retry.
   if ('failure' in opened) throw opened.failure
   const { task, shared, checks } = opened
-  const item = listSequence(id, useProgress.getState()).find(({ link }) => task && link === taskLink(id, task.key))
+  const item = listOutline(id, useProgress.getState()).find(({ link }) => task && link === taskLink(id, task.key))
   if (task && item) return <TaskScreen lab={lab} task={task} item={item} shared={shared} checks={checks} />
   return (
     <div className="page">
@@ -52,7 +52,7 @@ export default function TaskPage({ id }: { readonly id: string }) {
 interface TaskScreenProps {
   readonly lab: AnyLab
   readonly task: CourseTask
-  readonly item: SequenceItem
+  readonly item: OutlineItem
   readonly shared: TaskAnswer | undefined
   readonly checks: boolean
 }

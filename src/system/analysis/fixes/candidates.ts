@@ -17,7 +17,7 @@ const STEPS = [3, 3, 1.7, 1.3]
 const PAIR_BASES = 2
 const PARTNERS = 7
 const BRIEF_BATCH = 8
-export const MAX_TRIALS = BATCH * BATCHES + (ADJUSTED + 1) * STEPS.length + PAIR_BASES * (1 + PARTNERS)
+export const MAX_CANDIDATES = BATCH * BATCHES + (ADJUSTED + 1) * STEPS.length + PAIR_BASES * (1 + PARTNERS)
 
 /** Differences between scores below this are not worth a further change. */
 const MARGIN = 0.05

@@ -2,8 +2,8 @@ import { capitalize, formatNumber } from '../../../base/units.ts'
 import type { Edit } from '../../../contract/system/remedies.ts'
 import { type Judge, listTradeOffs } from '../judge/judge.ts'
 import { MIN_LOSS, toOutcome } from '../judge/measure.ts'
+import { planIncident, planNormalDay, planVaried } from '../judge/test-cases.ts'
 import { costOf } from '../judge/toll.ts'
-import { planIncident, planNormalDay, planVaried } from '../judge/trials.ts'
 import {
   type Comparison,
   describeCost,
@@ -59,10 +59,10 @@ const describeSacrifices = ({ before, run }: Comparison): readonly string[] =>
 
 /** Says so if a change no longer resolves the incident when that varies. */
 async function describeRelapse(judge: Judge, spec: string): Promise<string | undefined> {
-  const trial = planVaried(judge.incident)
+  const testCase = planVaried(judge.incident)
   const relapse = await judge.findRelapse(spec)
-  if (!relapse || verdictOf(await judge.compare(spec, trial)) === 'resolves') return undefined
-  return `${capitalize(trial.condition)}, the incident returns: ${relapse}.`
+  if (!relapse || verdictOf(await judge.compare(spec, testCase)) === 'resolves') return undefined
+  return `${capitalize(testCase.condition)}, the incident returns: ${relapse}.`
 }
 
 /** Judges a change in the incident, on a normal day and in the varied incident. Returns undefined if it does not help. */

@@ -3,7 +3,7 @@ import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Incident } from '../judge/incident.ts'
 import { countStuck, type Measured, MIN_LOSS, measure, readHarmBetween } from '../judge/measure.ts'
 import { POINTS, type Simulate } from '../judge/runs.ts'
-import { STRETCH, wholeSeconds } from '../judge/trials.ts'
+import { STRETCH, wholeSeconds } from '../judge/test-cases.ts'
 import { hasRecovered, NEGLIGIBLE } from '../judge/verdict.ts'
 
 /**

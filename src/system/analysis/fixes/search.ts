@@ -6,13 +6,13 @@ import { describeIncident, type Incident } from '../judge/incident.ts'
 import { Judge } from '../judge/judge.ts'
 import { toOutcome } from '../judge/measure.ts'
 import { createSimulate, type SweepRunner } from '../judge/runs.ts'
-import { planIncident, type Trial } from '../judge/trials.ts'
+import { planIncident, type TestCase } from '../judge/test-cases.ts'
 import { verdictOf } from '../judge/verdict.ts'
-import { MAX_TRIALS, screenBriefly, screenRemedies, touches } from './candidates.ts'
+import { MAX_CANDIDATES, screenBriefly, screenRemedies, touches } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
 import { isProblem, listUnservable, type Observation, observe } from './observe.ts'
 import { type Fix, type FixReport, listOffered } from './report.ts'
-import { addSideEffects, joinTrials, planSingleFaults } from './side-effects.ts'
+import { addSideEffects, joinTestCases, planSingleFaults } from './side-effects.ts'
 
 const DEFAULT_SEEDS = 3
 /** The estimated number of opposite faults per fix. It is used only for the progress total. */
@@ -74,11 +74,11 @@ export async function searchFixes(
   const simulateFor = (incident: Incident) =>
     createSimulate(incident, runSweep, () => update({ completed: report.completed + 1 }))
   const singles = screen ? [] : planSingleFaults(described, until)
-  /** Each fix runs every trial. The unchanged system runs each opposite one with and without its fault. */
+  /** Each fix runs every test case. The unchanged system runs each opposite one with and without its fault. */
   const countChecks = (fixes: number, opposite: number): number => 1 + (fixes + 1) * singles.length + 3 * opposite
   const judging = countConfirmations(count) + countChecks(MAX_FIXES + 1, MAX_FIXES * OPPOSITE_FAULTS)
 
-  update({}, 4 + MAX_TRIALS + judging)
+  update({}, 4 + MAX_CANDIDATES + judging)
   const observation = await observe(described, seed, simulateFor, until === undefined)
   const { before, incident } = observation
   const simulate = simulateFor(incident)
@@ -101,12 +101,12 @@ export async function searchFixes(
   if (fallback) update({ incident: await measureUnchanged(), fallback })
 
   const offered = listOffered(report)
-  const opposites: (readonly Trial[])[] = []
+  const opposites: (readonly TestCase[])[] = []
   for (const { spec } of offered)
     opposites.push(await judge.planOpposites(incident.rules.compare(incident.spec, spec).mechanisms, until))
   if (offered.length > 0) update({ stage: 'checking' }, countChecks(offered.length, opposites.flat().length))
   for (const [i, fix] of offered.entries()) {
-    const checked = await addSideEffects(judge, fix, joinTrials(incident, opposites[i]!, singles))
+    const checked = await addSideEffects(judge, fix, joinTestCases(incident, opposites[i]!, singles))
     update(fix === fallback ? { fallback: checked } : { fixes: report.fixes.with(i, checked) })
   }
   return update({ stage: 'done' }, 0)

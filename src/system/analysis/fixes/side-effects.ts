@@ -2,8 +2,8 @@ import type { Millis } from '../../../base/units.ts'
 import { specScenario } from '../../../scenario/scenario.ts'
 import type { Incident } from '../judge/incident.ts'
 import type { Judge } from '../judge/judge.ts'
+import type { TestCase } from '../judge/test-cases.ts'
 import { burdenOf } from '../judge/toll.ts'
-import type { Trial } from '../judge/trials.ts'
 import { describeCost } from '../judge/verdict.ts'
 import { createWeakPointSearch } from '../weak-points/search.ts'
 import type { Fix } from './report.ts'
@@ -12,7 +12,7 @@ import type { Fix } from './report.ts'
 const MAX_NAMED = 3
 
 /** Plans a run for every fault of a search for weak points. The slowest mechanism decides their length, up to `limit`. */
-export function planSingleFaults({ lab }: Incident, limit: Millis = Infinity): readonly Trial[] {
+export function planSingleFaults({ lab }: Incident, limit: Millis = Infinity): readonly TestCase[] {
   const plan = (until?: Millis) => createWeakPointSearch(lab, specScenario(lab), { seeds: 1, until })
   const derived = plan()
   const { faults, sweep } = derived.sweep.until <= limit ? derived : plan(limit)
@@ -25,27 +25,31 @@ export function planSingleFaults({ lab }: Incident, limit: Millis = Infinity): r
   }))
 }
 
-/** Adds the trials in which a fix does worse than the unchanged system, worst first. */
-export async function addSideEffects(judge: Judge, fix: Fix, trials: readonly Trial[]): Promise<Fix> {
-  const unchanged = await judge.measureAll(judge.incident.spec, trials)
-  const harms = (await judge.measureAll(fix.spec, trials))
+/** Adds the test cases in which a fix does worse than the unchanged system, worst first. */
+export async function addSideEffects(judge: Judge, fix: Fix, testCases: readonly TestCase[]): Promise<Fix> {
+  const unchanged = await judge.measureAll(judge.incident.spec, testCases)
+  const harms = (await judge.measureAll(fix.spec, testCases))
     .map((run, i) => ({
       run,
       before: unchanged[i]!,
-      trial: trials[i]!,
+      testCase: testCases[i]!,
       extra: burdenOf(run) - burdenOf(unchanged[i]!),
     }))
     .toSorted((a, b) => b.extra - a.extra)
-    .flatMap((comparison) => describeCost(comparison.trial, comparison))
+    .flatMap((comparison) => describeCost(comparison.testCase, comparison))
   const others = harms.length - MAX_NAMED
   const named = others > 1 ? [...harms.slice(0, MAX_NAMED), `It also makes ${others} other faults worse.`] : harms
-  return { ...fix, worse: [...fix.worse, ...named], checkedFaults: trials.length }
+  return { ...fix, worse: [...fix.worse, ...named], checkedFaults: testCases.length }
 }
 
 /** Joins opposite and single faults. An opposite fault at its act's default strength is one of the single faults. */
-export function joinTrials({ lab }: Incident, opposite: readonly Trial[], singles: readonly Trial[]): readonly Trial[] {
-  const isSingle = ({ acts: [start] }: Trial): boolean =>
+export function joinTestCases(
+  { lab }: Incident,
+  opposite: readonly TestCase[],
+  singles: readonly TestCase[],
+): readonly TestCase[] {
+  const isSingle = ({ acts: [start] }: TestCase): boolean =>
     singles.some(({ acts }) => acts[0]!.do === start!.do) &&
     Object.entries(start!.with ?? {}).every(([name, value]) => lab.acts[start!.do!]!.args?.[name]?.default === value)
-  return [...opposite.filter((trial) => !isSingle(trial)), ...singles]
+  return [...opposite.filter((testCase) => !isSingle(testCase)), ...singles]
 }

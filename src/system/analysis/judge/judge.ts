@@ -4,10 +4,10 @@ import type { Change, ChangedMechanism, Growth } from '../../../contract/system/
 import type { Incident } from './incident.ts'
 import { average, countStuck, listNormalProbes, type Measured, measure } from './measure.ts'
 import type { Simulate } from './runs.ts'
-import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type Trial } from './trials.ts'
+import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type TestCase } from './test-cases.ts'
 import { type Comparison, findRegression, isClearlyWorse } from './verdict.ts'
 
-interface Run extends Pick<Trial, 'acts' | 'until'> {
+interface Run extends Pick<TestCase, 'acts' | 'until'> {
   readonly spec: string
   readonly seed: number
 }
@@ -21,7 +21,7 @@ export const listTradeOffs = ({ mechanisms }: Change): readonly string[] => [
   ...new Set(mechanisms.map(({ tradeOff }) => tradeOff)),
 ]
 
-/** Runs versions of one system through trials, for suggested fixes, drills and challenges. It repeats no run. */
+/** Runs versions of one system through test cases, for suggested fixes, drills and challenges. It repeats no run. */
 export class Judge {
   readonly incident: Incident
   readonly seeds: readonly number[]
@@ -53,41 +53,44 @@ export class Judge {
     }
   }
 
-  /** Measures a version in each trial. Every run is compared with the unchanged system's healthy run of its own seed. */
+  /** Measures a version in each test case. Every run is compared with the unchanged system's healthy run of its own seed. */
   async measureAll(
     spec: string,
-    trials: readonly Trial[],
+    testCases: readonly TestCase[],
     seeds: readonly number[] = this.seeds.slice(0, 1),
   ): Promise<readonly Measured[]> {
     const { incident } = this
-    const runsOf = (trial: Trial, seed: number): readonly Run[] => [
-      { ...trial, spec, seed },
-      { ...planNormalDay(trial), spec: incident.spec, seed },
-      ...(trial.kind === 'incident' || trial.kind === 'varied'
+    const runsOf = (testCase: TestCase, seed: number): readonly Run[] => [
+      { ...testCase, spec, seed },
+      { ...planNormalDay(testCase), spec: incident.spec, seed },
+      ...(testCase.kind === 'incident' || testCase.kind === 'varied'
         ? [{ ...planIncident(incident), spec: incident.spec, seed }]
         : []),
     ]
-    await this.#complete(trials.flatMap((trial) => seeds.flatMap((seed) => runsOf(trial, seed))))
+    await this.#complete(testCases.flatMap((testCase) => seeds.flatMap((seed) => runsOf(testCase, seed))))
     // A version can make further calls optional.
     const inspection = { ...incident.inspection, calls: incident.rules.inspect(spec).calls }
-    const measureOn = (trial: Trial, seed: number): Measured => {
-      const { acts, until } = trial
-      const [run, healthy, unchanged] = runsOf(trial, seed).map((planned) => this.#curves(planned))
+    const measureOn = (testCase: TestCase, seed: number): Measured => {
+      const { acts, until } = testCase
+      const [run, healthy, unchanged] = runsOf(testCase, seed).map((planned) => this.#curves(planned))
       const faultEnd = Math.min(until, acts.at(-1)?.at ?? 0)
       const stuckReplicas = unchanged && countStuck(incident, unchanged)
       return measure({ ...incident, inspection, faultEnd, until, stuckReplicas }, run!, healthy!)
     }
-    return trials.map((trial) => average(seeds.map((seed) => measureOn(trial, seed))))
+    return testCases.map((testCase) => average(seeds.map((seed) => measureOn(testCase, seed))))
   }
 
-  /** Like `measureAll`, for one trial. Both use only the first seed by default. */
-  async measure(spec: string, trial: Trial, seeds?: readonly number[]): Promise<Measured> {
-    return (await this.measureAll(spec, [trial], seeds))[0]!
+  /** Like `measureAll`, for one test case. Both use only the first seed by default. */
+  async measure(spec: string, testCase: TestCase, seeds?: readonly number[]): Promise<Measured> {
+    return (await this.measureAll(spec, [testCase], seeds))[0]!
   }
 
   /** Measures a version beside the unchanged system. */
-  async compare(spec: string, trial: Trial, seeds?: readonly number[]): Promise<Comparison> {
-    return { run: await this.measure(spec, trial, seeds), before: await this.measure(this.incident.spec, trial, seeds) }
+  async compare(spec: string, testCase: TestCase, seeds?: readonly number[]): Promise<Comparison> {
+    return {
+      run: await this.measure(spec, testCase, seeds),
+      before: await this.measure(this.incident.spec, testCase, seeds),
+    }
   }
 
   /** Says how a version stops working in the varied incident. Harm that only grows in step with the fault is no relapse. */
@@ -99,22 +102,22 @@ export class Judge {
   }
 
   /** Plans the opposite faults of some mechanisms, each once, at strengths that suit the load of a normal day. */
-  async planOpposites(mechanisms: readonly ChangedMechanism[], limit: Millis = Infinity): Promise<readonly Trial[]> {
+  async planOpposites(mechanisms: readonly ChangedMechanism[], limit: Millis = Infinity): Promise<readonly TestCase[]> {
     const { inspection, spec, until } = this.incident
     const normal = { spec, seed: this.seeds[0]!, acts: [], until }
     await this.#complete([normal])
     const rates = inspection.services.map((name) => (1000 * this.#curves(normal)!(`${name}.requests`).at(-1)!) / until)
-    const trials = mechanisms
+    const testCases = mechanisms
       .flatMap(({ listFaults }) => listFaults(rates))
       .map((fault) => planOpposite(this.incident, fault, limit))
-    return [...new Map(trials.map((trial) => [JSON.stringify(trial.acts), trial])).values()]
+    return [...new Map(testCases.map((testCase) => [JSON.stringify(testCase.acts), testCase])).values()]
   }
 
   /** The capacity that a change declares, and the replicas that it adds on a normal day through any other setting. */
   async measureGrowth({ growth, spec }: Change): Promise<readonly Growth[]> {
-    const trial = planNormalDay(this.incident)
-    const before = (await this.measure(this.incident.spec, trial)).replicasByService
-    const after = (await this.measure(spec, trial)).replicasByService
+    const testCase = planNormalDay(this.incident)
+    const before = (await this.measure(this.incident.spec, testCase)).replicasByService
+    const after = (await this.measure(spec, testCase)).replicasByService
     const idle = this.incident.inspection.services.flatMap((name, i) => {
       const key = `${name}.replicas`
       const factor = after[i]! / Math.max(1, before[i]!)

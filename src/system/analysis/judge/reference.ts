@@ -9,8 +9,8 @@ import { describeIncident } from './incident.ts'
 import { Judge, listTradeOffs, type RunCache } from './judge.ts'
 import type { Measured } from './measure.ts'
 import { createSimulate, type SweepRunner } from './runs.ts'
+import { planIncident, planNormalDay, planVaried, type TestCase } from './test-cases.ts'
 import { burdenOf, shareOf, type Toll } from './toll.ts'
-import { planIncident, planNormalDay, planVaried, type Trial } from './trials.ts'
 import { describeCost, exceedsTolerance, findRegression, isClearlyWorse, remainingHarm, verdictOf } from './verdict.ts'
 
 /** Ends a runaway retry storm after a few seconds. It counts events, so that every machine gives the same verdict. */
@@ -24,12 +24,12 @@ export interface Submission {
   readonly answer: string
   readonly until: Millis
   readonly seeds: readonly number[]
-  /** Receives the share of the trials that are done, and is awaited after each run. To cancel, it throws. */
+  /** Receives the share of the test cases that are done, and is awaited after each run. To cancel, it throws. */
   readonly onProgress?: ((share: number) => void | Promise<void>) | undefined
 }
 
-/** The first trial that an answer fails. Its acts and seed replay it on the answer's system. */
-export interface Failure extends Trial {
+/** The first test case that an answer fails. Its acts and seed replay it on the answer's system. */
+export interface Failure extends TestCase {
   readonly seed: number
   readonly text: string
 }
@@ -79,13 +79,13 @@ async function createJudge(
 }
 
 /** Leaves out the arguments that the answer's system lacks, such as a failed readiness probe if it has none. */
-function toFailure({ incident, seeds }: Judge, answer: string, trial: Trial, text: string): Failure {
+function toFailure({ incident, seeds }: Judge, answer: string, testCase: TestCase, text: string): Failure {
   const declared = incident.lab.derive!(answer).lab!.acts
-  const acts = trial.acts.map((act) => {
+  const acts = testCase.acts.map((act) => {
     const known = Object.entries(act.with ?? {}).filter(([name]) => declared[act.do!]?.args?.[name])
     return { ...act, with: Object.fromEntries(known) }
   })
-  return { ...trial, acts, seed: seeds[0]!, text }
+  return { ...testCase, acts, seed: seeds[0]!, text }
 }
 
 /** In the incident, an answer must be within the tolerance of the reference, and nearer to it than to no change. */
@@ -99,27 +99,27 @@ function findShortfall({ answer, before, reference }: Judgement['incident']): st
 }
 
 /** Plans the runs beyond the incident, each with the systems that an answer must be clearly worse than to fail. */
-async function planTrials(judge: Judge, { reference, spec }: Submission, { mechanisms }: Change) {
+async function planTestCases(judge: Judge, { reference, spec }: Submission, { mechanisms }: Change) {
   const { incident } = judge
   const intended = incident.rules.compare(spec, reference).mechanisms.map(({ id }) => id)
   const planOpposites = (isIntended: boolean) =>
     judge.planOpposites(mechanisms.filter(({ id }) => intended.includes(id) === isIntended))
   return [
-    { trial: planNormalDay(incident), rivals: [reference, spec] },
-    ...(await planOpposites(true)).map((trial) => ({ trial, rivals: [reference] })),
+    { testCase: planNormalDay(incident), rivals: [reference, spec] },
+    ...(await planOpposites(true)).map((testCase) => ({ testCase, rivals: [reference] })),
     // An answer that takes another route is not blamed for a weakness that the system already had.
-    ...(await planOpposites(false)).map((trial) => ({ trial, rivals: [reference, spec] })),
-    { trial: planVaried(incident), rivals: [reference] },
+    ...(await planOpposites(false)).map((testCase) => ({ testCase, rivals: [reference, spec] })),
+    { testCase: planVaried(incident), rivals: [reference] },
   ]
 }
 
 /** Says how an answer is clearly worse than the first rival, if it is worse than all: on the first seed, and over all seeds. */
-async function findDefeat(judge: Judge, answer: string, trial: Trial, rivals: readonly string[]) {
+async function findDefeat(judge: Judge, answer: string, testCase: TestCase, rivals: readonly string[]) {
   const found: string[] = []
   for (const seeds of [judge.seeds.slice(0, 1), judge.seeds])
     for (const rival of rivals) {
-      const own = await judge.measure(answer, trial, seeds)
-      const regression = findRegression(trial.kind, own, await judge.measure(rival, trial, seeds), isClearlyWorse)
+      const own = await judge.measure(answer, testCase, seeds)
+      const regression = findRegression(testCase.kind, own, await judge.measure(rival, testCase, seeds), isClearlyWorse)
       if (!regression) return undefined
       if (own.isStopped) return regression
       found.push(regression)
@@ -130,16 +130,16 @@ async function findDefeat(judge: Judge, answer: string, trial: Trial, rivals: re
 async function findFailure(
   judge: Judge,
   submission: Submission,
-  onTrial?: (share: number) => void,
+  onTestCase?: (share: number) => void,
 ): Promise<Failure | undefined> {
   const { answer, spec } = submission
-  const trials = await planTrials(judge, submission, judge.incident.rules.compare(spec, answer))
-  for (const [index, { rivals, trial }] of trials.entries()) {
-    onTrial?.((index + 1) / (trials.length + 1))
-    if (trial.kind === 'varied' && !(await judge.findRelapse(answer))) continue
-    const defeat = await findDefeat(judge, answer, trial, rivals)
-    const text = `This ends the incident, but does worse than the reference solution ${trial.condition}: ${defeat}.`
-    if (defeat) return toFailure(judge, answer, trial, text)
+  const testCases = await planTestCases(judge, submission, judge.incident.rules.compare(spec, answer))
+  for (const [index, { rivals, testCase }] of testCases.entries()) {
+    onTestCase?.((index + 1) / (testCases.length + 1))
+    if (testCase.kind === 'varied' && !(await judge.findRelapse(answer))) continue
+    const defeat = await findDefeat(judge, answer, testCase, rivals)
+    const text = `This ends the incident, but does worse than the reference solution ${testCase.condition}: ${defeat}.`
+    if (defeat) return toFailure(judge, answer, testCase, text)
   }
   return undefined
 }
@@ -176,8 +176,8 @@ export async function judgeAgainstReference(lab: AnyLab, submission: Submission)
     progress = share
   })
   if (failure) return { ...judgement, failure }
-  for (const trial of [planNormalDay(main), ...(await judge.planOpposites(change.mechanisms))])
-    costs.push(...describeCost(trial, await judge.compare(answer, trial)))
+  for (const testCase of [planNormalDay(main), ...(await judge.planOpposites(change.mechanisms))])
+    costs.push(...describeCost(testCase, await judge.compare(answer, testCase)))
   return judgement
 }
 

@@ -3,8 +3,8 @@ import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import { exceedsNoise } from '../weak-points/recovery.ts'
 import { type Measured, MIN_LOSS } from './measure.ts'
 import type { Outcome } from './outcome.ts'
+import type { TestCase } from './test-cases.ts'
 import { burdenOf, costOf, shareOf, type Toll } from './toll.ts'
-import type { Trial } from './trials.ts'
 
 /** Harm differs noticeably if the smaller is at most this fraction of the larger. */
 export const NOTICEABLE = 0.9
@@ -57,7 +57,7 @@ export function describeToll(own: Toll, other: Toll): string {
 }
 
 /** Says how a run is worse than another by `test`, as a clause. On a normal day, optional calls count too. */
-export function findRegression(kind: Trial['kind'], run: Measured, other: Measured, test: Test): string | undefined {
+export function findRegression(kind: TestCase['kind'], run: Measured, other: Measured, test: Test): string | undefined {
   if (other.isStopped) return undefined
   if (run.isStopped) return 'the load grows beyond the limits of the simulation'
   if (run.stalledReplicas > 0 && other.stalledReplicas === 0) return 'the release stalls'
@@ -83,8 +83,8 @@ function describeSlowdown({ before, run }: Comparison): string | undefined {
   return run.meanLatency > TOLERANCE * before.meanLatency ? `the mean latency is ${now} instead of ${then}` : undefined
 }
 
-/** States what a change gives up in a trial, if anything. */
-export function describeCost({ condition, kind }: Trial, comparison: Comparison): readonly string[] {
+/** States what a change gives up in a test case, if anything. */
+export function describeCost({ condition, kind }: TestCase, comparison: Comparison): readonly string[] {
   const cost =
     findRegression(kind, comparison.run, comparison.before, isNoticeablyWorse) ?? describeSlowdown(comparison)
   return cost ? [`${capitalize(condition)}, ${cost}.`] : []

@@ -2,7 +2,7 @@ import './task.css'
 import { useState } from 'react'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { StepText } from '../../learn/StepText.tsx'
-import type { SequenceItem } from '../../sequence/sequence.ts'
+import type { OutlineItem } from '../../outline/outline.ts'
 import { solutionLink } from '../solutions.ts'
 import { referenceRunLink, tasks } from '../tasks.ts'
 import type { Attempt } from './use-attempt.ts'
@@ -12,7 +12,7 @@ export interface AttemptProps {
 }
 
 interface BriefProps extends AttemptProps {
-  readonly item: SequenceItem
+  readonly item: OutlineItem
   readonly children?: React.ReactNode
 }
 

@@ -8,8 +8,8 @@ import { useSession } from '../../../state/session/session.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { useMediaQuery } from '../../../ui/use-media.ts'
-import { NextStepLink } from '../../sequence/SequenceMenu.tsx'
-import type { SequenceItem } from '../../sequence/sequence.ts'
+import { NextStepLink } from '../../outline/OutlineProgress.tsx'
+import type { OutlineItem } from '../../outline/outline.ts'
 import { type AttemptProps, findMissedGoal, listGoalTitles } from './TaskBrief.tsx'
 
 /** Brings the run into view, where it is below the task. */
@@ -29,7 +29,7 @@ export function TaskStatus({ attempt }: AttemptProps) {
 }
 
 interface TaskCheckProps extends AttemptProps {
-  readonly item: SequenceItem
+  readonly item: OutlineItem
   readonly children: React.ReactNode
 }
 
@@ -49,7 +49,7 @@ export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
     <div className="task-check">
       {children}
       {verdict?.passed && !isSolved && (
-        <button type="button" className="button primary sequence-next" onClick={keep}>
+        <button type="button" className="button primary outline-next" onClick={keep}>
           Keep this answer
         </button>
       )}

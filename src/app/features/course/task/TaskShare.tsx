@@ -3,7 +3,7 @@ import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
 import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
-import { wasReferenceShownFirst } from '../../sequence/saved-work.ts'
+import { wasReferenceShownFirst } from '../../outline/saved-work.ts'
 import type { AttemptProps } from './TaskBrief.tsx'
 
 /** Shares the task with the answer on screen. */

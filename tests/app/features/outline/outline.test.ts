@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { tasks as titles } from '../../../../src/app/features/course/tasks.ts'
-import type { OutlineEntry } from '../../../../src/app/features/sequence/sequence.ts'
+import type { OutlineEntry } from '../../../../src/app/features/outline/outline.ts'
 import { designOf } from '../../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../src/course/check/task-check.ts'
@@ -42,7 +42,7 @@ function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry
 test('the page lists the current tasks and challenges of every lab (update them with -u)', async () => {
   const outline = Object.fromEntries(labs.map((each) => [each.lab.id, outlineOf(each)]))
   await expect(`${JSON.stringify(outline, undefined, 2)}\n`).toMatchFileSnapshot(
-    '../../../../src/app/features/sequence/outline.json',
+    '../../../../src/app/features/outline/outline.json',
   )
 })
 
@@ -51,7 +51,7 @@ test('each task of the course is declared by its lab', () => {
   expect(declared).toEqual(expect.arrayContaining(titles.map(({ lab, number }) => `${lab} ${number}`)))
 })
 
-test('every task of a design slot is in the sequence', () => {
+test('every task of a design slot is in the outline', () => {
   for (const { lab, tasks } of labs) {
     const required = tasks.flatMap((task) => (task.kind === 'diagram' ? task.requirements.map(({ key }) => key) : []))
     const keys = slotTasksOf(lab).map(({ key }) => key)

@@ -18,8 +18,8 @@ export interface OutlineEntry {
   readonly designs?: string
 }
 
-/** One item of a lab's sequence: its lesson, a task or a challenge. */
-export interface SequenceItem extends OutlineEntry {
+/** One item of a lab's outline: its lesson, a task or a challenge. */
+export interface OutlineItem extends OutlineEntry {
   /** "Task 1.1: Circuit breaker state machine". */
   readonly label: string
   /** "Task 1.1". */
@@ -43,7 +43,7 @@ export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] =
 export const taskLink = (lab: string, key: string): string => `#/${lab}?${toTaskQuery(key)}`
 
 /** A lesson opens at its saved step, and after the last at an unmet goal. The builder's own address opens no lesson. */
-function toLessonItem(lab: string, progress: LabProgress): SequenceItem {
+function toLessonItem(lab: string, progress: LabProgress): OutlineItem {
   const { tourStep, tourDone, openGoal = -1 } = progress
   const done = isLessonDone(progress)
   const hasOpenGoal = tourDone && !done
@@ -66,7 +66,7 @@ const headings: Readonly<Record<string, string>> = {
   code: WRITE_THE_CODE,
 }
 
-function toItem(lab: string, { tasks }: LabProgress, entry: OutlineEntry): SequenceItem {
+function toItem(lab: string, { tasks }: LabProgress, entry: OutlineEntry): OutlineItem {
   const { kind, key, title } = entry
   const heading = headings[kind] ?? `Task ${key}`
   const task = kind === 'challenge' ? challengeTaskKey(key) : key
@@ -82,33 +82,32 @@ function toItem(lab: string, { tasks }: LabProgress, entry: OutlineEntry): Seque
 }
 
 /** Lists a lab's lesson, tasks and challenges in order. */
-export function listSequence(lab: string, progress: Progress): readonly SequenceItem[] {
+export function listOutline(lab: string, progress: Progress): readonly OutlineItem[] {
   const own = selectLabProgress(progress, lab)
   return [toLessonItem(lab, own), ...(outline[lab] ?? []).map((entry) => toItem(lab, own, entry))]
 }
 
 /** Names an item's state, unless the learner has not touched it. */
-export const describeItem = ({ done, started }: SequenceItem): 'Done' | 'Started' | undefined =>
+export const describeItem = ({ done, started }: OutlineItem): 'Done' | 'Started' | undefined =>
   done ? 'Done' : started ? 'Started' : undefined
 
 /** Whether a lab is finished only with this item. Challenges and the coding task are optional. */
-export const isRequired = ({ kind }: SequenceItem): boolean => kind === 'lesson' || kind === 'task'
+export const isRequired = ({ kind }: OutlineItem): boolean => kind === 'lesson' || kind === 'task'
 
-/** Where the learner is in a sequence. */
-export type SequencePlace = Pick<OutlineEntry, 'kind' | 'key'>
+/** Where the learner is in an outline. */
+export type OutlinePlace = Pick<OutlineEntry, 'kind' | 'key'>
 
-export const LESSON: SequencePlace = { kind: 'lesson', key: '' }
+export const LESSON: OutlinePlace = { kind: 'lesson', key: '' }
 
-export const isAt = (item: SequencePlace, { kind, key }: SequencePlace): boolean =>
-  item.kind === kind && item.key === key
+export const isAt = (item: OutlinePlace, { kind, key }: OutlinePlace): boolean => item.kind === kind && item.key === key
 
 /** Returns the next unsolved task or challenge, then a skipped one, an unfinished lesson, and finally the next lab. */
 export function findNextStep(
   lab: string,
   progress: Progress,
-  place: SequencePlace,
-): Pick<SequenceItem, 'label' | 'link'> {
-  const items = listSequence(lab, progress)
+  place: OutlinePlace,
+): Pick<OutlineItem, 'label' | 'link'> {
+  const items = listOutline(lab, progress)
   const index = items.findIndex((item) => isAt(item, place))
   const open = [...items.slice(index + 1), ...items.slice(1, Math.max(0, index))].find(({ done }) => !done)
   if (open?.kind === 'code') return { label: `Next: ${WRITE_THE_CODE}`, link: open.link }
@@ -122,11 +121,11 @@ export function findNextStep(
 }
 
 /** Returns the next lab, or the reflection page after the last. The capstone leads to the builder. */
-export function findNextLab(lab: string): Pick<SequenceItem, 'label' | 'link'> {
+export function findNextLab(lab: string): Pick<OutlineItem, 'label' | 'link'> {
   if (lab === SYSTEM) return { label: 'Next: Your own system', link: '#/system/new' }
   const next = labIds[labIds.indexOf(lab) + 1]
   return { label: next ? 'Next lab' : 'Next: Reflection', link: `#/${next ?? 'reflection'}` }
 }
 
-export const describeSequence = (items: readonly SequenceItem[]): string =>
+export const describeOutline = (items: readonly OutlineItem[]): string =>
   `${items.filter(({ done }) => done).length} of ${items.length} done`

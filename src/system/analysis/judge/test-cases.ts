@@ -8,7 +8,7 @@ import type { Incident } from './incident.ts'
 export const STRETCH = 3
 
 /** One of the four kinds of run on which a change is judged. */
-export interface Trial {
+export interface TestCase {
   readonly kind: 'incident' | 'varied' | 'normal' | 'opposite'
   /** Within a sentence: "when db is 3× slower". */
   readonly condition: string
@@ -18,14 +18,14 @@ export interface Trial {
 
 export const wholeSeconds = (time: Millis): Millis => Math.min(MAX_RUN_DURATION, 1000 * Math.ceil(time / 1000))
 
-export const planIncident = ({ acts, until }: Incident): Trial => ({
+export const planIncident = ({ acts, until }: Incident): TestCase => ({
   kind: 'incident',
   condition: 'in the incident',
   acts,
   until,
 })
 
-export const planNormalDay = ({ until }: Pick<Trial, 'until'>): Trial => ({
+export const planNormalDay = ({ until }: Pick<TestCase, 'until'>): TestCase => ({
   kind: 'normal',
   condition: 'without a fault',
   acts: [],
@@ -33,7 +33,7 @@ export const planNormalDay = ({ until }: Pick<Trial, 'until'>): Trial => ({
 })
 
 /** Exposes a change that only outwaits the fault, or that depends on its timing. Without a fault, nothing varies. */
-export function planVaried({ acts: all, until }: Incident): Trial {
+export function planVaried({ acts: all, until }: Incident): TestCase {
   const acts = all.filter(({ at }) => at < until)
   const start = acts[0]?.at ?? 0
   const end = acts.at(-1)?.at ?? 0
@@ -47,7 +47,7 @@ export function planVaried({ acts: all, until }: Incident): Trial {
 }
 
 /** The run has five equal parts: one to warm up, two with the fault and two to recover. It lasts at most `limit`. */
-export function planOpposite({ lab, observationTime }: Incident, fault: OppositeFault, limit: Millis): Trial {
+export function planOpposite({ lab, observationTime }: Incident, fault: OppositeFault, limit: Millis): TestCase {
   const until = Math.min(limit, wholeSeconds((5 / 2) * Math.max(observationTime, fault.lasts ?? 0)))
   const at = Math.round(until / 5)
   const { endedBy } = lab.acts[fault.act]!

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { useEffect } from 'react'
 import { useProgress } from '../../state/storage/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
-import { describeItem, describeSequence, isAt, listSequence, type SequencePlace } from './sequence.ts'
+import { describeItem, describeOutline, isAt, listOutline, type OutlinePlace } from './outline.ts'
 
 /** The link of the task that was open last in each lab. */
 const lastLinks = new Map<string, string>()
@@ -13,14 +13,14 @@ export default function PracticeTab({
   place,
 }: {
   readonly lab: string
-  readonly place: SequencePlace | undefined
+  readonly place: OutlinePlace | undefined
 }) {
-  const items = listSequence(lab, useProgress())
+  const items = listOutline(lab, useProgress())
   const current = place && items.find((item) => isAt(item, place))?.link
   useEffect(() => {
     if (current) lastLinks.set(lab, current)
   }, [lab, current])
-  const label = `Practice ${describeSequence(items)}`
+  const label = `Practice ${describeOutline(items)}`
   const text = (
     <>
       Practice{' '}

@@ -15,7 +15,7 @@ import {
   replaceAnswer,
   saveAnswer,
   saveSolution,
-} from '../../../../src/app/features/sequence/saved-work.ts'
+} from '../../../../src/app/features/outline/saved-work.ts'
 import { useSession } from '../../../../src/app/state/session/session.ts'
 import { saveEdited } from '../../../../src/app/state/storage/earlier-versions.ts'
 import {
