@@ -34,7 +34,7 @@ const stripNumbers = (text: string): string =>
   text
     .replace(/\d[\d.,:]*/g, '0')
     .replace(/\b(is|are|was|were|has|have)\b/g, '')
-    .replace(/s\b/g, '')
+    .replace(/(ies|y|s)\b/g, '')
 
 /** Returns a frame's caption with its time and state. */
 export function readCaption(lab: AnyLab | undefined, { caption, position, highlight }: Frame): FrameCaption {
