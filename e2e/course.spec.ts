@@ -50,7 +50,7 @@ for (const viewport of [
     await page.goto('./#/circuit-breaker?challenge=outage&check')
     await expect(verdictOf(page)).toContainText('kept rejecting calls')
     await expect(page.getByText('goal missed').first()).toBeAttached()
-    await expect(page.locator('.metric').first()).toContainText(/1\.\d+% +at the end.*3\.\d+% at the moment shown/)
+    await expect(page.locator('.metric').first()).toContainText(/1\.\d+% +at the end.*3\.\d+% now/)
     await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('at most 4 s: missed Your result: 5 s')
     const picture = page.locator('.step-picture')
     const timeout = page.getByRole('textbox', { name: /^Recovery timeout in/ })

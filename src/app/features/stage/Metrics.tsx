@@ -59,7 +59,7 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const compared = useBaseline()
   const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
   const readings = { ...current, ...judged?.readings }
-  const baseline: BaselineReadings | undefined = judged ? { title: 'at the moment shown', readings: current } : compared
+  const baseline: BaselineReadings | undefined = judged ? { title: 'now', readings: current } : compared
   const isFinal = (probe: string): boolean => judged !== undefined && probe in judged.readings
   if (!params) return <dl className="metrics" />
   const baselineTexts = baseline ? formatProbes(lab.probes, baseline.readings) : {}
@@ -77,7 +77,13 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
             </dt>
             <dd>
               <strong>{value}</strong>{' '}
-              <span>{isFinal(probe) ? `${note.replace(/ ?so far$/, '')} at the end` : note}</span>
+              {isFinal(probe) ? (
+                <span>
+                  <span className="metric-final-note">{note.replace(/ ?so far$/, '')}</span> at the end
+                </span>
+              ) : (
+                <span>{note}</span>
+              )}
               {baseline && (!judged || isFinal(probe)) && hasValue(baseline.readings[probe], optional) && (
                 <small>
                   <b>{baseline.isBehind ? '…' : baselineTexts[probe]}</b> {baseline.title}
