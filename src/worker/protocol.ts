@@ -184,6 +184,8 @@ export interface StopReason {
   readonly what: string
   /** Set if the user's code failed. The caption then has the same message. */
   readonly isCodeFailure?: true
+  /** Set if a step found nowhere to go. The message then holds only until the run moves. */
+  readonly stays?: true
   /** The line at which the user's code failed, if it is known. */
   readonly line?: number | undefined
 }

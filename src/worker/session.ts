@@ -25,7 +25,7 @@ const SLICE: Millis = 50
 const START: Position = { time: 0, event: 0 }
 
 /** The response to a step that leaves the position unchanged. */
-const staysBecause = (what: string): CommandOutcome => ({ digest: false, stop: { by: 'limit', what } })
+const staysBecause = (what: string): CommandOutcome => ({ digest: false, stop: { by: 'limit', what, stays: true } })
 
 const nothingLeft = staysBecause('This run has no more scheduled events.')
 

@@ -6,6 +6,7 @@ import {
   pause,
   pauseAndWait,
   play,
+  previousTransition,
   restoreBranch,
   seek,
   setSpeed,
@@ -94,6 +95,15 @@ test('pausing stops the run and refreshes details for its position', async () =>
   expect(time()).toBe(held)
   expect(calls).toHaveLength(0)
   expect(state().detail?.spans.every(({ from }) => from <= held)).toBe(true)
+})
+
+test('the notice that there is no previous transition lasts until the run moves', async () => {
+  previousTransition()
+  await advanceFrames(5)
+  expect(state().notices).toMatchObject([{ title: 'No previous transition.' }])
+  seek(2000)
+  await advanceFrames(5)
+  expect(state().notices).toEqual([])
 })
 
 test('stepping back undoes a step', async () => {

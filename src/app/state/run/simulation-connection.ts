@@ -26,6 +26,8 @@ const NOT_STARTED = 'The simulation could not be started.'
 let scheduler: FrameScheduler | undefined
 let createClient: (() => SimulationClient) | undefined
 let failures = 0
+/** The notice of a step that found nowhere to go, and the event at which the run stayed. */
+let stayed: { readonly title: string; readonly event: number } | undefined
 
 const now = (): Millis => performance.now()
 
@@ -128,7 +130,17 @@ function handleFrame(frame: Frame): void {
     ...(frame.why && { why: frame.why }),
     ...(frame.stop && { stop: frame.stop, playing: false }),
   })
-  if (frame.stop?.by === 'limit' && !frame.stop.isCodeFailure) showTextNotice(frame.stop.what)
+  reportLimit(frame)
+}
+
+function reportLimit({ position: { event }, stop }: Frame): void {
+  if (stayed && stayed.event !== event) {
+    dismissNoticesByTitle(stayed.title)
+    stayed = undefined
+  }
+  if (stop?.by !== 'limit' || stop.isCodeFailure) return
+  const title = showTextNotice(stop.what)
+  if (stop.stays) stayed = { title, event }
 }
 
 function viewAt({ position, end, underway, params }: Frame, before: Session): Session['view'] {

@@ -157,11 +157,12 @@ export function showNotice(title: string, lines: readonly string[] = [], actions
   useSession.setState({ notices: [...notices.slice(-2), { id: lastNoticeId, title, lines, actions }] })
 }
 
-/** Shows a notice, using the first sentence of the text as its title. */
-export function showTextNotice(text: string): void {
+/** Shows a notice, using the first sentence of the text as its title. Returns that title. */
+export function showTextNotice(text: string): string {
   const end = text.indexOf('. ') + 1
-  if (end === 0) showNotice(text)
-  else showNotice(text.slice(0, end), [text.slice(end + 1)])
+  const title = end === 0 ? text : text.slice(0, end)
+  showNotice(title, end === 0 ? [] : [text.slice(end + 1)])
+  return title
 }
 
 export function dismissNotice(id: number): void {
