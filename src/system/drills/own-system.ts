@@ -60,7 +60,7 @@ async function* findExisting(
     const { at, for: duration = 0 } = parsed.faults[0]!
     const until = at + duration + lengthOf(system, pace)
     if (!(await expect(search, isOutage, { system, seed: CONTROL_SEEDS[0]!, until }))) continue
-    for (const { reason, set } of await suggestFixes(search, spec, until)) {
+    for (const { label, reason, set } of await suggestFixes(search, spec, until)) {
       const solution = normalizeSystem(writeValues(spec, set))
       if (!(isAllowed(spec, solution) && (await confirmIncident(search, { spec, solution, until })))) continue
       const changes = findChanges(parsed, parseSystem(solution).spec!)
@@ -70,7 +70,7 @@ async function* findExisting(
       yield {
         incident: { spec, solution, trigger, weakness, until },
         topic,
-        effects: [{ scope: scopes[0]!, text: `is not configured for this. ${reason.replace(/\.$/, '')}` }],
+        effects: [{ scope: scopes[0]!, text: `needs a change. ${label}. ${reason.replace(/\.$/, '')}` }],
         hints: [`Look at this kind of setting: ${weaknessTopics[topic].settings.toLowerCase()}.`, reason],
       }
     }

@@ -62,7 +62,7 @@ function describeFix({ report, weakness }: Risk): Block {
   const changes = listChanges(fix)
   const rest = `# ${changes.length - MAX_CHANGES + 1} more settings are in the replay.`
   // A search derives its reasons from the model's values, which must not read as facts if they are guesses.
-  const reason = weakness.assumptions.length > 0 ? `In the model: ${fix.reason}` : fix.reason
+  const reason = weakness.assumptions.length > 0 ? `This rests on the model’s guesses. ${fix.reason}` : fix.reason
   const needs = fix.needs.length > 0 ? [`It needs ${formatList(fix.needs)}.`] : []
   // The risk's advice already explains its usual remedy.
   const explanation = fix.label === weakness.remedy?.label ? [] : [reason, ...needs]
