@@ -174,6 +174,57 @@ describe('two entries', () => {
   })
 })
 
+describe('with a roster', () => {
+  const ROSTER = 'Name,Email,Student number\nJohn Backus,j@example.org,20261\nÉmile Zola,e@example.org,20262'
+  const JOHN = 'John Backus: solved'
+  const ABSENT = 'Émile Zola: unanswered'
+  const form = (row: string): Files => ({ 'form.csv': `Name,Contact,Link\n${row}` })
+
+  test.each<[string, Files, ...string[]]>([
+    ['a Canvas file', { 'backusjohn_1_link.html': LINK, 'zolaemile_LATE_2_text.html': 'Sorry' }, JOHN, ABSENT],
+    ['an address', form(`"Backus, John",J@example.org,${LINK}`), JOHN, ABSENT],
+    ['a student number', form(`Jack,20261,${LINK}`), JOHN, ABSENT],
+    ['a surname first', { 'a.json': backup('Backus, John') }, JOHN, ABSENT],
+    ['an unreadable file', { 'John Backus_1_assignsubmission_file/a.json': '{' }, 'John Backus: unreadable', ABSENT],
+    ['a remark', { 'links.txt': `John Backus (late) ${LINK}\nÉmile Zola (did not finish)` }, JOHN, ABSENT],
+  ])('%s gives no second row', async (_, files, ...sheet) => {
+    for (const name of ['0.csv', 'zz.csv']) expect(await check({ ...files, [name]: ROSTER })).toMatchObject({ sheet })
+  })
+
+  test.each<[string, Files, number]>([
+    [
+      'a login of two learners',
+      { 'backusjohn_1_link.html': LINK, 'more.csv': 'Name,Email\nJohn Backus,2@example.org' },
+      4,
+    ],
+    ['two learners with one login', { 'backusjohn_1_link.html': LINK, 'backusjohn_2_link.html': LINK }, 4],
+    ['two remarks', { 'links.txt': `John Backus (A) ${LINK}\nJohn Backus (B) ${LINK}` }, 4],
+    ['another address', form(`"Backus, John",2@example.org,${LINK}`), 3],
+    ['a classmate’s address', form(`John Backus,e@example.org,${LINK}`), 3],
+  ])('%s is reported and not joined', async (_, files, count) => {
+    const { sheet, stderr } = await check({ ...files, 'roster.csv': ROSTER })
+    expect(sheet).toHaveLength(count)
+    expect(sheet).toEqual(expect.arrayContaining(['John Backus: unanswered', ABSENT]))
+    expect(stderr).toMatch(/is kept separate.*--learner-by/)
+  })
+
+  test('a sender’s address that learners share joins nobody', async () => {
+    const mail = (name: string): string => `From: ${name} <noreply@example.org>\n\n${LINK}\n`
+    const { sheet, stderr } = await check({ 'mail.txt': mail('John Backus') + mail('Ada') })
+    expect({ sheet, stderr }).toEqual({ sheet: ['Ada: solved', JOHN], stderr: '' })
+  })
+
+  test('joined rows get one report, and a learner’s comment stays', async () => {
+    const files = form(`John Backus,j@example.org,${LINK}\nÉmile Zola,e@example.org,I was ill`)
+    const { rows, stderr } = await check({ ...files, 'roster.csv': ROSTER })
+    expect(stderr).toMatch(/^[^\n]*roster.csv: Skipped. 2 lines have no link[^\n]*\n$/)
+    expect(rows[1]).toMatchObject({
+      source: expect.stringContaining('form.csv:3'),
+      details: expect.stringMatching(/I was ill.*20262/),
+    })
+  })
+})
+
 test('a diagram is read from Markdown and from a text file', async () => {
   const design = designOf(lock.task.reference)
   const markdown = `# My lock\n\nIt has a lease.\n\n\`\`\`mermaid\n${design}\n\`\`\`\n\nThat is all.`
@@ -270,6 +321,12 @@ describe('a known class comes back whole', () => {
     'a folder each': folder(({ name, text }) => [`all/${name}/answer.txt`, text]),
   }
 
+  function writeRoster(text: string): string {
+    const path = join(root, 'roster.csv')
+    writeFileSync(path, text)
+    return path
+  }
+
   const names = [
     'Ada Lovelace',
     'Hopper, Grace',
@@ -305,6 +362,12 @@ describe('a known class comes back whole', () => {
         const { sheet, status } = await check(layout(members))
         expect(sheet).toEqual(drawn.map(({ name, verdict }) => `${name}: ${verdict}`).sort())
         expect(status).toBe(drawn.every(({ verdict }) => verdict === 'solved') ? 0 : 5)
+        // Only an address can match a namesake to a roster's row.
+        if (new Set(members.map(({ name }) => name)).size < members.length) return
+        const roster = table(',', ['Name', 'Email'], ({ name, id }) => [name, `${id}@example.org`])
+        const listed = roster([...members, { name: 'Absent Student', id: 1, text: '' }]) as string
+        const whole = await check(layout(members), [...ONE, '--check', writeRoster(listed)])
+        expect(whole.sheet).toEqual([...sheet, 'Absent Student: unanswered'].sort())
       })
       await fc.assert(property, { seed: 1, numRuns: 12 })
     },

@@ -5,7 +5,7 @@ import type { Course } from '../../course/model/task-kinds.ts'
 import { applyAssignment } from '../../course/submissions/assignment.ts'
 import { type FileContext, readFile } from '../../course/submissions/file.ts'
 import { assignOwners, findPlatformOwner } from '../../course/submissions/folders.ts'
-import { identifyLearners } from '../../course/submissions/learners.ts'
+import { identifyLearners, labelRow } from '../../course/submissions/learners.ts'
 import { readLink } from '../../course/submissions/links.ts'
 import {
   createCopyFinder,
@@ -72,6 +72,8 @@ async function readClass(tasks: Course, inputs: readonly Input[], options: Check
   const learners = identifyLearners(sources, columns.length > 0 && heading === undefined)
   const all = applyAssignment(sources, learners, assignment)
   for (const { source, warning } of sources) if (warning) options.onWarning?.(toPlainText(`${source}: ${warning}`))
+  for (const { warnings } of new Set(learners.values()))
+    for (const warning of warnings) options.onWarning?.(toPlainText(warning))
   for (const { source, note, isSkipped } of all)
     if (isSkipped) options.onWarning?.(toPlainText(`${source}: Skipped. ${note}`))
   return { learners, submissions: all.filter(({ isSkipped }) => !isSkipped) }
@@ -133,7 +135,8 @@ export async function checkSources(
   )
   const findCopy = createCopyFinder()
   return submissions.map((submission, index) => {
-    const { source, name, about, candidates, drill, details = '', note = '', isUnreadable } = submission
+    const { source, about, candidates, drill, note = '', isUnreadable } = submission
+    const { name, details } = labelRow(submission, learners.get(submission))
     const key = keys[index]
     const outcome = key ? outcomes.get(runs.get(key)!) : undefined
     const judged = outcome && candidates[outcome.answer]

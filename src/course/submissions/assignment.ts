@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/group-by.ts'
+import { formatNumber } from '../../base/units.ts'
 import type { Course } from '../model/task-kinds.ts'
-import type { Learner } from './learners.ts'
+import { type Learner, labelRow, SETTLE_NAMESAKES } from './learners.ts'
 import { type DrillIdentity, isBlank, type Source, type Submission, skipped } from './submission.ts'
 
 /** The tasks to check, and those of them that every learner must answer. */
@@ -20,19 +21,47 @@ function answers({ about, drill }: Submission, item: Item): boolean {
   return drill !== undefined && (exercise ? exercise === drill.exercise : id === '' || id === drill.id)
 }
 
-const NAMESAKE =
-  'Another row or file has the same name. If both are one learner’s, use --learner-by with “name” or a column’s heading.'
+const NAMESAKE = `Another row or file has the same name. ${SETTLE_NAMESAKES}`
+
+/** Returns the name of a learner's row without an answer, and the details of all of the learner's entries. */
+function labelLearner(learner: Learner, entry: Submission): Pick<Submission, 'name' | 'details'> {
+  const parts = [entry, ...learner.submissions].flatMap((each) => labelRow(each, learner).details || [])
+  return { name: labelRow(entry, learner).name, details: [...new Set(parts)].join('; ') }
+}
 
 /** Returns a learner's row for an item without an answer. */
-function reportMissing({ submissions, last }: Learner, item: Item): Submission {
-  const blank = submissions.findLast(isBlank)
-  const { name, details = '', source } = blank ?? submissions.at(-1)!
+function reportMissing(learner: Learner, item: Item): Submission {
+  const { submissions, last, blank } = learner
+  const entry = blank ?? submissions.at(-1)!
   const other =
     item.drill && submissions.some(({ drill }) => drill) ? ' Another drill, or an edited one, was handed in.' : ''
   const kind = item.drill ? 'drill' : item.about?.task.kind === 'challenge' ? 'challenge' : 'task'
   const note =
     item.drill || item.about ? `There is no answer to this ${kind}.${other}` : 'There is no answer in this lab.'
-  return { ...item, source: blank || name === '' ? source : last.source, name, details, candidates: [], note }
+  return {
+    ...item,
+    ...labelLearner(learner, entry),
+    source: blank || entry.name === '' ? entry.source : last.source,
+    candidates: [],
+    note,
+  }
+}
+
+/** Whether an entry without a link adds nothing to its learner's other entries. */
+function isRedundant(each: Submission, learner: Learner | undefined): boolean {
+  return learner !== undefined && isBlank(each) && (each !== learner.blank || !learner.submissions.every(isBlank))
+}
+
+/** Most rows of a roster are redundant, so a file gets one report for all of them. */
+function reportRedundant(
+  { source, submissions }: Source,
+  learners: ReadonlyMap<Submission, Learner>,
+): readonly Submission[] {
+  const [first, ...others] = submissions.filter((each) => isRedundant(each, learners.get(each)))
+  if (!first) return []
+  if (others.length === 0) return [skipped(first, `${first.note} ${first.name} has another entry.`)]
+  const count = formatNumber(others.length + 1)
+  return [skipped({ source, name: '' }, `${count} lines have no link, and their learners have other entries.`)]
 }
 
 /**
@@ -57,11 +86,10 @@ export function applyAssignment(
     if (each.isUnassignedChallenge)
       return items.length > 0 || own.some((other) => other.about ?? other.drill) ? skipped(each, each.note!) : each
     if (each.isUnreadable && !each.about) return each
-    if (isBlank(each)) {
-      if (each !== own.at(-1) || !own.every(isBlank))
-        return skipped(each, `${each.note} ${each.name} has another entry.`)
-      return items.length === 0 ? explain(each, learner) : []
-    }
+    if (isBlank(each))
+      return items.length > 0 || isRedundant(each, learner)
+        ? []
+        : explain({ ...each, ...labelLearner(learner, each) }, learner)
     const isEmpty = each.candidates.length === 0 && !each.drill?.packed && !each.isUnreadable
     const isReplaced =
       isEmpty && own.some((other) => answers(other, each) && (other.candidates[0] ?? other.drill?.packed))
@@ -75,7 +103,10 @@ export function applyAssignment(
 
   function listMissing(learner: Learner): readonly Submission[] {
     const { submissions: own, last } = learner
-    if (own.every((each) => each.isUnreadable && !each.about && !each.isUnassignedChallenge)) return []
+    // An unreadable file may hold any answer, and already has a row.
+    const handedIn = own.filter((each) => !isBlank(each))
+    const isUnknown = (each: Submission) => each.isUnreadable && !each.about && !each.isUnassignedChallenge
+    if (handedIn.length > 0 && handedIn.every(isUnknown)) return []
     // A link or a written answer is about one task, so it leaves out no other.
     if (!last.isFile && items.length !== 1) return []
     const missing = items.filter((item) => !own.some((each) => answers(each, item)))
@@ -86,6 +117,7 @@ export function applyAssignment(
   const byLastSource = groupBy([...new Set(learners.values())], ({ last }) => last)
   return sources.flatMap((source) => [
     ...source.submissions.flatMap(select),
+    ...reportRedundant(source, learners),
     ...(byLastSource.get(source) ?? []).flatMap(listMissing),
   ])
 }

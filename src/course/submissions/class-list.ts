@@ -1,5 +1,6 @@
 // Reads a list of names and links. A line is a learner unless it is clearly something else, and is then reported as skipped.
 import { hasMark, type MarkedText, splitAtMarks } from './link-text.ts'
+import { removeRemark } from './names.ts'
 import type { Entry } from './submission.ts'
 
 const SUBJECTS = 'link|url|answer|solution|submission|task|challenge|drill|exercise|week|homework|assignment'
@@ -44,7 +45,7 @@ function splitRemark(text: string): Pick<Entry, 'name' | 'details'> {
 /** Lists the distinct texts beside the links. `areNames` is true if most of them are written like names. */
 export function listLinkNames({ text }: MarkedText): { readonly count: number; readonly areNames: boolean } {
   const names = [...new Set(text.split('\n').filter(hasMark).map(nameBeside))].filter(Boolean)
-  return { count: names.length, areNames: 2 * names.filter(isName).length > names.length }
+  return { count: names.length, areNames: 2 * names.map(removeRemark).filter(isName).length > names.length }
 }
 
 /** Reads receipts or mails: each `Name:` or `From:` starts one learner's record. Returns undefined if there are none. */
@@ -58,7 +59,7 @@ export function readRecords({ text, linksIn }: MarkedText): readonly Entry[] | u
     const [address = '', id = ''] = /<(\S+@\S+)>/.exec(value) ?? []
     const links = linksIn(lines.slice(index === 0 ? 0 : start, starts[index + 1]).join(' '))
     const name = tidy(value.replace(address, '').replace(/=\?.*\?=/, '')) || id
-    return { line: start + 1, name, links, id, details: id, variant: name ? id : `line ${start + 1}` }
+    return { line: start + 1, name, links, ids: [id], details: id, variant: name ? id : `line ${start + 1}` }
   })
 }
 

@@ -1,6 +1,7 @@
 // Reads a spreadsheet or a form's responses. Every row below the header is an entry, whatever its cells say.
 import { parseDelimited, type NumberedRow as Row } from '../../formats/syntax/table.ts'
 import { hasMark, type MarkedText, splitAtMarks } from './link-text.ts'
+import { sortWords } from './names.ts'
 import { type Entry, normalizeName } from './submission.ts'
 
 const NAME_HEADING =
@@ -91,8 +92,8 @@ function classifyColumns(data: readonly Row[], headings: readonly string[], chos
   const isPersonal = (column: number): boolean => {
     const filled = data.filter(({ cells }) => cells[column])
     const count = (of: readonly number[]): number =>
-      new Set(filled.map((row) => normalizeName(joinCells(row, of)))).size
-    return count([column]) === count([column, ...names])
+      new Set(filled.map((row) => `${normalizeName(joinCells(row, [column]))}\n${sortWords(joinCells(row, of))}`)).size
+    return count([]) === count(names)
   }
   const ids = [...withShape('email'), ...withShape('number', MIN_ID_LENGTH)].filter(isPersonal)
   return { names, keys, ids, others: select(({ isRemark }) => !isRemark) }
@@ -120,7 +121,8 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
     if (!data.has(row)) return { line, name: '', links: [], skipped: cells.filter(Boolean).join(', ') }
     const links = linksIn(cells.join(' '))
     const key = joinCells(row, keys)
-    const id = key || (ids.map((column) => cells[column]).find(Boolean) ?? '')
+    const ownIds = [key, ...ids.map((column) => cells[column] ?? '')].filter(Boolean)
+    const [id = ''] = ownIds
     const name = joinCells(row, names) || id || joinCells(row, others)
     const details = cells.flatMap((cell, column) =>
       cell === '' || hasMark(cell) || names.includes(column)
@@ -129,6 +131,6 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
     )
     // Only an identifier can show that a row without a link belongs to the learner of another row.
     const variant = id || (name !== '' && links.length > 0 ? joinCells(row, others) : `line ${line}`)
-    return { line, name, links, key, id, variant, details: details.join('; ') }
+    return { line, name, links, key, ids: ownIds, variant, details: details.join('; ') }
   })
 }

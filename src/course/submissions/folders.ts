@@ -17,6 +17,7 @@ interface Owner {
   /** A name that overrides those in the files, and one for files that have none. */
   readonly name?: string | undefined
   readonly fallback: string
+  readonly login?: string
   /** Whether the folder could also hold the files of several learners. */
   readonly isGuess?: boolean
 }
@@ -32,7 +33,7 @@ export function findPlatformOwner(path: string): Owner | undefined {
       id = '',
     } = PLATFORM_PATHS.map((pattern) => pattern.exec(part)).find(Boolean)?.groups ?? {}
     if (name || login)
-      return { scope: parts.slice(0, depth).join('/'), variant: `${name ?? login} ${id}`, name, fallback: login }
+      return { scope: parts.slice(0, depth).join('/'), variant: `${name ?? login} ${id}`, name, fallback: login, login }
   }
   return undefined
 }
@@ -100,7 +101,7 @@ export function assignOwners(sources: readonly Source[], unit: string | undefine
   return sources.map((file) => {
     const owner = owners.get(file)
     if (!owner) return file
-    const { scope, variant, fallback, isGuess } = owner
+    const { scope, variant, fallback, login, isGuess } = owner
     const own = filesByOwner.get(keyOf(file))!
     const name = owner.name ?? listNames(own)[0] ?? fallback
     const submissions = file.submissions.map((each) => ({
@@ -108,6 +109,7 @@ export function assignOwners(sources: readonly Source[], unit: string | undefine
       name,
       scope,
       variant,
+      login,
       ...(each.name !== '' && each.name !== name && { details: `Name in the file: ${each.name}` }),
       // It may be all that another learner handed in.
       ...(isGuess && isBlank(each) && { isUnreadable: true, note: `${each.note} ${GUESS}` }),

@@ -13,8 +13,10 @@ export interface Origin {
   readonly details?: string
   /** The cells that the teacher chose to identify a learner by, whatever the name. */
   readonly key?: string
-  /** An email address or a student number. */
-  readonly id?: string
+  /** The key, email addresses and student numbers, in that order. */
+  readonly ids?: readonly string[]
+  /** What a course platform put in the file's name instead of the learner's. */
+  readonly login?: string | undefined
   /** Tells namesakes apart within a scope, which is the source unless it is set. */
   readonly variant?: string
   readonly scope?: string
