@@ -279,7 +279,7 @@ describe('why', () => {
     const { why } = say({ kind: 'why', part: 'door.jams' })
     expect(why?.taken?.rule).toEqual({ names: 'visitors ≥ jams after', numbers: '30 ≥ 30' })
     expect(why?.taken?.chain.map((cause) => [cause.act, cause.text])).toEqual([
-      [true, 'jams after 30 calls'],
+      [true, 'jams after = 30 calls'],
       [false, 'a visitor came'],
     ])
   })

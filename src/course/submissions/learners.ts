@@ -69,7 +69,10 @@ function listMentions(sources: readonly Source[]): readonly Mention[] {
   })
 }
 
-/** A name is one person, unless it has two addresses or student numbers, or one table or folder has it for different rows or files. */
+/**
+ * A name is one person, unless it has two addresses or student numbers, or one table or folder has it for different
+ * rows or files.
+ */
 function groupByName(mentions: readonly Mention[], isByName: boolean): readonly Person[] {
   const idOf = ({ ids }: Mention): string => ids[0] ?? ''
   return [...groupBy(mentions, ({ group }) => group).values()].flatMap((named) => {
@@ -95,7 +98,8 @@ function areDistinct(people: readonly Person[]): boolean {
       ),
     ) ||
     ['address', 'number', 'key'].some((kind) => {
-      const [left, right] = [idsOf(a, kind), idsOf(b, kind)]
+      const left = idsOf(a, kind)
+      const right = idsOf(b, kind)
       return left.length > 0 && right.length > 0 && !left.some((id) => right.includes(id))
     })
   return people.some((a, index) => people.slice(0, index).some((b) => contradict(a, b)))
@@ -167,7 +171,8 @@ function join(people: readonly Person[], { claims, holds, canJoin }: Rule): read
       const [first, ...others] = matched.map(({ mentions }) => mentions[0]!.submission)
       const places = others.slice(0, MAX_LISTED_MATCHES).map(({ source }) => source)
       matched[0]!.warnings.push(
-        `${first!.source}: ${quoteUntrusted(first!.name)} may be the learner of ${places.join(' or ')}, and is kept separate. ${SETTLE_NAMESAKES} Otherwise, match their rows yourself.`,
+        `${first!.source}: ${quoteUntrusted(first!.name)} may be the learner of ${places.join(' or ')}, ` +
+          `and is kept separate. ${SETTLE_NAMESAKES} Otherwise, match their rows yourself.`,
       )
     }
   }

@@ -92,7 +92,7 @@ test('the view reports 502s while a stable release still routes to a stopped pod
     return readSystemView(world, run.params as ReleaseParams, run.now)
   }
   expect(viewAt(130)).toMatchObject({
-    state: { title: 'Stable', tone: 'caution', note: '25% of requests get a 502' },
+    state: { label: 'Stable', tone: 'caution', note: '25% of requests get a 502' },
     versions: [{ available: 0, share: 0.25, badGateway: 1 }, { badGateway: 0 }],
   })
   expect(viewAt(160)).toMatchObject({ state: { tone: 'fine', note: '' }, versions: [{ badGateway: 0 }, { share: 1 }] })

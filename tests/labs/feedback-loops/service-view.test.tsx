@@ -15,7 +15,8 @@ function drawService(arrivalRate: number): string {
 }
 
 test('more load rises above the capacity’s line, which stays in place', () => {
-  const [calm, overloaded] = [drawService(100), drawService(420)]
+  const calm = drawService(100)
+  const overloaded = drawService(420)
   expect(calm).not.toContain('excess load')
   expect(overloaded).toContain('excess load')
   expect(overloaded).toContain(/<u .*?>/.exec(calm)![0])

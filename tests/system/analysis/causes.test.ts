@@ -100,7 +100,7 @@ describe('Why reaches', () => {
   test('a raised network latency', () => {
     for (const part of ['status.degrades', 'status.fails'])
       expect(why(SLOW_LINK, 25_000, part, raiseLatency).at(-1)).toMatch(
-        /^Setting changed: a → b: network latency 1.5 s/,
+        /^Setting changed: a → b: network latency = 1.5 s/,
       )
   })
 

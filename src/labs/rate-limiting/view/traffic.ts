@@ -91,7 +91,10 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
   ]
 }
 
-/** Returns the cost units that the charted limiter allowed in the last window. Like the peak, it is a lower bound under heavy load. */
+/**
+ * Returns the cost units that the charted limiter allowed in the last window. Like the peak, it is a lower bound under
+ * heavy load.
+ */
 export function countReceived(world: LimiterWorld, { focus, window }: LimiterParams, now: Millis): number {
   const designStats = readDesignStats(world)
   const lane = designStats ? 0 : limiterIndex[focus]
