@@ -52,7 +52,7 @@ export default function View({ compact, data, params, playing, speed }: LabViewP
             )}
             {note && (
               <Place
-                box={[0, size.height - 17, size.width]}
+                box={[0, size.height - 22, size.width]}
                 className="lock-note"
                 tone={late || staleWrite?.accepted ? 'failed' : 'caution'}
                 object={late ? 'late-message' : 'stale-write'}

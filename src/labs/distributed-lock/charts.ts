@@ -23,7 +23,7 @@ export const charts: readonly Chart<typeof params>[] = [
     '',
     'No clients yet.',
     [series('holding', 'acting as holder'), series('waiting', 'waiting', 'dashed')],
-    { stepped: true, floor: 4, marks: [referenceLine('locks', ({ resources }) => resources)] },
+    { stepped: true, floor: 4, marks: [referenceLine('number of locks', ({ resources }) => resources)] },
   ),
   lines(
     'conflicts',

@@ -1,5 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
+import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
+import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
 import { probes } from '../../../src/labs/distributed-lock/probes.ts'
 import { Clients } from '../../../src/labs/distributed-lock/view/Clients.tsx'
 import { readFencing } from '../../../src/labs/distributed-lock/view/data/fencing.ts'
@@ -8,6 +11,7 @@ import { readLockSystem } from '../../../src/labs/distributed-lock/view/data/sys
 import { readHolders } from '../../../src/labs/distributed-lock/view/data/timeline.ts'
 import { arrangeLock } from '../../../src/labs/distributed-lock/view/layout.ts'
 import { describeLock } from '../../../src/labs/distributed-lock/view/Services.tsx'
+import { designed, play } from '../../design/running.ts'
 import { type LockRun, preset, runLab } from './run.ts'
 
 const crashed = (acquireTimeout: number): LockRun =>
@@ -54,6 +58,12 @@ test('a late release is drawn on its sender’s link, and the lock is not descri
   const layout = arrangeLock({ width: 700, height: 240, isNarrow: false }, system)
   expect(renderToStaticMarkup(<Clients system={system} layout={layout} />)).toMatch(/"late-message".*late release/)
   expect(describeLock({ ...system, holder: 0 })).toBe('freed while in use')
+})
+
+test('a design that keeps denying the lock after its release is not described as available', () => {
+  const { run } = play(lab, designed(lab, '[*] --> Available\nAvailable --> Held : acquire'), 10_000)
+  const system = readLockSystem(run.world as LockWorld, run.params as LockParams, run.now)
+  expect(describeLock(system)).toBe('held, no holder')
 })
 
 test('a delayed heartbeat is marked when it reaches a newer holder’s lock', () => {

@@ -9,7 +9,7 @@ import type { LockPartProps } from './layout.ts'
 
 const looks: Readonly<Record<ClientData['status'], readonly [words: string, tone: Tone]>> = {
   idle: ['idle', 'idle'],
-  asking: ['acquiring', 'plain'],
+  asking: ['acquiring', 'caution'],
   waiting: ['waiting', 'caution'],
   holding: ['holding', 'fine'],
   stale: ['stale holder', 'suspect'],
@@ -73,7 +73,7 @@ export function Clients({ layout, system }: LockPartProps) {
           name={`Client ${number}`}
           label={hasLabels ? 'right' : 'none'}
           note={
-            status === 'holding' && system.lockCount > 1 ? `holding ${client.resource + 1}` : describeClient(client)
+            status === 'holding' && system.lockCount > 1 ? `holds lock ${client.resource + 1}` : describeClient(client)
           }
           tone={isPaused && status !== 'down' ? 'suspect' : looks[status][1]}
           state={status === 'down' ? 'down' : isPaused ? 'paused' : hasLock ? 'active' : undefined}

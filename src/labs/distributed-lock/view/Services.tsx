@@ -8,16 +8,17 @@ import { STALE } from '../model/spans.ts'
 import type { LockSystem } from './data/system.ts'
 import type { LockPartProps } from './layout.ts'
 
-export function describeLock({ holder, isOrphaned, late }: LockSystem): string {
+export function describeLock({ holder, isOrphaned, isWithheld, late }: LockSystem): string {
   if (isOrphaned) return 'holder crashed'
   if (holder > 0) return `held by client ${holder}`
+  if (isWithheld) return 'held, no holder'
   return late?.isRelease ? 'freed while in use' : 'available'
 }
 
 /** The lock on each server, inside a ring that runs down with its lease, above the clients that wait for it. */
 export function LockService({ layout: { margin, serverSize, servers }, system }: LockPartProps) {
-  const { isOrphaned, late, leases, waiting } = system
-  const held = isOrphaned ? 'failed' : 'fine'
+  const { isOrphaned, isWithheld, late, leases, waiting } = system
+  const held = isOrphaned ? 'failed' : isWithheld ? 'caution' : 'fine'
   return (
     <>
       <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 40, 2 * margin + 18]}>
@@ -25,7 +26,8 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
         {describeLock(system)}
       </Place>
       {leases.map(({ client, left }, server) => {
-        const Icon = client > 0 ? Lock : LockOpen
+        const isLocked = client > 0 || isWithheld
+        const Icon = isLocked ? Lock : LockOpen
         return (
           <Node
             key={servers[server]!.join()}
@@ -33,7 +35,7 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
             size={serverSize}
             name="Lock service"
             label="none"
-            tone={late?.isRelease ? 'failed' : client > 0 ? held : 'idle'}
+            tone={late?.isRelease ? 'failed' : isLocked ? held : 'idle'}
             ring={left === undefined ? undefined : { fraction: left, tone: held }}
             object={isOrphaned ? 'lock orphaned' : 'lock'}
           >
@@ -50,7 +52,7 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
 }
 
 /** The stored value above the latest writes, behind a gate that checks fencing tokens. */
-export function Storage({ layout: { gate, isLow, margin, size, storage }, system }: LockPartProps) {
+export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }, system }: LockPartProps) {
   const { highestToken, isFenced, rejected, staleWrite, values } = system
   const [x, y] = storage
   const value = values.at(-1)
@@ -77,6 +79,9 @@ export function Storage({ layout: { gate, isLow, margin, size, storage }, system
             </Chip>
           ))}
         </span>
+        {values.length > 0 &&
+          (isTall || (!isLow && rejected === 0)) &&
+          (values.length > 1 ? `last ${values.length} writes` : 'last write')}
         {!isLow && <DroppedWork count={rejected} label="rejected" object="rejected" />}
       </Place>
     </>

@@ -47,9 +47,11 @@ export function Traffic({ layout, speed, system }: LockPartProps & { readonly sp
     const to = locate(ends.to, ends.from)
     if (!from || !to || !looks[kind]) return []
     const { Icon, hasToken, hop, tone } = looks[kind]
+    // On a phone, a grant's token would lie under the same token on the client's badge.
+    const showsToken = hasToken && system.isFenced && (layout.isWide || Icon !== Lock)
     const content = Icon && (
       <Chip tone={isStale ? 'failed' : tone}>
-        <Icon /> {hasToken && system.isFenced && about}
+        <Icon /> {showsToken && about}
       </Chip>
     )
     return [{ key: number, from, to, sentAt, arrivesAt, hop, tone, content, isLost: fate === LOST }]

@@ -21,6 +21,8 @@ export function arrangeLock({ height, isNarrow, width }: SceneSize, { clients, l
   const serverPitch = Math.min(40, (height - 80) / leases.length)
   return {
     isLow,
+    /** Whether both the label of the latest writes and the count of rejected ones fit below the storage. */
+    isTall: height >= 240,
     isWide: !isNarrow,
     hasLabels,
     /** Whether the handles of neighbouring links, which are half a row apart, have room: 44 px on a phone. */

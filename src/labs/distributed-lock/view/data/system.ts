@@ -1,6 +1,7 @@
 import type { Millis } from '../../../../base/units.ts'
 import { isAcquiring, isHolding } from '../../../../engines/lock/client.ts'
 import { messagesBetween } from '../../../../kits/tracing.ts'
+import { designDriver, isDesignedLock } from '../../design/driver.ts'
 import { hasTokens } from '../../model/config.ts'
 import { localTime } from '../../model/network.ts'
 import { GRANTED, STORED } from '../../model/spans.ts'
@@ -62,6 +63,8 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
     now,
     holder,
     isOrphaned: groundTruth.orphanedAt[0]! >= 0,
+    /** A user's design denies every request although no client holds the lock. */
+    isWithheld: holder === 0 && isDesignedLock(world) && !designDriver.getState(world).answers.includes('grant'),
     isFenced: hasTokens(params) && params.fencing !== 'none',
     leases: readLeases(world, params, now),
     clientCount: actors.length,
