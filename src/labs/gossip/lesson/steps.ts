@@ -312,7 +312,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'This cluster converged with **{messagesPerNode} messages per node instead of {against.messagesPerNode}**: ' +
-        '{k} for the rumor, and about one per comparison. Its stop rule is Counter in Blind mode.',
+        '{k} for the rumor, and about one per comparison. Its stop rule is **Blind**: every message counts toward it.',
       claims: [
         { value: 'informed', equals: 1 },
         { value: 'against.informed', equals: 1 },

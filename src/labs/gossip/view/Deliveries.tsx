@@ -3,14 +3,24 @@ import type { PropagationFrame } from './data/propagation.ts'
 
 const rows = [
   ['news', 'first deliveries'],
-  ['known', 'duplicates'],
-  ['lost', 'lost'],
+  ['known', 'duplicate rumors'],
+  ['lost', 'lost rumors'],
 ] as const
 
-/** Bars of the rumor messages so far by outcome, in the colours of their lines. A full bar is one message per node
- * and round, so that two runs can be compared. */
-export function Deliveries({ frame: { comparisons, deliveries, round, up } }: { readonly frame: PropagationFrame }) {
-  const scale = Math.max(1, up * round, ...Object.values(deliveries))
+interface DeliveriesProps {
+  readonly frame: PropagationFrame
+  /** The run that is drawn beside this one. Both use one scale. */
+  readonly compared?: PropagationFrame | undefined
+}
+
+/** A full bar is at least one message per node and round. */
+const findScale = ({ deliveries, round, up }: PropagationFrame): number =>
+  Math.max(1, up * round, ...Object.values(deliveries))
+
+/** Bars of the rumor messages so far by outcome, in the colours of their lines. */
+export function Deliveries({ frame, compared = frame }: DeliveriesProps) {
+  const { comparisons, deliveries, round } = frame
+  const scale = Math.max(findScale(frame), findScale(compared))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
       <p>Rumors sent in {formatCount(round, 'rounds')}</p>

@@ -17,7 +17,7 @@ import { MIN_SHAPED_RADIUS } from './Mark.tsx'
 import { Ring } from './Ring.tsx'
 
 /** Shows rumors and membership messages spreading through the cluster. */
-export function PropagationView({ compact = false, data, params, playing, speed }: LabViewProps) {
+export function PropagationView({ compact = false, compared, data, params, playing, speed }: LabViewProps) {
   const frame = data as PropagationFrame
   const { cutShare, flags } = frame
   const cluster = useRef<HTMLDivElement>(null)
@@ -29,7 +29,11 @@ export function PropagationView({ compact = false, data, params, playing, speed 
     <ViewFrame className="gossip-picture">
       <div className="gossip-side">
         <NodeLegend frame={frame} asSquares={!isRing && layout.radius < MIN_SHAPED_RADIUS} />
-        {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
+        {frame.rumor > 0 ? (
+          <Deliveries frame={frame} compared={compared as PropagationFrame | undefined} />
+        ) : (
+          <MessageLegend frame={frame} />
+        )}
         {frame.convergedIn > 0 && (
           <p className="gossip-converged">All informed in {formatCount(frame.convergedIn, 'rounds')}</p>
         )}
