@@ -131,7 +131,7 @@ function Member({ layout, node }: Pick<ClusterPartProps, 'layout'> & { readonly 
       />
       {layout.hasNotes && (
         <Place box={[at[0] - 60, at[1] + noteTop, 120]} tone={tone} className="brain-role">
-          {roleOf(node)}
+          <span>{roleOf(node)}</span>
         </Place>
       )}
     </>

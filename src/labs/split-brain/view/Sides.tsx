@@ -25,8 +25,25 @@ const severities = [
   [['queued'], 'queued'],
 ] as const
 
+/** In pixels: the clients' symbol, a response, a stale response, and the narrowest side that can name its quorum. */
+const CLIENTS_WIDTH = 42
+const CHIP_WIDTH = 20
+const STALE_WIDTH = 34
+const MIN_NAMING_WIDTH = 190
+
+type Responses = SideViewData['responses']
+
+/** The latest responses that fit in one row, so that the text counts only those that are drawn. */
+function fitResponses(latest: Responses, width: number): Responses {
+  let used = CLIENTS_WIDTH
+  return latest.filter(({ outcome }) => {
+    used += outcome === 'stale' ? STALE_WIDTH : CHIP_WIDTH
+    return used <= width
+  })
+}
+
 /** Names the most serious outcome among a side's latest responses. */
-function describeOutcomes({ responses: latest }: SideViewData): string {
+function describeOutcomes(latest: Responses): string {
   for (const [kinds, words] of severities) {
     const { length } = latest.filter(({ outcome }) => kinds.some((kind) => kind === outcome))
     if (length > 0) return `${length} of ${latest.length} ${words}`
@@ -40,7 +57,11 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
     ({ canCommit, members }) => canCommit && members.some((id) => isLeading(nodes[id]!)),
   )
   return regions.map((region) => {
-    const { canCommit, left, members, quorum, running, side, width } = region
+    const { canCommit, left, members, quorum, quorumKind, running, side, width } = region
+    const latest = fitResponses(region.responses, width)
+    const name = quorumKind ? `${quorumKind} quorum` : 'quorum'
+    const shortName = width < MIN_NAMING_WIDTH ? 'quorum' : name
+    const hint = `The ${name} is ${quorum}`
     const isSplit = committing.length > 1
     const isTimingOut = region.responses[0]?.outcome === 'unanswered'
     const tone = isSplit ? 'failed' : committing.includes(region) && !isTimingOut ? 'fine' : 'caution'
@@ -56,8 +77,8 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
         <div className="brain-side" data-side={side} data-tone={tone} style={style}>
           <p data-object="quorum">
             {running.length} of {nodes.length}
-            {canCommit ? ': has quorum' : running.length < quorum ? ': no quorum' : ' up, quorum lost'}
-            <span role="img" aria-label={`Quorum: ${quorum}`} data-hint={`Quorum: ${quorum}`}>
+            {canCommit ? `: has ${shortName}` : running.length < quorum ? `: no ${shortName}` : ' up, quorum lost'}
+            <span role="img" aria-label={hint} data-hint={hint}>
               {nodes.slice(0, Math.max(quorum, running.length)).map(({ id }) => (
                 <i key={id} data-filled={id < running.length} data-last={id + 1 === quorum} />
               ))}
@@ -67,12 +88,12 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
         {hasClients && (
           <>
             <Node kind="client" at={region.clients} size={28} name="Clients" label="none" />
-            <Place box={[left + 39, height - 42, width - 42]} className="brain-responses">
+            <Place box={[left + 39, height - 42, width - CLIENTS_WIDTH]} className="brain-responses">
               <p>
-                <b className="scene-name">Clients</b> <span>{describeOutcomes(region)}</span>
+                <b className="scene-name">Clients</b> <span>{describeOutcomes(latest)}</span>
               </p>
               <div aria-hidden>
-                {region.responses.map(({ nth, outcome }) => (
+                {latest.map(({ nth, outcome }) => (
                   <span key={`${outcome} ${nth}`}>{responses[outcome]}</span>
                 ))}
               </div>

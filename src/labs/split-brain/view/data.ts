@@ -45,6 +45,9 @@ function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: n
     members: members.map(({ id }) => id),
     running,
     quorum,
+    /** Which quorum this side needs, if the two differ. */
+    quorumKind:
+      params.copiesNeeded === params.votesNeeded ? undefined : quorum === params.copiesNeeded ? 'write' : 'election',
     canCommit: running.length >= quorum && !isIsolated,
     /** The latest outcomes, newest first. */
     responses: moves
