@@ -3,6 +3,7 @@ import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis, nodeLetter } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
+import { isTabInactive } from '../../contract/display/layout.ts'
 import type { Machine } from '../../machine/machine.ts'
 import { stateAt } from '../state/page/spans.ts'
 import { ChartRow, type LatestChartData } from './ChartRow.tsx'
@@ -25,11 +26,12 @@ const NO_MARKS: readonly Threshold[] = []
 export default function Charts(props: ChartsProps) {
   const { lab, params, detail, beside, cursor, playing, position, only, height } = props
   const hasReference = props.reference !== undefined
+  const isMainInactive = lab.main !== undefined && isTabInactive(lab, lab.main, params)
   const figure = useRef<HTMLElement>(null)
   const charts = useMemo(() => listVisibleCharts(lab, params, only), [lab, params, only])
   const layout = useMemo(
-    () => layoutChartColumn(lab, charts, { width: props.width, height, hasReference }),
-    [lab, charts, props.width, height, hasReference],
+    () => layoutChartColumn(lab, charts, { width: props.width, height, hasReference, isMainInactive }),
+    [lab, charts, props.width, height, hasReference, isMainInactive],
   )
   const newest = useLatestData({ samples: detail?.samples, beside: beside?.samples, view: props.view })
   const width = Math.max(80, props.width - layout.left - layout.right)

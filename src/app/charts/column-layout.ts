@@ -31,6 +31,8 @@ interface ColumnOptions {
   /** Stretches the plots to fill this height. */
   readonly height?: number | undefined
   readonly hasReference?: boolean
+  /** The settings do not use the main state machine, so its strip would be empty. */
+  readonly isMainInactive?: boolean
 }
 
 /** Height of the lane at the top that holds action flags. */
@@ -76,9 +78,12 @@ export function listVisibleCharts(lab: AnyLab, params?: ParamValues, only?: read
 export function layoutChartColumn(
   lab: AnyLab,
   charts: readonly Chart[],
-  { width, height, hasReference }: ColumnOptions,
+  { width, height, hasReference, isMainInactive }: ColumnOptions,
 ): ChartColumnLayout {
-  const hasStrip = getMainStateMachine(lab) !== undefined && (height === undefined || height >= MIN_HEIGHT_FOR_STRIP)
+  const hasStrip =
+    !isMainInactive &&
+    getMainStateMachine(lab) !== undefined &&
+    (height === undefined || height >= MIN_HEIGHT_FOR_STRIP)
   const strip = hasStrip ? { top: FLAG_LANE_HEIGHT, height: STRIP_HEIGHT, header: 0 } : undefined
   const reference = strip && hasReference ? { ...strip, top: FLAG_LANE_HEIGHT + STRIP_HEIGHT + 3 } : undefined
   let bottom = strip ? (reference ?? strip).top + STRIP_HEIGHT : FLAG_LANE_HEIGHT - ROW_GAP

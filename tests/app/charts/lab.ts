@@ -78,6 +78,7 @@ export const toy = {
     load: probe('calls', 'level'),
     wait: probe('ms', 'level'),
   },
+  layout: {},
 } as unknown as AnyLab
 
 const nine = (read: (i: number) => number): Float64Array => Float64Array.from({ length: 9 }, (_, i) => read(i))
