@@ -16,6 +16,7 @@ export type Unit =
   | 'node'
   | 'messages'
   | 'threads'
+  | 'evaluations'
   | 'CPUs'
   | 'MiB'
   | 'bytes'

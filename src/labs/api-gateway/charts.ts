@@ -5,7 +5,7 @@ import type { params } from './params/index.ts'
 
 const idle = 'No requests yet.'
 const spread = (probe: string) => [
-  series(`watched${probe}`, 'charted backend'),
+  series(`watched${probe}`, 'backend under test'),
   series(`most${probe}`, 'max'),
   series(`least${probe}`, 'min'),
 ]

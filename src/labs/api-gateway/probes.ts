@@ -57,13 +57,13 @@ export const probes = {
       (countInLastSecond(world, ({ firstAttempts }) => firstAttempts) || NaN)
     )
   }),
-  watchedShare: gauge('Traffic to the charted backend', 'share', (world) => trafficShares(world)[world.watched]!),
+  watchedShare: gauge('Traffic to the backend under test', 'share', (world) => trafficShares(world)[world.watched]!),
   mostShare: gauge('Maximum traffic share per backend', 'share', (world) => Math.max(...trafficShares(world))),
   leastShare: gauge('Minimum traffic share per backend', 'share', (world) => Math.min(...trafficShares(world))),
   shareBound: gauge('Traffic bound for a fast-failing backend', 'share', (_, values) =>
     fastFailureTrafficBound(values, values.backends),
   ),
-  watchedInFlight: gauge('In flight at the charted backend', 'requests', (world) => inFlight(world)[world.watched]!),
+  watchedInFlight: gauge('In flight at the backend under test', 'requests', (world) => inFlight(world)[world.watched]!),
   mostInFlight: gauge('Maximum in flight per backend', 'requests', (world) => Math.max(...inFlight(world))),
   leastInFlight: gauge('Minimum in flight per backend', 'requests', (world) => Math.min(...inFlight(world))),
   usable: gauge(

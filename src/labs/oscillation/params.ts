@@ -82,7 +82,7 @@ export const params = defineParams({
     }),
     integralTime: numberParam(
       20,
-      '',
+      'evaluations',
       'Integral time',
       'Number of evaluations after which the integral term equals the proportional term, for a constant error.',
       {
@@ -94,7 +94,7 @@ export const params = defineParams({
     ),
     derivativeTime: numberParam(
       2,
-      '',
+      'evaluations',
       'Derivative time',
       'Number of evaluations by which the derivative term extrapolates the error.',
       {

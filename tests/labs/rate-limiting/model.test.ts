@@ -91,7 +91,7 @@ test('a last-tier rejection costs a user token only with sequential charging', (
     const highlight = rateLimiting.diagrams
       .find(({ key }) => key === 'gates')
       ?.highlight(run.world, run.params, run.now)
-    return Number(highlight?.notes?.['userLimits']?.match(/\d+/)?.[0])
+    return Number(highlight?.notes?.['userLimits']?.match(/^User 1: (\d+) left$/)?.[1])
   }
   const acts = [{ at: 1000, do: 'burst', with: { calls: 12 } }]
   expect(tokens(play(begin({ ...set, commit: 'together' }, acts), 1000))).toBe(15)

@@ -8,7 +8,7 @@ export function arrangeGateway({ height, isNarrow, width }: SceneSize, gates: nu
   const gatePitch = (right - left) / gates
   const rowPitch = Math.min(62, (height - 6) / rows)
   const road = Math.max(76, height / 2)
-  const backend = width - (isNarrow ? 84 : rowPitch < 32 ? 200 : 150)
+  const backend = width - (isNarrow ? 84 : rowPitch < 32 ? 222 : 160)
   return {
     isNarrow,
     users,

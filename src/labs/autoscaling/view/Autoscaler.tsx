@@ -1,5 +1,5 @@
 import { Gauge, Minus, Plus } from 'lucide-react'
-import { formatNumber, formatPercent } from '../../../base/units.ts'
+import { formatPercent } from '../../../base/units.ts'
 import { Link } from '../../../view/scene/Link.tsx'
 import { Messages } from '../../../view/scene/Messages.tsx'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
@@ -83,8 +83,8 @@ function listThresholds(params: ScalingParams) {
     {
       param: 'perInstance',
       Icon: Gauge,
-      label: 'plan for',
-      text: `${formatNumber(params.perInstance)}/s`,
+      label: 'CPU target',
+      text: formatPercent(params.perInstance / params.capacity),
       full: params.capacity,
     },
   ] as const

@@ -46,7 +46,14 @@ export function ServiceChain({ chain, compact, params, speed }: LabViewProps & {
     `Its queue holds ${formatCount(countQueued(last), 'calls')}, ${formatNumber(last.abandoned)} of them abandoned.`
   const controls = (
     <>
-      {showsBudget && <TimeBudget wait={chain.longestWait} work={chain.workAtC} timeout={callTimeout} />}
+      {showsBudget && (
+        <TimeBudget
+          wait={chain.longestWait}
+          work={chain.workAtC}
+          timeout={callTimeout}
+          rejectsLate={begins === 'canFinish' && last.wasted === 0}
+        />
+      )}
       {compact && (
         <>
           <Gauge param="arrivalRate" />

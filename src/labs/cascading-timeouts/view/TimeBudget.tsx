@@ -5,20 +5,22 @@ interface TimeBudgetProps {
   readonly wait: Millis
   readonly work: Millis
   readonly timeout: Millis
+  /** Whether the deadline check is keeping late calls away from C's workers. */
+  readonly rejectsLate: boolean
 }
 
 /** Adds a call's work to the longest wait in C's queue, and compares the sum with the timeout. */
-export function TimeBudget({ timeout, wait, work }: TimeBudgetProps) {
+export function TimeBudget({ rejectsLate, timeout, wait, work }: TimeBudgetProps) {
   const scale = Math.max(2 * timeout, wait + work)
   const percent = (time: Millis): string => `${((100 * time) / scale).toFixed(1)}%`
   const isLate = wait + work > timeout
+  const isRejected = isLate && rejectsLate
+  const verdict = `${isLate ? 'exceeds' : 'fits'} the ${formatDuration(timeout)} timeout`
   return (
-    <div className="chain-budget" data-object="budget" data-tone={isLate ? 'failed' : 'fine'}>
+    <div className="chain-budget" data-object="budget" data-tone={isRejected ? 'caution' : isLate ? 'failed' : 'fine'}>
       <p>
         {wait > 0 ? `${formatDuration(Math.ceil(wait))} queued` : 'No wait'} + {formatDuration(work)} of work{' '}
-        <b>
-          {isLate ? 'exceeds' : 'fits'} the {formatDuration(timeout)} timeout
-        </b>
+        <b>{isRejected ? 'is too late, so C can reject it' : verdict}</b>
       </p>
       <div>
         <i style={{ width: percent(wait) }} />

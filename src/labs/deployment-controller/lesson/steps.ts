@@ -252,9 +252,9 @@ export const lesson: Lesson<P> = {
       baseline: faultyVersion,
       screen: { ...beside('With a healthy version'), metrics: [failedChecks], chart: 'evidence' },
       result:
-        'The healthy version’s score stayed low, so it was **promoted**. The faulty version’s score reached the ' +
-        'threshold, and it was rolled back after {against.untilBack}. CUSUM rarely fails a check by chance, so ' +
-        'one failed check is enough.',
+        'In the chart, the healthy version’s score stayed low, so it was **promoted**. The faulty version’s score ' +
+        'reached the threshold, and it was rolled back after {against.untilBack}. CUSUM rarely fails a check by ' +
+        'chance, so one failed check is enough.',
       claims: [
         { value: 'promoted', equals: 1 },
         { value: 'badChecks', equals: 0 },

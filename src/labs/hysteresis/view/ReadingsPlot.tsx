@@ -36,7 +36,7 @@ export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
   const extra = (switches.length - 1) * STRIP_PITCH
   const first = reads[0]?.number ?? 0
   const formatTime = (index: number): string => formatQuantity((first + index) * CONTROL_PERIOD, 'ms')
-  const period = `${first === 0 ? '0 s' : formatTime(0)} to ${formatTime(countSlots(reads))}`
+  const period = `Time axis: ${first === 0 ? '0 s' : formatTime(0)} to ${formatTime(countSlots(reads))}`
   return (
     <div className="switch-readings">
       <Plot height={90} overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}>

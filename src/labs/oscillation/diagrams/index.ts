@@ -1,8 +1,9 @@
 import { formatNumber } from '../../../base/units.ts'
 import type { Diagram } from '../../../contract/lab.ts'
-import type { LoopWorld } from '../model/index.ts'
-import type { params } from '../params.ts'
+import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
+import { type params, requiredInstances } from '../params.ts'
 import { observedInstances } from '../probes.ts'
+import { isSwinging } from '../swings.ts'
 
 export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   {
@@ -20,10 +21,12 @@ export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   {
     key: 'balance',
     tab: 'Capacity',
-    highlight: ({ near, state }) => ({
-      current: [state],
-      notes: state !== 'enough' && near > 1 ? { [state]: 'settling' } : {},
-    }),
+    highlight: (world, values, now) => {
+      const { ready, state } = world
+      const isOnTarget = Math.abs(requiredInstances(values, now) - ready) <= SETTLING_TOLERANCE
+      const isSettling = state !== 'enough' && isOnTarget && !isSwinging(world)
+      return { current: [state], notes: isSettling ? { [state]: 'settling' } : {} }
+    },
     omits: () => ['exceeds'],
   },
 ]

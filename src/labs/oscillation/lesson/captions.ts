@@ -5,18 +5,10 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
 import { type params, requiredInstances } from '../params.ts'
 import { observedShortfall } from '../probes.ts'
+import { isSwinging } from '../swings.ts'
 import { PLOTTED_EVALUATIONS } from '../view/data.ts'
 
 type LoopRunState = RunState<typeof params, LoopWorld>
-
-/** Errors of more than this many instances count as swings rather than noise. */
-const MIN_SWING = 5
-
-/** Whether the error has changed sides at least twice, which is more than one overshoot. */
-function isSwinging(errors: readonly number[]): boolean {
-  const sides = errors.filter((error) => Math.abs(error) > MIN_SWING).map(Math.sign)
-  return sides.filter((side, n) => side === -(sides[n - 1] ?? 0)).length >= 2
-}
 
 /** Compares the instance count with the demand. Swings are given as a range, because they outpace the caption. */
 export function caption({ now, params, world }: LoopRunState): Caption {
@@ -35,7 +27,7 @@ export function caption({ now, params, world }: LoopRunState): Caption {
   const rows = recentHistoryRows(world.loop, PLOTTED_EVALUATIONS)
   const shortfall = requiredInstances(params, now) - ready
   const demand = `The load needs ${formatQuantity(needed, 'instances')}.`
-  if (state !== 'enough' && isSwinging(rows.map((at) => history.needed[at]! - history.ready[at]!))) {
+  if (state !== 'enough' && isSwinging(world)) {
     const isUncompensated =
       params.delay > 0 && params.rule !== 'hand' && (params.cure === 'none' || params.cure === 'averages')
     const cause = isUncompensated ? ' Old metrics make the controller repeat its corrections.' : ''

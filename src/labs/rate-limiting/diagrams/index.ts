@@ -37,9 +37,6 @@ function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Mill
 const keysText = (world: LimiterWorld, { users }: LimiterParams, lane: number): string =>
   users > 1 ? `, ${formatNumber(world.limiters.stores[lane]?.states.length ?? 0)} keys` : ''
 
-/** Number of users whose token balances appear in the multi-tier diagram. */
-const NAMED = 3
-
 /** Shows, for each key, the limit that has the least quota left for the selected user. */
 function customLimitsHighlight(world: LimiterWorld, settings: LimiterParams, now: Millis): Highlight {
   const tiers = getTierStatuses(world, settings, now).toSorted((a, b) => a.remaining - b.remaining)
@@ -62,14 +59,12 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
     // The engine allows a call within a rounding tolerance of 1e-9 tokens.
     return Math.floor((bucket === undefined ? limit.capacity : tokensAt(limit, bucket, time)) + 1e-9)
   }
-  // Only one balance of three or more digits fits in the node.
-  const named = settings.userBurst < 100 ? Math.min(settings.users, NAMED) : 1
-  const users = Array.from({ length: named }, (_, i) => formatNumber(tokens(0, i + 1)))
-  const address = addressOf(settings, selectedUser(settings))
+  const user = selectedUser(settings)
+  const address = addressOf(settings, user)
   return {
     current: [],
     notes: {
-      userLimits: `${users.join(', ')} of ${formatNumber(settings.userBurst)}`,
+      userLimits: `User ${user}: ${formatNumber(tokens(0, user))} left`,
       addressLimits: `IP ${address}: ${formatNumber(tokens(1, address))} left`,
       globalLimit: of(tokens(2, 0), settings.globalRate),
     },

@@ -40,7 +40,8 @@ function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Capt
       : { tone: 'caution', text: 'The database is **down**, but readers still get cached values.' }
   if (cache.state.length > 1) return { tone, text: load }
   if (state === 'stale') return { tone: 'caution', text: `The key is stale, but may be served. ${load}` }
-  const hasDuplicates = trace.herd.size > 1
+  // A query that replaces a crashed one is not a duplicate, because the two do not overlap.
+  const hasDuplicates = trace.herd.bars.some((bar, n, bars) => n > 0 && bar.from < bars[n - 1]!.to)
   const perServer = rules.scope === 'process' && hasDuplicates ? ' Coalescing allows one query per server.' : ''
   const isRefill = trace.history.at(-2)?.state === 'absent' && trace.herd.from <= from
   // One wording lasts until the duplicates have finished, so that its figures follow the picture down to zero.

@@ -147,8 +147,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'An alternative: equal shares',
       text:
         '**Fair queueing** (fq_codel) needs no priorities. Each connection, or **flow**, has its own queue. A flow ' +
-        'that was [idle](fq.idle), such as a voice call, is served [first](fq.new). Busy flows [take turns](fq.old), ' +
-        'and lose packets early so that they slow down.',
+        'that was [idle](fq.idle), such as a voice call, is served [first](fq.new). Busy flows [take turns](fq.old) ' +
+        'to send a **quantum**, a fixed number of bytes. They lose packets early so that they slow down.',
       scenario: { keepActs: false, set: { ...steady, scheduler: 'fqCodel', uploads: 8 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'with strict priority', set: { scheduler: 'priority' } },

@@ -8,13 +8,15 @@ import { listPacketCells } from './packet-cells.ts'
 const PITCH = 10
 /** The part of the box's height that the label of its delay takes. */
 const LABEL = 6
+/** The narrowest box whose label has room for the key to late packets. */
+const KEY_WIDTH = 130
 
 /** Voice packets are discs, or triangles once they are late. The larger packets are squares. */
 const outline = (type: number | 'late'): string =>
   type === 'late' ? 'm4 0l4.5 8h-9z' : type === CALLS ? 'm0 4a4 4 0 1 0 8 0a4 4 0 1 0-8 0' : 'h8v8h-8z'
 
 /** A packet on a route. */
-export const PacketShape = ({ type }: { readonly type: number }) => (
+export const PacketShape = ({ type }: { readonly type: number | 'late' }) => (
   <svg width="8" height="8" aria-hidden="true">
     <path data-packet={type} d={`M0 0${outline(type)}`} />
   </svg>
@@ -51,6 +53,11 @@ export function PacketQueue({ box, capacity, delaysVoice, lane: { blocks, label,
       <small>
         <span className="unseen">{label}: </span>
         {length >= 20 && formatDuration(Math.round(length))}
+        {cells.includes('late') && width >= KEY_WIDTH && (
+          <span className="packet-key">
+            <PacketShape type="late" /> late voice
+          </span>
+        )}
       </small>
     </Place>
   )
