@@ -19,7 +19,7 @@ const bound = { ...series('shareBound', 'fast-fail bound'), theory: 'Upper bound
 
 export const charts: readonly Chart<typeof params>[] = [
   bars('answers', 'Responses', 'per second', idle, answers, { tall: true, floor: 4 }),
-  lines('shares', 'Traffic per backend', '%', idle, [...spread('Share'), bound]),
+  lines('shares', 'Traffic share', '%', idle, [...spread('Share'), bound]),
   lines('hurt', 'Legitimate requests', '%', idle, [series('hurtNow', 'failed', 'failed')], { floor: 0.1 }),
   latencyChart(),
 

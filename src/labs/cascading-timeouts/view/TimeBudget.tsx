@@ -20,7 +20,7 @@ export function TimeBudget({ rejectsLate, timeout, wait, work }: TimeBudgetProps
     <div className="chain-budget" data-object="budget" data-tone={isRejected ? 'caution' : isLate ? 'failed' : 'fine'}>
       <p>
         {wait > 0 ? `${formatDuration(Math.ceil(wait))} queued` : 'No wait'} + {formatDuration(work)} of work{' '}
-        <b>{isRejected ? 'is too late, so C can reject it' : verdict}</b>
+        <b>{isRejected ? 'is too late to accept' : verdict}</b>
       </p>
       <div>
         <i style={{ width: percent(wait) }} />

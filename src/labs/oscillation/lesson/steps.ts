@@ -276,7 +276,7 @@ export const lesson: Lesson<typeof params> = {
       text:
         'A gain of {gain} is faster, but overshoots even with an integral time of {integralTime}. A **PID** ' +
         'controller adds a **[derivative](D)** term (D), which brakes when the error is already shrinking. It looks ' +
-        '{derivativeTime} ahead, its **derivative time**.',
+        '{derivativeTime} evaluations ahead, its **derivative time**.',
       scenario: { preset: 'late', set: { ...failing, rule: 'trend', integralTime: 80 } },
       pauseAt: { at: 20_000 },
       speed: 2,
