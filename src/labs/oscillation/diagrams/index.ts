@@ -3,7 +3,7 @@ import type { Diagram } from '../../../contract/lab.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
 import { type params, requiredInstances } from '../params.ts'
 import { observedInstances } from '../probes.ts'
-import { isSwinging } from '../swings.ts'
+import { isSwinging } from '../view/swings.ts'
 
 export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   {

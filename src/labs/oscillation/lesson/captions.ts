@@ -5,8 +5,8 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
 import { type params, requiredInstances } from '../params.ts'
 import { observedShortfall } from '../probes.ts'
-import { isSwinging } from '../swings.ts'
 import { PLOTTED_EVALUATIONS } from '../view/data.ts'
+import { isSwinging } from '../view/swings.ts'
 
 type LoopRunState = RunState<typeof params, LoopWorld>
 

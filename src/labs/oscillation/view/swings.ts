@@ -1,6 +1,6 @@
-import { recentHistoryRows } from '../../kits/control/loop.ts'
-import type { LoopWorld } from './model/index.ts'
-import { PLOTTED_EVALUATIONS } from './view/data.ts'
+import { recentHistoryRows } from '../../../kits/control/loop.ts'
+import type { LoopWorld } from '../model/index.ts'
+import { PLOTTED_EVALUATIONS } from './data.ts'
 
 /** Errors of more than this many instances count as swings rather than noise. */
 const MIN_SWING = 5
