@@ -61,14 +61,14 @@ await testLabContract('${id}')
  */
 async function generateFiles(id, paths) {
   const golden = ['run', 'tests/golden.test.ts', 'tests/log.test.ts', '-t', id]
-  const reference = ['run', 'tests/labs/reference-page', '--update']
+  const listings = ['run', 'tests/labs/reference-page', 'outline/outline.test', '--update']
   const steps = {
     'npm run format': () => runTool('@biomejs/biome biome', ['check', '--write', ...paths]),
     [`npm run diagrams ${id}`]: () =>
       run(process.execPath, ['--import', './src/tooling/source-hook.mjs', 'src/tooling/diagrams.ts', id]),
     [`UPDATE_GOLDEN=${id} npx vitest ${golden.join(' ')}`]: () =>
       runTool('vitest', golden, { env: { UPDATE_GOLDEN: id } }),
-    [`npx vitest ${reference.join(' ')}`]: () => runTool('vitest', reference),
+    [`npx vitest ${listings.join(' ')}`]: () => runTool('vitest', listings),
   }
   /** @type {string[]} */
   const failed = []
