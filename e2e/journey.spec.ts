@@ -84,9 +84,10 @@ test('a reload restores a paused run at the same event', async ({ page }) => {
   await playPast(page, 3000)
   await openAllSettings(page)
   await page.getByRole('button', { name: /^Burst/ }).click()
-  await page.keyboard.press('.')
   await expect(page).toHaveURL(/#\/circuit-breaker\/outage\?s=\d+&plus=[\d.]+:burst&/)
-  const event = await eventOf(page)
+  const event = (await eventOf(page)) + 1
+  await page.keyboard.press('.')
+  await expect.poll(() => eventOf(page)).toBe(event)
   const clock = await clockOf(page)
   await page.reload()
   await expect.poll(() => eventOf(page)).toBe(event)
