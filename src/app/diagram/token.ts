@@ -48,7 +48,7 @@ function toKeyframes(points: readonly DOMPoint[], overlay: SVGGElement, area: El
   const scale = drawn.width / view.width
   const dx = drawn.left - left - view.x * scale
   const dy = drawn.top - top + area.scrollTop - view.y * scale
-  return points.map(({ x, y }) => ({ translate: `${dx + x * scale}px ${dy + y * scale}px`, opacity: 1 }))
+  return points.map(({ x, y }) => ({ transform: `translate(${dx + x * scale}px, ${dy + y * scale}px)`, opacity: 1 }))
 }
 
 /** Samples an edge in root coordinates. Dagre gives composite states their own coordinate system. */

@@ -74,7 +74,8 @@ function toKeyframes(points: readonly Point[], margin: number): Keyframe[] {
     return length
   })
   const moving = points.map(([x, y], index) => ({
-    translate: `${x}px ${y}px`,
+    // Chromium repaints the page when an animated `translate` property is restyled, but not for `transform`.
+    transform: `translate(${x}px, ${y}px)`,
     opacity: 1,
     offset: margin + ((1 - 2 * margin) * distances[index]!) / (length || 1),
   }))
