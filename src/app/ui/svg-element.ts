@@ -19,8 +19,14 @@ export const lineHeight = 18
 /** Fills a text element with lines centred vertically on `y`. The stylesheet sets the horizontal anchor. */
 export function setTextLines(text: SVGTextElement, lines: readonly string[], x: number, y: number): void {
   const first = y - ((lines.length - 1) * lineHeight) / 2
-  const rows = lines.map((line, index) => svgElement('tspan', { x, y: first + index * lineHeight }, line))
-  text.replaceChildren(...rows)
+  // Replacing a row would make the browser match its styles and lay it out again.
+  while (text.childNodes.length > lines.length) text.lastChild?.remove()
+  for (const [index, line] of lines.entries()) {
+    const row = text.children[index] ?? text.appendChild(svgElement('tspan', {}, ''))
+    for (const [name, value] of Object.entries({ x, y: first + index * lineHeight }))
+      if (row.getAttribute(name) !== String(value)) row.setAttribute(name, String(value))
+    if (row.firstChild && row.textContent !== line) row.firstChild.nodeValue = line
+  }
 }
 
 /** Moves an element within its parent. */
