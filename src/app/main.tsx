@@ -8,7 +8,9 @@ import { watchFirstPicture } from './shell/startup.ts'
 import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
 import { connectSimulation } from './state/run/simulation-connection.ts'
+import { StepPace } from './state/run/step-pace.ts'
 import { isEmbedded } from './state/session/embedded.ts'
+import { useSession } from './state/session/session.ts'
 import { persistPreferences } from './state/storage/preferences.ts'
 import { persistProgress } from './state/storage/progress.ts'
 import { listenForDataClear } from './state/storage/storage.ts'
@@ -25,7 +27,7 @@ function start(): void {
   const root = document.getElementById('root')
   if (!root) throw new Error('the page has no root')
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
-  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), getStepInterval)
+  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps())
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   startRouter()
@@ -36,6 +38,17 @@ function start(): void {
   handleDroppedFiles()
   whenIdle(() => idlePreloads.forEach(preloadModule))
   if (import.meta.env.PROD) whenIdle(() => setTimeout(() => void registerServiceWorker(), SERVICE_WORKER_DELAY_MS))
+}
+
+/** Times each playback step until it is painted, and returns the interval that the device can sustain. */
+function paceSteps(): () => number {
+  const pace = new StepPace()
+  useSession.subscribe(({ frame, playing }, before) => {
+    if (!playing || frame === before.frame || getStepInterval() === 0) return
+    const arrived = performance.now()
+    requestAnimationFrame(() => setTimeout(() => pace.record(performance.now() - arrived)))
+  })
+  return () => pace.stretch(getStepInterval())
 }
 
 /** Logs an error caught by React. Asset load failures are skipped because the page already reports them. */

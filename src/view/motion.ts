@@ -4,7 +4,7 @@ import type { Millis } from '../base/units.ts'
 /** The playback speed of the run that a picture shows, or 0 while it is paused. */
 export const PlaybackSpeedContext = createContext(0)
 
-/** Wall-clock time between two frames of a playing run. The browser's compositor moves the markers in between. */
+/** The least wall-clock time between two frames of a playing run. The browser's compositor moves the markers in between. */
 const STEP_INTERVAL: Millis = 100
 /** Frames arrive unevenly, so correcting a smaller difference would make markers stutter. */
 const MAX_DRIFT: Millis = 80
