@@ -7,12 +7,13 @@ import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
 import type { RowLayout } from './column-layout.ts'
 import { Legend } from './Legend.tsx'
 import { Plot } from './Plot.tsx'
+import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { type ChartRowData, prepareRowData } from './row-data.ts'
 import { TimeAxis } from './TimeAxis.tsx'
 import { TimeShift } from './TimeShift.tsx'
 import { emptiestCorner, formatTheoryCitation } from './theory-note.ts'
 import type { Threshold } from './thresholds.ts'
-import { type RedrawScheduler, useScheduledValue } from './use-redraw.ts'
+import { useScheduledValue } from './use-redraw.ts'
 import { ThresholdLines, ValueAxis } from './ValueAxis.tsx'
 import { formatChartValue, getChartUnitMultiplier, seriesValueAt } from './value-format.ts'
 
@@ -34,8 +35,6 @@ interface ChartRowProps {
   readonly left: number
   readonly width: number
   readonly newest: RefObject<LatestChartData>
-  /** The latest samples of this run and of the one beside it. A change schedules a redraw. */
-  readonly samples: readonly (Samples | undefined)[] | undefined
   /** Gauge values that the legend shows instead of those last drawn. */
   readonly gauges: Readings['levels'] | undefined
   readonly marks: readonly Threshold[]
@@ -89,7 +88,7 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
             <Curves chart={chart} data={data} width={width} height={row.height} hidden={hidden} />
           </TimeShift>
         </div>
-        <ThresholdLines marks={props.marks} range={data.range} width={width} height={row.height} />
+        <ThresholdLines chart={chart} marks={props.marks} data={data} width={width} height={row.height} />
         <TimeAxis width={width} />
         {width >= MIN_WIDTH_FOR_NOTE && <Note chart={chart} data={data} />}
         {data.empty && (
@@ -108,8 +107,8 @@ interface Drawn extends ChartRowData {
 
 /** The data to plot, updated only at this chart's scheduled redraws. */
 function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | null>): Drawn {
-  const { chart, newest, samples, levels, hidden } = props
-  const shown = useScheduledValue(props.scheduler, chart.key, element, newest, samples)
+  const { chart, newest, levels, hidden } = props
+  const shown = useScheduledValue(props.scheduler, chart.key, element, newest)
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
     const before = last.current && hasSameSpan(last.current.view, shown.view) ? last.current.range : undefined

@@ -5,8 +5,8 @@ import type { Chart } from '../../contract/chart.ts'
 import { zoomRange } from '../state/session/time-range.ts'
 import { ChartMenu } from './ChartMenu.tsx'
 import type { ChartsProps } from './chart-props.ts'
+import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { useChartExports } from './use-exports.ts'
-import type { RedrawScheduler } from './use-redraw.ts'
 
 interface ToolsProps extends ChartsProps {
   readonly charts: readonly Chart[]

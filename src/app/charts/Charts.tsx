@@ -11,12 +11,13 @@ import { ChartTools } from './ChartTools.tsx'
 import { Cursor } from './Cursor.tsx'
 import type { ChartsProps, StateHistory } from './chart-props.ts'
 import { type ChartColumnLayout, layoutChartColumn, listVisibleCharts, type RowLayout } from './column-layout.ts'
+import { RedrawScheduler } from './redraw-scheduler.ts'
 import { StateRow } from './StateRow.tsx'
 import { TimeRangeContext, TimeShift } from './TimeShift.tsx'
 import { chartThresholds, goalThresholds, plottedGauges, type Threshold } from './thresholds.ts'
 import { getMainStateMachine, stateLabel } from './tones.ts'
 import { useChartPointer } from './use-pointer.ts'
-import { RedrawScheduler, useRedrawWhenIdle } from './use-redraw.ts'
+import { useRedraw } from './use-redraw.ts'
 
 const NONE: ReadonlySet<string> = new Set()
 const NO_LEVELS: readonly number[] = []
@@ -46,7 +47,7 @@ export default function Charts(props: ChartsProps) {
     () => detail?.samples && [detail.samples, beside?.samples],
     [detail?.samples, beside?.samples],
   )
-  useRedrawWhenIdle(scheduler, playing, samples)
+  useRedraw(scheduler, playing, samples)
   const [hidden, toggle] = useHidden()
   return (
     <figure ref={figure} className="charts" style={{ width: props.width, height: layout.total }} aria-label="Charts">
@@ -61,7 +62,6 @@ export default function Charts(props: ChartsProps) {
             left={layout.left}
             width={width}
             newest={newest}
-            samples={samples}
             gauges={cursor === undefined ? props.gauges : undefined}
             marks={marks[i] ?? NO_MARKS}
             levels={levels[i] ?? NO_LEVELS}
@@ -78,7 +78,7 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
-/** Exposes the latest data through a ref, so that new data does not re-render every chart at once. */
+/** Exposes the latest data through a ref, so that new data does not re-render the charts that are off screen. */
 function useLatestData(newest: LatestChartData): RefObject<LatestChartData> {
   const ref = useRef(newest)
   useLayoutEffect(() => {

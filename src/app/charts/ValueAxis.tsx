@@ -1,5 +1,8 @@
-import { memo } from 'react'
+import { memo, useRef } from 'react'
+import type { Chart } from '../../contract/chart.ts'
 import { type AxisRange, rangeTicks } from './range.ts'
+import type { ChartRowData } from './row-data.ts'
+import { placeThresholdLabels, type ThresholdLabel } from './threshold-labels.ts'
 import type { Threshold } from './thresholds.ts'
 import { formatTick } from './value-format.ts'
 
@@ -34,17 +37,18 @@ export const ValueAxis = memo(function ValueAxis({ range, factor, width, height 
 })
 
 interface ThresholdLinesProps {
+  readonly chart: Chart
   readonly marks: readonly Threshold[]
-  readonly range: AxisRange
+  readonly data: ChartRowData
   readonly width: number
   readonly height: number
 }
 
 /** Goal and threshold lines with their labels. */
-export const ThresholdLines = memo(function ThresholdLines({ marks, range, width, height }: ThresholdLinesProps) {
-  const drawn = marks
-    .filter(({ value }) => value >= range.bottom && value <= range.top)
-    .map(({ value, text }) => ({ y: valueToY(value, range, height), text }))
+export const ThresholdLines = memo(function ThresholdLines({ chart, marks, data, width, height }: ThresholdLinesProps) {
+  const last = useRef<readonly ThresholdLabel[]>(undefined)
+  const drawn = placeThresholdLabels(chart, marks, data, [width, height], last.current)
+  last.current = drawn
   return (
     <>
       <svg className="chart-marks" width={width} height={height} aria-hidden="true" focusable="false">
@@ -53,18 +57,11 @@ export const ThresholdLines = memo(function ThresholdLines({ marks, range, width
         ))}
       </svg>
       <svg className="chart-words" width={width} height={height} aria-hidden="true" focusable="false">
-        {drawn.map(({ y, text }, i) => {
-          // Put the label below its line if it would leave the plot or collide with another label.
-          const below = y < 8 || drawn.some((other, j) => j < i && Math.abs(other.y - y) < 14)
-          // With three or more thresholds, nearby labels are also offset horizontally.
-          const close = drawn.length > 2 ? drawn.slice(0, i).filter((other) => Math.abs(other.y - y) < 28) : []
-          const x = close.reduce((sum, other) => sum + 7 * (other.text.length + 1), 6)
-          return (
-            <text key={text} className="chart-mark-text" x={x} y={below ? y + 12 : y - 4.5}>
-              {text}
-            </text>
-          )
-        })}
+        {drawn.map(({ isBelow, text, x, y }) => (
+          <text key={text} className="chart-mark-text" x={x} y={isBelow ? y + 12 : y - 4.5}>
+            {text}
+          </text>
+        ))}
       </svg>
     </>
   )

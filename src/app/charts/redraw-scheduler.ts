@@ -1,53 +1,38 @@
-/** Minimum wall-clock milliseconds between redraws of one chart. */
-const MIN_REDRAW_INTERVAL_MS = 220
+import type { Millis } from '../../base/units.ts'
 
-/** Orders redraws: one chart per animation frame, oldest request first, each at most every 220 ms. */
-export class RedrawQueue {
-  #waiting = new Map<string, number>()
-  #drawn = new Map<string, number>()
-  #hidden = new Set<string>()
+/** Minimum wall-clock time between redraws during playback, when dragging a slider brings new data in every frame. */
+const MIN_REDRAW_INTERVAL: Millis = 200
 
-  /** Requests a redraw. Repeated requests keep their position in the queue. */
-  request(key: string, at: number): void {
-    if (!this.#waiting.has(key)) this.#waiting.set(key, at)
-  }
+/** Redraws a column's visible charts together, so that they share one layout and paint with the rest of the page. */
+export class RedrawScheduler {
+  readonly #redraws = new Map<string, () => void>()
+  readonly #hidden = new Set<string>()
+  #drawnAt: Millis = -Infinity
 
-  /** Records whether a chart is on screen. Redraws of off-screen charts wait until they are visible. */
-  setVisible(key: string, visible: boolean): void {
-    if (visible) this.#hidden.delete(key)
-    else this.#hidden.add(key)
-  }
-
-  isVisible(key: string): boolean {
-    return !this.#hidden.has(key)
+  register(key: string, redraw: () => void): void {
+    this.#redraws.set(key, redraw)
   }
 
   unregister(key: string): void {
-    this.#waiting.delete(key)
-    this.#drawn.delete(key)
+    this.#redraws.delete(key)
     this.#hidden.delete(key)
   }
 
-  /** Dequeues the next chart that is due, if any, and records it as drawn at `at`. */
-  next(at: number): string | undefined {
-    let chosen: string | undefined
-    let since = Number.POSITIVE_INFINITY
-    for (const [key, asked] of this.#waiting) {
-      if (this.#hidden.has(key) || at - (this.#drawn.get(key) ?? Number.NEGATIVE_INFINITY) < MIN_REDRAW_INTERVAL_MS)
-        continue
-      if (asked >= since) continue
-      chosen = key
-      since = asked
-    }
-    if (chosen === undefined) return undefined
-    this.#waiting.delete(chosen)
-    this.#drawn.set(chosen, at)
-    return chosen
+  /** Records whether a chart is on screen. One that scrolls into view catches up at once. */
+  setVisible(key: string, visible: boolean): void {
+    if (!visible) this.#hidden.add(key)
+    else if (this.#hidden.delete(key)) this.#redraws.get(key)?.()
   }
 
-  /** Whether a visible chart is waiting. */
-  get pending(): boolean {
-    for (const key of this.#waiting.keys()) if (!this.#hidden.has(key)) return true
-    return false
+  /** Redraws every chart, including those off screen. */
+  redrawAll(): void {
+    for (const redraw of this.#redraws.values()) redraw()
+  }
+
+  /** Reports new data at wall-clock time `now`. A playing run may skip it, because more will follow. */
+  redrawVisible(now: Millis, playing: boolean): void {
+    if (playing && now - this.#drawnAt < MIN_REDRAW_INTERVAL) return
+    this.#drawnAt = now
+    for (const [key, redraw] of this.#redraws) if (!this.#hidden.has(key)) redraw()
   }
 }

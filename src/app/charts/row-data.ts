@@ -3,7 +3,14 @@ import type { Chart } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import { type AxisRange, updateAxisRange } from './range.ts'
-import { type BarChartData, type ChartPoint, getSampleInterval, samplesToBars, samplesToPoints } from './samples.ts'
+import {
+  type BarChartData,
+  type ChartPoint,
+  getSampleInterval,
+  pointAtEnd,
+  samplesToBars,
+  samplesToPoints,
+} from './samples.ts'
 
 /** The data that a chart plots until its next redraw. */
 export interface ChartRowData {
@@ -56,7 +63,7 @@ function toRows({ chart, view }: Input, samples: Samples | undefined, probes: re
   const min = shortest > 500 ? Math.ceil(shortest / 1000) * 1000 : shortest
   const bars = chart.kind === 'bars' ? samplesToBars(samples, probes, min) : undefined
   const margin = bars ? bars.span / 2 : getSampleInterval(samples)
-  const rows = (bars ? bars.rows : samplesToPoints(samples, probes)).filter(
+  const rows = (bars ? bars.rows : [...samplesToPoints(samples, probes), ...pointAtEnd(samples, probes)]).filter(
     ({ time }) => time + margin >= view.from && time - margin <= view.to,
   )
   return { rows, bars }

@@ -28,6 +28,12 @@ export function samplesToPoints(samples: Samples, probes: readonly string[]): re
   })
 }
 
+/** The gauges at the playback position, if that is past the last sample, so that a line ends at its legend's value. */
+export function pointAtEnd({ here, time }: Samples, probes: readonly string[]): readonly ChartPoint[] {
+  if (here.time <= (time.at(-1) ?? Infinity)) return []
+  return [{ ...Object.fromEntries(probes.map((probe) => [probe, known(here.levels[probe])])), time: here.time }]
+}
+
 /**
  * Groups samples into bars that last at least `min`. The last bar may be incomplete. An incomplete first bar is
  * dropped.

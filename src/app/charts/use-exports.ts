@@ -7,7 +7,7 @@ import type { TimeRange } from '../state/session/time-range.ts'
 import { downloadBlob } from '../ui/clipboard.ts'
 import { chartsToCsv } from './csv.ts'
 import { elementToSvg, svgToPng } from './image-export.ts'
-import type { RedrawScheduler } from './use-redraw.ts'
+import type { RedrawScheduler } from './redraw-scheduler.ts'
 
 interface Exported {
   readonly lab: AnyLab

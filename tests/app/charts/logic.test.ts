@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
 import { layoutChartColumn, listVisibleCharts } from '../../../src/app/charts/column-layout.ts'
 import { chartsToCsv } from '../../../src/app/charts/csv.ts'
-import { RedrawQueue } from '../../../src/app/charts/redraw-scheduler.ts'
+import { RedrawScheduler } from '../../../src/app/charts/redraw-scheduler.ts'
 import { prepareRowData } from '../../../src/app/charts/row-data.ts'
 import { hasAreaFill, seriesStyles, sortSeriesForStacking } from '../../../src/app/charts/series-style.ts'
 import { emptiestCorner, formatTheoryCitation } from '../../../src/app/charts/theory-note.ts'
+import { placeThresholdLabels } from '../../../src/app/charts/threshold-labels.ts'
 import { chartThresholds } from '../../../src/app/charts/thresholds.ts'
 import { formatChartValue, formatTick, getChartUnitMultiplier } from '../../../src/app/charts/value-format.ts'
 import type { Chart } from '../../../src/contract/chart.ts'
@@ -126,25 +127,67 @@ test('the citation goes in the corner with the fewest points', () => {
   expect(emptiestCorner(falling, ['a'], { from: 0, to: 100 }, range)).toBe('top-right')
 })
 
-test('charts redraw one at a time, oldest request first, at most every 220 ms', () => {
-  const turns = new RedrawQueue()
-  turns.request('b', 0)
-  turns.request('a', 1)
-  expect([turns.next(10), turns.next(26), turns.next(42)]).toEqual(['b', 'a', undefined])
-  turns.request('b', 50)
-  expect(turns.next(229)).toBeUndefined()
-  expect(turns.pending).toBe(true)
-  expect(turns.next(230)).toBe('b')
-  expect(turns.pending).toBe(false)
+function chartColumn() {
+  const scheduler = new RedrawScheduler()
+  const drawn: string[] = []
+  for (const key of ['a', 'b']) scheduler.register(key, () => drawn.push(key))
+  const redrawAt = (now: number, playing: boolean) => {
+    scheduler.redrawVisible(now, playing)
+    return drawn.splice(0).join('')
+  }
+  return { scheduler, drawn, redrawAt }
+}
+
+test('charts redraw together, at most every 200 ms during playback and always when paused', () => {
+  const { redrawAt } = chartColumn()
+  expect([redrawAt(0, true), redrawAt(199, true), redrawAt(200, true), redrawAt(201, false)]).toEqual([
+    'ab',
+    '',
+    'ab',
+    'ab',
+  ])
 })
 
 test('an off-screen chart is not redrawn until it is visible', () => {
-  const turns = new RedrawQueue()
-  turns.setVisible('a', false)
-  turns.request('a', 0)
-  expect([turns.pending, turns.next(1)]).toEqual([false, undefined])
-  turns.setVisible('a', true)
-  expect([turns.pending, turns.next(2)]).toEqual([true, 'a'])
+  const { scheduler, drawn, redrawAt } = chartColumn()
+  scheduler.setVisible('a', false)
+  expect(redrawAt(0, true)).toBe('b')
+  scheduler.setVisible('a', true)
+  expect(drawn).toEqual(['a'])
+})
+
+test('a line ends at the value that its legend shows between two samples', () => {
+  const rowsAt = (time: number) => {
+    const here = { time, levels: { p50: 9 }, grown: {} }
+    const samples = { time: [100, 200], values: { p50: [1, 2], p99: [3, 4] }, here } as unknown as Samples
+    return prepareRowData(
+      { chart: latency, samples, view: { from: 0, to: 400 }, levels: [], hidden: new Set() },
+      undefined,
+      0,
+    ).rows
+  }
+  expect(rowsAt(250).at(-1)).toEqual({ time: 250, p50: 9, p99: null })
+  expect(rowsAt(150).map(({ time }) => time)).toEqual([100, 200])
+})
+
+test('a threshold label avoids the curve and other labels, and stays where it is clear', () => {
+  const range = { bottom: 0, top: 100, oversizedSince: undefined }
+  const place = (values: number[], texts = ['limit'], before?: ReturnType<typeof placeThresholdLabels>) => {
+    const data = { range, view: { from: 0, to: 3 }, rows: values.map((p50, time) => ({ time, p50 })) }
+    return placeThresholdLabels(
+      latency,
+      texts.map((text) => ({ text, value: 50 })),
+      data,
+      [300, 100],
+      before,
+    )
+  }
+  expect(place([0, 0, 0, 0])).toMatchObject([{ x: 6, isBelow: false }])
+  expect(place([58, 58, 58, 58])).toMatchObject([{ x: 6, isBelow: true }])
+  expect(place([0, 0, 0, 0], ['limit', 'goal']).map(({ isBelow }) => isBelow)).toEqual([false, true])
+  const moved = place([100, 0, 0, 0])
+  expect(moved[0]?.x).toBeGreaterThan(200)
+  expect(place([0, 0, 0, 0], ['limit'], moved)).toEqual(moved)
 })
 
 test('threshold labels show parameter values, without a unit for counts', () => {

@@ -1,0 +1,81 @@
+import type { Chart } from '../../contract/chart.ts'
+import type { ChartRowData } from './row-data.ts'
+import type { Threshold } from './thresholds.ts'
+
+/** A threshold's label, in pixels from the plot's top left corner. */
+export interface ThresholdLabel {
+  readonly text: string
+  /** The height of the threshold's line. */
+  readonly y: number
+  /** The left edge of the text. */
+  readonly x: number
+  readonly isBelow: boolean
+}
+
+type Box = readonly [left: number, right: number, top: number, bottom: number]
+type Plotted = Pick<ChartRowData, 'range' | 'rows' | 'view'>
+
+const LABEL_HEIGHT = 14
+const CHARACTER_WIDTH = 6.5
+const INSET = 6
+/** The places that a label tries, as shares of the free width. */
+const PLACES = [0, 1, 0.5, 0.25, 0.75]
+
+const boxOf = ({ isBelow, text, x, y }: ThresholdLabel): Box => {
+  const top = isBelow ? y + 2 : y - 2 - LABEL_HEIGHT
+  return [x, x + CHARACTER_WIDTH * text.length, top, top + LABEL_HEIGHT]
+}
+
+const overlaps = (a: Box, b: Box): boolean => a[0] < b[1] && b[0] < a[1] && a[2] < b[3] && b[2] < a[3]
+
+/** The bounding box of each piece of a curve, or of each stack of bars. */
+function listInk(
+  { kind, series }: Chart,
+  { rows, view }: Plotted,
+  width: number,
+  toY: (value: number) => number,
+): Box[] {
+  const toX = (time: number): number => ((time - view.from) / (view.to - view.from)) * width
+  return rows.flatMap((row, index) => {
+    const before = rows[index - 1] ?? row
+    const across = [toX(before.time), toX(row.time)] as const
+    if (kind === 'bars')
+      return [[...across, toY(series.reduce((sum, { probe }) => sum + (row[probe] ?? 0), 0)), toY(0)] as const]
+    return series.flatMap(({ probe }) => {
+      const heights = [before[probe], row[probe]].filter((value) => typeof value === 'number').map(toY)
+      return heights.length > 0 ? [[...across, Math.min(...heights), Math.max(...heights)] as const] : []
+    })
+  })
+}
+
+/**
+ * Puts each label beside its line, clear of the other labels and, if possible, of the data. A label moves from where it
+ * was `before` only to a clear place, so that it does not wander during playback.
+ */
+export function placeThresholdLabels(
+  chart: Chart,
+  marks: readonly Threshold[],
+  data: Plotted,
+  [width, height]: readonly [width: number, height: number],
+  before: readonly ThresholdLabel[] = [],
+): readonly ThresholdLabel[] {
+  const { bottom, top } = data.range
+  const toY = (value: number): number => ((top - value) / (top - bottom)) * height
+  const shown = marks.filter(({ value }) => value >= bottom && value <= top)
+  const ink = shown.length > 0 ? listInk(chart, data, width, toY) : []
+  const lines = shown.map(({ value }): Box => [0, width, toY(value), toY(value)])
+  const placed: ThresholdLabel[] = []
+  for (const { text, value } of shown) {
+    const y = toY(value)
+    const free = Math.max(0, width - 2 * INSET - CHARACTER_WIDTH * text.length)
+    const sides = y < 8 ? [true] : y > height - LABEL_HEIGHT ? [false] : [false, true]
+    const all = PLACES.flatMap((share) => sides.map((isBelow) => ({ text, y, x: INSET + share * free, isBelow })))
+    const last = before.find((label) => label.text === text)
+    const candidates = [...all.filter(({ x, isBelow }) => x === last?.x && isBelow === last.isBelow), ...all]
+    const clearOf = (boxes: readonly Box[]): ThresholdLabel | undefined =>
+      candidates.find((label) => !boxes.some((box) => overlaps(box, boxOf(label))))
+    const labels = placed.map(boxOf)
+    placed.push(clearOf([...labels, ...lines, ...ink]) ?? clearOf([...labels, ...lines]) ?? clearOf(labels) ?? all[0]!)
+  }
+  return placed
+}
