@@ -9,6 +9,7 @@ import {
   openLab,
   openTab,
   openTool,
+  pausedEventOf,
   playPast,
   release,
   waitForLab,
@@ -108,7 +109,7 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await expect.poll(() => clockOf(page)).toBeGreaterThan(200)
   await page.keyboard.press('Space')
   await expect(button(page, 'Play')).toBeVisible()
-  const event = await eventOf(page)
+  const event = await pausedEventOf(page)
   await page.keyboard.press('.')
   await expect.poll(() => eventOf(page)).toBe(event + 1)
   await page.keyboard.press(',')

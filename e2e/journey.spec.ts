@@ -1,5 +1,15 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, eventOf, openAllSettings, openAt, openLab, playPast } from './page.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  eventOf,
+  openAllSettings,
+  openAt,
+  openLab,
+  pausedEventOf,
+  playPast,
+} from './page.ts'
 
 test('a user watches the breaker trip, rewinds to it, reads why, and shares a link to the same run', async ({
   page,
@@ -64,8 +74,7 @@ test('a slider change applies immediately and can be undone, redone and reset', 
 test('an action in the past starts a branch, and the previous branch can be restored', async ({ page }) => {
   await openLab(page)
   await playPast(page, 5000)
-  await page.keyboard.press('End')
-  const end = await eventOf(page)
+  const end = await pausedEventOf(page)
   await page.keyboard.press('Home')
   await expect.poll(() => eventOf(page)).toBe(0)
   await page.keyboard.press('.')

@@ -130,6 +130,12 @@ export async function eventOf(page: Page): Promise<number> {
   return Number(await page.getByTestId('clock').getAttribute('data-event'))
 }
 
+/** The event at which a preset was paused. A step can still arrive after Pause, but not once the address has the position. */
+export async function pausedEventOf(page: Page): Promise<number> {
+  await expect(page).toHaveURL(/[?&]at=/)
+  return eventOf(page)
+}
+
 /** Plays until the clock passes a virtual time, then pauses. The overshoot depends on machine speed. */
 export async function playPast(page: Page, time: number, speed = '10'): Promise<void> {
   await selectSpeed(page, speed)
