@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatRoundedDuration } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Clients } from '../../view/scene/Clients.tsx'
 import { across, Route } from '../../view/scene/Route.tsx'
@@ -19,11 +19,14 @@ const RATE_PER_MARKER = 30
 const LONG_QUEUE = 900
 /** The number of failed requests that fills the space below the clients. */
 const FULL_CROWD = 4000
+/** The width in pixels of the road of first attempts. Retries widen it, up to double. */
+const ROAD_WIDTH = 22
 
-function describeResponses({ answered, expired }: LoopViewData, errors: number): string {
-  if (expired > 0) return answered > 0 ? 'some time out' : 'all time out'
-  if (answered === 0) return 'no responses'
-  return errors > 0 ? `${formatQuantity(errors, 'share')} errors` : 'success'
+/** Names the outcomes of the last second's attempts. */
+export function describeResponses({ answered, failedAttempts, timeouts }: LoopViewData): string {
+  if (failedAttempts === 0) return answered > 0 ? 'success' : 'no responses'
+  const share = answered === 0 ? 'all' : failedAttempts > answered ? 'most' : 'some'
+  return `${share} ${timeouts === failedAttempts ? 'time out' : 'fail'}`
 }
 
 /** Positions the objects, in pixels. Attempts travel at the height `road`, and responses at `back`. */
@@ -34,8 +37,8 @@ function arrange({ height, isNarrow, width }: SceneSize) {
   const back = top + span - 18
   const half = road - top - 18
   const clients = isNarrow ? 58 : 88
-  const loop = width * (isNarrow ? 0.25 : 0.27)
-  const queue = width * (isNarrow ? 0.49 : 0.54)
+  const loop = width * (isNarrow ? 0.24 : 0.27)
+  const queue = width * (isNarrow ? 0.475 : 0.54)
   const service = width - (isNarrow ? 114 : 168)
   return { back, clients, half, loop, queue, road, service, span, top }
 }
@@ -120,11 +123,10 @@ interface AttemptsProps {
 
 /** Attempts, their responses, and the loop that joins them. */
 function Attempts({ layout: { back, clients, loop, queue, road, service }, settings, speed, system }: AttemptsProps) {
-  const { answered, expired, held, now, repeated, users } = system
-  const { errors } = settings
+  const { answered, failedAttempts: failures, held, now, repeated, users } = system
   const attempts = users - held + repeated
   const place = useTraffic(now, speed, attempts, RATE_PER_MARKER)
-  const failures = expired > 0 ? Math.max(1, attempts - answered) : attempts * errors
+  const widening = ROAD_WIDTH * Math.min(1, repeated / (users || 1))
   const responses = (failing: number) =>
     place([0, 0], { rate: answered, tone: 'fine' }, { rate: failing, tone: 'failed' })
   return (
@@ -132,6 +134,7 @@ function Attempts({ layout: { back, clients, loop, queue, road, service }, setti
       <Route points={across(clients + 8, loop, road)} markers={place([0, 0], { rate: users })} />
       <Route
         points={across(loop, queue, road)}
+        width={ROAD_WIDTH + widening}
         markers={place([0, 0], { rate: users - held }, { rate: repeated, retry: true })}
       />
       <Route
@@ -141,7 +144,7 @@ function Attempts({ layout: { back, clients, loop, queue, road, service }, setti
         tone={failures > 0 ? 'failed' : undefined}
       />
       <Route look="return" points={across(loop + 16, clients + 8, back)} markers={responses(failures - repeated)} />
-      <Place box={[loop - 8, road - 31, queue - loop + 8, 44]} object="attempts">
+      <Place box={[loop - 8, road - 31 - widening / 2, queue - loop + 8, 44 + widening]} object="attempts">
         {formatNumber(attempts)} attempts/s
       </Place>
       <Place
@@ -149,7 +152,7 @@ function Attempts({ layout: { back, clients, loop, queue, road, service }, setti
         object="responses"
         tone={failures > 0 ? 'failed' : answered > 0 ? 'fine' : 'idle'}
       >
-        <b>{describeResponses(system, errors)}</b>
+        <b>{describeResponses(system)}</b>
       </Place>
       {settings.late !== 'none' && (
         <ClientLoop system={system} settings={settings} place={place} x={loop} road={road} back={back} />

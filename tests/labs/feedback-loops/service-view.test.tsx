@@ -8,8 +8,8 @@ import { openPlay, playUntil } from '../../contract/play-session.ts'
 
 const play = (set: Record<string, number>) => playUntil(feedbackLoops, openPlay(feedbackLoops, set), 9)
 
-function drawService(arrivalRate: number): string {
-  const { now, params, world } = play({ arrivalRate })
+function drawService(arrivalRate: number, settings = {}): string {
+  const { now, params, world } = play({ arrivalRate, ...settings })
   const system = feedbackLoops.views![0]!.read(world as never, params as never, now) as LoopViewData
   return renderToStaticMarkup(<Service system={system} />)
 }
@@ -20,6 +20,10 @@ test('more load rises above the capacity’s line, which stays in place', () => 
   expect(calm).not.toContain('excess load')
   expect(overloaded).toContain('excess load')
   expect(overloaded).toContain(/<u .*?>/.exec(calm)![0])
+})
+
+test('a service that has collapsed despite spare capacity gives the reason', () => {
+  expect(drawService(50, { errors: 0.9, tries: 1 })).toMatch(/^(?=.*collapsed)(?=.*spare)(?=.*returns errors)/)
 })
 
 test('the caption admits that requests fail although their errors are retried', () => {

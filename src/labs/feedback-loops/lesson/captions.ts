@@ -33,7 +33,7 @@ export function caption({ last, now, params: { errors }, world }: RunState<typeo
       ? (['caution', 'Requests wait in the queue.'] as const)
       : (['failed', 'Most recent requests failed.'] as const)
   if (errors > 0 && attempts <= capacity && world.state === 'collapsed' && !isRecentFailure(now - last(expires)))
-    return { tone, text: `${harm} The service keeps up, but **returns errors**.` }
+    return { tone, text: `${harm} The cause is not overload: the service **returns errors**.` }
   const isSustained = attempts > capacity && attempts - rate('repeated') <= capacity
   const cause =
     attempts > capacity

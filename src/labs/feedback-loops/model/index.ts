@@ -56,6 +56,8 @@ const createWorld = (now: Millis) => ({
     repeated: new Int32Array(),
     answered: new Int32Array(),
     held: new Int32Array(),
+    failedAttempts: new Int32Array(),
+    timeouts: new Int32Array(),
   }),
   throttle: createThrottle(throttling, now),
   budget: createRetryBudget({ rule: 'none' }),
@@ -72,6 +74,9 @@ const createWorld = (now: Millis) => ({
   held: 0,
   /** Total number of retries. */
   repeated: 0,
+  /** Total number of failed attempts, and of the timeouts among them. */
+  failedAttempts: 0,
+  timeouts: 0,
   /** End time of the last pause, or −1 before the first. */
   resumeAt: -1,
   collapsedAt: 0,
@@ -143,6 +148,8 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
     if (params.late === 'less') recordAccepted(world.throttle, throttling, now)
     return
   }
+  world.failedAttempts += 1
+  if (outcome === TIMEOUT) world.timeouts += 1
   ctx.recordPart(outcome === TIMEOUT ? call.expires : call.fails, number)
   trackEdge(world.tracking, number, outcome === TIMEOUT ? 'expires' : 'fails', now)
   const canRetry = params.late === 'again' && attempt <= params.tries && pendingRetries < MAX_PENDING_RETRIES
@@ -169,7 +176,7 @@ export const backlogSeconds = ({ capacity, requests: { services } }: FeedbackWor
 /** Increase of a counter over the last `since` evaluations, or over the whole history if that is shorter. */
 export function counterIncrease(
   { loop: { history } }: FeedbackWorld,
-  counter: 'users' | 'repeated' | 'answered' | 'held',
+  counter: 'users' | 'repeated' | 'answered' | 'held' | 'failedAttempts' | 'timeouts',
   since: number,
 ): number {
   const last = history.total - 1
@@ -215,6 +222,8 @@ const loop = defineControlLoop<FeedbackWorld, FeedbackContext>({
     history.repeated[at] = world.repeated
     history.answered[at] = world.answered
     history.held[at] = world.held
+    history.failedAttempts[at] = world.failedAttempts
+    history.timeouts[at] = world.timeouts
     const capacity = capacityFor(history.reading[seen]!, ctx.params)
     if (capacity !== NOMINAL_CAPACITY && ctx.now - history.time[seen]! < ctx.params.actsAfter) world.early = true
     world.capacity = capacity

@@ -8,10 +8,15 @@ import type { LoopViewData } from './data.ts'
 /** The rate that fills the column. It is fixed, so that the capacity's line moves only if the capacity does. */
 const FULL_RATE = 2 * NOMINAL_CAPACITY
 
-function describeCause({ capacity, now, resumeAt }: LoopViewData): string | undefined {
+/** Never empty, because a note that came and went would move the capacity's line. */
+function describeCause(system: LoopViewData, spare: number): string {
+  const { capacity, failedAttempts, now, resumeAt, status, timeouts } = system
   if (capacity < 0.95 * NOMINAL_CAPACITY) return 'the queue cuts capacity'
   if (capacity > 1.05 * NOMINAL_CAPACITY) return 'the queue adds capacity'
-  return resumeAt >= 0 && now > resumeAt ? `resumed ${formatRoundedDuration(now - resumeAt)} ago` : undefined
+  // A service that is not steady despite spare capacity needs a reason.
+  if (spare > 0 && status[0] !== 'fine')
+    return failedAttempts - timeouts > system.answered ? 'returns errors' : 'is recovering'
+  return resumeAt >= 0 && now > resumeAt ? `resumed ${formatRoundedDuration(now - resumeAt)} ago` : '\u00a0'
 }
 
 /** The service, with the attempts that it receives stacked against its capacity. Those above it are the excess. */
@@ -22,7 +27,7 @@ export function Service({ system }: { readonly system: LoopViewData }) {
   const admitted = Math.min(users - held, capacity)
   const scale = Math.max(FULL_RATE, capacity)
   return (
-    <ServiceBox title="Service" state={status} note={describeCause(system)} object="service">
+    <ServiceBox title="Service" state={status} note={describeCause(system, capacity - attempts)} object="service">
       <span className="loops-capacity" data-object="capacity">
         Capacity {formatNumber(Math.round(capacity))}/s
       </span>

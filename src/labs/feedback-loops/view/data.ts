@@ -18,6 +18,8 @@ export interface LoopViewData {
   readonly repeated: number
   readonly held: number
   readonly answered: number
+  readonly failedAttempts: number
+  readonly timeouts: number
   readonly capacity: number
   /** Queued work, in milliseconds. */
   readonly work: number
@@ -91,6 +93,8 @@ export const views: readonly View<typeof params, FeedbackWorld>[] = [
       repeated: counterIncrease(world, 'repeated', EVALUATIONS_PER_SECOND),
       held: counterIncrease(world, 'held', EVALUATIONS_PER_SECOND),
       answered: counterIncrease(world, 'answered', EVALUATIONS_PER_SECOND),
+      failedAttempts: counterIncrease(world, 'failedAttempts', EVALUATIONS_PER_SECOND),
+      timeouts: counterIncrease(world, 'timeouts', EVALUATIONS_PER_SECOND),
       capacity: world.capacity,
       work: backlogSeconds(world) * 1000,
       queued: world.requests.services.waiting[0]!,

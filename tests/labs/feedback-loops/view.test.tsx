@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { feedbackLoops } from '../../../src/labs/feedback-loops/lab.ts'
+import { describeResponses } from '../../../src/labs/feedback-loops/View.tsx'
 import type { LoopViewData } from '../../../src/labs/feedback-loops/view/data.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
@@ -18,6 +19,12 @@ test('requests that time out during a pause stay in the queue as expired', () =>
   const { expired, failed } = readView(4900, { late: 'none' })
   // The first request to time out is held by the paused worker.
   expect(expired).toBe(failed - 1)
+})
+
+test('the responses are those of the last second, even if no expired request is left in the queue', () => {
+  const views = [2900, 4900, 7000, 12_000].map((time) => readView(time, { late: 'none' }))
+  expect(views[2]!.expired).toBe(0)
+  expect(views.map(describeResponses)).toEqual(['success', 'all time out', 'most time out', 'success'])
 })
 
 test('the retry budget is drawn as spent only when errors exceed it', () => {
