@@ -7,6 +7,7 @@ import { loadLab } from '../../src/labs/catalog.ts'
 import type { LockSystem } from '../../src/labs/distributed-lock/view/data/system.ts'
 import type { PropagationFrame } from '../../src/labs/gossip/view/data/propagation.ts'
 import type { ClusterViewData } from '../../src/labs/split-brain/view/data.ts'
+import { arrangeCluster } from '../../src/labs/split-brain/view/layout.ts'
 import { traced } from '../../src/labs/without-consensus/model/world.ts'
 import type { ShopsViewData } from '../../src/labs/without-consensus/view/data.ts'
 import { readCaption } from '../../src/worker/caption.ts'
@@ -39,6 +40,13 @@ test('a leader that message loss isolates has no quorum, although every node is 
     ({ nodes }) => nodes[0]!.role === 'leader.unheard',
   )
   expect(isolated?.sides.find(({ running }) => running.length === 5)).toMatchObject({ canCommit: false })
+})
+
+test('two paired clusters show the same objects, although a slider makes one of them lower', async () => {
+  const cluster = (await open<ClusterViewData>('split-brain', {}))(2)
+  const hasClients = (height: number) =>
+    arrangeCluster({ width: 640, height, isNarrow: false }, cluster, false, true).hasClients
+  expect(hasClients(210)).toBe(hasClients(180))
 })
 
 test('a held lock has the same colour in the caption and the diagram', async () => {

@@ -140,7 +140,6 @@ export const lesson: Lesson<P> = {
         diagram: 'decision',
         metrics: ['lost'],
         chart: 'harm',
-        series: ['lost'],
       }),
       prediction: {
         question: 'What happens to the writes that A committed during the partition?',

@@ -18,7 +18,7 @@ import { Traffic } from './Traffic.tsx'
 import './partition.css'
 
 /** Draws the nodes on their sides of the network, beside their logs. */
-export function Cluster({ compact, data, followed, onAct, onFollow, params, playing, speed }: LabViewProps) {
+export function Cluster({ compact, compared, data, followed, onAct, onFollow, params, playing, speed }: LabViewProps) {
   const cluster = data as ClusterViewData
   const { lost, nodes } = cluster
   const controls = usePictureControls()
@@ -37,7 +37,7 @@ export function Cluster({ compact, data, followed, onAct, onFollow, params, play
       summary={`${nodes.map(describeNode).join('. ')}. Committed writes lost: ${formatNumber(lost)}.`}
     >
       {(size) => {
-        const layout = arrangeCluster(size, cluster, canMove)
+        const layout = arrangeCluster(size, cluster, canMove, compared !== undefined)
         const parts = { cluster, layout }
         return (
           <>
@@ -89,7 +89,7 @@ function Member({ layout, node }: Pick<ClusterPartProps, 'layout'> & { readonly 
   const isStopped = stalled || role === 'down'
   const press = { object: `node-${name}`, label: 'Cut off' }
   // A button's label stands below its node.
-  const isAbove = usePictureControls().action(press) !== undefined || at[1] < layout.top + 1
+  const isAbove = usePictureControls().action(press) !== undefined || at[1] < layout.top + layout.size
   const noteTop = isAbove ? -layout.size * 0.65 - 18 : layout.size * 0.65 + 1
   return (
     <>

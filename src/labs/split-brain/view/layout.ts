@@ -14,13 +14,15 @@ export function arrangeCluster(
   { height, isNarrow, width }: SceneSize,
   { nodes, sides }: ClusterViewData,
   canDrag: boolean,
+  isPaired: boolean,
 ) {
   const logsLeft = width - (isNarrow ? 62 : Math.round(width * 0.28))
   const used = sides.filter(({ members }) => members.length > 0)
   const spare = canDrag && !isNarrow ? sides.find(({ members }) => members.length === 0) : undefined
   const free = logsLeft - (isNarrow ? 4 : 12) - GAP * (used.length - 1) - (spare ? EMPTY_WIDTH : 0)
-  const hasClients = height >= 200
-  const hasNotes = height >= 250 && nodes.length <= 7
+  // Sliders make one of two paired pictures lower, but both must show the same objects.
+  const hasClients = height >= 200 && !isPaired
+  const hasNotes = hasClients && height >= 250 && nodes.length <= 7
   const size = nodes.length > 9 ? 24 : hasNotes && !isNarrow ? 40 : hasClients ? 32 : 26
   const top = TITLE + size * 0.65 + (hasNotes ? 16 : 0)
   const bottom = height - 6 - size * 0.65 - (hasClients ? CLIENTS : 0) - (hasNotes ? 16 : 0)
