@@ -56,8 +56,8 @@ export const probes = {
   accepted: total('accepted', 'Writes accepted'),
   rejected: total('rejected', 'Writes rejected'),
   conflicts: total('conflicts', 'Stale writes accepted'),
-  conflictsSoFar: { label: 'Stale writes so far', unit: '', kind: 'level', read: ({ totals }) => totals.conflicts },
-  acceptedSoFar: { label: 'Writes so far', unit: '', kind: 'level', read: ({ totals }) => totals.accepted },
+  conflictsSoFar: { label: 'Total stale writes', unit: '', kind: 'level', read: ({ totals }) => totals.conflicts },
+  acceptedSoFar: { label: 'Total accepted writes', unit: '', kind: 'level', read: ({ totals }) => totals.accepted },
   rightWrites: {
     label: 'Valid writes',
     unit: '',

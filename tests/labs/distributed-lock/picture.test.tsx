@@ -11,6 +11,7 @@ import { readLockSystem } from '../../../src/labs/distributed-lock/view/data/sys
 import { readHolders } from '../../../src/labs/distributed-lock/view/data/timeline.ts'
 import { arrangeLock } from '../../../src/labs/distributed-lock/view/layout.ts'
 import { describeLock } from '../../../src/labs/distributed-lock/view/Services.tsx'
+import TimelineTab from '../../../src/labs/distributed-lock/view/TimelineTab.tsx'
 import { designed, play } from '../../design/running.ts'
 import { type LockRun, preset, runLab } from './run.ts'
 
@@ -64,6 +65,10 @@ test('a design that keeps denying the lock after its release is not described as
   const { run } = play(lab, designed(lab, '[*] --> Available\nAvailable --> Held : acquire'), 10_000)
   const system = readLockSystem(run.world as LockWorld, run.params as LockParams, run.now)
   expect(describeLock(system)).toBe('held, no holder')
+  const data = readHolders(run.world as LockWorld, run.params as LockParams, run.now)
+  const nothing = () => null
+  const props = { view: 'timeline', data, params: {}, speed: 1, onSet: nothing, onAct: nothing, map: nothing }
+  expect(renderToStaticMarkup(<TimelineTab {...props} />)).toContain('Lock 1: held, no holder')
 })
 
 test('a delayed heartbeat is marked when it reaches a newer holder’s lock', () => {

@@ -21,7 +21,7 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
   const held = isOrphaned ? 'failed' : isWithheld ? 'caution' : 'fine'
   return (
     <>
-      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 40, 2 * margin + 18]}>
+      <Place box={[-6, servers[0]![1] - serverSize * 0.65 - 42, 2 * margin + 18]}>
         <h2>Lock service</h2>
         {describeLock(system)}
       </Place>

@@ -17,7 +17,7 @@ export default function TimelineTab({ compact = false, compared, data, params, p
   const timeline = isPaired ? { ...(data as LockTimeline), clients: [] } : (data as LockTimeline)
   const { clientCount, clients, locks, resources, spans, staleWrite } = timeline
   const held = spans.find(({ ongoing, resource, kind }) => kind === GRANTED && ongoing && resource === 0)
-  const label = held ? `held by client ${held.client}` : 'available'
+  const label = held ? `held by client ${held.client}` : timeline.isWithheld ? 'held, no holder' : 'available'
   const hasRuler = usePictureControls().number('ttl') !== undefined && compact
   const reserved = hasRuler ? RULER_HEIGHT : 0
   const drawControls = (width: number, height: number) => {

@@ -1,6 +1,7 @@
 import { Heart, Lock, LockOpen, type LucideIcon, Pencil, Shield, X } from 'lucide-react'
 import { LOST } from '../../../kits/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
+import { between } from '../../../view/scene/geometry.ts'
 import { Messages, thinMessages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
@@ -44,8 +45,12 @@ export function Traffic({ layout, speed, system }: LockPartProps & { readonly sp
   const shown = new Set([...system.messages.filter(({ isStale }) => isStale), ...thinMessages(system.messages, speed)])
   const messages = [...shown].flatMap(({ about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends }) => {
     const from = locate(ends.from, ends.to)
-    const to = locate(ends.to, ends.from)
-    if (!from || !to || !looks[kind]) return []
+    const end = locate(ends.to, ends.from)
+    if (!from || !end || !looks[kind]) return []
+    // A message stops short of the lock's ring or a client's badge, which would cover it.
+    const isLockMessage = ends.from !== storage && ends.to !== storage
+    const gap = !isLockMessage ? 0 : ends.to < system.clientCount ? layout.clientSize : layout.serverSize * 0.4
+    const to = between(end, from, gap / Math.hypot(end[0] - from[0], end[1] - from[1]))
     const { Icon, hasToken, hop, tone } = looks[kind]
     // On a phone, a grant's token would lie under the same token on the client's badge.
     const showsToken = hasToken && system.isFenced && (layout.isWide || Icon !== Lock)

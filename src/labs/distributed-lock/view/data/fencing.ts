@@ -53,6 +53,7 @@ export function readFencing(world: LockWorld, params: LockParams, now: Millis) {
     }))
     return {
       ...common,
+      isWithheld: false,
       tokens: hasTokens(params),
       values: findStoredValues(writes, now).filter((value) => value.to >= from),
       staleWrite: describeStaleWrite(writes, from),

@@ -1,5 +1,7 @@
 import type { Millis } from '../../../../base/units.ts'
+import { designDriver, isDesignedLock } from '../../design/driver.ts'
 import { DOWN, GRANTED, STALE, STORED, WAITING } from '../../model/spans.ts'
+import type { LockWorld } from '../../model/world.ts'
 import type { TimelineSpan, TimelineWrite } from './timeline-items.ts'
 
 /** View-only span kind: the lock's holder has crashed, and the lock has not expired yet. */
@@ -52,3 +54,7 @@ export function describeStaleWrite(writes: readonly TimelineWrite[], from: Milli
     before && before.token > token ? `overwrote client ${before.client}’s newer data` : 'wrote after losing the lock'
   return { at, accepted: true, text: `Client ${client} ${effect}` }
 }
+
+/** Whether a user's design denies every request although no client holds the first lock. */
+export const isWithheld = (world: LockWorld): boolean =>
+  world.groundTruth.holder[0] === 0 && isDesignedLock(world) && !designDriver.getState(world).answers.includes('grant')

@@ -1,13 +1,12 @@
 import type { Millis } from '../../../../base/units.ts'
 import { isAcquiring, isHolding } from '../../../../engines/lock/client.ts'
 import { messagesBetween } from '../../../../kits/tracing.ts'
-import { designDriver, isDesignedLock } from '../../design/driver.ts'
 import { hasTokens } from '../../model/config.ts'
 import { localTime } from '../../model/network.ts'
 import { GRANTED, STORED } from '../../model/spans.ts'
 import { type ClientActor, FIRST_TOKEN, type LockWorld, serverNode } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
-import { describeStaleWrite } from './harm.ts'
+import { describeStaleWrite, isWithheld } from './harm.ts'
 import { findLateMessage, RECENT } from './late-messages.ts'
 import { listWrites, spansBetween } from './timeline-items.ts'
 
@@ -63,8 +62,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
     now,
     holder,
     isOrphaned: groundTruth.orphanedAt[0]! >= 0,
-    /** A user's design denies every request although no client holds the lock. */
-    isWithheld: holder === 0 && isDesignedLock(world) && !designDriver.getState(world).answers.includes('grant'),
+    isWithheld: isWithheld(world),
     isFenced: hasTokens(params) && params.fencing !== 'none',
     leases: readLeases(world, params, now),
     clientCount: actors.length,

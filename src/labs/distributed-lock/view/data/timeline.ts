@@ -3,7 +3,7 @@ import { hasTokens } from '../../model/config.ts'
 import { ASSUMED_HELD, GRANTED } from '../../model/spans.ts'
 import type { LockWorld } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
-import { describeStaleWrite, findOrphanedSpans, findStoredValues } from './harm.ts'
+import { describeStaleWrite, findOrphanedSpans, findStoredValues, isWithheld } from './harm.ts'
 import { listWrites, spansBetween, type TimelineSpan } from './timeline-items.ts'
 
 /** The usual time window of the Timeline view, the step in which it grows, and its maximum number of rows. */
@@ -53,6 +53,7 @@ export function readHolders(world: LockWorld, params: LockParams, now: Millis) {
     clientCount: world.actors.length,
     locks: world.unfenced.slice(0, MAX_LOCK_ROWS).map((_, resource) => resource),
     resources: world.unfenced.length,
+    isWithheld: isWithheld(world),
     tokens: hasTokens(params) && params.fencing !== 'none',
     spans: [...spans, ...findOrphanedSpans(spans, retained)],
     /** Whose value the storage holds. Empty if there are several resources. */
