@@ -96,7 +96,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Messages per node',
     'per second',
     'No message yet.',
-    [series('rumorTraffic', 'rumors'), series('memberTraffic', 'membership', 'idle')],
+    [series('rumorTraffic', 'rumors and anti-entropy'), series('memberTraffic', 'membership', 'idle')],
     { floor: 5 },
   ),
 ]

@@ -46,16 +46,16 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 4900 },
       screen: { pictureHeight: 280, metrics: ['informed'], chart: 'informed', series: ['informed'] },
       result:
-        'After {round} rounds, **{informed} of the nodes are informed**. The diagram uses terms from epidemics: a ' +
-        '[Susceptible](rumor.ignorant) node lacks the rumor, and an [Infective](rumor.telling) node spreads it.',
+        'After {round} rounds, **{informed} of the nodes are informed**. As in an epidemic, an uninformed node is ' +
+        'called [Susceptible](rumor.ignorant), and one that spreads the rumor is [Infective](rumor.telling).',
       claims: [{ value: 'informed', above: 0.25, below: 1 }],
     },
     {
       key: 'relay',
       title: 'Without repetition, the rumor dies',
       text:
-        'Why not send each message only once? Here every node forwards the rumor to one peer and then stops, which ' +
-        'the diagram calls [Removed](rumor.silent). The network loses {loss} of messages.',
+        'Why not send each message only once? Here every node forwards the rumor to one peer and then stops. A node ' +
+        'that has stopped is called [Removed](rumor.silent). The network loses {loss} of messages.',
       scenario: rumor({ ...dozen, ...stopAfter(1) }),
       speed: 2,
       pauseAt: { at: 12_000 },

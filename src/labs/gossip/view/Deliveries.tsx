@@ -23,12 +23,12 @@ export function Deliveries({ frame, compared = frame }: DeliveriesProps) {
   const scale = Math.max(findScale(frame), findScale(compared))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
-      <p>Rumors sent in {formatCount(round, 'rounds')}</p>
+      <p>Rumors in {formatCount(round, 'rounds')}</p>
       {rows.map(([key, label]) => (
         <div key={key} data-line={key} data-object={key}>
           <span>{label}</span>
           <b>{formatNumber(deliveries[key])}</b>
-          <i style={{ width: `${(100 * deliveries[key]) / scale}%` }} />
+          <i style={{ width: `${(100 * deliveries[key]) / scale}%`, minWidth: deliveries[key] && 2 }} />
         </div>
       ))}
       {comparisons > 0 && (
