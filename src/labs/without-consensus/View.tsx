@@ -65,7 +65,7 @@ export default function View({ compact = false, data, onSet, params, playing, sp
               title={labels[way][0]}
               rule={labels[way][1]}
               choice={tickets ? { chosen: params['way'] === way, choose: () => onSet('way', way) } : undefined}
-              result={{ count: incorrect, word: wrong, bad: incorrect > 0 }}
+              result={{ count: incorrect, word: incorrect === 1 ? wrong.replace(/s$/, '') : wrong, bad: incorrect > 0 }}
               note={rejected > 0 ? `${formatNumber(rejected)} rejected` : undefined}
             >
               <LocalValues column={column} shops={shops} isLag={shared === 'price'} />

@@ -40,7 +40,7 @@ export const describeSync = ({ outOfSync }: StrategySummary): string =>
 
 function describeRepair({ pullEvery, resyncEvery, way }: FleetParams, hasLastingDrift: boolean): string {
   if (way === 'pull') return `repair every ${formatDuration(pullEvery)}`
-  if (way !== 'watch') return hasLastingDrift ? 'never repaired' : ''
+  if (way !== 'watch') return hasLastingDrift ? 'undetected' : ''
   return resyncEvery > 0 ? `resync every ${formatDuration(resyncEvery)}` : 'no resync'
 }
 

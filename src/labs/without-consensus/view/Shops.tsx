@@ -137,14 +137,12 @@ function Replicas({ column, layout, settings, shops: { open } }: PartProps) {
         {layout.hasBuyers && (
           <>
             <Link from={buyers} to={at} state="unused" />
-            <Node
-              kind="client"
-              at={buyers}
-              size={26}
-              name="Buyers"
-              label="none"
-              badge={settings.busier > 1 && <Chip>{formatNumber(demands[shop]!)}×</Chip>}
-            />
+            <Node kind="client" at={buyers} size={26} name="Buyers" label="none" />
+            {settings.busier > 1 && (
+              <Place box={[buyers[0] - 24, buyers[1] + (shop % 2 ? 15 : -31), 48]}>
+                {formatNumber(demands[shop]!)}×
+              </Place>
+            )}
           </>
         )}
         <Node
