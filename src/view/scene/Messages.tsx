@@ -30,9 +30,10 @@ interface MessagesProps {
   readonly speed: number
 }
 
-/** Draws messages in flight, placed by virtual time. With reduced motion, each rests near its receiver. */
+/** Draws messages in flight, placed by virtual time. With reduced motion, the first on each link rests near its receiver. */
 export function Messages({ messages, now, speed }: MessagesProps) {
   const isStill = useReducedMotion()
+  const taken = new Set<string>()
   const flights = messages.flatMap(
     ({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5, ...look }) => {
       const actual = (arrivesAt - sentAt) / speed
@@ -45,6 +46,10 @@ export function Messages({ messages, now, speed }: MessagesProps) {
         at >= share
           ? { key: look.key, at: 0.99, duration, tone: 'failed', isHeld: true }
           : { ...look, at: isStill ? 0.7 : at / share, duration: duration * share }
+      // Resting messages on one link would lie on top of each other.
+      const place = `${from} ${end}`
+      if (isStill && taken.has(place)) return []
+      taken.add(place)
       return [{ marker, points: [from, end] }]
     },
   )
