@@ -24,6 +24,10 @@ export function findLatestTransitions(
   return parts
 }
 
+/** The transition that labels a shared arrow. The arrow must not name one that never fired while another did. */
+export const chooseArrowLabel = (shown: string, keys: readonly string[], hasFired: (key: string) => boolean): string =>
+  [shown, ...keys].find(hasFired) ?? shown
+
 /** Wall-clock time for which a flowchart's path stays highlighted once busier paths have been taken after it. */
 const LINGER: Millis = 1500
 

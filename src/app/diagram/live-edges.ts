@@ -4,9 +4,9 @@ import { createRateTracker, edgeWidthForRate } from './activity.ts'
 import { placeCountBadges } from './count-badges.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
-import { type EdgeGraphics, setEdgeCount } from './edge-graphics.ts'
+import { type EdgeGraphics, setEdgeCount, setEdgeLabel } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
-import { createTransitionHighlight, findLatestTransitions, isSuperseded } from './last-taken.ts'
+import { chooseArrowLabel, createTransitionHighlight, findLatestTransitions, isSuperseded } from './last-taken.ts'
 import { createTransitionDot } from './token.ts'
 import { getEdgeEndpoints } from './topology.ts'
 
@@ -73,6 +73,7 @@ export function createLiveEdges(
           const isLatest = edge.parts.some((part) => justTaken.includes(keys[part] ?? ''))
           showHeat(edge, sumOverParts(edge, heat.rates, 0), isLatest)
           count(edge, sumOverParts(edge, frame.counts, offset))
+          relabel(edge, (key) => (frame.counts[offset + keys.indexOf(key)] ?? 0) > 0, labelOf)
         }
       }
       if (showCounts && !hasPlacedBadges) placeCountBadges(graphics)
@@ -138,6 +139,13 @@ function showHeat(edge: LiveEdge, rate: number, justTaken: boolean): void {
     group.classList.toggle('d-heat', glows)
     label?.group.classList.toggle('d-heat', glows)
     if (glows) group.style.setProperty('--heat', `${Math.round(width * 4) / 4}px`)
+  }
+}
+
+function relabel({ lines }: LiveEdge, hasFired: (key: string) => boolean, labelOf: (key: string) => string): void {
+  for (const line of lines) {
+    const key = chooseArrowLabel(line.labelKey, line.keys, hasFired)
+    if (key !== line.labelKey) setEdgeLabel(line, key, labelOf(key))
   }
 }
 

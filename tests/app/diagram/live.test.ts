@@ -3,7 +3,7 @@ import { createRateTracker, edgeWidthForRate } from '../../../src/app/diagram/ac
 import { centerCamera, clampCamera, fitCamera, zoomCamera } from '../../../src/app/diagram/camera.ts'
 import { fitScale } from '../../../src/app/diagram/fit.ts'
 import { createFlashLimiter } from '../../../src/app/diagram/flash-limiter.ts'
-import { findLatestTransitions, isSuperseded } from '../../../src/app/diagram/last-taken.ts'
+import { chooseArrowLabel, findLatestTransitions, isSuperseded } from '../../../src/app/diagram/last-taken.ts'
 import { formatTimeInState } from '../../../src/app/diagram/live-states.ts'
 import { findLastEntryTransition, getEdgeEndpoints, nodeInfo, sortByPath } from '../../../src/app/diagram/topology.ts'
 import { breaker, lock, request } from '../../machine/samples.ts'
@@ -140,4 +140,14 @@ test('the last entry of a state ignores later internal transitions', () => {
   expect(findLastEntryTransition(breaker, 'open', { counts: since, lastEvent: since }, 0)).toBe('opens')
   const never = at({})
   expect(findLastEntryTransition(breaker, 'open', { counts: never, lastEvent: never }, 0)).toBeUndefined()
+})
+
+test('a shared arrow names a transition that has fired, if there is one', () => {
+  const label = (...fired: string[]) =>
+    chooseArrowLabel('stepsDown', ['higherTerm', 'stepsDown'], (key) => fired.includes(key))
+  expect([label(), label('higherTerm'), label('higherTerm', 'stepsDown')]).toEqual([
+    'stepsDown',
+    'higherTerm',
+    'stepsDown',
+  ])
 })
