@@ -5,6 +5,7 @@ import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt, lastDecision } from '../model/decision-log.ts'
 import type { ScalingEvent } from '../model/events.ts'
+import { offeredLoad } from '../model/service.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { canScale, findRecentAction, isFlapping } from '../view/data/system.ts'
@@ -19,16 +20,40 @@ import {
 
 type ScalingRunState = RunState<typeof params, ScalingWorld>
 
+/** Crashes per hour from which the caption stops reporting each one. */
+const FREQUENT_CRASHES = 60
+
 const instances = (count: number): string => formatQuantity(count, 'instances')
 
 /** Describes the autoscaler, after any crash whose replacement is still starting. */
 export function caption(runState: ScalingRunState): Caption {
   const { fleet, marks } = runState.world
+  const pattern = crashPattern(runState)
+  if (pattern) return pattern
   const { text, tone } = describeScaling(runState)
   const isReplacing = fleet.instances.some(({ phase, since }) => phase === 'starting' && since === marks.crashAt)
   return isReplacing
     ? { tone: tone === 'failed' ? tone : 'caution', text: `A crash has reduced capacity. ${text}` }
     : { tone, text }
+}
+
+/**
+ * Describes frequent crashes as a pattern, because each is over before it can be read. It gives way to faults that
+ * the replacements will not end.
+ */
+function crashPattern({ now, params: settings, world }: ScalingRunState): Caption | undefined {
+  const { fleet, marks, traffic } = world
+  if (settings.crashRate < FREQUENT_CRASHES || marks.crashAt < 0 || settings.metricFault !== 'fresh') return undefined
+  if (offeredLoad(world, settings, now) > fleet.desired * settings.capacity) return undefined
+  const { ready, warming } = countByPhase(fleet)
+  const { waiting } = traffic.queue
+  return {
+    tone: waiting > traffic.capacity * 500 ? 'failed' : 'caution',
+    text:
+      '**Instances keep crashing**, and each replacement takes time to start. ' +
+      `${instances(ready + warming)} ${pluralize(ready + warming, 'is', 'are')} serving, and ` +
+      `${formatQuantity(waiting, 'requests')} ${pluralize(waiting, 'is', 'are')} queued.`,
+  }
 }
 
 /** Describes the most important current condition or recent scaling action. */

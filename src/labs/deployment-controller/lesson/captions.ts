@@ -29,10 +29,13 @@ export function caption(state: RunState<typeof params, ReleaseWorld>): Caption {
   return { tone: 'caution', text: `${summary.text} ${failed} failed so far.` }
 }
 
+const isOverloaded = ({ now, params: set, world }: RunState<typeof params, ReleaseWorld>): boolean =>
+  ([1, 2] as const).some((version) => getOverloadRatio(world, set, version, now) > 0)
+
 /** Names the failures that a rollback cannot end. */
-function explainHarm(summary: Caption, { now, params: set, world }: RunState<typeof params, ReleaseWorld>): Caption {
-  if (([1, 2] as const).some((version) => getOverloadRatio(world, set, version, now) > 0))
-    return { tone: 'failed', text: `${summary.text} The pods are overloaded and reject requests.` }
+function explainHarm(summary: Caption, run: RunState<typeof params, ReleaseWorld>): Caption {
+  const { params: set, world } = run
+  if (isOverloaded(run)) return { tone: 'failed', text: `${summary.text} The pods are overloaded and reject requests.` }
   if ((world.inheritedErrors ?? 0) > set.oldErrors)
     return {
       tone: 'failed',
@@ -132,7 +135,8 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
         `${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.` +
         `${explainRounding(world)} Resume or abort the release.`,
     }
-  if (last?.isFailure && state !== 'promoting') {
+  // Under overload, checks fail faster than each can be read.
+  if (last?.isFailure && state !== 'promoting' && !isOverloaded(run)) {
     const left = config.failureLimit + 1 - analysis.failed
     const next = left > 0 ? `After ${left} more it is rolled back.` : 'The failure limit is exceeded.'
     return { tone: 'failed', text: `${version} failed a check (**${describeCheck(last, set).label}**). ${next}` }

@@ -43,7 +43,9 @@ const replicas = (count: number): string => formatCount(count, 'replicas')
 
 /** Describes the most important recent event or, if there is none, the current health. */
 export function caption(run: HealthRunState): Caption {
+  const cause = findLastingCause(run)
   const event =
+    (cause === undefined ? undefined : churnCaption(run)) ??
     restartStormCaption(run) ??
     recentEventCaption(run) ??
     panic(run) ??
@@ -51,22 +53,34 @@ export function caption(run: HealthRunState): Caption {
     ejectionLimitCaption(run) ??
     faultCaption(run) ??
     statusCaption(run)
-  const summary = explainCause(explainProbeTimeouts(event, run), run)
+  const summary = explainCause(explainProbeTimeouts(event, run), cause)
   const { dependency, refused, replica } = run.world.totals
   const notice = `${formatCount(dependency + refused + replica, 'requests')} failed so far.`
   return addFailureNotice(summary, run.now - run.world.failedAt, notice)
 }
 
-/** Starts with the lasting fault behind the latest event. */
-function explainCause(summary: Caption, { now, params: values, world }: HealthRunState): Caption {
-  const tone = summary.tone === 'fine' ? 'caution' : summary.tone
-  if (values.hungShare > 0) {
-    const cause = world.totals.restarts > 0 ? 'Pods keep hanging, even if restarted.' : 'Pods are hanging.'
-    return { tone, text: `${cause} ${summary.text}` }
-  }
-  if (values.sharedThreads && world.replicas.some(({ overloadedAt }) => isRecentFailure(now - overloadedAt)))
-    return { tone, text: `Overloaded pods have no thread free for probes. ${summary.text}` }
-  return summary
+/** Names the fault that keeps making probes fail. */
+function findLastingCause({ now, params: values, world }: HealthRunState): string | undefined {
+  if (values.hungShare > 0)
+    return world.totals.restarts > 0 ? 'Pods keep hanging, even if restarted.' : 'Pods are hanging.'
+  const isOverloaded =
+    values.sharedThreads && world.replicas.some(({ overloadedAt }) => isRecentFailure(now - overloadedAt))
+  return isOverloaded ? 'Overloaded pods have no thread free for probes.' : undefined
+}
+
+const explainCause = (summary: Caption, cause: string | undefined): Caption =>
+  cause ? { tone: summary.tone === 'fine' ? 'caution' : summary.tone, text: `${cause} ${summary.text}` } : summary
+
+/** Under a lasting fault, pods are removed and restarted faster than each event can be read, so this gives totals. */
+function churnCaption(run: HealthRunState): Caption | undefined {
+  const { count, params: values, world } = run
+  if (count(flow.takesOut) + count(flow.kills) === 0 || dependencies.some((name) => values[name] !== 'up'))
+    return undefined
+  const available = world.rotations.reduce((sum, rotation) => sum + rotation.available, 0)
+  const text =
+    `**${formatNumber(available)} of ${replicas(world.replicas.length)}** ${pluralize(available, 'is', 'are')} ` +
+    `in rotation, with ${formatCount(world.totals.restarts, 'restarts')} so far.`
+  return panic(run) ?? { tone: 'failed', text }
 }
 
 /** Adds the reason if probes that query a slow dependency themselves are timing out. */
