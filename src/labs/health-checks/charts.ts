@@ -46,7 +46,7 @@ export const charts: readonly Chart<typeof params>[] = [
     [
       series('restarts', 'restarts', 'failed'),
       series('removals', 'removals', 'refused'),
-      series('falseRemovals', 'removals of healthy replicas', 'suspect'),
+      series('falseRemovals', 'false alarms', 'suspect'),
     ],
     { stepped: true, floor: 4 },
   ),

@@ -115,3 +115,10 @@ test('in a restart storm, a killed pod keeps its failed probes and requests turn
   expect(liveness.slice(-3).map(({ outcome }) => outcome)).toEqual(['failed', 'failed', 'failed'])
   expect(unrouted.failed.length).toBeGreaterThan(0)
 })
+
+test('the picture marks the dependencies that some probe checks', () => {
+  const probed = (readyReads: 'own' | 'critical' | 'all') => readFrame(play(0, { liveReads: 'own', readyReads })).probed
+  expect(probed('own')).toEqual([false, false, false, false])
+  expect(probed('critical')).toEqual([true, true, false, false])
+  expect(probed('all')).toEqual([true, true, true, true])
+})

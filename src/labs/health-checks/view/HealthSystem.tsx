@@ -2,6 +2,7 @@ import { Heart } from 'lucide-react'
 import { formatCount, formatNumber, formatQuantity } from '../../../base/units.ts'
 import { containerMachine } from '../../../engines/health/container-machine.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { findPace } from '../../../view/scene/Messages.tsx'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { across, bend, Route } from '../../../view/scene/Route.tsx'
 import { Place, Scene } from '../../../view/scene/Scene.tsx'
@@ -9,6 +10,7 @@ import { People } from '../../../view/scene/shapes.tsx'
 import { useTraffic } from '../../../view/scene/traffic.ts'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { Spaced } from '../../../view/system/Spaced.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { dependencies as dependencyParams, serviceNames } from '../model/topology.ts'
@@ -38,7 +40,7 @@ function summarize({ dependencies, pods, ready, restarts, total }: HealthSystemF
 }
 
 /** Requests reach the pods from above, and probes from below. */
-export function HealthSystem({ compact = false, data, params, speed }: LabViewProps) {
+export function HealthSystem({ compact = false, data, params, playing, speed }: LabViewProps) {
   const frame = data as HealthSystemFrame
   const { pods, probes } = frame
   const controls = compact && (
@@ -69,10 +71,12 @@ export function HealthSystem({ compact = false, data, params, speed }: LabViewPr
             ))}
             <Dependencies frame={frame} layout={layout} compact={compact} />
             <Requests frame={frame} layout={layout} speed={speed} />
-            {pods.map((pod, index) => (
-              <PodNode key={pod.host} pod={pod} x={columnOf(index)} layout={layout} />
-            ))}
-            <Probes frame={frame} layout={layout} speed={speed} />
+            <Spaced pitch={[layout.pitch, Infinity]}>
+              {pods.map((pod, index) => (
+                <PodNode key={pod.host} pod={pod} x={columnOf(index)} layout={layout} />
+              ))}
+            </Spaced>
+            <Probes frame={frame} layout={layout} speed={findPace(speed, playing)} />
           </div>
         )
       }}
@@ -140,12 +144,11 @@ function Requests({ frame, layout, speed }: PartProps & { readonly speed: number
 }
 
 /** What the pods share. A compact picture has only the database and whatever is in trouble. */
-function Dependencies({ compact, frame: { dependencies, probes }, layout }: PartProps & { readonly compact: boolean }) {
+function Dependencies({ compact, frame: { dependencies, probed }, layout }: PartProps & { readonly compact: boolean }) {
   const { height, right, row, width } = layout
   const shown = [...dependencies.entries()].filter(([index, state]) => !compact || index === 0 || state !== 'up')
   const pitch = Math.min(66, height / shown.length)
   const top = Math.max(pitch / 2 - 6, row - (pitch * (shown.length - 1)) / 2)
-  const isProbed = probes.some(({ scope }) => scope !== 'own')
   return shown.map(([index, state], position) => {
     const x = width - (layout.isNarrow ? 21 : 26)
     const y = top + position * pitch
@@ -168,8 +171,7 @@ function Dependencies({ compact, frame: { dependencies, probes }, layout }: Part
           state={state === 'down' ? state : undefined}
           badge={
             compact &&
-            isProbed &&
-            index === 0 && (
+            probed[index] && (
               <Chip>
                 <Heart fill="currentColor" aria-hidden />
               </Chip>

@@ -20,6 +20,10 @@ export const conditions: Readonly<
 
 const MAX_STUCK = 6
 
+/** The word below a pod's name, if the pod is in trouble and the picture has room. */
+export const describeTrouble = ({ condition }: Pod, { isLabelled, isLow }: PodLayout): string | undefined =>
+  isLabelled && !isLow && condition !== 'healthy' ? conditions[condition].word : undefined
+
 interface PodNodeProps {
   readonly pod: Pod
   readonly x: number
@@ -27,9 +31,10 @@ interface PodNodeProps {
 }
 
 /** A pod as it actually is. Its link to the load balancer is cut while it is out of rotation. */
-export function PodNode({ layout: { isLabelled, isLow, road, row, size }, pod, x }: PodNodeProps) {
+export function PodNode({ layout, pod, x }: PodNodeProps) {
+  const { isLabelled, road, row, size } = layout
   const { condition, host, inFlight, name, restarts, serves, startup } = pod
-  const { state, tone, word } = conditions[condition]
+  const { state, tone } = conditions[condition]
   const isHealthy = condition === 'healthy'
   const top = row - size / 2
   const stuck = condition === 'hung' || condition === 'full' ? Math.min(MAX_STUCK, inFlight) : 0
@@ -51,7 +56,7 @@ export function PodNode({ layout: { isLabelled, isLow, road, row, size }, pod, x
         size={size}
         name={name}
         label={isLabelled ? 'below' : 'none'}
-        note={!(isHealthy || isLow) && word}
+        note={describeTrouble(pod, layout)}
         tone={tone}
         state={state}
         ring={condition === 'booting' ? { fraction: startup, tone } : undefined}

@@ -9,6 +9,10 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 import { PROBE_RUNS_KEPT, type ProbeRun } from '../model/world.ts'
 import type { HealthSystemFrame, Pod } from './data/system.ts'
 import type { PodLayout } from './layout.ts'
+import { describeTrouble } from './PodNode.tsx'
+
+/** A loss is known only after the probe’s timeout, usually 1 s, so its flight must last long enough to be drawn. */
+const LOST_FLIGHT = 2000
 
 const drawProbe = (tone?: 'fine' | 'failed') => (
   <Chip tone={tone}>
@@ -22,8 +26,9 @@ function listMessages({ condition, runs }: Pod, from: Point, to: Point): readonl
     each.slice(-3).flatMap(({ outcome, sentAt }) => {
       const key = `${row} ${sentAt}`
       const probe = { key, from, to, sentAt, content: drawProbe() }
-      if (outcome === 'pending' || outcome === 'timedOut')
-        return { ...probe, isLost: outcome === 'timedOut' && condition === 'healthy' }
+      if (outcome === 'timedOut' && condition === 'healthy')
+        return { ...probe, isLost: true, arrivesAt: sentAt + LOST_FLIGHT }
+      if (outcome === 'pending' || outcome === 'timedOut') return probe
       return [
         probe,
         {
@@ -51,21 +56,23 @@ function Results({ places, runs }: { readonly places: number; readonly runs: rea
   )
 }
 
+const rotation = { in: { label: 'In', tone: 'fine' }, out: { label: 'Out', tone: 'failed' } } as const
+
 interface ProbesProps {
   readonly frame: HealthSystemFrame
   readonly layout: PodLayout
   readonly speed: number
 }
 
-/** What Kubernetes knows of each pod, and the probes from which it learns that. */
-export function Probes({ frame: { now, pods, probes }, layout, speed }: ProbesProps) {
+/** What Kubernetes or the load balancer knows of each pod, and the probes from which it learns that. */
+export function Probes({ frame: { isActive, now, pods, probes }, layout, speed }: ProbesProps) {
   const { columnOf, isLabelled, pitch, results, right, row, size } = layout
   const height = 22 + 14 * probes.length
   const room = Math.max(1, Math.min(PROBE_RUNS_KEPT, Math.floor((pitch - 1) / (layout.isNarrow ? 8 : 12))))
   return (
     <>
       <Place box={[0, results, right + 2, height]} className="health-prober" object="kubernetes">
-        <b className="scene-name">Kubernetes</b>
+        <b className="scene-name">{isActive ? 'Rotation' : 'Kubernetes'}</b>
         {probes.map(({ name }) => (
           <span key={name} className="scene-name">
             {name}
@@ -74,11 +81,13 @@ export function Probes({ frame: { now, pods, probes }, layout, speed }: ProbesPr
       </Place>
       {pods.map((pod, index) => {
         const x = columnOf(index)
-        const { label, tone } = containerMachine.states[pod.state]!
+        const { label, tone } = isActive ? rotation[pod.serves ? 'in' : 'out'] : containerMachine.states[pod.state]!
+        // Probes turn back below the pod's labels.
+        const turn = Math.min(results - 8, row + size / 2 + (describeTrouble(pod, layout) ? 42 : 27))
         return (
           <div key={pod.host}>
             {probes.length > 0 && <Link from={[x, results]} to={[x, row]} state="unused" />}
-            <Messages messages={listMessages(pod, [x, results], [x, row + size / 2 + 12])} now={now} speed={speed} />
+            <Messages messages={listMessages(pod, [x, results], [x, turn])} now={now} speed={speed} />
             <Place box={[x - pitch / 2 + 1, results + 3, pitch - 2, height - 6]} className="health-verdict" tone={tone}>
               <b>{isLabelled ? label : <ToneShape tone={tone} />}</b>
               {probes.map(({ name, threshold }, probe) => (

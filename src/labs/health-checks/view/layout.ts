@@ -3,8 +3,8 @@ import type { SceneSize } from '../../../view/scene/Scene.tsx'
 /** Positions in the picture, in pixels. The pods stand in a row between the load balancer and the probe results. */
 export function arrangePods({ height, isNarrow, width }: SceneSize, pods: number, probes: number) {
   const isLow = height < 200
-  const left = isNarrow ? 68 : 92
-  const right = width - (isNarrow ? 46 : 76)
+  const left = isNarrow ? 68 : 78
+  const right = width - (isNarrow ? 46 : 62)
   const pitch = (right - left) / pods
   const road = isLow ? 28 : 38
   const results = height - (isLow ? 24 : 30) - 14 * probes
@@ -23,7 +23,7 @@ export function arrangePods({ height, isNarrow, width }: SceneSize, pods: number
     size,
     row,
     /** Whether each pod has room for its name and state. */
-    isLabelled: pitch >= 49,
+    isLabelled: pitch >= 53,
     columnOf: (pod: number): number => left + (pod + 0.5) * pitch,
   }
 }

@@ -73,6 +73,10 @@ export interface HealthSystemFrame {
   readonly failed: number
   /** States of the database, API, cache and queue, in that order. */
   readonly dependencies: readonly HealthParams['db'][]
+  /** Whether some probe checks each of those dependencies. */
+  readonly probed: readonly boolean[]
+  /** Whether the load balancer’s own checks decide the rotation, rather than Kubernetes. */
+  readonly isActive: boolean
   /** Requests that found no pod in rotation. */
   readonly unrouted: Traffic
 }
@@ -158,6 +162,10 @@ export function readSystemFrame(world: HealthWorld, params: HealthParams, now: M
     restarts: totals.restarts,
     failed: totals.dependency + totals.refused + totals.replica,
     dependencies: dependencies.map((name) => params[name]),
+    probed: dependencies.map((_, index) =>
+      probes.some(({ scope }) => scope === 'all' || (scope === 'critical' && world.rules.critical[index + 1])),
+    ),
+    isActive: params.rotationBy === 'active',
     unrouted: readTraffic(activity, NO_HOST),
   }
 }
