@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lesson } from '../../../src/labs/autoscaling/lesson/steps.ts'
 import { readSystem } from '../../../src/labs/autoscaling/view/data/system.ts'
-import { describeAutoscaler } from '../../../src/labs/autoscaling/view/status.ts'
+import { describeAutoscaler, describeCapacity } from '../../../src/labs/autoscaling/view/status.ts'
 import { play, playPreset } from './run.ts'
 
 test('the system view reports desired and ready instances', () => {
@@ -56,4 +56,17 @@ test('the picture names the state that the diagram highlights, also just after a
   const system = readSystem(run.world, run.params, run.now)
   expect([system.change, run.world.autoscaler.scaler.state]).toEqual([1, 'cooldown.waiting'])
   expect(describeAutoscaler(system)).toEqual([expect.stringMatching(/^Cooldown/), 'idle'])
+})
+
+test('an autoscaler without a cooldown is not called stable just after an action', () => {
+  const run = play(20_000, { loadShape: 'steady', rate: 700, startInstances: 3, cooldownUp: 0, evaluatePeriod: 15_000 })
+  expect(run.world.autoscaler.scaler.state).toBe('stable')
+  expect(describeAutoscaler(readSystem(run.world, run.params, run.now))).toEqual(['Scaled up to 4', 'caution'])
+})
+
+test('instances are not called idle while the meter shows them busy', () => {
+  const run = play(2000, { loadShape: 'steady', rate: 100, startInstances: 3 })
+  const system = readSystem(run.world, run.params, run.now)
+  expect(describeCapacity(system)).toEqual(['idle', 'mostly idle'])
+  expect(describeCapacity({ ...system, cpu: 1 })).toBeUndefined()
 })

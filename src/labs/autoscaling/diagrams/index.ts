@@ -4,7 +4,7 @@ import { hasSharedCooldown } from '../model/config.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import { usesThresholds } from '../params/conditions.ts'
 import type { params, ScalingParams } from '../params/index.ts'
-import { isFlapping } from '../view/data/system.ts'
+import { findRecentAction, isFlapping } from '../view/data/system.ts'
 import { decisionHighlight } from './decision-highlight.ts'
 import { hpaHighlight } from './hpa-highlight.ts'
 
@@ -20,6 +20,7 @@ function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Milli
     return { current: [scaler.state], notes }
   }
   if (scaler.state === 'scalingUp' || scaler.state === 'scalingDown') notes[scaler.state] = acting
+  if (scaler.state === 'stable' && findRecentAction(world, now)) notes['stable'] = `after ${acting}`
   if (scaler.state === 'stable' && isFlapping(world, now)) notes['stable'] = 'only briefly'
   const unreachable = hasCooldown(params, params.cooldownUp + params.cooldownDown) ? [] : ['cooldown']
   return { current: [scaler.state], since: scaler.since, notes, unreachable }

@@ -37,7 +37,7 @@ export function Autoscaler({ at, fleet, meter, size, speed, system }: Autoscaler
     {
       key: `read ${readAt}`,
       from: corner,
-      to: at,
+      to: [at[0] + size / 2 + 12, at[1]] as const,
       sentAt: readAt,
       content: (
         <Chip>
@@ -46,7 +46,7 @@ export function Autoscaler({ at, fleet, meter, size, speed, system }: Autoscaler
       ),
     },
     { key: `acted ${actedAt}`, from: at, to: fleet, sentAt: actedAt, hop: 1, content: command },
-  ]
+  ].slice(0, fleet[1] - at[1] > size ? 2 : 1) // On a short link, the node would hide its command.
   return (
     <>
       <Link from={meter} to={corner} />

@@ -2,6 +2,7 @@ import { Hourglass, Minus, Plus } from 'lucide-react'
 import { arrangeGrid } from '../../../view/scene/geometry.ts'
 import { Node } from '../../../view/scene/Node.tsx'
 import type { Box } from '../../../view/scene/Scene.tsx'
+import { Spaced } from '../../../view/system/Spaced.tsx'
 import type { ScalingSystemData } from './data/system.ts'
 import { describeCapacity } from './status.ts'
 
@@ -18,7 +19,7 @@ export function Fleet({ box, system }: { readonly box: Required<Box>; readonly s
   const places = (canScale && GRID_SIZES.find((size) => size >= instances.length)) || instances.length
   const { pitch, points } = arrangeGrid(places, box, 70)
   const tone = describeCapacity(system)?.[0] ?? 'fine'
-  return instances.map(({ id, phase, position, progress }, index) => {
+  const nodes = instances.map(({ id, phase, position, progress }, index) => {
     const node = {
       at: points[index]!,
       size: Math.min(52, pitch * 0.74),
@@ -37,4 +38,5 @@ export function Fleet({ box, system }: { readonly box: Required<Box>; readonly s
       </Node>
     )
   })
+  return <Spaced pitch={[pitch, pitch]}>{nodes}</Spaced>
 }

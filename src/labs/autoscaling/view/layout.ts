@@ -4,7 +4,7 @@ import type { SceneSize } from '../../../view/scene/Scene.tsx'
 export function arrangeScaling({ height, isNarrow, width }: SceneSize, canScale: boolean) {
   const isLow = height < 240
   const users = isNarrow ? 40 : 66
-  const [queue, queueEnd, left] = isNarrow ? [66, 116, 136] : [0.2 * width, 0.32 * width, 0.39 * width]
+  const [queue, queueEnd, left] = isNarrow ? [68, 118, 140] : [0.2 * width, 0.32 * width, 0.39 * width]
   const meter = width - (isNarrow ? 66 : 138)
   const right = meter - (isNarrow ? 14 : 24)
   const top = canScale ? (isLow ? 46 : 88) : isLow ? 16 : 50

@@ -11,19 +11,22 @@ export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(
 
 /**
  * Returns the autoscaler's state, as its diagram names and colours it, and the figure behind that state.
- * An autoscaler that flaps passes through Stable between its actions, which would be a misleading name for it.
+ * One that flaps, or has just scaled without a cooldown, is back in Stable, which would be a misleading name for it.
  */
 export function describeAutoscaler(system: ScalingSystemData): readonly [status: string, tone: Tone] {
-  const { actions, cooldownLeft, desired, isDesigned, isFlapping, reading, state } = system
+  const { actedAt, actions, change, cooldownLeft, desired, isDesigned, isFlapping, reading, state } = system
   if (isDesigned) return [`Saw ${reading}`, 'plain']
   const { label, tone } = scalerMachine.states[topLevelState(state)]!
   if (cooldownLeft >= 0) return [`${label}: ${formatTimeLeft(cooldownLeft)} left`, tone]
   if (state !== 'stable') return [`${label} to ${formatNumber(desired)}`, tone]
   if (isFlapping) return [`Flapping: ${formatCount(actions, 'actions')}`, 'failed']
+  if (actedAt >= 0 && change !== 0)
+    return [`Scaled ${change > 0 ? 'up' : 'down'} to ${formatNumber(desired)}`, 'caution']
   return [`${label}: saw ${reading}`, tone]
 }
 
-export function describeCapacity({ capacity, isOverloaded, load }: ScalingSystemData) {
+export function describeCapacity({ capacity, cpu, isOverloaded, load }: ScalingSystemData) {
   if (isOverloaded) return ['failed', capacity < load ? 'too few' : 'catching up'] as const
-  return load < capacity * IDLE_BELOW ? (['idle', 'mostly idle'] as const) : undefined
+  // The meter still shows the work of a backlog that has just been cleared.
+  return load < capacity * IDLE_BELOW && !(cpu > 0.5) ? (['idle', 'mostly idle'] as const) : undefined
 }
