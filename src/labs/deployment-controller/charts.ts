@@ -63,10 +63,10 @@ export const charts: readonly Chart<typeof params>[] = [
   }),
   lines<typeof params>(
     'evidence',
-    'Evidence against the release',
+    'Evidence of a fault',
     'log ratio',
     'No checks yet.',
-    [series('evidence', 'sum')],
+    [series('evidence', 'score')],
     {
       stepped: true,
       marks: [

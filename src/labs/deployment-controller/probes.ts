@@ -24,16 +24,16 @@ const isRollingOut = ({ release }: ReleaseWorld): boolean =>
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>> = {
-  calls: counter('Requests', 'calls', ({ calls }) => calls.offered),
-  good: counter('Successful requests', 'calls', ({ calls }) => calls.good1 + calls.good2),
-  good1: counter('Successful requests to version 1', 'calls', ({ calls }) => calls.good1),
-  good2: counter('Successful requests to version 2', 'calls', ({ calls }) => calls.good2),
-  failed: counter('Failed requests', 'calls', ({ calls }) => calls.failed),
-  refused: counter('Rejected requests', 'calls', ({ calls }) => calls.refused),
-  badGateway: counter('Requests to stopped pods (502)', 'calls', ({ calls }) => calls.badGateway),
+  calls: counter('Requests', 'requests', ({ calls }) => calls.offered),
+  good: counter('Successful requests', 'requests', ({ calls }) => calls.good1 + calls.good2),
+  good1: counter('Successful requests to version 1', 'requests', ({ calls }) => calls.good1),
+  good2: counter('Successful requests to version 2', 'requests', ({ calls }) => calls.good2),
+  failed: counter('Failed requests', 'requests', ({ calls }) => calls.failed),
+  refused: counter('Rejected requests', 'requests', ({ calls }) => calls.refused),
+  badGateway: counter('Requests to stopped pods (502)', 'requests', ({ calls }) => calls.badGateway),
   overCapacity: counter(
     'Requests rejected for lack of capacity',
-    'calls',
+    'requests',
     ({ calls }) => calls.refused - calls.badGateway,
   ),
   hurt: gauge('Affected users', '', ({ calls }) => calls.hurt),
@@ -48,7 +48,7 @@ export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>
   errors2: gauge('Measured error rate of version 2', 'share', (world) => measured(world, 2)),
   true1: gauge('True error rate of version 1', 'share', (world, set, now) => trueErrorRate(world, set, 1, now)),
   true2: gauge('True error rate of version 2', 'share', (world, set, now) => trueErrorRate(world, set, 2, now)),
-  evidence: gauge('Evidence against the release', '', ({ judge }, set) =>
+  evidence: gauge('Evidence of a fault', '', ({ judge }, set) =>
     set.judge === 'cusum' ? judge.cusum : logLikelihoodRatio(judge.cumulative.canary, set, exact),
   ),
   goodChecks: gauge('Passed checks', '', ({ totals }) => totals.good),

@@ -19,19 +19,19 @@ const limitOf = (cell: number) =>
 const share = (way: QuotaStrategy, label: string) =>
   gauge<typeof params, BudgetWorld>(label, 'share', (world) => servedRatio(world, way))
 const admitted = (way: QuotaStrategy, label: string) =>
-  counter<typeof params, BudgetWorld>(label, 'calls', ({ served }) => served[way])
+  counter<typeof params, BudgetWorld>(label, 'requests', ({ served }) => served[way])
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
   served: gauge('Throughput, compared with an ideal limiter', 'share', (world, { way }) => servedRatio(world, way)),
-  missed: gauge('Rejected despite spare budget', 'calls', ({ possible, served }, { way }) => possible - served[way]),
+  missed: gauge('Rejected despite spare budget', 'requests', ({ possible, served }, { way }) => possible - served[way]),
   followed: timeUntil(
     'Rebalance time',
     ({ followed }, { way }) => (way !== 'handed' || followed < 0 ? NaN : followed),
     ({ behind }, { way }) => way === 'handed' && behind,
   ),
   messages: gauge('Messages per second', '', (world, { way }, now) => messageRate(world, way, now)),
-  over: gauge('Requests over budget', 'calls', ({ over }) => over),
+  over: gauge('Requests over budget', 'requests', ({ over }) => over),
   handed: share('handed', 'Served with leased quotas'),
   own: share('own', 'Served with static quotas'),
   central: share('central', 'Served with centralized limiting'),
@@ -49,7 +49,7 @@ export const probes = {
   byHanded: admitted('handed', 'Leased quotas'),
   byOwn: admitted('own', 'Static quotas'),
   byCentral: admitted('central', 'Centralized'),
-  tooMany: counter('Over the budget', 'calls', ({ over }) => over),
+  tooMany: counter('Over the budget', 'requests', ({ over }) => over),
   limit1: limitOf(1),
   limit2: limitOf(2),
   limit3: limitOf(3),

@@ -318,13 +318,7 @@ export const lesson: Lesson<P> = {
       speed: 100,
       pauseAt: { at: 600_000 },
       baseline: { title: 'with the original pauses', set: { pause: 60_000 } },
-      screen: {
-        ...beside('With your pauses of {param.pause}'),
-        pictureHeight: 195,
-        metrics: ['hurt'],
-        chart: 'hurt',
-        series: ['hurt'],
-      },
+      screen: { metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'pause', min: 30_000, max: 300_000, step: 30_000 }],
       turn: {
         goal: 'Drag the [length of each pause](rules) until the canary rolls the leak back.',

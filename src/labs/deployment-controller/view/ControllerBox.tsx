@@ -24,7 +24,7 @@ function CheckPlot({ limit, measured }: Pick<SystemData, 'limit' | 'measured'>) 
       {measured.map(({ at, errorRate, isFailure }) => (
         <i key={at} data-tone={isFailure ? 'failed' : 'fine'} style={{ height: percent(errorRate) }} />
       ))}
-      {limit === undefined && <small>Error rate per check</small>}
+      {limit === undefined && <small>Error rate at each check</small>}
       {limit !== undefined && (
         <>
           <u style={{ bottom: percent(limit) }} />

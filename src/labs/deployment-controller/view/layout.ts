@@ -4,11 +4,12 @@ import type { SystemData } from './data.ts'
 /** Positions in the picture, in pixels. The controller's link to the router runs between the two versions. */
 export function arrangeRelease({ height, isNarrow, width }: SceneSize) {
   const middle = height / 2
-  const left = width * (isNarrow ? 0.35 : 0.39)
+  const isTight = width < 600
+  const left = width * (isTight ? 0.35 : 0.39)
   const right = width * 0.67
   const margin = height < 240 ? 4 : 12
   const boxHeight = middle - 2 * margin
-  const gap = isNarrow ? 12 : 48
+  const gap = isNarrow ? 12 : isTight ? 26 : 48
   return {
     height,
     isNarrow,
