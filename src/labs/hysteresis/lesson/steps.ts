@@ -98,9 +98,10 @@ export const lesson: Lesson<typeof params> = {
       scenario: {
         set: { level: 0.75, noise: 0 },
         keepActs: false,
+        // Each change comes just before a reading, so that the plot shows it when it happens.
         acts: [
-          { at: 2000, set: { level: 0.95 } },
-          { at: 5000, set: { level: 0.75 } },
+          { at: 1999, set: { level: 0.95 } },
+          { at: 4999, set: { level: 0.75 } },
         ],
       },
       pauseAt: { at: 10_000 },
@@ -124,7 +125,11 @@ export const lesson: Lesson<typeof params> = {
       result:
         'Between the thresholds, the switch keeps its previous state. This memory stops the flapping, but the [spare ' +
         'pool](pool) has run **{wrong} without being needed**.',
-      claims: [{ state: 'single.off' }, { value: 'changes', equals: 1 }, { value: 'wrong', atLeast: 5000 }],
+      claims: [
+        { state: 'single.off' },
+        { value: 'changes', equals: 1 },
+        { value: 'wrong', atLeast: 5000, below: 5050 },
+      ],
     },
     {
       key: 'too-wide',

@@ -278,7 +278,7 @@ export const lesson: Lesson<typeof params> = {
         'controller adds a **[derivative](D)** term (D), which brakes when the error is already shrinking. It looks ' +
         '{derivativeTime} evaluations ahead, its **derivative time**.',
       scenario: { preset: 'late', set: { ...failing, rule: 'trend', integralTime: 80 } },
-      pauseAt: { at: 20_000 },
+      pauseAt: { at: 32_000 },
       speed: 2,
       baseline: { title: 'with PI', set: { rule: 'sum' } },
       screen: {
@@ -290,6 +290,7 @@ export const lesson: Lesson<typeof params> = {
         'The overshoot falls from {against.beyond} to **{beyond} instances**. The cost is that the derivative also ' +
         'reacts to noise, so the controller changed direction {turns} times instead of {against.turns}.',
       claims: [
+        { state: 'balance.enough' },
         { value: 'beyond', below: 'against.beyond', factor: 0.8 },
         { value: 'turns', above: 'against.turns', factor: 1.5 },
       ],

@@ -27,7 +27,7 @@ export interface RunPlotData {
   readonly terms: readonly (readonly [term: 'P' | 'I' | 'D', instances: number])[]
 }
 
-/** Number of evaluations plotted: 20 s, or one minute under manual control or with a long delay. */
+/** Number of evaluations plotted: 20 s, or one minute under manual control, with a long delay or while instances fail. */
 export const PLOTTED_EVALUATIONS = 41
 const LONG_PLOT = 121
 /** A swing takes about four times the delay, so from here on 20 s would hold fewer than two. */
@@ -52,8 +52,8 @@ export function listTerms(world: LoopWorld, values: LoopParams): RunPlotData['te
 
 function readRunPlot(world: LoopWorld, values: LoopParams, now: Millis): RunPlotData {
   const { history } = world.loop
-  const { blind, delay, rule } = values
-  const maxPoints = rule === 'hand' || delay >= LONG_DELAY ? LONG_PLOT : PLOTTED_EVALUATIONS
+  const { blind, delay, lost, rule } = values
+  const maxPoints = rule === 'hand' || lost > 0 || delay >= LONG_DELAY ? LONG_PLOT : PLOTTED_EVALUATIONS
   const rows = recentHistoryRows(world.loop, maxPoints)
   const known = blind ? rows.slice(0, Math.max(1, rows.length - delay / CONTROL_PERIOD)) : rows
   const off = known.map((at) => history.needed[at]! - history.ready[at]!)
