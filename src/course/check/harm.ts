@@ -91,6 +91,16 @@ function findSteepest(samples: readonly Sample[], { goal, lab, until }: MissedRu
   return steepest
 }
 
+/** Harm can peak just after a fault has healed. If the goal was missed by then, the fault itself is shown. */
+function findSteepestInFault(samples: readonly Sample[], miss: MissedRun, isTooHigh: boolean): Millis {
+  const steepest = findSteepest(samples, miss, isTooHigh)
+  const latest = miss.scenario.acts.findLast(({ at }) => at <= steepest)
+  if (!latest || !('do' in latest) || latest.do !== 'heal') return steepest
+  const before = samples.filter(({ time }) => time < latest.at)
+  const last = before.at(-1)
+  return last && !isWithinGoal(miss.goal, last.value) ? findSteepest(before, miss, isTooHigh) : steepest
+}
+
 /** What did not happen has no moment of its own. This is the period in which the reference gains most on the answer. */
 function findShortfall(samples: readonly Sample[], reference: readonly Sample[], until: Millis): Harm {
   const valueAt = (all: readonly Sample[], end: Millis): number => all.findLast(({ time }) => time <= end)?.value || 0
@@ -106,6 +116,8 @@ function locateHarm(miss: MissedRun, samples: readonly Sample[]): Harm {
   const at = (time: Millis = until): Harm => ({ from: time, time })
   if (goal.for) return at(samples.findLast(({ value }) => !isWithinGoal(goal, value))?.time)
   const unit = lab.probes[goal.probe]?.unit
+  // A throughput is judged on its last seconds.
+  if (unit === 'Mbit/s') return at()
   const isTooHigh = missed.value > (goal.atMost ?? Infinity)
   if (!isTooHigh && unit !== 'share' && goal.atLeast !== undefined)
     return findShortfall(samples, traceGoal(miss, reference).samples, until)
@@ -118,7 +130,7 @@ function locateHarm(miss: MissedRun, samples: readonly Sample[]): Harm {
     return at(runToCondition(lab, scenario, { probe: goal.probe, atLeast: Number.MIN_VALUE }, until)?.now)
   const waiting = samples.findLast(({ isUnfinished }) => isUnfinished)
   if (waiting || unit === 'ms') return { from: 0, time: waiting?.time ?? findLongest(samples, until) }
-  return { from: 0, time: isTooHigh || unit === 'share' ? findSteepest(samples, miss, isTooHigh) : until }
+  return { from: 0, time: isTooHigh || unit === 'share' ? findSteepestInFault(samples, miss, isTooHigh) : until }
 }
 
 /** Replays a run to its end, and finds when the missed goal came to harm. */

@@ -39,6 +39,16 @@ test('a latency that is too high is shown at its peak', () => {
     expect(read('p99', time + 100)).toBeGreaterThan(0.99 * read('p99', at))
 })
 
+test('harm that peaks just after the database has healed is shown during its outage', () => {
+  const { time } = miss('health-checks/keep-serving', { panicThreshold: 0, readyPeriod: 10_000, readyFall: 3 })
+  expect(time).toBeGreaterThan(50_000)
+  expect(time).toBeLessThan(80_000)
+})
+
+test('a throughput is shown when it is judged, not while the senders start up', () => {
+  expect(miss('traffic-shaper/households', { scheduler: 'fifo' }).time).toBe(15_000)
+})
+
 test('a rollout that is too slow is shown at its deadline', () => {
   expect(miss('system/connection-exhaustion', { 'api.rollingUpdate.maxSurge': 0.1 }).time).toBe(45_000)
 })
