@@ -21,6 +21,7 @@ test('a larger pool says how many workers a square stands for', () => {
 
 test.each([
   [{}, 'up'],
+  [{ connectionErrors: 0, serverErrors: 0.1 }, 'up'],
   [{ connectionErrors: 0.5 }, 'failing'],
   [{ arrivalRate: 1000 }, 'overloaded'],
 ])('a backend with %j is drawn as %s', (set, status) => {

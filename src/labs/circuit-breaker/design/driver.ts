@@ -20,6 +20,9 @@ type BreakerSight = EvalContext<BreakerWorld, BreakerParams>
 /** Index of `failure` among the driver's events. */
 const FAILURE_EVENT = 2
 
+/** A design has to see failures before it can react, so it is not blamed until this many calls have been wasted. */
+const UNAVOIDABLE_WASTE = 10
+
 const recent = ({ world, params: values }: BreakerSight) => countRecentResults(world.history, values, false)!
 
 /** Returns the manual override, if any. An override bypasses the user's design. */
@@ -137,7 +140,7 @@ export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: nu
     }
     return 'refused'
   }
-  if (ctx.params.backend !== 'up') designDriver.blame(world, ctx, 'wasted')
+  if (ctx.params.backend !== 'up' && world.totals.wasted >= UNAVOIDABLE_WASTE) designDriver.blame(world, ctx, 'wasted')
   audit.inFlight += 1
   audit.probesInFlight += 1
   if (audit.state !== 'halfOpen') return 'call'

@@ -8,8 +8,8 @@ import type { SystemViewData } from './data.ts'
 
 /** Up to this many workers have a tile each. */
 const MAX_TILES = 40
-/** Lower error rates are a healthy backend's background noise. */
-const FAILING_FROM = 0.1
+/** Error rates up to this are a healthy backend's background noise. */
+const FAILING_ABOVE = 0.1
 
 /** Returns the backend's status. It is overloaded while its queue holds expired calls or is more than half full. */
 export function describeBackend(system: SystemViewData): readonly [Tone, string] {
@@ -17,7 +17,7 @@ export function describeBackend(system: SystemViewData): readonly [Tone, string]
   if (backend === 'down') return ['failed', 'down']
   if (backend === 'slow') return [expired > 0 ? 'failed' : 'caution', 'slow']
   if ((expired > 0 && wasted > 0) || queued > queueCapacity / 2) return ['failed', 'overloaded']
-  return errorRate >= FAILING_FROM ? ['failed', 'failing'] : ['fine', 'up']
+  return errorRate > FAILING_ABOVE ? ['failed', 'failing'] : ['fine', 'up']
 }
 
 function describeWork({ backend, busy, wasted, workers }: SystemViewData): string {
