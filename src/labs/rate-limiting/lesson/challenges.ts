@@ -32,7 +32,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'firstAdmitted', atLeast: 60 },
     ],
     controls: ['userBurst', 'userRate'],
-    screen: { chart: 'users', pictureHeight: 170 },
+    screen: { chart: 'users', pictureHeight: 240 },
     explain(missed, _settings, { refusedByAll = 0 }) {
       if (missed === 'firstAdmitted')
         return (

@@ -295,7 +295,7 @@ export const lesson: Lesson<P> = {
       speed: 0.5,
       pauseAt: { at: 2000 },
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
-      screen: tiers,
+      screen: { ...tiers, series: ['droppedFirst', 'droppedOthers'] },
       prediction: {
         question: 'Whose calls are rejected during the flood?',
         options: [

@@ -260,7 +260,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'a quota that others share. The wider ones stop what no single user shows: many accounts on one address, or a ' +
       'rush from everywhere.',
     screen: {
-      picture: false,
+      pictureHeight: 240,
       diagram: 'gates',
       metrics: [
         metric('Allowed', 'followedOthers', 'calls from other users', { tone: 'fine' }),

@@ -30,7 +30,7 @@ interface LimiterProps {
   readonly system: LimiterSystemData
   readonly layout: LimiterLayout
   readonly place: PlaceMarkers
-  /** Omits the other limiters and the per-IP tier. */
+  /** Omits the other limiters, and the per-IP tier unless the screen offers its rate. */
   readonly compact: boolean
 }
 
@@ -160,7 +160,10 @@ function TimeWindow({
 
 /** A bucket for each tier. A call needs a token from all of them, so one pipe joins them to the gate. */
 function Tiers({ compact, layout: { gate, isNarrow, roads, width }, system }: LimiterProps) {
-  const tiers = system.limits.filter(({ by }) => !(compact && system.hasBuckets) || by !== 'address')
+  const offersAddressRate = usePictureControls().number('addressRate') !== undefined
+  const tiers = system.limits.filter(
+    ({ by }) => by !== 'address' || offersAddressRate || !(compact && system.hasBuckets),
+  )
   const pitch = Math.min(210, width / tiers.length)
   const size = Math.min(96, pitch * (isNarrow ? 0.36 : 0.45))
   const left = Math.max(0, Math.min(width - pitch * tiers.length, gate - (pitch * (tiers.length - 1) + size) / 2))

@@ -92,7 +92,7 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
             <b>{formatNumber(sender.allowed)} allowed</b>
           </Place>
           <Place
-            box={[start, y + drop + (isAlone ? 6 : -8), gate - start]}
+            box={[start, y + drop + 6, gate - start]}
             className="limiter-rejected"
             tone="refused"
             object={sender.isFirst ? 'rejected' : 'others-rejected'}

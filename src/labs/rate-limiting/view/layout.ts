@@ -25,9 +25,9 @@ export function arrangeLimiter(
 ): LimiterLayout {
   const { height, isNarrow, width } = size
   const isLow = height < 220
-  const drop = isLow || senders > 1 ? 21 : 44
+  const drop = senders > 1 ? (isLow ? 17 : 20) : isLow ? 21 : 44
   const last = hasLimiter ? height - drop - (isLow ? 24 : height < 280 ? 34 : 46) : height / 2
-  const roads = senders > 1 ? [height - (isLow ? 84 : 104), height - (isLow ? 36 : 44)] : [last]
+  const roads = senders > 1 ? [height - (isLow ? 88 : 104), height - (isLow ? 38 : 44)] : [last]
   const backendWidth = isNarrow ? 100 : 148
   const headroom = hasLimiter && isNarrow ? 48 : 16
   // The buckets of several tiers take the whole width above the backend.
