@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { labOf } from '../../../src/contract/derive.ts'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
+import { overdue } from '../../../src/labs/backpressure/overdue.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
 import { readQueueView } from '../../../src/labs/backpressure/view/data.ts'
 import { createRunState } from '../../../src/worker/explain.ts'
@@ -27,10 +28,17 @@ test('too little credit starves the consumer', () => {
 })
 
 test('without backpressure, old items are late and the caption mentions no signal', () => {
-  const view = show(7000, { reaction: 'ignore', arrivals: 'even' }, [{ at: 0, do: 'stop' }])
+  const view = show(12_000, { reaction: 'ignore', arrivals: 'even' }, [{ at: 0, do: 'stop' }])
   expect(view).toMatchObject({ depth: 100, late: 100, isLosing: true })
   expect(view.caption).toContain(`${view.lost} lost so far`)
   expect(view.caption).not.toMatch(/backpressure|signal/i)
+})
+
+test('the items that are drawn as late are those that the metrics call overdue', () => {
+  const { now, params, world } = play(60_000, { reaction: 'ignore', capacity: 1000 }, [{ at: 2000, do: 'slow' }])
+  const { late } = readQueueView(world, params, now)
+  expect(late).toBeGreaterThan(0)
+  expect(late).toBe(overdue.count(world, params, now))
 })
 
 test('items that a buffer turns away are not drawn as lost by the queue', () => {

@@ -8,6 +8,7 @@ import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { readFlows } from '../../../kits/activity-log.ts'
 import { total } from '../../../kits/flows/counter.ts'
+import { MIN_OVERDUE_AGE } from '../../../kits/overdue.ts'
 import { currentSignal, type DesignThreshold, listDesignThresholds } from '../design/driver.ts'
 import {
   baseRateOf,
@@ -95,8 +96,8 @@ export interface QueueViewData {
   readonly windowClosed: boolean
 }
 
-/** The wait after which a queued item is drawn as late. */
-export const LATE_AFTER: Millis = 5000
+/** The wait after which a queued item is drawn as late. The metrics count the same items as overdue. */
+export const LATE_AFTER: Millis = MIN_OVERDUE_AGE
 
 /** Consumers count as starved below this fraction of the utilization that the offered load would give them. */
 const STARVED_BELOW = 0.75
