@@ -159,8 +159,9 @@ export const lesson: Lesson<typeof params> = {
       },
       controls: [{ param: 'uploads', min: 1, max: 16 }],
       result:
-        'Voice waits only {callP99}. But the [video](video) gets **only {filmGets} Mbit/s**, the same share as each ' +
-        'of the {uploads} uploads. With strict priority, it gets the {against.filmGets} Mbit/s that it needs.',
+        'Voice waits only {callP99}. But the [video](video) averages **only {filmGets} Mbit/s**, like each of ' +
+        'the {uploads} uploads, whose queues are drawn as one. With strict priority, it gets the ' +
+        '{against.filmGets} Mbit/s that it needs.',
       claims: [
         { value: 'callP99', below: 10 },
         { value: 'filmGets', atLeast: 0.9, atMost: 1.15 },

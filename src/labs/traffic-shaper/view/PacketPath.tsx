@@ -1,4 +1,4 @@
-import { Snail, X } from 'lucide-react'
+import { House, Snail, X } from 'lucide-react'
 import { formatNumber, type Millis } from '../../../base/units.ts'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { across, bend, down, Route } from '../../../view/scene/Route.tsx'
@@ -10,7 +10,7 @@ import type { LaneMarker } from '../../../view/system/lane-animation.ts'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { FULL_PACKET_BYTES, trafficNames, UPLOADS } from '../model/world.ts'
-import { type ShaperParams, usesFqCodel } from '../params.ts'
+import { classLabels, type ShaperParams, usesFqCodel } from '../params.ts'
 import type { ShaperViewData } from './data.ts'
 import { LinkPress } from './LinkPress.tsx'
 import { arrangePath, type PathLayout } from './layout.ts'
@@ -71,7 +71,7 @@ export function PacketPath({ compact, now, speed, values, viewData }: PacketPath
             />
             {senders.map((sender, index) => (
               <Endpoints
-                key={sender.type}
+                key={`${sender.type} ${sender.household}`}
                 sender={sender}
                 row={layout.row(index, senders.length)}
                 layout={layout}
@@ -101,15 +101,21 @@ function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offere
   const {
     action,
     count,
+    household,
     Icon,
     note,
     object,
     result: [tone, result],
+    share = 1,
     type,
   } = sender
   const size = Math.min(layout.isNarrow ? 30 : 38, pitch - 3)
-  const lanes = router.lanes.flatMap(({ types }, index) => (types.includes(type) ? [index] : []))
-  const shared = { kind: 'peer', name: trafficNames[type]!, size, state: count > 0 ? undefined : 'pending' } as const
+  const foreign = household && classLabels[household === 'A' ? 'homeB' : 'homeA']
+  const lanes = router.lanes.flatMap(({ label, types }, index) =>
+    types.includes(type) && label !== foreign ? [index] : [],
+  )
+  const name = household && type === UPLOADS ? `Uploads ${household}` : trafficNames[type]!
+  const shared = { kind: 'peer', name, size, state: count > 0 ? undefined : 'pending' } as const
   return (
     <>
       {lanes.map((index) => (
@@ -117,7 +123,7 @@ function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offere
           key={index}
           look="wire"
           points={bend([layout.sender, y], [layout.queues[0], layout.row(index, router.lanes.length)[0]])}
-          markers={stream(packets(type, offered[type]! / lanes.length))}
+          markers={stream(packets(type, (share * offered[type]!) / lanes.length))}
         />
       ))}
       <Node
@@ -126,6 +132,7 @@ function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offere
         label={layout.isNarrow ? 'none' : 'left'}
         note={pitch >= 30 && note}
         object={object}
+        badge={household && <Chip {...(!layout.isNarrow && { icon: House })}>{household}</Chip>}
         press={action && { ...action, object }}
       >
         <Icon size={size / 2} />
@@ -133,7 +140,7 @@ function Endpoints({ layout, row: [y, pitch], sender, stream, viewData: { offere
       <Route
         look="wire"
         points={bend([layout.link[1] + 8, layout.road], [layout.receiver, y])}
-        markers={stream(packets(type, shares[type]!.gets))}
+        markers={stream(packets(type, share * shares[type]!.gets))}
       />
       <Node
         {...shared}

@@ -3,7 +3,7 @@ import type { SceneSize } from '../../../view/scene/Scene.tsx'
 /** Positions the senders, the router, the modem, the link and the receivers, in pixels. A pair is a left and a right edge. */
 export function arrangePath({ height, isNarrow, width }: SceneSize, hasModem: boolean, hasShaper: boolean) {
   const sender = isNarrow ? 19 : 94
-  const receiver = width - (isNarrow ? 94 : 98)
+  const receiver = width - (isNarrow ? 96 : 102)
   const x = (share: number): number => Math.round(sender + share * (receiver - sender))
   const isLow = height < 245
   const top = isLow ? 2 : 10
