@@ -60,7 +60,7 @@ const callerCharts: readonly Chart<RuleParams>[] = [
 ]
 
 export const charts: readonly Chart<typeof params>[] = [
-  lines('line', 'Queue depth at C', 'calls', 'No calls have queued at C yet.', [series('line', 'waiting')], {
+  lines('line', 'Queue depth at C', 'calls', 'No calls have queued at C yet.', [series('line', 'queued')], {
     stepped: true,
     floor: 5,
     marks: [

@@ -8,7 +8,7 @@ export const callMachine = defineMachine({
   initial: 'waiting',
   states: {
     waiting: {
-      label: 'Queued',
+      label: 'Waiting',
       description: 'The call is queued for a worker, and its caller is still waiting.',
       tone: 'caution',
     },

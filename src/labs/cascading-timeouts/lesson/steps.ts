@@ -77,8 +77,8 @@ export const lesson: Lesson<P> = {
       },
       result:
         'Only {answered} early requests succeeded, and **{failed} timed out**. C is not told when a caller gives up, ' +
-        'so its [workers](workers) keep processing **[abandoned](call.orphan)** calls. The diagram counts those ' +
-        'separately, even while they are queued or being processed.',
+        'so its [workers](workers) keep processing **[abandoned](call.orphan)** calls. The diagram’s count ' +
+        'includes both the queued ones and those being processed.',
       claims: [
         { value: 'answered', below: 'failed', factor: 0.35 },
         { value: 'refused', equals: 0 },

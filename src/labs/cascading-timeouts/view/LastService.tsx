@@ -123,6 +123,7 @@ export function LastService(props: Props) {
 function Bin({ chain, layout, place }: Props) {
   const [left, width] = layout.last
   const { bottom, isNarrow } = layout
+  const { total } = chain.discarded
   const bin = isNarrow ? 14 : 20
   return (
     <>
@@ -134,9 +135,12 @@ function Bin({ chain, layout, place }: Props) {
         ]}
         markers={place([0, 600], { ...chain.discarded, tone: 'failed' })}
       />
-      {chain.discarded.total > 0 && (
+      {total > 0 && (
         <Place box={[left, bottom + 4, width]} className="chain-bin" tone="failed">
-          <Trash2 size={bin} /> <b>{formatNumber(chain.discarded.total)} wasted</b>
+          <Trash2 size={bin} />{' '}
+          <b>
+            {formatNumber(total)} {!(isNarrow && total >= 1000) && 'wasted'}
+          </b>
         </Place>
       )}
     </>
