@@ -25,7 +25,7 @@ interface BackendsProps {
 const roadWidth = (percent: number): number => Math.min(22, 1.5 + 0.3 * percent)
 
 /** The verb keeps a share of the traffic from reading as utilization. */
-const formatShare = (percent: number, { isNarrow }: GatewayLayout): string => `${isNarrow ? '' : 'gets '}${percent}%`
+const formatShare = (percent: number): string => `gets ${percent}%`
 
 const wireTo = ({ layout, traffic }: BackendsProps, y: number): readonly Point[] => [
   [layout.gate(traffic.gates.length - 1), layout.road],
@@ -61,7 +61,7 @@ export function Backends(props: BackendsProps) {
             name={`${formatNumber(rest.count)} more`}
             label="right"
             tone={rest.down > 0 ? 'caution' : 'fine'}
-            note={rest.down > 0 ? `${formatNumber(rest.down)} down` : formatShare(rest.percent, layout)}
+            note={rest.down > 0 ? `${formatNumber(rest.down)} down` : formatShare(rest.percent)}
           />
         </>
       )}
@@ -132,7 +132,7 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
             {!isNarrow && 'Backend '}
             {index + 1}
           </b>
-          : {state === 'used' ? formatShare(percent, layout) : guard.label}
+          : {state === 'used' ? formatShare(percent) : guard.label}
           {note && ','}
         </span>{' '}
         <span data-tone={shownTone}>{note}</span>

@@ -33,7 +33,7 @@ export function Gates({ floodAt, layout, place, traffic: { flood, forwarded, gat
   const ground = back + (isLow ? Math.min(52, road - 60) : 52)
   return (
     <>
-      <Place box={[left - 4, top, right - left + 8, back + 12 - top]}>
+      <Place box={[left - 4, top, right - left + 12, back + 12 - top]}>
         <ServiceBox title="Gateway" object="gateway" />
       </Place>
       <Route points={across(layout.users + 8, end, road)} markers={[]} />
