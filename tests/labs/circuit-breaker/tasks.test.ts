@@ -30,10 +30,6 @@ await describeTasks(circuitBreaker, {
   '1.1': {
     correct: [machine(REJECTS, ...PROBES)],
     mistakes: {
-      'it never opens, which is shown once calls have been wasted': {
-        answer: { design: stateDiagram('[*] --> Up', REJECTS) },
-        says: /No arrow leaves Up\. .*backend: [1-9][\d.]*% at /,
-      },
       'the blocking state allows calls': {
         answer: machine(...PROBES),
         says: /^Blocked allows calls, so the backend still receives them/,

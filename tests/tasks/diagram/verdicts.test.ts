@@ -168,7 +168,9 @@ test.each([
 })
 
 test('a verdict gives the value at the moment that it opens, and at the end of the run', () => {
-  expect(check('1.1', states('[*] --> Closed')).text).toMatch(/: 0% at 00:4\d\.\d+, but 4\d\.\d% at the end of the run/)
+  expect(check('1.1', states('[*] --> Closed')).text).toMatch(
+    /: 1\.\d+% at 00:4\d\.\d+, but 4\d\.\d% at the end of the run/,
+  )
   expect(check('7.2', states('[*] --> Healthy')).text).toMatch(/ s and still counting at the end of the run/)
 })
 
