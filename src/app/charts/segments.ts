@@ -115,9 +115,12 @@ export interface PositionedFlag extends TimelineMarker {
 
 /** Average character width of 11 px text. */
 const CHAR_WIDTH = 5.9
+const BOLD_CHAR_WIDTH = 6.8
 const POLE = 14
 
-const flagLabelWidth = ({ text }: TimelineMarker): number => text.length * CHAR_WIDTH + 8
+/** Includes the gap to the flag. A pause point's label is bold and clears its ring. */
+const flagLabelWidth = ({ isPausePoint, text }: TimelineMarker): number =>
+  isPausePoint ? text.length * BOLD_CHAR_WIDTH + 14 : text.length * CHAR_WIDTH + 8
 
 /** Whether a flag or its label overlaps a range of pixels. */
 export function overlapsFlag(flag: PositionedFlag, from: number, to: number): boolean {

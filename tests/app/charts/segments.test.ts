@@ -95,6 +95,12 @@ test('a flag label goes left, goes right or is omitted', () => {
   expect(layoutFlags(flags, all, 500).map(({ side }) => side)).toEqual(['right', 'left', 'none'])
 })
 
+test('a pause point’s bold label needs more room than an action’s', () => {
+  const side = (isPausePoint: boolean) =>
+    layoutFlags([{ at: 150, text: 'key moment', isPausePoint }], all, 500)[0]?.side
+  expect([side(false), side(true)]).toEqual(['left', 'right'])
+})
+
 test('flag labels avoid the timeline handle', () => {
   const side = (handle: number) => layoutFlags([{ at: 500, text: 'backend down' }], all, 500, handle)[0]?.side
   expect(side(400)).toBe('left')
