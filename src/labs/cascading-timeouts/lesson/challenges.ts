@@ -17,7 +17,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     until: 120_000,
     goals: [{ probe: 'goodRate', atLeast: 2.25 }],
     controls: ['begins', 'cancels', 'passesDeadline', 'queueRoom'],
-    screen: { chart: 'work' },
+    screen: { chart: 'work', pictureHeight: 230 },
     explain(_missed, { queueRoom }, { wasted = 0 }) {
       if (wasted > 0.1)
         return (
