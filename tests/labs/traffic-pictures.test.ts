@@ -77,6 +77,13 @@ test('failed attempts return only from the broken backend, and retries hide them
   expect(responses.failed.events).toEqual([])
 })
 
+test('with every breaker open, failures turn back at the balancer', async () => {
+  const { now, responses } = await readPicture<RequestPathData>('api-gateway', { flaky: 1 })
+  expect(responses.unserved.rate).toBeGreaterThan(6)
+  // Their traces last until they have reached the users.
+  expect(now - responses.unserved.events.at(-1)![2]).toBeGreaterThan(1000)
+})
+
 test('every item on the producers’ wires is queued, taken or lost', async () => {
   const { depth, flows, lost } = await readPicture<QueueViewData>(
     'backpressure',

@@ -7,7 +7,7 @@ import { Clients } from '../../../view/scene/Clients.tsx'
 import { Node } from '../../../view/scene/Node.tsx'
 import { Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Scene } from '../../../view/scene/Scene.tsx'
-import { useTraffic } from '../../../view/scene/traffic.ts'
+import { type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { GatewayRequest } from '../model/request.ts'
@@ -33,6 +33,25 @@ function describeUsers({ errorRate, slowRate }: RequestPathData['users']): reado
   return slowRate >= NOTABLY_SLOW ? ['caution', `${formatPercent(slowRate)} slow`] : undefined
 }
 
+interface ResponsesProps extends Pick<RequestPathData, 'responses'> {
+  readonly layout: ReturnType<typeof arrangeGateway>
+  readonly place: PlaceMarkers
+  /** The index of the last gate. */
+  readonly balancer: number
+}
+
+/** The way back to the users. A request that found no backend takes it one leg earlier. */
+function Responses({ balancer, layout, place, responses: { failed, succeeded, unserved } }: ResponsesProps) {
+  const points = turnBack([layout.gate(balancer), layout.road], [layout.users + 6, layout.back])
+  const returned = place([2 * LEG, 1.5 * LEG], { ...succeeded, tone: 'fine' }, { ...failed, tone: 'failed' })
+  return (
+    <>
+      <Route look="return" points={points} markers={returned} />
+      <Route look="bare" points={points} markers={place([LEG, LEG], { ...unserved, tone: 'failed' })} />
+    </>
+  )
+}
+
 /** Requests pass the gateway's filters and spread over the backends. Responses return below. */
 export function RequestPathView({
   compact,
@@ -51,7 +70,7 @@ export function RequestPathView({
     <Scene summary={summary} controls={compact && gauges}>
       {(size) => {
         const layout = arrangeGateway(size, gates.length, backends.length + Math.min(1, rest.count))
-        const { back, isLow, isNarrow, road } = layout
+        const { isLow, isNarrow, road } = layout
         const floodAt =
           isLow && !isNarrow
             ? ([layout.users + 14, road - 58] as const)
@@ -65,15 +84,7 @@ export function RequestPathView({
         return (
           <>
             <Gates traffic={traffic} layout={layout} place={place} floodAt={floodAt} />
-            <Route
-              look="return"
-              points={turnBack([layout.gate(gates.length - 1), road], [layout.users + 6, back])}
-              markers={place(
-                [2 * LEG, 1.5 * LEG],
-                { ...responses.succeeded, tone: 'fine' },
-                { ...responses.failed, tone: 'failed' },
-              )}
-            />
+            <Responses responses={responses} layout={layout} place={place} balancer={gates.length - 1} />
             <Clients name="Users" object="users" width={layout.users} road={road} tone={tone}>
               {harm ?? perSecond(users.rate)}
               <div className={size.height < 240 ? 'scene-count' : undefined}>

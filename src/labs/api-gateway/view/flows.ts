@@ -22,10 +22,10 @@ export function readGatewayFlows(world: GatewayWorld) {
   const own = requests.filter(({ sender }) => sender === 'user')
   // A request that is being retried has the status of its failed attempt.
   const completed = own.filter((request) => !pending.includes(request))
-  const completions = (kind: number, has: (status: number) => boolean) =>
+  const completions = (kind: number, has: (request: GatewayRequest) => boolean) =>
     newestFirst(
       completed
-        .filter((request) => findLastGate(request) === 'balancer' && has(request.status))
+        .filter((request) => findLastGate(request) === 'balancer' && has(request))
         .map((request) => [kind, request.number, getCompletionTime(request)]),
     )
   const stepsAt = (backend: number, results: readonly TraceStep['result'][], from = requests) =>
@@ -53,11 +53,16 @@ export function readGatewayFlows(world: GatewayWorld) {
     responses: {
       succeeded: {
         rate: recentRate(world, ({ failed, legitimate }) => legitimate - failed),
-        events: completions(0, (status) => status === 200),
+        events: completions(0, ({ status }) => status === 200),
       },
       failed: {
-        rate: recentRate(world, ({ failedAt }) => failedAt.backend + failedAt.balancer),
-        events: completions(1, (status) => status > 200),
+        rate: recentRate(world, ({ failedAt }) => failedAt.backend),
+        events: completions(1, ({ status, tried }) => status > 200 && tried.length > 0),
+      },
+      /** These found no backend, so they turn back at the balancer. */
+      unserved: {
+        rate: recentRate(world, ({ failedAt }) => failedAt.balancer),
+        events: completions(2, ({ status, tried }) => status > 200 && tried.length === 0),
       },
     },
   }

@@ -40,7 +40,7 @@ export function PropagationView({ compact = false, compared, data, params, playi
         {frame.incompleteRumors > 0 && (
           <DroppedWork
             count={frame.incompleteRumors}
-            label={`${pluralize(frame.incompleteRumors, 'rumor', 'rumors')} missed a node`}
+            label={`${pluralize(frame.incompleteRumors, 'rumor', 'rumors')} missed nodes`}
           />
         )}
         {frame.rumor === 0 && frame.falseDeaths > 0 && (
