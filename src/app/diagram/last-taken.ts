@@ -46,10 +46,10 @@ export interface TransitionHighlight {
   readonly keys: readonly string[]
   readonly lines: readonly EdgeGraphics[]
   /**
-   * Highlights these transitions. For one with several source states, prefers the arrow from the previous state,
-   * `before`.
+   * Highlights these transitions. For one with several source states, prefers the arrow from the state that
+   * `sourceOf` returns.
    */
-  show(keys: readonly string[], before: string): void
+  show(keys: readonly string[], sourceOf: (key: string) => string): void
 }
 
 /** Tracks the highlighted edges in path order. */
@@ -78,10 +78,10 @@ export function createTransitionHighlight(
     get lines() {
       return lines
     },
-    show(next, before) {
+    show(next, sourceOf) {
       toggle(false)
       keys = next
-      const travelled = sortByPath(definition, next).map((key) => ({ key, arts: lineOf(key, before) }))
+      const travelled = sortByPath(definition, next).map((key) => ({ key, arts: lineOf(key, sourceOf(key)) }))
       for (const { key, arts: edgeGraphics } of travelled) {
         for (const edge of edgeGraphics) if (edge.labelKey !== key) setEdgeLabel(edge, key, labelOf(key))
       }

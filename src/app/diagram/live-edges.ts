@@ -8,7 +8,7 @@ import { type EdgeGraphics, setEdgeCount, setEdgeLabel } from './edge-graphics.t
 import { createFlashLimiter } from './flash-limiter.ts'
 import { chooseArrowLabel, createTransitionHighlight, findLatestTransitions, isSuperseded } from './last-taken.ts'
 import { createTransitionDot } from './token.ts'
-import { getEdgeEndpoints } from './topology.ts'
+import { findLastSource, getEdgeEndpoints } from './topology.ts'
 
 /**
  * Above `hot` firings per second, an edge shows its rate as line width instead of animating, until it falls to `cool`.
@@ -88,7 +88,7 @@ export function createLiveEdges(
       let wait = 0
       if (signature !== last.keys.join(' ')) {
         if (limiter.tryShow(signature, now)) {
-          last.show(wanted, before)
+          last.show(wanted, (key) => sourceOf(key, frame, settings, options) ?? before)
           travels = playing
         } else wait = limiter.wait(now)
       }
@@ -99,6 +99,18 @@ export function createLiveEdges(
       return wait
     },
   }
+}
+
+/** The state that a transition left. It is unknown if the diagram counts several instances. */
+function sourceOf(
+  key: string,
+  frame: DiagramFrame,
+  { diagram }: LiveDiagramSettings,
+  options: LiveDiagramOptions,
+): string | undefined {
+  return frame.highlight[diagram]?.population
+    ? undefined
+    : findLastSource(options.definition, key, frame, options.offset)
 }
 
 /** Whether the edge was taken by the event at which the run is paused. */

@@ -79,3 +79,20 @@ export function findLastEntryTransition(
   })
   return entries.sort((a, b) => Number(b.enters) - Number(a.enters) || b.event - a.event)[0]?.key
 }
+
+/** The state that a single machine last left by a transition with several sources: the source that was entered last. */
+export function findLastSource(
+  definition: DiagramDefinition,
+  key: string,
+  { counts, lastEvent }: Pick<DiagramFrame, 'counts' | 'lastEvent'>,
+  offset: number,
+): string | undefined {
+  if (definition.kind !== 'machine') return undefined
+  const { from } = getEdgeEndpoints(definition, key)
+  const entries = definition.partKeys.flatMap((other, part) => {
+    const { to } = getEdgeEndpoints(definition, other)
+    const entersSource = from.some((source) => to === source || to.startsWith(`${source}.`))
+    return other !== key && entersSource && counts[offset + part] ? [{ to, event: lastEvent[offset + part] ?? 0 }] : []
+  })
+  return entries.sort((a, b) => b.event - a.event)[0]?.to ?? definition.initial
+}

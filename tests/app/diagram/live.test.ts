@@ -5,7 +5,13 @@ import { fitScale } from '../../../src/app/diagram/fit.ts'
 import { createFlashLimiter } from '../../../src/app/diagram/flash-limiter.ts'
 import { chooseArrowLabel, findLatestTransitions, isSuperseded } from '../../../src/app/diagram/last-taken.ts'
 import { formatTimeInState } from '../../../src/app/diagram/live-states.ts'
-import { findLastEntryTransition, getEdgeEndpoints, nodeInfo, sortByPath } from '../../../src/app/diagram/topology.ts'
+import {
+  findLastEntryTransition,
+  findLastSource,
+  getEdgeEndpoints,
+  nodeInfo,
+  sortByPath,
+} from '../../../src/app/diagram/topology.ts'
 import { breaker, lock, request } from '../../machine/samples.ts'
 
 test('the rate converges under steady traffic for any update interval', () => {
@@ -140,6 +146,16 @@ test('the last entry of a state ignores later internal transitions', () => {
   expect(findLastEntryTransition(breaker, 'open', { counts: since, lastEvent: since }, 0)).toBe('opens')
   const never = at({})
   expect(findLastEntryTransition(breaker, 'open', { counts: never, lastEvent: never }, 0)).toBeUndefined()
+})
+
+test('after a seek, a transition with several sources starts in the one that was entered last', () => {
+  const key = breaker.partKeys.find((part) => getEdgeEndpoints(breaker, part).from.length > 1)!
+  const sourceAfter = (events: Readonly<Record<string, number>>) => {
+    const lastEvent = Float64Array.from(breaker.partKeys, (part) => events[part] ?? 0)
+    return findLastSource(breaker, key, { counts: lastEvent, lastEvent }, 0)
+  }
+  expect(sourceAfter({ [key]: 30 })).toBe('closed.monitoring')
+  expect(sourceAfter({ ends: 5, opens: 10, [key]: 30 })).toBe('open')
 })
 
 test('a shared arrow names a transition that has fired, if there is one', () => {
