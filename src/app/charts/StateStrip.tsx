@@ -8,7 +8,14 @@ import { stateAt } from '../state/page/spans.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import { TimelineFlag } from './FlagMark.tsx'
 import { StateSegments } from './StateSegments.tsx'
-import { layoutFlags, layoutStateSegments, overlapsFlag, type PositionedFlag, transitionPositions } from './segments.ts'
+import {
+  layoutFlags,
+  layoutStateSegments,
+  overlapsFlag,
+  type PositionedFlag,
+  transientSegments,
+  transitionPositions,
+} from './segments.ts'
 import { timeTicks } from './time-axis.ts'
 import { getMainStateMachine, stateLabel, stateTone } from './tones.ts'
 
@@ -155,9 +162,11 @@ interface StatesProps {
 const States = memo(function States({ lab, spans, end, whole, bar, layout }: StatesProps) {
   const machine = getMainStateMachine(lab)
   const segments = layoutStateSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
+  const transient = transientSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
   return (
     <>
       <StateSegments machine={machine} segments={segments} y={layout.top} height={layout.bar} />
+      <StateSegments machine={machine} segments={transient} y={layout.top} height={layout.bar} />
       {transitionPositions(spans, end, whole, bar).map((x) => (
         <rect key={x} className="strip-tick" x={x - 0.75} y={layout.top - 5} width="1.5" height="5" />
       ))}

@@ -42,10 +42,10 @@ interface Input {
 export function prepareRowData(input: Input, before: AxisRange | undefined, at: Millis): ChartRowData {
   const { chart, samples, view, levels, hidden } = input
   const probes = [...new Set(chart.series.map(({ probe }) => probe))]
-  const { rows, bars } = toRows(input, samples, probes)
+  const { rows, settled, bars } = toRows(input, samples, probes)
   const stacked = chart.kind === 'bars'
   const visible = probes.filter((probe) => !hidden.has(probe))
-  const shown = extent([...rows, ...toRows(input, input.beside, probes).rows], visible, stacked)
+  const shown = extent([...settled, ...toRows(input, input.beside, probes).settled], visible, stacked)
   const all = extent(rows, probes, stacked)
   const high = Math.max(shown.high, chart.floor ?? 0, ...levels)
   // Two compared charts have different histories, so their common scale must depend on the data alone.
@@ -57,7 +57,7 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
 
 /** Converts samples to points or bars. */
 function toRows({ chart, view }: Input, samples: Samples | undefined, probes: readonly string[]) {
-  if (!samples) return { rows: [], bars: undefined }
+  if (!samples) return { rows: [], settled: [], bars: undefined }
   const shortest = (view.to - view.from) / MAX_BARS
   // In bars of 0.8 s, a steady two requests per second would look uneven.
   const min = shortest > 500 ? Math.ceil(shortest / 1000) * 1000 : shortest
@@ -66,7 +66,9 @@ function toRows({ chart, view }: Input, samples: Samples | undefined, probes: re
   const rows = (bars ? bars.rows : [...samplesToPoints(samples, probes), ...pointAtEnd(samples, probes)]).filter(
     ({ time }) => time + margin >= view.from && time - margin <= view.to,
   )
-  return { rows, bars }
+  // A single call makes a sliver of a bar very high, so a bar counts for the y-axis once it is half complete.
+  const settled = bars ? rows.filter(({ time }) => time <= (samples.time.at(-1) ?? 0)) : rows
+  return { rows, settled, bars }
 }
 
 /** The minimum and maximum, including 0. Stacked series are summed. */

@@ -35,8 +35,8 @@ export function pointAtEnd({ here, time }: Samples, probes: readonly string[]): 
 }
 
 /**
- * Groups samples into bars that last at least `min`. The last bar may be incomplete. An incomplete first bar is
- * dropped.
+ * Groups samples into bars that last at least `min`. The last bar may be incomplete, and then has the rate of the time
+ * that it covers so far. An incomplete first bar is dropped.
  */
 export function samplesToBars(samples: Samples, probes: readonly string[], min: Millis): BarChartData {
   const { time } = samples
@@ -53,9 +53,7 @@ export function samplesToBars(samples: Samples, probes: readonly string[], min: 
     const whole = cells[i] === bar * each
     if (whole) {
       const row: Record<string, number | null> & { time: number } = { time: (bar + 0.5) * span }
-      // In an incomplete bar, counters are divided by the full duration, while gauges average the available samples.
-      const length = (probe: string) => (probe in samples.here.levels ? next - i : each)
-      for (const probe of probes) row[probe] = meanOf(samples.values[probe], i, next, length(probe))
+      for (const probe of probes) row[probe] = meanOf(samples.values[probe], i, next, next - i)
       rows.push(row)
     }
     i = next

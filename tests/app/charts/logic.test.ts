@@ -170,6 +170,20 @@ test('a line ends at the value that its legend shows between two samples', () =>
   expect(rowsAt(150).map(({ time }) => time)).toEqual([100, 200])
 })
 
+test('a bar stretches the y-axis only once it is half complete', () => {
+  const topOf = (answered: number[]) => {
+    const samples = {
+      time: answered.map((_, i) => 250 * (i + 1)),
+      values: { answered },
+      here: nowhere,
+    } as unknown as Samples
+    const input = { chart: calls, samples, view: { from: 0, to: 30_000 }, levels: [], hidden: new Set<string>() }
+    return prepareRowData(input, undefined, 0).range.top
+  }
+  expect(topOf([4, 4, 4, 4, 80])).toBe(topOf([4, 4, 4, 4]))
+  expect(topOf([4, 4, 4, 4, 80, 80])).toBeGreaterThanOrEqual(80)
+})
+
 test('a threshold label avoids the curve and other labels, and stays where it is clear', () => {
   const range = { bottom: 0, top: 100, oversizedSince: undefined }
   const place = (values: number[], texts = ['limit'], before?: ReturnType<typeof placeThresholdLabels>) => {

@@ -39,9 +39,9 @@ test('bar boundaries do not depend on the start of the window', () => {
   expect(later).toEqual(all.slice(2))
 })
 
-test('an incomplete bar grows as calls arrive', () => {
+test('an incomplete bar has the rate of the time that it covers', () => {
   const { rows } = samplesToBars(samples(100, [10, 20, 30]), ['calls'], 200)
-  expect(rows.at(-1)).toEqual({ time: 300, calls: 15 })
+  expect(rows.at(-1)).toEqual({ time: 300, calls: 30 })
 })
 
 test('bars preserve the total count', () => {
@@ -49,7 +49,8 @@ test('bars preserve the total count', () => {
   fc.assert(
     fc.property(rates, fc.integer({ min: 1, max: 2000 }), (calls, min) => {
       const { span, rows } = samplesToBars(samples(100, calls), ['calls'], min)
-      const drawn = rows.reduce((sum, row) => sum + (row['calls'] ?? 0) * span, 0)
+      const widthOf = ({ time }: { time: number }) => Math.min(span, calls.length * 100 - time + span / 2)
+      const drawn = rows.reduce((sum, row) => sum + (row['calls'] ?? 0) * widthOf(row), 0)
       expect(drawn).toBeCloseTo(
         calls.reduce((sum, rate) => sum + rate * 100, 0),
         4,
