@@ -42,7 +42,7 @@ export default function View({ compact, data, params, playing, speed }: LabViewP
             </div>
             <LockService {...parts} />
             <Storage {...parts} />
-            {pace <= MAX_ANIMATED_SPEED && <Traffic {...parts} speed={pace} />}
+            {pace <= MAX_ANIMATED_SPEED && <Traffic {...parts} speed={pace} isPaused={!playing} />}
             {(!parts.layout.hasLabels || lockCount > 1) && (
               <Place box={[0, 0, size.width]} className="lock-count">
                 {clients.length < clientCount && `${clients.length} of `}

@@ -21,6 +21,8 @@ export interface Message extends Pick<LaneMarker, 'key' | 'tone' | 'retry' | 'co
   readonly isLost?: boolean | undefined
   /** The fraction of the way at which a lost message stops instead. */
   readonly lostAt?: number | undefined
+  /** Rests at its receiver for the remainder of its crossing, in a paused picture that already shows its effect. */
+  readonly hasArrived?: boolean | undefined
 }
 
 interface MessagesProps {
@@ -35,7 +37,7 @@ export function Messages({ messages, now, speed }: MessagesProps) {
   const isStill = useReducedMotion()
   const taken = new Set<string>()
   const flights = messages.flatMap(
-    ({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5, ...look }) => {
+    ({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5, hasArrived, ...look }) => {
       const actual = (arrivesAt - sentAt) / speed
       const duration = Math.max(MIN_CROSSING, actual)
       const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
@@ -45,7 +47,7 @@ export function Messages({ messages, now, speed }: MessagesProps) {
       const marker: LaneMarker =
         at >= share
           ? { key: look.key, at: 0.99, duration, tone: 'failed', isHeld: true }
-          : { ...look, at: isStill ? 0.7 : at / share, duration: duration * share }
+          : { ...look, at: hasArrived ? 0.99 : isStill ? 0.7 : at / share, duration: duration * share }
       // Resting messages on one link would lie on top of each other.
       const place = `${from} ${end}`
       if (isStill && taken.has(place)) return []

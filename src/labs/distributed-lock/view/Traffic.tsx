@@ -34,8 +34,13 @@ const looks: Readonly<Record<number, Look>> = {
   [kinds.REJECTED]: { Icon: X, tone: 'refused', hasToken: true, hop: 1 },
 }
 
+/** Half the width in pixels of a write that carries a token. */
+const WRITE_REACH = 25
+
+type TrafficProps = LockPartProps & { readonly speed: number; readonly isPaused: boolean }
+
 /** The messages between the clients that are shown, the lock service and the storage. */
-export function Traffic({ layout, speed, system }: LockPartProps & { readonly speed: number }) {
+export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
   const storage = system.clientCount + layout.servers.length
   const locate = (node: number, peer: number): Point | undefined => {
     if (node >= system.clientCount) return layout.servers[node - system.clientCount] ?? layout.gate
@@ -47,9 +52,10 @@ export function Traffic({ layout, speed, system }: LockPartProps & { readonly sp
     const from = locate(ends.from, ends.to)
     const end = locate(ends.to, ends.from)
     if (!from || !end || !looks[kind]) return []
-    // A message stops short of the lock's ring or a client's badge, which would cover it.
+    // A message stops short of the lock's ring, a client's badge or the fencing gate.
     const isLockMessage = ends.from !== storage && ends.to !== storage
-    const gap = !isLockMessage ? 0 : ends.to < system.clientCount ? layout.clientSize : layout.serverSize * 0.4
+    const gateGap = ends.to === storage && system.isFenced ? WRITE_REACH : 0
+    const gap = !isLockMessage ? gateGap : ends.to < system.clientCount ? layout.clientSize : layout.serverSize * 0.4
     const to = between(end, from, gap / Math.hypot(end[0] - from[0], end[1] - from[1]))
     const { Icon, hasToken, hop, tone } = looks[kind]
     // On a phone, a grant's token would lie under the same token on the client's badge.
@@ -59,7 +65,8 @@ export function Traffic({ layout, speed, system }: LockPartProps & { readonly sp
         <Icon /> {showsToken && about}
       </Chip>
     )
-    return [{ key: number, from, to, sentAt, arrivesAt, hop, tone, content, isLost: fate === LOST }]
+    const hasArrived = isPaused && fate !== LOST && ends.to === storage && arrivesAt <= system.now
+    return [{ key: number, from, to, sentAt, arrivesAt, hop, tone, content, isLost: fate === LOST, hasArrived }]
   })
   return <Messages messages={messages} now={system.now} speed={speed} />
 }
