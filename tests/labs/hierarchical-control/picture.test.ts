@@ -54,3 +54,17 @@ test('the picture turns requests back exactly while the caption reports rejectio
   }
   expect(seen.size).toBe(2)
 })
+
+test('the caption does not blame a hotspot that admits its excess as a burst', () => {
+  const run = startRun(lab, withSettings(presetScenario(lab, lab.presets[0].key), { rate: 50 }))
+  let bursts = 0
+  for (let time = 100; time < 20_000; time += 100) {
+    run.advance({ time, event: Infinity })
+    const { cells, hotspot } = lab.views[0].read(run.world, run.params, run.now)
+    const { admitted, demand, isRejecting } = cells[hotspot]
+    if (isRejecting || admitted === demand) continue
+    bursts += 1
+    expect(readCaption(lab, run).text).not.toContain('The busiest cell rejects')
+  }
+  expect(bursts).toBeGreaterThan(0)
+})

@@ -19,14 +19,12 @@ export function caption(state: RunState<typeof params, BudgetWorld>): Caption {
   if (isRecentFailure(now - last(exceeds)))
     return { tone: 'failed', text: `${summary.text} Together, the cells overload the database.` }
   const { hotspotCell } = state.world
-  const cells = listCells(state.world, state.params, now)
-  const rejecting = cells.filter(({ isRejecting }) => isRejecting)
-  // A new hotspot starts to reject a moment after it has outgrown its quota.
-  const short = [...rejecting, cells[hotspotCell]!].find(({ admitted, demand }) => admitted < demand)
+  const rejecting = listCells(state.world, state.params, now).filter(({ isRejecting }) => isRejecting)
+  const short = rejecting.find(({ admitted, demand }) => admitted < demand)
   const which = state.params.crowd === 1 ? 'A' : short?.number === hotspotCell + 1 ? 'The busiest' : 'A quieter'
   const notice = short
     ? `${which} cell rejects the requests above its quota.`
-    : `Cell ${rejecting[0]?.number}, whose quota now covers its load, has just rejected a few requests.`
+    : `Cell ${rejecting[0]?.number} rejected a brief spike, but its quota covers its average load.`
   const needsNotice = summary.tone !== 'failed' && rejecting.length > 0
   return needsNotice ? { tone: 'caution', text: `${summary.text} ${notice}` } : summary
 }

@@ -74,7 +74,8 @@ export const lesson: Lesson<P> = {
       title: 'Let the parent decide everything',
       text:
         'The opposite design is **centralized**: the [cells](cells) ask the [parent](parent) about every request. It ' +
-        'sees all the traffic, so it wastes none of the budget. At 8 s the parent goes down.',
+        'sees all the traffic, so it wastes none of the budget. Its token bucket starts full, which allows an initial ' +
+        'burst. At 8 s the parent goes down.',
       scenario: { set: { way: 'central' }, acts: [{ at: 8000, do: 'cutAll' }] },
       pauseAt: { at: 13_100 },
       speed: 2,
@@ -212,7 +213,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         '**{over} requests exceeded the budget** of the [database](database). The cell and the parent disagree ' +
-        'about who owns that quota.',
+        'about who owns that quota. The database absorbs a short burst, so some bars stay green above the line.',
       claims: [
         { value: 'count.lease.expires', equals: 1 },
         { value: 'limit1', above: 0 },

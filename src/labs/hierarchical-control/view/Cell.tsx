@@ -31,6 +31,8 @@ export function Cell({ cell, children, layout, place, scale, settings: { rate, w
   const left = (number - 1) * pitch
   const start = left + (isNarrow ? 10 : 50)
   const excess = isRejecting ? demand - admitted : 0
+  // A token bucket admits a load above the quota for a while, and rejects a random spike of a load below it.
+  const note = isRejecting ? excess === 0 && 'brief spike' : demand > admitted && 'using burst'
   const quota = limit === undefined ? '' : `${isNarrow ? '≤' : 'quota '}${formatRate(limit)}`
   return (
     <>
@@ -45,6 +47,11 @@ export function Cell({ cell, children, layout, place, scale, settings: { rate, w
         <Place box={[left + 7, top + 20, 40, bottom - top - 22]}>
           <Crowd count={demand} capacity={scale} />
           {formatRate(demand)}
+        </Place>
+      )}
+      {!isNarrow && note && (
+        <Place box={[start - 4, top + 17, x + size / 2 + 13 - start]} tone="caution">
+          <small>{note}</small>
         </Place>
       )}
       <Route
