@@ -29,7 +29,12 @@ const createScoredSwitch = () => ({
 })
 
 const createWorld = (params: SwitchingParams, now: Millis) => ({
-  loop: createControlLoop({ single: new Uint8Array(), own: new Uint8Array(), needed: new Uint8Array() }),
+  loop: createControlLoop({
+    single: new Uint8Array(),
+    own: new Uint8Array(),
+    needed: new Uint8Array(),
+    level: new Float64Array(),
+  }),
   single: createScoredSwitch(),
   own: createScoredSwitch(),
   /** Outlier offset to add to the next reading. */
@@ -129,6 +134,7 @@ const loop = defineControlLoop<SwitchingWorld, SwitchingContext>({
     if (move !== undefined) ctx.recordPart(move, state.mean, up ? world.rule.high : world.rule.low, row)
     history.single[at] = world.single.switch.on ? 1 : 0
     history.own[at] = state.on ? 1 : 0
+    history.level[at] = params.level
     history.needed[at] = isSparePoolNeeded(params) ? 1 : 0
   },
 })

@@ -13,7 +13,7 @@ const READINGS = 20_000
 const TRIALS = 200
 const READINGS_PER_MINUTE = 120
 
-const x: Axis = { label: 'detection delay, in readings', ticks: [1, 3, 6, 9, 12] }
+const x: Axis = { label: 'mean detection delay, in readings', ticks: [1, 3, 6, 9, 12] }
 const y: Axis = {
   label: 'state changes per minute at the threshold',
   ticks: [-2, -1, 0, 1, 2],
@@ -52,6 +52,6 @@ export function FlappingDelayPlot({ values }: { readonly values: SwitchingParams
   }, [averaged, band, errors, hold, inARow, keeps, noise, threshold])
   const note =
     `Your switch (dot): ${formatNumber(power(10, own[1]))} changes per minute, ` +
-    `delay of ${formatNumber(own[0])} readings.`
+    `mean delay of ${formatNumber(own[0])} readings in ${TRIALS} trials.`
   return <PlanePlot plane={{ x, y, curves, here: own, note }} />
 }

@@ -7,6 +7,7 @@ import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
 import { STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
+import type { Scale } from './SwitchPlot.tsx'
 
 const LEFT = 88
 const RIGHT = 92
@@ -14,7 +15,7 @@ const TOP = 12
 /** Height of the pool's strip below the readings. */
 const FOOTER = 28
 const STRIP_PITCH = 26
-/** Utilization plotted on each side of the center threshold. */
+/** Utilization plotted below the center threshold, and at least above it. The plot always reaches 100%. */
 const REACH = 0.24
 /** The time axis grows in steps of this many readings. */
 const AXIS_STEP = 20
@@ -23,26 +24,28 @@ const switchNames = { own: 'Your switch', single: 'One threshold' } as const
 
 /** The height of a utilization in the plot, from 0 to 1. */
 const placeShare = (share: number, { threshold }: SwitchingParams): number =>
-  Math.max(0, Math.min(1, 0.5 + (share - threshold) / (2 * REACH)))
+  Math.max(0, (share - threshold + REACH) / (REACH + Math.max(REACH, 1 - threshold)))
 
 const countSlots = (reads: readonly SwitchReading[]): number =>
   Math.max(1, Math.ceil((reads.length - 1) / AXIS_STEP)) * AXIS_STEP
 
 /** Plots the readings against the thresholds over time, above the state of the spare pool. */
 export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
-  const { planes, switches } = props
+  const { planes, switches, values } = props
   const { reads } = planes
   const last = reads.at(-1)
   const extra = (switches.length - 1) * STRIP_PITCH
   const first = reads[0]?.number ?? 0
   const formatTime = (index: number): string => formatQuantity((first + index) * CONTROL_PERIOD, 'ms')
   const period = `Time axis: ${first === 0 ? '0 s' : formatTime(0)} to ${formatTime(countSlots(reads))}`
+  const floor = values.threshold - REACH
+  const clipped = reads.some(({ value }) => value < floor) ? `. Lowest dots: below ${formatPercent(floor)}` : ''
   return (
     <div className="switch-readings">
       <Plot height={90} overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}>
         {(width, height) => <Readings {...props} width={width} height={height - extra} />}
       </Plot>
-      <StripLegend reads={reads} switches={switches} note={period} />
+      <StripLegend reads={reads} switches={switches} note={period + clipped} />
       <p className="unseen">
         The spare pool is {last?.own ? 'on' : 'off'}, after {formatCount(planes.own, 'changes')}. The last reading was{' '}
         {formatPercent(last?.value ?? NaN)}.
@@ -66,7 +69,12 @@ function Handles({ height, planes: { reads }, values, width }: ReadingsProps) {
   const wide = width - LEFT - RIGHT
   return (
     <>
-      <Grip param="level" vertical place={(level) => placeShare(level, values)} style={{ ...track, left: LEFT + 12 }} />
+      <Grip
+        param="level"
+        vertical
+        place={(level) => placeShare(level, values)}
+        style={{ ...track, left: LEFT + wide - 12 }}
+      />
       <Grip
         param="band"
         vertical
@@ -87,6 +95,12 @@ const listAverages = (reads: readonly SwitchReading[], count: number): readonly 
   reads.map(
     (_, n) => sum(reads.slice(Math.max(0, n + 1 - count), n + 1).map(({ value }) => value)) / Math.min(count, n + 1),
   )
+
+/** The path of the true utilization: its value at each reading, and its current value to the end of the axis. */
+function traceLevel(reads: readonly SwitchReading[], { level }: SwitchingParams, x: Scale, y: Scale): string {
+  const past = reads.map((read, n) => `H${x(n)}V${y(read.level)}`).join('')
+  return `M${LEFT} ${y(reads[0]?.level ?? level)}${past}V${y(level)}H${x(Infinity)}`
+}
 
 function Readings({ height, planes, switches, values, width }: ReadingsProps) {
   const { reads } = planes
@@ -112,7 +126,7 @@ function Readings({ height, planes, switches, values, width }: ReadingsProps) {
           </tspan>
         )}
       </text>
-      {hasLevelGrip && <path className="switch-mean" d={`M${LEFT} ${y(values.level)}H${right}`} data-object="level" />}
+      {hasLevelGrip && <path className="switch-mean" d={traceLevel(reads, values, x, y)} data-object="level" />}
       <path
         className="switch-change"
         d={reads

@@ -22,7 +22,7 @@ const NARROW = 240
 const TRAIL = 21
 const READINGS_PER_MINUTE = 120
 
-type Scale = (share: number) => number
+export type Scale = (value: number) => number
 type Rule = ReturnType<typeof userSwitchRules>
 
 interface SwitchPlotProps {

@@ -7,6 +7,8 @@ import { type params, type SwitchingParams, userSwitchRules } from '../params.ts
 export interface SwitchReading {
   readonly number: number
   readonly value: number
+  /** The true utilization at the time of the reading. */
+  readonly level: number
   readonly single: boolean
   readonly own: boolean
   readonly needed: boolean
@@ -31,6 +33,7 @@ function planes({ loop, own, single }: SwitchingWorld, values: SwitchingParams):
     reads: rows.map((at, n) => ({
       number: history.total - rows.length + n,
       value: history.reading[at]!,
+      level: history.level[at]!,
       single: history.single[at] === 1,
       own: history.own[at] === 1,
       needed: history.needed[at] === 1,
