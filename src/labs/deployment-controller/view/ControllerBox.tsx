@@ -13,18 +13,21 @@ import type { ReleasePartProps } from './layout.ts'
 /** The least error rate that fills the plot of checks. */
 const MIN_SCALE = 0.2
 
-/** A bar for the error rate that each check measured, against the limit. */
-function CheckPlot({ limit, measured }: Pick<SystemData, 'limit' | 'measured'>) {
-  const scale = Math.max(MIN_SCALE, 1.25 * (limit ?? 0))
-  // The root keeps a limit of 1% clear of the axis.
-  const place = (rate: number): number => Math.sqrt(rate / scale)
+type ControllerProps = SystemData & { readonly compared: SystemData | undefined }
+
+/** A bar for the error rate that each check measured, against the limit. Paired runs share one scale. */
+function CheckPlot({ compared, limit, measured }: ControllerProps) {
+  const peak = Math.max(...[...measured, ...(compared?.measured ?? [])].map(({ errorRate }) => errorRate))
+  const scale = Math.max(MIN_SCALE, limit === undefined ? Math.ceil(10 * peak) / 10 : 1.25 * limit)
+  // The root keeps a limit of 1% clear of the axis. Without a limit, the bars are proportional.
+  const place = (rate: number): number => (limit === undefined ? rate / scale : Math.sqrt(rate / scale))
   const percent = (rate: number): string => `${Math.min(100, 100 * place(rate))}%`
   return (
     <div className="release-plot" data-object="checks limit">
       {measured.map(({ at, errorRate, isFailure }) => (
         <i key={at} data-tone={isFailure ? 'failed' : 'fine'} style={{ height: percent(errorRate) }} />
       ))}
-      {limit === undefined && <small>Error rate at each check</small>}
+      {limit === undefined && <small>Error rates, 0 to {formatPercent(scale)}</small>}
       {limit !== undefined && (
         <>
           <u style={{ bottom: percent(limit) }} />
@@ -36,7 +39,8 @@ function CheckPlot({ limit, measured }: Pick<SystemData, 'limit' | 'measured'>) 
 }
 
 /** Draws the controller's state, its latest checks, and what the release has cost in time and pods. */
-export function ControllerBox({ checks, checkSummary, duration, extraPods, limit, measured, state }: SystemData) {
+export function ControllerBox(props: ControllerProps) {
+  const { checks, checkSummary, duration, extraPods, limit, measured, state } = props
   const detail = state.note || (extraPods > 0 && `${formatCount(extraPods, 'extra pods')} at peak`)
   const note = [state.strategy, detail].filter(Boolean).join(': ')
   return (
@@ -51,7 +55,7 @@ export function ControllerBox({ checks, checkSummary, duration, extraPods, limit
           </li>
         ))}
       </ul>
-      {(limit !== undefined || measured.length > 0) && <CheckPlot limit={limit} measured={measured} />}
+      {(limit !== undefined || measured.length > 0) && <CheckPlot {...props} />}
       {duration && (
         <div className="release-duration" style={{ backgroundSize: `${100 * duration.fraction}% 100%` }}>
           {duration.words} <span>{duration.time}</span>
