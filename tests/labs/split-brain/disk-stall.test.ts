@@ -64,3 +64,9 @@ test('the view says so for every system whose timing is not simulated', () => {
   })
   expect(silent).toEqual(['etcd', 'paper', 'sentinel', 'sentinelReplica', 'none'])
 })
+
+test('a stalled node does not count towards the quorum of its side', () => {
+  const { now, params, world } = play(11_000, three, [stall(0, 2900), stall(1, 2900)])
+  const side = readClusterView(world, params as ClusterParams, now).sides.find(({ members }) => members.length > 0)
+  expect(side).toMatchObject({ responding: 1, canCommit: false })
+})

@@ -61,8 +61,8 @@ export const lesson: Lesson<P> = {
       screen: { metrics: ['term'], chart: 'term' },
       stepThrough: 'Step through the transitions until a candidate wins.',
       result:
-        'A new [leader](leader) was elected. Each election starts a new **term**, and the leader of the highest term ' +
-        'takes precedence. Followers cannot tell a frozen leader from a crashed one.',
+        'A second [leader](leader) has just been elected. Each election starts a new **term**, and the leader of ' +
+        'the highest term takes precedence. Followers cannot tell a frozen leader from a crashed one.',
       claims: [
         { value: 'count.roles.wins', equals: 1 },
         { value: 'term', above: 1 },

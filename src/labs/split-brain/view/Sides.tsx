@@ -57,7 +57,7 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
     ({ canCommit, members }) => canCommit && members.some((id) => isLeading(nodes[id]!)),
   )
   return regions.map((region) => {
-    const { canCommit, left, members, quorum, quorumKind, running, side, width } = region
+    const { canCommit, left, members, quorum, quorumKind, responding, side, width } = region
     const latest = fitResponses(region.responses, width)
     const name = quorumKind ? `${quorumKind} quorum` : 'quorum'
     const shortName = width < MIN_NAMING_WIDTH ? 'quorum' : name
@@ -76,18 +76,18 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
       <div key={side}>
         <div className="brain-side" data-side={side} data-tone={tone} style={style}>
           <p data-object="quorum">
-            {running.length} of {nodes.length}
-            {canCommit ? `: has ${shortName}` : running.length < quorum ? `: no ${shortName}` : ' up, quorum lost'}
+            {responding} of {nodes.length}
+            {canCommit ? `: has ${shortName}` : responding < quorum ? `: no ${shortName}` : ' up, quorum lost'}
             <span role="img" aria-label={hint} data-hint={hint}>
-              {nodes.slice(0, Math.max(quorum, running.length)).map(({ id }) => (
-                <i key={id} data-filled={id < running.length} data-last={id + 1 === quorum} />
+              {nodes.slice(0, Math.max(quorum, responding)).map(({ id }) => (
+                <i key={id} data-filled={id < responding} data-last={id + 1 === quorum} />
               ))}
             </span>
           </p>
         </div>
         {hasClients && (
           <>
-            <Node kind="client" at={region.clients} size={28} name="Clients" label="none" />
+            <Node kind="client" at={[left + 20, height - 23]} size={28} name="Clients" label="none" />
             <Place box={[left + 39, height - 42, width - CLIENTS_WIDTH]} className="brain-responses">
               <p>
                 <b className="scene-name">Clients</b> <span>{describeOutcomes(latest)}</span>

@@ -32,12 +32,12 @@ interface TrafficProps extends ClusterPartProps {
 export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
   const { nodes, now } = cluster
   const { hasClients, hasNotes, partitions, points, regions } = layout
+  const findClients = (node: number) => regions.find(({ members }) => members.includes(node))!.outlet
+  const contacted = new Set(cluster.messages.filter(({ from, to }) => from === to).map(({ to }) => to))
   const messages = thinMessages(cluster.messages, speed).flatMap(({ fate, kind, number, ...message }) => {
     const isRequest = message.from === message.to
     if (isRequest && !hasClients) return []
-    const from = isRequest
-      ? regions.find(({ members }) => members.includes(message.to))!.clients
-      : points[message.from]!
+    const from = isRequest ? findClients(message.to) : points[message.from]!
     const to = points[message.to]!
     const isDot = (kind === traced.entries || kind === traced.write) && writeRate * speed > MAX_ICON_RATE
     const content = isDot ? undefined : contents[kind]
@@ -64,6 +64,7 @@ export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
           )
         )
       })}
+      {hasClients && [...contacted].map((id) => <Link key={id} from={findClients(id)} to={points[id]!} />)}
       <Messages messages={messages} now={now} speed={speed} />
     </>
   )

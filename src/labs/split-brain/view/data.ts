@@ -34,6 +34,7 @@ function readTimeLeft(world: ClusterWorld, params: ClusterParams, now: Millis, n
 function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: number) {
   const members = world.nodes.filter(({ id }) => world.replicas.network.side[id] === side)
   const running = members.filter(({ role }) => role !== 'down').map(({ id }) => id)
+  const responding = running.filter((id) => remainingStall(world, id, now) === 0).length
   const leaders = members.filter(isLeader)
   const quorum = nodesNeeded(params, leaders.length > 0)
   // Lost messages and cut links can isolate a leader on a side that has enough nodes.
@@ -44,11 +45,13 @@ function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: n
     side,
     members: members.map(({ id }) => id),
     running,
+    /** How many of the running nodes are not stalled. */
+    responding,
     quorum,
     /** Which quorum this side needs, if the two differ. */
     quorumKind:
       params.copiesNeeded === params.votesNeeded ? undefined : quorum === params.copiesNeeded ? 'write' : 'election',
-    canCommit: running.length >= quorum && !isIsolated,
+    canCommit: responding >= quorum && !isIsolated,
     /** The latest outcomes, newest first. */
     responses: moves
       .slice(0, RESPONSES)

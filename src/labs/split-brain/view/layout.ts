@@ -40,7 +40,8 @@ export function arrangeCluster(
       const centre: Point = [left + span / 2, count < 2 ? (top + bottom) / 2 : top + radius]
       const ring = arrangeRing(count, centre, Math.min(span / 2 - size * 0.9, 2.2 * radius), radius)
       for (const [rank, id] of side.members.entries()) points[id] = ring[rank]!
-      return { ...side, left, width: span, clients: [left + 20, height - 23] as Point }
+      // Requests leave above the clients' symbol, so that they pass over no text.
+      return { ...side, left, width: span, outlet: [left + 20, height - 45] as Point }
     })
   const partitions = regions.filter(({ members }) => members.length > 0).map(({ left }) => left - GAP / 2)
   return { regions, points, partitions: partitions.slice(1), size, top, height, hasClients, hasNotes, logsLeft }
