@@ -74,8 +74,9 @@ export const lesson: Lesson<P> = {
       key: 'scale',
       title: 'Ten times as many nodes',
       text:
-        'Now every informed node sends the rumor again in each round, so a [lost message](lost) no longer matters. ' +
-        'The cluster has **converged** when all nodes are informed. A cluster of 100 nodes converges in about 3 s.',
+        'Rounds now take only {roundPeriod}. Every informed node resends the rumor in each, so a ' +
+        '[lost message](lost) no longer matters. The cluster has **converged** when all nodes are informed. With 100 ' +
+        'nodes, that takes about 3 s.',
       scenario: rumor(),
       speed: 0.5,
       pauseAt: converged,

@@ -1,8 +1,7 @@
 import { CircleHelp, Heart, Hourglass, Mail, MailCheck, MailX, Skull } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { LOST } from '../../../kits/tracing.ts'
-import { arrangeRing } from '../../../view/scene/geometry.ts'
-import { Link } from '../../../view/scene/Link.tsx'
+import { arrangeRing, between } from '../../../view/scene/geometry.ts'
 import { Messages } from '../../../view/scene/Messages.tsx'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { findCrossing, Partition } from '../../../view/scene/Partition.tsx'
@@ -64,7 +63,14 @@ function arrange({ height, width }: SceneSize, flags: Uint8Array) {
       ).map((point, rank) => [side[rank]!, point] as const),
     ),
   )
-  return { size, at: (node: number) => points.get(node)!, partitions: sides.length > 1 ? [span] : [] }
+  const at = (node: number): Point => points.get(node)!
+  // A line bends towards the middle of its ring, because a straight one would pass behind the nodes in between.
+  const curve = ([from, to]: readonly [number, number]): string => {
+    const middle = between(at(from), at(to))
+    const centre: Point = [span * (Math.floor(middle[0] / span) + 0.5), height / 2]
+    return `M${at(from)}Q${between(middle, centre, 0.4)} ${at(to)}`
+  }
+  return { size, at, curve, partitions: sides.length > 1 ? [span] : [] }
 }
 
 /** The side of a node that faces the middle of the picture, where a label covers no neighbour. */
@@ -80,7 +86,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
   return (
     <Scene summary={`${nodes.map((node) => describeNode(frame, node)).join('. ')}.`}>
       {(scene) => {
-        const { at, partitions, size } = arrange(scene, flags)
+        const { at, curve, partitions, size } = arrange(scene, flags)
         const messages = recent.map(({ fate, from, kind, number, to, ...times }) => ({
           ...times,
           key: number,
@@ -92,9 +98,9 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
         }))
         return (
           <>
-            {tree.map(([from, to]) => (
-              <Link key={to} from={at(from)} to={at(to)} />
-            ))}
+            <svg width={scene.width} height={scene.height} style={{ position: 'absolute' }} aria-hidden="true">
+              <path d={tree.map(curve).join('')} fill="none" stroke="var(--line-strong)" strokeWidth="1.25" />
+            </svg>
             {partitions.map((x) => (
               <Partition key={x} x={x} height={scene.height} />
             ))}
