@@ -48,7 +48,7 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   const isSale = settings.shared === 'tickets'
   const count = shops.open.length
   const isCut = shops.together < count
-  const good = `${formatNumber(correct)} of ${formatNumber(all)}`
+  const good = `${formatNumber(isSale ? correct + incorrect : correct)} of ${formatNumber(all)}`
   const bad = `${formatNumber(incorrect)} ${isSale ? 'oversold' : 'lost'}`
   const title = isSale ? 'Tickets sold' : 'Likes counted'
   // The CRDT's count is the least scale, so that a run can be compared with it.
@@ -132,23 +132,21 @@ function Replicas({ column, layout, settings, shops: { open } }: PartProps) {
     const [tone, note] = open[shop] ? describeShop(column, value, isSale) : (['failed', 'closed'] as const)
     const { at, buyers } = layout.shops[shop]!
     const letter = shopName(shop)
+    const demand = settings.busier > 1 ? `${formatNumber(demands[shop]!)}×` : ''
+    const name = demand && !layout.hasBuyers ? `${letter}: ${demand}` : `Shop ${letter}`
     return (
       <div key={letter}>
         {layout.hasBuyers && (
           <>
             <Link from={buyers} to={at} state="unused" />
             <Node kind="client" at={buyers} size={26} name="Buyers" label="none" />
-            {settings.busier > 1 && (
-              <Place box={[buyers[0] - 24, buyers[1] + (shop % 2 ? 15 : -31), 48]}>
-                {formatNumber(demands[shop]!)}×
-              </Place>
-            )}
+            {demand && <Place box={[buyers[0] - 24, buyers[1] + (shop % 2 ? 15 : -31), 48]}>{demand}</Place>}
           </>
         )}
         <Node
           at={at}
           size={layout.size}
-          name={layout.hasNotes ? `Shop ${letter}` : letter}
+          name={layout.hasNotes ? name : letter}
           label={shop % 2 ? 'below' : 'above'}
           note={layout.hasNotes && note}
           tone={tone}
