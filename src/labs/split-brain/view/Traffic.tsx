@@ -28,7 +28,7 @@ interface TrafficProps extends ClusterPartProps {
   readonly writeRate: number
 }
 
-/** The links within each side, and the messages on them. A leader's links can be cut. */
+/** The links and the messages on them. A leader's links can be cut, and are dotted across a partition. */
 export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
   const { nodes, now } = cluster
   const { hasClients, hasNotes, partitions, points, regions } = layout
@@ -44,16 +44,16 @@ export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
     const loss = { isLost: fate === LOST, lostAt: findCrossing(from, to, partitions) }
     return [{ ...message, ...loss, key: number, from, to, content, hop: Number(kind === traced.vote) }]
   })
-  const pairs = nodes.flatMap((a) => nodes.filter((b) => b.id > a.id && b.side === a.side).map((b) => [a, b] as const))
+  const pairs = nodes.flatMap((a) => nodes.filter((b) => b.id > a.id).map((b) => [a, b] as const))
   return (
     <>
       {pairs.map(([a, b]) => {
-        const isCut = a.cutTo.includes(b.id) || b.cutTo.includes(a.id)
-        const isUsed = isCut || isLeading(a) || isLeading(b)
+        const isCut = a.side === b.side && (a.cutTo.includes(b.id) || b.cutTo.includes(a.id))
+        const isUsed = isCut || (a.side === b.side && [a, b].some(isLeading))
         const name = `link ${nodeLetter(a.id)}–${nodeLetter(b.id)}`
         const press = { name, act: 'link', args: { from: a.id, to: b.id }, label: isCut ? 'Restore' : 'Cut' }
         return (
-          (isUsed || nodes.length <= SLIDER_NODES) && (
+          (isUsed || (nodes.length <= SLIDER_NODES && (a.side === b.side || [a, b].some(isLeading)))) && (
             <Link
               key={name}
               from={points[a.id]!}
