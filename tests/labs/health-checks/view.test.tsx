@@ -111,6 +111,7 @@ test('in a restart storm, a killed pod keeps its failed probes and requests turn
   const run = playPreset('restart-storm', 14_600)
   expect(summarize(run)).toMatch(/^0 of 9 pods ready.*Database is down/)
   const { pods, unrouted } = readFrame(run)
+  expect(pods.filter(({ condition }) => condition === 'killed')).toHaveLength(8)
   const liveness = pods.find(({ state }) => state === 'stopping')!.runs[1]!
   expect(liveness.slice(-3).map(({ outcome }) => outcome)).toEqual(['failed', 'failed', 'failed'])
   expect(unrouted.failed.length).toBeGreaterThan(0)

@@ -14,7 +14,7 @@ import { Spaced } from '../../../view/system/Spaced.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { dependencies as dependencyParams, serviceNames } from '../model/topology.ts'
-import type { HealthSystemFrame, Traffic } from './data/system.ts'
+import type { HealthSystemFrame, Pod, Traffic } from './data/system.ts'
 import { arrangePods, type PodLayout } from './layout.ts'
 import { conditions, PodNode } from './PodNode.tsx'
 import { Probes } from './Probes.tsx'
@@ -95,17 +95,13 @@ function Requests({ frame, layout, speed }: PartProps & { readonly speed: number
   const { columnOf, left, right, road, row } = layout
   const place = useTraffic(now, speed, rate, RATE_PER_MARKER)
   const rateOf = (events: Traffic['sent']): number => events.filter(([, , at]) => now - at < 2000).length / 2
-  const drawTraffic = (
-    { failed: errors, sent, served }: Traffic,
-    x: number,
-    y: number | undefined,
-    isRouted: boolean,
-  ) => {
-    const path = (side: number): readonly Point[] => [...across(left - 8, x, road + side), [x, y ?? road]]
+  const drawTraffic = ({ failed: errors, sent, served }: Traffic, x: number, pod?: Pod) => {
+    const isRouted = pod?.serves ?? true
+    const path = (side: number): readonly Point[] => [...across(left - 8, x, road + side), [x, pod ? row : road]]
     const crossing = 400 + x - left
     const responses = place(
       [crossing, crossing],
-      { events: served, rate: 0, tone: 'fine' },
+      { events: served, rate: isRouted && pod?.condition !== 'hung' ? rateOf(served) : 0, tone: 'fine' },
       { events: errors, rate: rateOf(errors), tone: 'failed' },
     )
     return (
@@ -137,8 +133,8 @@ function Requests({ frame, layout, speed }: PartProps & { readonly speed: number
       </Place>
       <Place box={[left, road - 11, right - left, 22]} object="requests balancer" />
       <Route points={across(left + 2, right - 12, road)} markers={[]} width={24} />
-      {pods.map(({ serves, traffic }, index) => drawTraffic(traffic, columnOf(index), row, serves))}
-      {drawTraffic(unrouted, left + 90, undefined, true)}
+      {pods.map((pod, index) => drawTraffic(pod.traffic, columnOf(index), pod))}
+      {drawTraffic(unrouted, left + 90)}
     </>
   )
 }

@@ -15,6 +15,7 @@ export const conditions: Readonly<
   gray: { tone: 'failed', word: 'faulty' },
   full: { tone: 'caution', word: 'full' },
   booting: { tone: 'caution', state: 'pending', word: 'booting' },
+  killed: { tone: 'idle', state: 'pending', word: 'killed' },
   down: { tone: 'idle', state: 'down', word: 'down' },
 }
 
@@ -35,7 +36,7 @@ export function PodNode({ layout, pod, x }: PodNodeProps) {
   const { isLabelled, road, row, size } = layout
   const { condition, host, inFlight, name, restarts, serves, startup } = pod
   const { state, tone } = conditions[condition]
-  const isHealthy = condition === 'healthy'
+  const isHealthy = condition === 'healthy' || condition === 'killed'
   const top = row - size / 2
   const stuck = condition === 'hung' || condition === 'full' ? Math.min(MAX_STUCK, inFlight) : 0
   return (

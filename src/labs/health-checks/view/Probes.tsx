@@ -13,6 +13,8 @@ import { describeTrouble } from './PodNode.tsx'
 
 /** A loss is known only after the probe’s timeout, usually 1 s, so its flight must last long enough to be drawn. */
 const LOST_FLIGHT = 2000
+/** The marks of a pod's results shrink to this many pixels before any is left out. */
+const MIN_MARK = 6
 
 const drawProbe = (tone?: 'fine' | 'failed') => (
   <Chip tone={tone}>
@@ -68,7 +70,7 @@ interface ProbesProps {
 export function Probes({ frame: { isActive, now, pods, probes }, layout, speed }: ProbesProps) {
   const { columnOf, isLabelled, pitch, results, right, row, size } = layout
   const height = 22 + 14 * probes.length
-  const room = Math.max(1, Math.min(PROBE_RUNS_KEPT, Math.floor((pitch - 1) / (layout.isNarrow ? 8 : 12))))
+  const room = Math.max(1, Math.min(PROBE_RUNS_KEPT, Math.floor((pitch - 2) / MIN_MARK)))
   return (
     <>
       <Place box={[0, results, right + 2, height]} className="health-prober" object="kubernetes">

@@ -32,7 +32,7 @@ import {
 import type { HealthParams } from '../../params/index.ts'
 
 /** What is true of a pod's process, whatever its probes say. */
-export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'full' | 'booting' | 'down'
+export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'full' | 'booting' | 'killed' | 'down'
 
 /** Recent requests and their responses, newest first. */
 export type Traffic = Readonly<Record<'sent' | 'served' | 'failed', readonly ActivityEntry[]>>
@@ -106,6 +106,7 @@ const faults: Readonly<Record<number, PodCondition>> = { [HUNG]: 'hung', [LEAKIN
 
 function conditionOf(replica: Replica, { sharedThreads }: HealthParams, now: Millis): PodCondition {
   if (replica.container.state === 'waiting') return 'down'
+  if (replica.container.state === 'stopping') return faults[replica.fault] ?? 'killed'
   const running = sharedThreads && now - replica.overloadedAt < FULL_SHOWN_FOR ? 'full' : 'healthy'
   return faults[replica.fault] ?? (hasBooted(replica, now) ? running : 'booting')
 }
