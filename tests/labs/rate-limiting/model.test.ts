@@ -85,6 +85,17 @@ test('the default hybrid reaches its IP limit first', () => {
   expect(run.world.totals.reasons).toMatchObject({ burst: 0, sustained: 0, address: 100 })
 })
 
+test.each([
+  [5, []],
+  [12, ['address']],
+])('after a burst of %i calls, the multi-tier flowchart marks the failed checks %j', (calls, checks) => {
+  const set = { pattern: 'none', background: 0, addressRate: 5, userBurst: 20 } as const
+  const { now, params, world } = play(begin(set, [{ at: 1000, do: 'burst', with: { calls } }]), 1000)
+  expect(rateLimiting.diagrams.find(({ key }) => key === 'gates')?.highlight(world, params, now).current).toEqual(
+    checks,
+  )
+})
+
 test('a last-tier rejection costs a user token only with sequential charging', () => {
   const set = { pattern: 'none', background: 0, addressRate: 5, userRate: 1, userBurst: 20 } as const
   const tokens = (run: LimiterRun): number => {

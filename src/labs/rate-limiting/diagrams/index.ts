@@ -37,6 +37,14 @@ function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Mill
 const keysText = (world: LimiterWorld, { users }: LimiterParams, lane: number): string =>
   users > 1 ? `, ${formatNumber(world.limiters.stores[lane]?.states.length ?? 0)} keys` : ''
 
+const checkNodes = { user: 'user', address: 'address', everyone: 'global' }
+
+/** Returns the nodes of the checks that the latest call failed. */
+function listFailedChecks({ configs, limiters: { gates } }: LimiterWorld): readonly string[] {
+  const failed = configs.gates.tiers.filter((_, tier) => tier < gates.evaluated && !gates.decisions[tier]!.allowed)
+  return [...new Set(failed.map(({ by }) => checkNodes[by]))]
+}
+
 /** Shows, for each key, the limit that has the least quota left for the selected user. */
 function customLimitsHighlight(world: LimiterWorld, settings: LimiterParams, now: Millis): Highlight {
   const tiers = getTierStatuses(world, settings, now).toSorted((a, b) => a.remaining - b.remaining)
@@ -45,7 +53,7 @@ function customLimitsHighlight(world: LimiterWorld, settings: LimiterParams, now
     return tightest ? `${formatNumber(tightest.remaining)} left` : 'no limit'
   }
   return {
-    current: [],
+    current: listFailedChecks(world),
     notes: { userLimits: note('user'), addressLimits: note('address'), globalLimit: note('everyone') },
   }
 }
@@ -62,7 +70,7 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
   const user = selectedUser(settings)
   const address = addressOf(settings, user)
   return {
-    current: [],
+    current: listFailedChecks(world),
     notes: {
       userLimits: `User ${user}: ${formatNumber(tokens(0, user))} left`,
       addressLimits: `IP ${address}: ${formatNumber(tokens(1, address))} left`,

@@ -17,6 +17,9 @@ const randomCalls = (set: Settings): ScenarioRecipe<P> => ({
   set: { pattern: 'none', backendLimit: 20, ...set },
 })
 
+/** At 2 s a refill completes a token, so the bucket that has just rejected a call would not be empty. */
+const floodEnds = { at: 1999 }
+
 /** User 1 floods a service of 100 users from 1 s to 2 s. */
 const flood = (userBurst: number): ScenarioRecipe<P> => ({
   preset: 'noisy',
@@ -272,7 +275,7 @@ export const lesson: Lesson<P> = {
         '{users} users now sends {patternCalls} calls in {patternSpread}.',
       scenario: flood(80),
       speed: 0.5,
-      pauseAt: { at: 2000 },
+      pauseAt: floodEnds,
       screen: tiers,
       why: { question: 'Why was user 1 rejected?', part: 'gates.denies' },
       result:
@@ -293,7 +296,7 @@ export const lesson: Lesson<P> = {
         '{globalRate} limit. User 1 floods again.',
       scenario: flood(500),
       speed: 0.5,
-      pauseAt: { at: 2000 },
+      pauseAt: floodEnds,
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
       screen: { ...tiers, series: ['droppedFirst', 'droppedOthers'] },
       prediction: {
@@ -341,7 +344,7 @@ export const lesson: Lesson<P> = {
         'of them share the [global limit](everyone-bucket) of {globalRate}.',
       scenario: flood(500),
       speed: 0.5,
-      pauseAt: { at: 2000 },
+      pauseAt: floodEnds,
       screen: tiers,
       controls: [{ param: 'userBurst', min: 1, max: 500 }],
       turn: {
