@@ -17,11 +17,13 @@ export function Vessel({ capacity, content, height, level, width }: VesselProps)
   const taper = content === 'counted' ? 0 : width * 0.09
   const { columns, pitch } = fitPlaces(Math.ceil(capacity), width - 2 * taper - 8, height - 7)
   const isCountable = content !== 'liquid' && pitch >= MIN_PITCH
+  // The rows reach the rim, so that a full vessel looks full.
+  const rowPitch = (height - 7) / Math.ceil(capacity / columns)
   const discs = (count: number): string =>
     Array.from({ length: Math.ceil(count) }, (_, place) => {
       const r = pitch * 0.41 * Math.min(1, count - place)
       const x = width / 2 + ((place % columns) - (columns - 1) / 2) * pitch
-      const y = height - 4 - (Math.floor(place / columns) + 0.5) * pitch
+      const y = height - 4 - (Math.floor(place / columns) + 0.5) * rowPitch
       return `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
     }).join('')
   const liquid = (empty: number): string =>
@@ -46,7 +48,7 @@ function fitPlaces(count: number, width: number, height: number): { columns: num
   let best = { columns: 1, pitch: 0, score: 0 }
   for (let columns = 1; columns <= count && count <= MAX_COUNTABLE; columns += 1) {
     const pitch = Math.min(MAX_PITCH, width / columns, height / Math.ceil(count / columns))
-    const score = pitch * (count % columns === 0 ? 1.25 : 1)
+    const score = pitch * (count % columns === 0 ? 1.15 : 1)
     if (score >= best.score) best = { columns, pitch, score }
   }
   return best
