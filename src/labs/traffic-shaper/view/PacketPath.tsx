@@ -10,8 +10,8 @@ import type { LaneMarker } from '../../../view/system/lane-animation.ts'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { FULL_PACKET_BYTES, trafficNames, UPLOADS } from '../model/world.ts'
-import { classLabels, type ShaperParams, usesFqCodel } from '../params.ts'
-import type { ShaperViewData } from './data.ts'
+import { classLabels, type ShaperParams } from '../params.ts'
+import { MAX_DRAWN, type ShaperViewData } from './data.ts'
 import { LinkPress } from './LinkPress.tsx'
 import { arrangePath, type PathLayout } from './layout.ts'
 import { PacketQueue, PacketShape } from './PacketQueue.tsx'
@@ -20,8 +20,6 @@ import { listSenders, type Sender } from './senders.ts'
 
 /** Markers that represent a full link. */
 const MARKERS_AT_LINK_RATE = 8
-/** A longer queue, in packets, is drawn full. */
-const LONG_QUEUE = 500
 
 interface PacketPathProps {
   readonly viewData: ShaperViewData
@@ -64,11 +62,7 @@ export function PacketPath({ compact, now, speed, values, viewData }: PacketPath
         return (
           <>
             <LinkRoad {...part} />
-            <Router
-              viewData={viewData}
-              layout={layout}
-              capacity={usesFqCodel(values) ? 0 : Math.min(LONG_QUEUE, values.room)}
-            />
+            <Router viewData={viewData} layout={layout} capacity={Math.min(MAX_DRAWN, values.room)} />
             {senders.map((sender, index) => (
               <Endpoints
                 key={`${sender.type} ${sender.household}`}
@@ -198,7 +192,7 @@ function Modem(props: PartProps) {
         <PacketQueue
           {...modem}
           box={[layout.modem[0] + 5, road - half, modemWidth - 10, 2 * half]}
-          capacity={Math.min(LONG_QUEUE, values.modemRoom / FULL_PACKET_BYTES)}
+          capacity={Math.min(MAX_DRAWN, values.modemRoom / FULL_PACKET_BYTES)}
           now={viewData.now}
         />
         <Drops {...props} edges={layout.modem} from={road + half} site="modem" count={modem.dropped} />

@@ -52,7 +52,7 @@ export function PacketQueue({ box, capacity, delaysVoice, lane: { blocks, label,
       </svg>
       <small>
         <span className="unseen">{label}: </span>
-        {length >= 20 && formatDuration(Math.round(length))}
+        {length >= 20 && <span>{formatDuration(Math.round(length))}</span>}
         {cells.includes('late') && width >= KEY_WIDTH && (
           <span className="packet-key">
             <PacketShape type="late" /> late voice

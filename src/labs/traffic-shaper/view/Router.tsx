@@ -72,7 +72,7 @@ export function Router({ capacity, layout, viewData: { now, router, tokens } }: 
         </Place>
       )}
       {shapedTo !== undefined && !hasHeadroom && (
-        <Place box={[right - 44, road + (isNarrow ? 9 : 1), 42]}>
+        <Place box={[right - 44, isNarrow ? road - bucket - 27 : road + 1, 42]}>
           <span className="scene-name">Shaper</span>
         </Place>
       )}

@@ -30,7 +30,8 @@ export type PacketBlock = ReturnType<typeof blockOf>
 
 /** Transmission time shown per row. A multi-row queue scales this up to fit. */
 const ROW: Millis = 120
-const MAX_DRAWN = 1500
+/** The most packets drawn in a lane. A longer queue is drawn full. */
+export const MAX_DRAWN = 1500
 /** A shared queue longer than this is marked as the place where degraded calls wait. */
 const LONG_QUEUE: Millis = 50
 
