@@ -58,6 +58,8 @@ export function readSystemView(world: HerdWorld, _: HerdParams, now: Millis) {
   const current = versions[watched % rules.keys]!
   const { from, state, version } = trace.history.at(-1)!
   const hasNoValue = state === 'absent' && cache.state.length === 1
+  // Only a write changes the version, so until then it would suggest that refreshes do nothing.
+  const value = current > 1 ? `version ${version}${version < current ? ` of ${current}` : ''}` : 'value'
   const recent = readFlows(world.activity, now)
   // A rate covers the last second, but a stream must stop as soon as its cause does.
   const flowOf = (kind: number, isFlowing = true) => ({ ...recent(kind), ...(!isFlowing && { rate: 0 }) })
@@ -69,7 +71,7 @@ export function readSystemView(world: HerdWorld, _: HerdParams, now: Millis) {
       state === 'fresh'
         ? `fresh, ${formatRoundedDuration(cache.expiresAt[watched]! - now)} left`
         : `${state} for ${formatRoundedDuration(now - from)}`,
-    value: state === 'absent' ? 'no value' : `version ${version}${version < current ? ` of ${current}` : ''}`,
+    value: state === 'absent' ? 'no value' : value,
     /** The fraction of the TTL that is left. */
     freshness: state === 'fresh' ? Math.min(1, (cache.expiresAt[watched]! - now) / (rules.ttl || 1)) : 0,
     lock: readLockState(world, now),
