@@ -6,7 +6,7 @@ import { bend, Route } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import type { PlaceMarkers } from '../../../view/scene/traffic.ts'
 import { Queue } from '../../../view/system/Queue.tsx'
-import type { QueueViewData } from './data.ts'
+import { pauseFlow, type QueueViewData } from './data.ts'
 import { LEG, type QueueLayout } from './layout.ts'
 
 /** Returns the producers' combined actual and desired rates, in items per second. */
@@ -71,7 +71,7 @@ export function ProducerNodes({ layout, place, view }: ProducerNodesProps) {
             <Route
               look="wire"
               points={bend([x, y], [layout.queue[0], road])}
-              markers={place([0, LEG], own > 0 || reaction === 'credit' ? flow : { ...flow, rate: 0 })}
+              markers={place([0, LEG], own > 0 ? flow : pauseFlow(flow, view.now))}
             />
             <Node
               at={[x, y]}

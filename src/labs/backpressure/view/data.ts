@@ -116,6 +116,12 @@ function readItemFlows({ activity, producers }: PressureWorld, now: Millis) {
   return { sent, taken: flowOf(ACTIVITY.taken), lost: flowOf(ACTIVITY.lost), credit: flowOf(ACTIVITY.credit) }
 }
 
+/** A paused producer's wire holds only its last item. Its stream stops once the next two items are overdue. */
+export function pauseFlow({ events, rate }: QueueViewData['flows']['taken'], now: Millis) {
+  const silence = now - (events[0]?.[2] ?? 0)
+  return { events: events.slice(0, 1), rate: silence * rate < 2000 ? Math.min(1, rate) : 0 }
+}
+
 function readConsumerLoad(world: PressureWorld, params: PressureParams, now: Millis) {
   const { consumerState, reaction, slowdown } = params
   const serviceRate = serviceRateOf(params)
