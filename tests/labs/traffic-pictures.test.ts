@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { RequestPathData } from '../../src/labs/api-gateway/view/data.ts'
-import type { QueueViewData } from '../../src/labs/backpressure/view/data.ts'
+import { pauseFlow, type QueueViewData } from '../../src/labs/backpressure/view/data.ts'
 import type { ChainViewData } from '../../src/labs/cascading-timeouts/view/chain.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import type { RunPlotData } from '../../src/labs/oscillation/view/data.ts'
@@ -94,6 +94,26 @@ test('every item on the producers’ wires is queued, taken or lost', async () =
   expect(flows.sent.flatMap(({ events }) => events)).toHaveLength(
     depth + flows.taken.events.length + flows.lost.events.length,
   )
+})
+
+test('a paused producer’s wire stops streaming, unless credit keeps releasing items', () => {
+  const flow = {
+    rate: 40,
+    events: [
+      [0, 2, 2000],
+      [0, 1, 2000],
+    ] as [number, number, number][],
+  }
+  expect(pauseFlow(flow, 2100)).toEqual({ events: [[0, 2, 2000]], rate: 0 })
+  expect(pauseFlow(flow, 2020).rate).toBeGreaterThan(0)
+})
+
+test('with inherited deadlines, the time bar exceeds the timeout whenever a queued call is too late', async () => {
+  const set = { arrivalRate: 56, passesDeadline: true, begins: 'canFinish', callTimeout: 2000, patience: 2000 }
+  const frames = await Promise.all([5, 6, 7, 8].map((at) => readPicture<ChainViewData>('cascading-timeouts', set, at)))
+  const late = frames.filter(({ hops }) => hops.at(-1)!.late > 0)
+  expect(late.length).toBeGreaterThan(0)
+  for (const { longestWait, workAtC } of late) expect(longestWait + workAtC).toBeGreaterThan(2000)
 })
 
 test('the plot of a slow oscillation holds more than two swings', async () => {

@@ -1,9 +1,8 @@
 import type { LabViewProps } from '../../view/lab-view.ts'
-import type { ChainViewData } from './view/chain.ts'
 import { ServiceChain } from './view/ServiceChain.tsx'
 import './view/view.css'
 
 /** Renders the chain of services. */
 export default function View(props: LabViewProps) {
-  return <ServiceChain {...props} chain={props.data as ChainViewData} />
+  return <ServiceChain {...props} />
 }

@@ -33,7 +33,8 @@ const deadlineChecks = Object.fromEntries(
 )
 
 /** Draws the users, the services that run a timer for each call that they wait for, and C with its queue and workers. */
-export function ServiceChain({ chain, compact, params, speed }: LabViewProps & { readonly chain: ChainViewData }) {
+export function ServiceChain({ compact, compared, data, params, speed }: LabViewProps) {
+  const chain = data as ChainViewData
   const values = params as ChainParams
   const { arrivalRate, begins, callTimeout, rules, timeouts } = values
   const { hops, now } = chain
@@ -51,6 +52,7 @@ export function ServiceChain({ chain, compact, params, speed }: LabViewProps & {
           wait={chain.longestWait}
           work={chain.workAtC}
           timeout={callTimeout}
+          scale={Math.max(chain.budgetSpan, ((compared ?? chain) as ChainViewData).budgetSpan)}
           rejectsLate={begins === 'canFinish' && last.wasted === 0}
         />
       )}
@@ -110,7 +112,7 @@ function Users({ chain: { hops, served }, layout }: PartProps) {
           count > 0 && (
             <span key={word} className="queue-key chain-outcome" data-tone={tone}>
               <ToneShape tone={tone} /> {formatNumber(count)}{' '}
-              <span className={layout.isNarrow && tone !== 'refused' ? 'unseen' : undefined}>{word}</span>
+              <span className={layout.isNarrow && tone === 'fine' ? 'unseen' : undefined}>{word}</span>
             </span>
           ),
       )}

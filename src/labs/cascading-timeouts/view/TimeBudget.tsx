@@ -5,13 +5,14 @@ interface TimeBudgetProps {
   readonly wait: Millis
   readonly work: Millis
   readonly timeout: Millis
+  /** The time that fills the bar. Compared runs share it. */
+  readonly scale: Millis
   /** Whether the deadline check is keeping late calls away from C's workers. */
   readonly rejectsLate: boolean
 }
 
 /** Adds a call's work to the longest wait in C's queue, and compares the sum with the timeout. */
-export function TimeBudget({ rejectsLate, timeout, wait, work }: TimeBudgetProps) {
-  const scale = Math.max(2 * timeout, wait + work)
+export function TimeBudget({ rejectsLate, scale, timeout, wait, work }: TimeBudgetProps) {
   const percent = (time: Millis): string => `${((100 * time) / scale).toFixed(1)}%`
   const isLate = wait + work > timeout
   const isRejected = isLate && rejectsLate
@@ -19,7 +20,7 @@ export function TimeBudget({ rejectsLate, timeout, wait, work }: TimeBudgetProps
   return (
     <div className="chain-budget" data-object="budget" data-tone={isRejected ? 'caution' : isLate ? 'failed' : 'fine'}>
       <p>
-        {wait > 0 ? `${formatDuration(Math.ceil(wait))} queued` : 'No wait'} + {formatDuration(work)} of work{' '}
+        {wait > 0 ? `${formatDuration(Math.ceil(wait))} waiting` : 'No wait'} + {formatDuration(work)} of work{' '}
         <b>{isRejected ? 'is too late to accept' : verdict}</b>
       </p>
       <div>

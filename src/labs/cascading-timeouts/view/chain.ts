@@ -69,6 +69,12 @@ function readHops(world: ChainWorld, loads: readonly ServiceLoad[], flowOf: Retu
   })
 }
 
+/** Returns when a call's timeout began to run, which is before it was sent if it inherits its deadline. */
+function findStart({ changedAt, requests: { calls } }: ChainWorld, params: ChainParams, row: number): Millis {
+  const timeout = Math.min(params.patience, params.callTimeout)
+  return Math.min(calls.sentAt[row]!, Math.max(changedAt, calls.deadline[row]! - timeout))
+}
+
 export type Hop = ChainViewData['hops'][number]
 export type ChainViewData = ReturnType<typeof readChain>
 
@@ -104,7 +110,8 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     const deadline = calls.deadline[row]!
     const isAbandoned = calls.orphan[row] === 1
     if (phase === QUEUED) load[isAbandoned ? 'abandoned' : now + workAtC > deadline ? 'late' : 'waiting'] += 1
-    if (phase === QUEUED && calls.service[row] === last) longestWait = Math.max(longestWait, now - calls.sentAt[row]!)
+    if (phase === QUEUED && calls.service[row] === last)
+      longestWait = Math.max(longestWait, now - findStart(world, params, row))
     if (phase === PROCESSING) load[isAbandoned || calls.responseAt[row]! > deadline ? 'wasted' : 'working'] += 1
     if (phase === PROCESSING && params.slowShare > 0 && calls.service[row] === last)
       longestWork = Math.max(longestWork, Math.round(calls.responseAt[row]! - calls.startedAt[row]!))
@@ -115,10 +122,12 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
   return {
     now,
     hops: readHops(world, loads, flowOf, now),
-    /** How long the oldest call in C's queue has waited. */
+    /** The most time that a call in C's queue has used of its timeout. */
     longestWait,
     /** The usual work of a call, or that of a slow call in progress. */
     workAtC: longestWork,
+    /** The time that the bar of wait and work needs. */
+    budgetSpan: Math.max(2 * params.callTimeout, longestWait + longestWork),
     served: { ...served },
     rejectedAtC: services.rejected[last]!,
     isFailing: params.errorShare >= FAILING_ERROR_RATE,
