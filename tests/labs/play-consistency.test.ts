@@ -49,7 +49,7 @@ const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp
   [
     'hierarchical-control',
     { crowd: 6 },
-    /The busiest cell rejects.*whose quota now covers/s,
+    /The busiest cell rejects.*its quota covers its average load/s,
     /quota of 2\d\d\. The busiest/,
   ],
   ['push-or-pull', { loss: 0.5 }, /stale agents can match by chance/],

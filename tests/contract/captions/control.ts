@@ -46,7 +46,7 @@ export const quotaClaims: readonly CaptionClaim[] = [
     ],
   ],
   [
-    /Cell (\d), whose quota now covers/,
+    /Cell (\d) rejected a brief spike/,
     (run, [cell = '']) => {
       const { rejectedAt } = (run.world as BudgetWorld).latest[Number(cell) - 1]!
       return [isRecentFailure(run.now - rejectedAt.handed) ? cell : 'a cell that has just rejected a request']
