@@ -50,8 +50,8 @@ export function Cell({ cell, children, layout, place, scale, settings: { rate, w
         </Place>
       )}
       {!isNarrow && note && (
-        <Place box={[start - 4, top + 17, x + size / 2 + 13 - start]} tone="caution">
-          <small>{note}</small>
+        <Place box={[start - 4, top + 17, x + size / 2 + 13 - start]} className="hierarchy-note" tone="caution">
+          {note}
         </Place>
       )}
       <Route
