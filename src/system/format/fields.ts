@@ -166,7 +166,10 @@ export const serviceSection: Section = {
   help: 'A group of identical replicas, each with its own workers and queue.',
   otherKeys: {
     label: 'Text to display instead of the name.',
-    kind: 'How the graph draws it: `service`, `database` or `cache`. It has no effect on a run.',
+    kind:
+      '`service`, or for one that holds state `database`, `cache` or `broker`. It decides the shape in the graph and the ' +
+      'remedies, and has no effect on a run. Without it, the name decides.',
+    hostPort: 'A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run.',
     guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
     patterns:
@@ -270,7 +273,7 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind'>>
+} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort'>>
 
 export const faultSection: Section = {
   label: 'Fault',
@@ -309,6 +312,8 @@ export const systemSection: Section = {
   otherKeys: {
     version: 'The version of the format. The only version is 1.',
     title: 'The name of the system.',
+    platform:
+      'Where the real system runs: `compose` or `kubernetes`. It decides the remedies, and has no effect on a run.',
     traffic: 'One traffic source, or a list of them. It is optional in a system with queues.',
     services: 'The services by name.',
     queues: 'The message queues by name. They share the names of the services.',

@@ -37,3 +37,5 @@ export const MAX_MESSAGES = 250_000
 export const MAX_CLIENTS = 100_000
 /** The largest absolute coordinate of a node, in pixels. A larger graph would be unreadable when zoomed to fit. */
 export const MAX_COORDINATE = 50_000
+
+export const MAX_PORT = 65_535

@@ -45,3 +45,17 @@ export function checkOperation(reader: SpecReader, entry: Entry | undefined, ser
   const advice = suggest(name, names) || 'Declare it in that service’s “operations”.'
   reader.report(entry, `${quote(service.name)} has no operation ${quote(name)}. ${advice}`)
 }
+
+/** Reads a key whose value is one of a few words. */
+export function readWord<Word extends string>(
+  reader: SpecReader,
+  entry: Entry | undefined,
+  words: readonly Word[],
+): Word | undefined {
+  const text = entry && reader.text(entry)
+  const word = words.find((known) => known === text)
+  const choices = `${words.slice(0, -1).map(quote).join(', ')} or ${quote(words.at(-1)!)}`
+  if (entry && text !== undefined && !word)
+    reader.report(entry, `Unknown ${entry.key} ${quote(text)}. Write ${choices}.`)
+  return word
+}

@@ -1,7 +1,8 @@
 import { checkMechanisms, serviceFormats } from '../mechanisms/formats.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { serviceSection } from './fields.ts'
-import { findNameProblem, readLabel } from './names.ts'
+import { MAX_PORT } from './limits.ts'
+import { findNameProblem, readLabel, readWord } from './names.ts'
 import { readCalls } from './parse-call.ts'
 import { readGuesses } from './parse-guesses.ts'
 import { checkTiming, type ParsedOperation, readOperations } from './parse-operation.ts'
@@ -25,7 +26,8 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   if (problem) reader.report(entry, problem)
   const mapping = reader.section(entry, serviceSection, `service ${quote(name)}`)
   const label = readLabel(reader, mapping.entries.get('label'))
-  const kind = readKind(reader, mapping.entries.get('kind'))
+  const kind = readWord(reader, mapping.entries.get('kind'), ['service', 'database', 'cache', 'broker'])
+  const hostPort = readPort(reader, mapping.entries.get('hostPort'))
   const calls = readCalls(reader, entry, mapping, name, names)
   const publishes = readPublishes(reader, mapping)
   const named = readOperations(reader, name, mapping, names)
@@ -37,6 +39,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     name,
     ...(label && { label }),
     ...(kind && { kind }),
+    ...(hostPort && { hostPort }),
     ...mapping.values,
     ...(pools && { pools: readPools(reader, pools, name, names) }),
     calls: calls.map((call) => call.spec),
@@ -52,14 +55,12 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   return { spec, entry, operations: [{ key: name, entry, calls, publishes }, ...named] }
 }
 
-const kinds = ['service', 'database', 'cache'] as const
-
-function readKind(reader: SpecReader, entry: Entry | undefined): ServiceSpec['kind'] {
+function readPort(reader: SpecReader, entry: Entry | undefined): number | undefined {
   const text = entry && reader.text(entry)
-  const kind = kinds.find((known) => known === text)
-  if (entry && text !== undefined && !kind)
-    reader.report(entry, `Unknown kind ${quote(text)}. Write “service”, “database” or “cache”.`)
-  return kind
+  if (!entry || text === undefined) return undefined
+  const port = /^\d+$/.test(text) ? Number(text) : 0
+  if (port < 1 || port > MAX_PORT) reader.report(entry, `“hostPort” must be a port from 1 to ${MAX_PORT}.`)
+  return port
 }
 
 /** Fills in the defaults that depend on other fields. */

@@ -8,7 +8,7 @@ import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
 import { observedSection } from './import-fields.ts'
 import { MAX_FAULTS, MAX_QUEUES, MAX_SERVICES, MAX_SOURCES } from './limits.ts'
-import { checkOperation, checkReference, readLabel } from './names.ts'
+import { checkOperation, checkReference, readLabel, readWord } from './names.ts'
 import { readFault } from './parse-fault.ts'
 import { readGuesses } from './parse-guesses.ts'
 import { checkQueueUse, readQueue } from './parse-queue.ts'
@@ -88,8 +88,10 @@ function readSystem(reader: SpecReader, root: Entry, entries: Mapping['entries']
   const faults = scheduled ? reader.items(scheduled) : []
   if (exceeds(reader, sources, MAX_SOURCES, 'traffic sources') || exceeds(reader, faults, MAX_FAULTS, 'faults'))
     return undefined
+  const platform = readWord(reader, entries.get('platform'), ['compose', 'kubernetes'])
   const system = {
     title: readLabel(reader, entries.get('title')) ?? 'System',
+    ...(platform && { platform }),
     traffic: sources.map((source) => readSource(reader, source, services)),
     services,
     ...(queues.length > 0 && { queues }),

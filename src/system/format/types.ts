@@ -6,6 +6,8 @@ import type { Millis } from '../../base/units.ts'
  */
 export interface SystemSpec {
   readonly title: string
+  /** Where the real system runs, which decides the remedies that are possible. Traces and diagrams do not say. */
+  readonly platform?: Platform
   readonly traffic: readonly TrafficSpec[]
   /** In declaration order. The calls between their operations form no cycle. */
   readonly services: readonly ServiceSpec[]
@@ -13,6 +15,11 @@ export interface SystemSpec {
   readonly queues?: readonly QueueSpec[]
   readonly faults: readonly FaultSpec[]
 }
+
+export type Platform = 'compose' | 'kubernetes'
+
+/** The kinds of service that hold state. */
+export type StoreKind = 'database' | 'cache' | 'broker'
 
 /** A part of a system for which an import can guess values. */
 interface Guessable {
@@ -148,8 +155,10 @@ export interface ServiceSpec extends Guessable {
   readonly name: string
   /** Free text to display instead of the name. */
   readonly label?: string
-  /** How the graph draws it. It has no effect on a run. */
-  readonly kind?: 'service' | 'database' | 'cache'
+  /** Whether it holds state, and how the graph draws it. It has no effect on a run. */
+  readonly kind?: 'service' | StoreKind
+  /** A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run. */
+  readonly hostPort?: number
   readonly replicas: number
   /** Per replica, like `queue`. `UNLIMITED` unless declared. */
   readonly workers: number

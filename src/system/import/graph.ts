@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/units.ts'
+import type { Platform } from '../format/types.ts'
 import type { Settings } from './topology.ts'
 import type { RequestStatistics } from './trace-evidence.ts'
 
@@ -112,6 +113,7 @@ export interface ImportedTraffic {
 /** What one source says about a system. Every reader returns one, and they merge in any order. */
 export interface ImportedGraph {
   readonly title: string
+  readonly platform?: Platform
   readonly services: readonly ImportedService[]
   /** In the order in which each caller makes them. They may contain cycles and duplicates. */
   readonly calls: readonly ImportedCall[]

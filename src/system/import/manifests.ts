@@ -19,7 +19,7 @@ import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
 import type { SourceFile } from './reader.ts'
 import { findCopies, findReplaced, kindAndName } from './repeated-objects.ts'
-import { isAgentSetting, isSupportSetting, roleNotices, roleOf } from './roles.ts'
+import { declareKind, isAgentSetting, isSupportSetting, roleNotices, roleOf } from './roles.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
 import { ROUTE_KINDS, readRoute } from './routes.ts'
 import { createNamer, listNames, type Settings } from './topology.ts'
@@ -62,6 +62,7 @@ class ClusterReader {
     const orphans = unused.filter(({ kind }) => kind === 'HorizontalPodAutoscaler').map(kindAndName)
     return {
       title: 'Imported manifests',
+      platform: 'kubernetes',
       services: this.#services,
       ...wiring,
       missing: [
@@ -184,7 +185,7 @@ class ClusterReader {
       : others
   }
 
-  #readService({ name, object, services }: Member): ImportedService {
+  #readService({ name, object, role, services }: Member): ImportedService {
     const ports = services
       .flatMap((service) => itemsOf(fieldOf(service, 'spec', 'ports')))
       .map((port) => fieldOf(port, 'targetPort') ?? fieldOf(port, 'port'))
@@ -214,7 +215,7 @@ class ClusterReader {
       name,
       ...(original !== undefined && original !== name && { label: original }),
       aliases: services.flatMap((service) => getObjectName(service) ?? []),
-      settings,
+      settings: { ...declareKind(name, fieldOf(mainContainerOf(object), 'image'), role), ...settings },
       // With an HPA, the replica count follows from its range, so it no longer counts as a default.
       defaulted: workload.defaulted.filter((key) => !(autoscaler && key === 'replicas')),
       placeholders: [

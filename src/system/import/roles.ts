@@ -1,3 +1,6 @@
+import { namesClient, STATEFUL_PRODUCTS, storeKindOfName } from '../format/kinds.ts'
+import type { Settings } from './topology.ts'
+
 /** What a workload does, as far as its name and image show. `support` is outside the request path. */
 export type WorkloadRole = 'load' | 'support' | 'broker' | 'store' | 'proxy' | 'application'
 
@@ -31,20 +34,8 @@ const patterns: readonly (readonly [WorkloadRole, RegExp])[] = [
       'daprd? dapr-(?:placement|scheduler|dashboard) sidecar cloudflared tailscale gluetun ngrok',
     ),
   ],
-  [
-    'broker',
-    product(
-      'kafka rabbitmq nats activemq pulsar redpanda mosquitto rabbit rocketmq artemis emqx hivemq nsqd nats-streaming',
-    ),
-  ],
-  [
-    'store',
-    product(
-      'db database postgres(?:ql)? postgis mysql mariadb mssql sqlserver mongo(?:db)? redis valkey memcached',
-      'cassandra couchdb elasticsearch opensearch clickhouse cockroach(?:db)? neo4j influxdb etcd minio',
-      'documentdb dynamodb(?:-?local)? seaweedfs pgvector timescaledb keydb meilisearch solr qdrant',
-    ),
-  ],
+  ['broker', product(STATEFUL_PRODUCTS.broker)],
+  ['store', product(STATEFUL_PRODUCTS.database, STATEFUL_PRODUCTS.cache)],
   [
     'proxy',
     product(
@@ -96,7 +87,15 @@ export function roleOf(name: string, image: unknown, isUsed = false): WorkloadRo
   const matches = (pattern: RegExp): boolean => namesOf(name, image).some((text) => pattern.test(text))
   if (!isUsed && matches(GENERIC_SUPPORT)) return 'support'
   const isMonitoring = !isUsed && typeof image === 'string' && MONITORING_IMAGE.test(image.slice(0, 500))
-  return patterns.find(([, pattern]) => matches(pattern))?.[0] ?? (isMonitoring ? 'support' : 'application')
+  const hasRole = ([role, pattern]: (typeof patterns)[number]): boolean =>
+    namesOf(name, image).some((text) => pattern.test(text) && !(holdsData(role) && namesClient(text)))
+  return patterns.find(hasRole)?.[0] ?? (isMonitoring ? 'support' : 'application')
+}
+
+/** Declares the `kind` of a store whose image says more than its name, as in `jobs: { image: valkey }`. */
+export function declareKind(name: string, image: unknown, role: WorkloadRole): Settings {
+  const kind = holdsData(role) ? storeKindOfName(namesOf(name, image)[1]!) : undefined
+  return kind && kind !== storeKindOfName(name) ? { kind } : {}
 }
 
 /** The last step of a script is the one that keeps a container running: `migrate && serve` is a server. */

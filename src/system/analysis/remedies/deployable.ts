@@ -1,4 +1,4 @@
-import { inferKinds } from '../../format/kinds.ts'
+import { inferStores } from '../../format/kinds.ts'
 import { UNLIMITED } from '../../format/limits.ts'
 import { listSettings } from '../../format/settings.ts'
 import type { ServiceSpec, SystemSpec } from '../../format/types.ts'
@@ -12,16 +12,16 @@ const listApplicationFeatures = (service: ServiceSpec): readonly boolean[] => [
 ]
 
 /**
- * Whether a change gives a database or cache a setting that such servers lack. One that the system declares, for example
+ * Whether a change gives a database, cache or broker a setting that such servers lack. One that the system declares, for example
  * for a proxy in front of the server, may be tuned. A cache server's threads are fixed, as in Redis.
  */
 const misconfiguresStore = (before: SystemSpec, after: SystemSpec): boolean =>
-  inferKinds(before).some((kind, index) => {
+  inferStores(before).some((kind, index) => {
     const then = before.services[index]!
     const now = after.services[index]!
     const had = listApplicationFeatures(then)
     const gainsFeature = listApplicationFeatures(now).some((has, i) => has && !had[i])
-    return kind !== 'service' && (gainsFeature || (kind === 'cache' && now.workers !== then.workers))
+    return kind !== undefined && (gainsFeature || (kind === 'cache' && now.workers !== then.workers))
   })
 
 function hasUnusualValue(before: SystemSpec, after: SystemSpec): boolean {

@@ -3,7 +3,7 @@ import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { Finding } from '../../../contract/system/weakness.ts'
 import { describeGuess } from '../../format/assumptions.ts'
 import type { Guess } from '../../format/guesses.ts'
-import { inferKinds } from '../../format/kinds.ts'
+import { inferStores } from '../../format/kinds.ts'
 import { serviceName } from '../../mechanisms/names.ts'
 import { edgesTo, isCall } from '../../mechanisms/remedy.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
@@ -50,12 +50,7 @@ const atService = (found: Case, kind: KindName, premises = premisesOf(found)): E
   premises,
 })
 
-/** Brokers and object stores are drawn as services, but hold data too. */
-const STATEFUL =
-  /(?:^|[-_])(?:kafka|rabbit(?:mq)?|activemq|nats|pulsar|redpanda|mosquitto|rocketmq|emqx|nsqd|zookeeper|etcd|minio)$/i
-
-const isStore = ({ plan, service }: Case): boolean =>
-  inferKinds(plan.spec)[service.index] !== 'service' || STATEFUL.test(service.name)
+const isStore = ({ plan, service }: Case): boolean => inferStores(plan.spec)[service.index] !== undefined
 
 /** Files often declare each member of a cluster as a service: `redis-leader` and `redis-follower`, or `es01` and `es02`. */
 const clusterOf = (name: string): string =>

@@ -1,6 +1,7 @@
 import { noticeIf } from '../../../formats/config/config.ts'
-import type { Fields } from '../../../formats/syntax/fields.ts'
+import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
+import { MAX_PORT } from '../../format/limits.ts'
 import type { Setting } from '../brokers.ts'
 import { baseNameOf } from '../file-names.ts'
 import { findHosts, findProxyTargets } from '../hosts.ts'
@@ -104,6 +105,13 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
 }
 
 const publishesPorts = ({ fields }: Declared): boolean => itemsOf(fields['ports']).length > 0
+
+/** Returns the first fixed port that a service publishes. With a range or without a host port, Docker picks a free one. */
+export function findHostPort({ fields }: Declared): number | undefined {
+  return itemsOf(fields['ports'])
+    .map((port) => Number(isFields(port) ? textOf(port['published']) : textOf(port).split(':').at(-2)))
+    .find((port) => Number.isInteger(port) && port > 0 && port <= MAX_PORT)
+}
 
 /** Classifies a service's role. A generic name determines the role only if nothing suggests that it serves requests. */
 function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'name'> {

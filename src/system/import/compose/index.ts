@@ -8,9 +8,9 @@ import { MAX_SERVICES } from '../../format/limits.ts'
 import { ServiceNotices } from '../dependencies.ts'
 import type { ImportedGraph, ImportedService } from '../graph.ts'
 import type { ReadOptions, SourceFile } from '../reader.ts'
-import { holdsData, roleNotices } from '../roles.ts'
+import { declareKind, holdsData, roleNotices } from '../roles.ts'
 import { LOW_CPU_NOTICE, MIN_CORES, readMaxConnections, SettingError, toSettings } from '../values.ts'
-import { type Container, listContainers, readNumber, replicasOf } from './containers.ts'
+import { type Container, findHostPort, listContainers, readNumber, replicasOf } from './containers.ts'
 import { ProjectFiles } from './files.ts'
 import { mappingOf } from './merge.ts'
 import { describeFiles, type Project, ProjectLoader } from './project.ts'
@@ -30,6 +30,7 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
   const limit = readNumber(key, 'cpus', fieldOf(fields, 'deploy', 'resources', 'limits', 'cpus') ?? fields['cpus'])
   if (limit && limit < MIN_CORES) notices.add(name, LOW_CPU_NOTICE)
   const replicas = replicasOf(container)
+  const hostPort = findHostPort(container)
   const command = holdsData(role) ? configuration.map(({ text }) => text).join(' ') : ''
   const values = {
     replicas: replicas ?? 1,
@@ -41,7 +42,11 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
       name,
       ...(name !== key && { label: key.slice(0, 80) }),
       aliases: hosts,
-      settings: toSettings(serviceSection, values),
+      settings: {
+        ...declareKind(name, fields['image'], role),
+        ...(hostPort && { hostPort }),
+        ...toSettings(serviceSection, values),
+      },
       defaulted: replicas === undefined ? ['replicas'] : [],
       placeholders: ['workers', 'queue', 'serviceTime', ...(limit ? (['cpuTime'] as const) : []), 'startupTime'],
     }
@@ -76,6 +81,7 @@ function toGraph(project: Project, files: ProjectFiles): ImportedGraph {
   const wiring = new Wiring(all, kept, notices).read()
   return {
     title: 'Imported Compose file',
+    platform: 'compose',
     services: kept.map((container) => toService(container, notices)),
     ...wiring,
     missing: [

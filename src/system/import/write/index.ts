@@ -1,5 +1,6 @@
+import type { Pair } from 'yaml'
 import { noticeIf } from '../../../formats/config/config.ts'
-import { deleteService, edit, listCallNodes, textOf } from '../../format/edit.ts'
+import { deleteService, edit, keyOf, listCallNodes, mapAt, textOf } from '../../format/edit.ts'
 import { deleteQueue } from '../../format/edit-queues.ts'
 import { operationKey } from '../../format/operations.ts'
 import type { ImportedBroker, ImportedCall, ImportedGraph } from '../graph.ts'
@@ -191,6 +192,16 @@ function chooseTitle(graphs: readonly ImportedGraph[], name: string | undefined)
   return declared ?? name ?? first ?? (titles.length > 1 ? 'Imported system' : titles[0])
 }
 
+/** Records the platform below the title. Manifests win over a Compose file, because they describe production. */
+function writePlatform({ document }: Draft, graphs: readonly ImportedGraph[]): void {
+  const platforms = [document.get('platform'), ...graphs.map(({ platform }) => platform)]
+  const platform = ['kubernetes', 'compose'].find((known) => platforms.includes(known))
+  if (!platform) return
+  document.set('platform', platform)
+  const isHeading = (pair: Pair): boolean => ['version', 'title', 'platform'].includes(keyOf(pair))
+  mapAt(document, []).items.sort((a, b) => Number(isHeading(b)) - Number(isHeading(a)))
+}
+
 /** Writes graphs, in ascending order of precedence, as a new system or into the valid system `current`. */
 export function writeSystem(
   graphs: readonly ImportedGraph[],
@@ -204,6 +215,7 @@ export function writeSystem(
     const own = { services: draft.names('services'), queues: draft.names('queues') }
     const aliases = new Map<string, readonly string[]>()
     if (current === undefined) document.set('title', chooseTitle(graphs, name))
+    writePlatform(draft, graphs)
     document.commentBefore &&= document.commentBefore.replace(OLD_HEADING, '')
     const evidence = new Map<string, RequestStatistics>()
     const brokers: ImportedBroker[] = []
