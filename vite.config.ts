@@ -83,15 +83,15 @@ const withGlobals = [
   ...withDocument,
   'tests/**/*.test.tsx',
   'tests/app/{shell,state}/**/*.test.ts',
-  'tests/app/features/{course/progress,plan/plan,sweep/sweep}.test.ts',
+  'tests/app/features/{course/practice/progress,play/plan/plan,play/sweep/sweep}.test.ts',
   'tests/**/{mermaid,client}.test.ts',
 ]
 
 /** Simulation-heavy tests, which `npm run test:extended` runs instead of `npm test`. */
 const slow = [
   'tests/{contract,wide-ranges}.test.ts',
-  'tests/app/features/course/answers.test.ts',
-  'tests/app/features/symptoms/{advice,symptoms,wide-inputs}.test.ts',
+  'tests/app/features/course/practice/answers.test.ts',
+  'tests/app/features/site/symptoms/{advice,symptoms,wide-inputs}.test.ts',
   'tests/cli/{jobs,package,public-reports,sim,sim-many,system,upgrade}.test.ts',
   'tests/design/{exercises,language}.test.ts',
   'tests/engines/**/*properties.test.ts',
@@ -111,7 +111,7 @@ const slow = [
 /** The slow tests that need a document, and so a process each. */
 const slowIsolated = [
   'tests/app/diagram/prerendered.test.ts',
-  'tests/app/features/export/text-formats.test.ts',
+  'tests/app/features/sharing/export/text-formats.test.ts',
   'tests/machine/mermaid.test.ts',
 ]
 

@@ -54,7 +54,7 @@ test('settings beyond the code are named, and one button loads matching ones', a
   await expect(page.getByLabel('Auto-scroll')).not.toBeChecked()
 })
 
-// Two labs stand for all, one in each theme. `tests/app/features/code` checks the highlights of every solution.
+// Two labs stand for all, one in each theme. `tests/app/features/play/code` checks the highlights of every solution.
 const themes = catalog
   .filter(({ solutions }) => solutions)
   .flatMap((lab, i) =>

@@ -103,7 +103,7 @@ const rules: readonly Rule[] = [
     name: 'every source file belongs to a layer folder',
     files: sourceCode,
     but: /^src\/app\/(main\.tsx|markdown\.d\.ts)$/,
-    offences: ({ path }) => path.match(/^src\/(?:app\/(?:features\/)?)?[^/]+$/) ?? [],
+    offences: ({ path }) => path.match(/^src\/(?:app\/(?:features\/(?:[^/]+\/)?)?)?[^/]+$/) ?? [],
     planted: { path: 'src/clock.ts', text: '' },
   },
 ]

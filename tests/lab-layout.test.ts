@@ -8,10 +8,11 @@ import { labFiles } from '../src/tooling/new-lab.mjs'
 type Files = Readonly<Record<string, string>>
 
 /** Each module is either `name.ts` or a folder with `name/index.ts`. */
-const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets']
+const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets', 'captions']
 const modules = [
   ...requiredModules,
   'play',
+  'warnings',
   'overdue',
   'theory',
   'importers',
@@ -20,8 +21,8 @@ const modules = [
   'solution',
   'view/data',
 ]
-const requiredFiles = ['lab.ts', 'lesson.md', 'lesson/steps.ts']
-const otherEntries = [...requiredFiles, 'lesson', 'View.tsx', 'view']
+const requiredFiles = ['lab.ts', 'about.md', 'course/steps.ts']
+const otherEntries = [...requiredFiles, 'course', 'View.tsx', 'view']
 
 /** The module that defines each field of the lab contract. */
 const fieldModules: Partial<Record<keyof AnyLab, string>> = {
@@ -41,12 +42,12 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   maps: 'presets',
   curves: 'presets',
   searches: 'presets',
-  warnings: 'lesson/warnings',
-  challenges: 'lesson/challenges',
-  caption: 'lesson/captions',
-  evidence: 'lesson/captions',
-  followUpStats: 'lesson/captions',
-  describeEvent: 'lesson/captions',
+  warnings: 'warnings',
+  challenges: 'course/challenges',
+  caption: 'captions',
+  evidence: 'captions',
+  followUpStats: 'captions',
+  describeEvent: 'captions',
   importers: 'importers',
   exporters: 'exporters',
   solutions: 'solution',
@@ -119,8 +120,8 @@ test.each([
   ['theory/index.ts is missing', adding('theory/formulas.ts')],
   ['solution/index.ts is missing', adding('solution/bulkhead.ts')],
   ['acts.ts is missing', removing('acts.ts')],
-  ['lesson/steps.ts is missing', removing('lesson/steps.ts')],
-  ['lesson.md is missing', removing('lesson.md')],
+  ['course/steps.ts is missing', removing('course/steps.ts')],
+  ['about.md is missing', removing('about.md')],
   ['probes must be imported from probes', editing('./probes.ts', './charts.ts')],
   ['acts must be imported from acts', editing('  acts,', '  acts: { burst },')],
 ])('reports that %s', (error, files) => {

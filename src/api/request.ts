@@ -3,7 +3,6 @@ import { parseGoal } from '../contract/condition.ts'
 import { labOf, needsOf, specDifferences } from '../contract/derive.ts'
 import { DESIGN, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
 import {
   MAX_CODE_LENGTH,
   MAX_DESIGN_LENGTH,
@@ -12,6 +11,7 @@ import {
   type ParamValues,
   type Setting,
 } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { validRange } from '../contract/range.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { withImpliedActSettings, withImpliedSettings } from '../scenario/implied-settings.ts'

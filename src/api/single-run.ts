@@ -1,8 +1,8 @@
 import { formatCount, formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import type { Probe } from '../contract/chart.ts'
 import { specOf } from '../contract/derive.ts'
-import type { Invariant } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
+import type { Invariant } from '../contract/preset.ts'
 import {
   type AnyRun,
   countOverdue,

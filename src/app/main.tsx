@@ -66,12 +66,12 @@ async function registerServiceWorker(): Promise<void> {
 
 /** Dialogs and panels that are preloaded when the browser is idle, so that they open without delay. */
 const idlePreloads = [
-  () => import('./features/search/CommandPalette.tsx'),
-  () => import('./features/help/HelpDialog.tsx'),
-  () => import('./features/share/ShareDialog.tsx'),
-  () => import('./features/inspect/WhyPanel.tsx'),
-  () => import('./features/inspect/EventLog.tsx'),
-  () => import('./features/challenges/Challenges.tsx'),
+  () => import('./features/site/search/CommandPalette.tsx'),
+  () => import('./features/site/help/HelpDialog.tsx'),
+  () => import('./features/sharing/share/ShareDialog.tsx'),
+  () => import('./features/play/inspect/WhyPanel.tsx'),
+  () => import('./features/play/inspect/EventLog.tsx'),
+  () => import('./features/play/challenges/Challenges.tsx'),
 ]
 
 /** Preloads a module. A failed load is retried, and reported, when the module is needed. */

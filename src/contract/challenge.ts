@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
-import type { Goal, PlannedAct } from './lesson.ts'
 import type { StepScreen } from './lesson-step.ts'
 import type { Params, Values } from './param.ts'
+import type { Goal, PlannedAct } from './preset.ts'
 
 /** A tuning exercise whose goals must be met on several seeds. */
 export interface Challenge<P extends Params> {

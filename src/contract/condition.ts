@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, formatQuantity } from '../base/units.ts'
 import type { AnyLab } from './lab.ts'
-import type { Condition, Goal } from './lesson.ts'
+import type { Condition, Goal } from './preset.ts'
 
 /** A goal measured at the end of one run. */
 export interface Measurement {

@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Metric } from './chart.ts'
-import type { Baseline, Condition, PlannedAct, Speed } from './lesson.ts'
 import type { Params, ParamValue, Values } from './param.ts'
+import type { Baseline, Condition, PlannedAct, Speed } from './preset.ts'
 
 /**
  * The name of a value at the pause point. Claims compare these values, and texts show them as `{name}`.
@@ -209,7 +209,7 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
 /** The fields of a step or task that determine what is on screen. */
 export type StepDisplay = Pick<LessonStep, 'screen' | 'baseline' | 'stepThrough'>
 
-/** A lab's lesson. Export it as `lesson` from `lesson/steps.ts`; the page finds that file by name. */
+/** A lab's lesson. Export it as `lesson` from `course/steps.ts`; the page finds that file by name. */
 export interface Lesson<P extends Params = Params> {
   /** One sentence that says what the user will be able to do: "Explain why … and choose …". */
   readonly goal: string

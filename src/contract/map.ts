@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
-import type { Goal, PlannedAct } from './lesson.ts'
 import type { Params, Values } from './param.ts'
+import type { Goal, PlannedAct } from './preset.ts'
 
 /** An axis of a sweep map: a numeric parameter and its values. */
 export interface MapAxis<P extends Params> {

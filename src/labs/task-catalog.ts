@@ -3,7 +3,7 @@ import { addFurtherRuns } from '../course/model/further-requirements.ts'
 import type { FurtherRuns } from '../course/model/further-run.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
 
-/** The labs of the course's exercises. Only they have `lesson/tasks.ts`. */
+/** The labs of the course's exercises. Only they have `course/tasks.ts`. */
 const EXERCISES: readonly string[] = [
   'circuit-breaker',
   'rate-limiting',
@@ -14,7 +14,7 @@ const EXERCISES: readonly string[] = [
   'health-checks',
 ]
 
-/** The labs that end with a project. Like the exercises, they have `lesson/coding.ts`. */
+/** The labs that end with a project. Like the exercises, they have `course/coding.ts`. */
 const PROJECTS: readonly string[] = [
   'thundering-herd',
   'cascading-timeouts',
@@ -26,11 +26,11 @@ const PROJECTS: readonly string[] = [
 
 /** Loads a lab's numbered tasks. */
 export const loadTasks = async (id: string): Promise<readonly CourseTask[]> =>
-  EXERCISES.includes(id) ? (await import(`./${id}/lesson/tasks.ts`)).tasks : []
+  EXERCISES.includes(id) ? (await import(`./${id}/course/tasks.ts`)).tasks : []
 
 /** Loads the task in which the learner writes a lab's mechanism. */
 export const loadCodingTask = async (id: string): Promise<CodingTask | undefined> =>
-  [...EXERCISES, ...PROJECTS].includes(id) ? (await import(`./${id}/lesson/coding.ts`)).codingTask : undefined
+  [...EXERCISES, ...PROJECTS].includes(id) ? (await import(`./${id}/course/coding.ts`)).codingTask : undefined
 
 /** Loads a lab's numbered tasks and its coding task. */
 export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {
@@ -38,7 +38,7 @@ export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {
   return coding ? [...tasks, coding] : tasks
 }
 
-/** The labs that have `lesson/further-runs.ts`. */
+/** The labs that have `course/further-runs.ts`. */
 const WITH_FURTHER_RUNS: readonly string[] = [
   ...EXERCISES,
   'split-brain',
@@ -49,7 +49,7 @@ const WITH_FURTHER_RUNS: readonly string[] = [
 
 async function loadFurtherRuns(id: string): Promise<FurtherRuns | undefined> {
   if (id === 'system') return (await import('./builder-further-runs.ts')).furtherRuns
-  return WITH_FURTHER_RUNS.includes(id) ? (await import(`./${id}/lesson/further-runs.ts`)).furtherRuns : undefined
+  return WITH_FURTHER_RUNS.includes(id) ? (await import(`./${id}/course/further-runs.ts`)).furtherRuns : undefined
 }
 
 /** Completes a challenge or a design challenge before it is shown or checked. Other tasks stay as they are. */

@@ -1,5 +1,5 @@
-import type { PlannedAct } from '../contract/lesson.ts'
 import type { ParamValues } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { parseValue, serializeNumber, serializeValue } from './value-text.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { Act, AnyLab } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
 import type { NumberParam, Params, ParamValue } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { quoteUntrusted } from './notice.ts'
 import { sortActs } from './scenario.ts'
 import {

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
 import { type Params, type ParamValues, paramsImpliedBy, withImpliedChanges } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 
 /**
  * Adds dependent changes to explicit settings, as the page's controls do: some sliders and choices also set other

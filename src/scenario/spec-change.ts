@@ -1,7 +1,7 @@
 import { labOf, SPEC } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
 import { applyDependentBounds, defaults, type Params, type ParamValue } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { validateActs } from './acts.ts'
 import { isSameAct, type Scenario, sortActs } from './scenario.ts'
 import { declaredParam, toExactParamValue } from './valid-values.ts'

@@ -40,9 +40,9 @@ const LATER_TIERS = [
 ]
 
 /** The modules that a lab's lesson starts from. The group is the lab's ID. */
-export const LAB_ROOT = /\/src\/labs\/([^/]+)\/(?:lab\.ts|View\.tsx|lesson\/steps\.ts)$/
+export const LAB_ROOT = /\/src\/labs\/([^/]+)\/(?:lab\.ts|View\.tsx|course\/steps\.ts)$/
 /** The modules that the builder's first picture starts from, besides those of every lab. */
-export const BUILDER_ROOTS = ['system/lab.ts', 'app/features/system/SystemOverview.tsx']
+export const BUILDER_ROOTS = ['system/lab.ts', 'app/features/builder/system/SystemOverview.tsx']
 /** A module that this many labs use is loaded with every lab. */
 const MIN_KIT_LABS = 10
 /** Below this many characters of source, a request costs more than loading the code with every lab. */

@@ -77,7 +77,7 @@ function listFirstFiles(bundle, html) {
     const [, lab] = LAB_ROOT.exec(id) ?? []
     if (!lab) continue
     roots.set(lab, [...(roots.get(lab) ?? LESSON_ROOTS.flatMap(chunksOf)), fileName])
-    if (id.endsWith('/lesson/steps.ts')) continue
+    if (id.endsWith('/course/steps.ts')) continue
     const drawing = Object.keys(bundle).filter((name) => name.startsWith(`assets/${lab}.first-`))
     roots.set(`${lab}/play`, [...(roots.get(`${lab}/play`) ?? [...PLAY_ROOTS.flatMap(chunksOf), ...drawing]), fileName])
   }

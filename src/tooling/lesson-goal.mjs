@@ -3,7 +3,7 @@ import { runnerImport } from 'vite'
 const QUERY = '?goal'
 
 /**
- * Resolves `lesson/steps.ts?goal` to a module that exports only the lesson's goal, so that the course page can list
+ * Resolves `course/steps.ts?goal` to a module that exports only the lesson's goal, so that the course page can list
  * every goal without downloading the lessons.
  * @returns {import('vite').Plugin}
  */

@@ -11,7 +11,7 @@ export function markdownModule(text) {
 }
 
 /**
- * Turns `import html from './lesson.md'` into a string of HTML at build time, so no Markdown parser is shipped.
+ * Turns `import html from './about.md'` into a string of HTML at build time, so no Markdown parser is shipped.
  *
  * @returns {import('vite').Plugin}
  */

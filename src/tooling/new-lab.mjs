@@ -5,7 +5,7 @@ import { ensureInstalled } from './install.mjs'
 import { run, runTool } from './tool.mjs'
 
 const catalog = 'src/labs/catalog.ts'
-const labList = 'src/app/features/catalog/lab-list.ts'
+const labList = 'src/app/features/site/catalog/lab-list.ts'
 /** Page routes, which cannot be used as lab ids. A test compares them with the router's. */
 const pages = ['about', 'course', 'drill', 'embed', 'glossary', 'present', 'reflection', 'why']
 

@@ -8,7 +8,7 @@ import {
   valuesByName,
 } from '../contract/display/text.ts'
 import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
 import type { CodeCall } from '../course/model/coding-task.ts'
 import { createRunState } from '../experiment/run-state.ts'

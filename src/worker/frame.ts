@@ -1,7 +1,7 @@
 import { CODE, isTabInactive } from '../contract/display/layout.ts'
 import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
 import type { ParamValues, Scoped } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import type { Scenario } from '../scenario/scenario.ts'

@@ -1,10 +1,10 @@
 import type { Millis } from '../base/units.ts'
 import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
 import type { Caption, DecisionEvidence, Highlight } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { TrackedStop } from '../contract/play.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import type {
   CausalChainEntry,
   RecentRequests,
@@ -12,11 +12,11 @@ import type {
   TraceQuery,
   TraceResult,
 } from '../contract/system/tracing.ts'
+import type { PresetResult } from '../course/check/preset-result.ts'
 import type { DemonstrationResult } from '../course/model/claim.ts'
 import type { SolvedTable } from '../course/model/table-task.ts'
 import type { TaskVerdict } from '../course/model/task-run.ts'
 import type { RunDifferences, RunPair } from '../experiment/difference.ts'
-import type { PresetResult } from '../experiment/preset-result.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
@@ -35,8 +35,8 @@ import type {
 } from '../system/drills/exercise.ts'
 
 export type { CausalChainEntry } from '../contract/system/tracing.ts'
+export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
-export type { PresetResult } from '../experiment/preset-result.ts'
 export type { Position } from '../sim/model.ts'
 
 /** The charted range of virtual time and the maximum number of points per series. */

@@ -1,5 +1,5 @@
 import { markerLabel } from '../contract/display/text.ts'
-import type { PlannedAct } from '../contract/lesson.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import type { RunHistory } from '../contract/system/tracing.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { ActiveRun } from './frame.ts'

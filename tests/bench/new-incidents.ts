@@ -1,5 +1,5 @@
 import type { Millis } from '../../src/base/units.ts'
-import type { Goal } from '../../src/contract/lesson.ts'
+import type { Goal } from '../../src/contract/preset.ts'
 import type { Remedy } from '../../src/contract/system/remedies.ts'
 
 /** An incident that is not among the presets. Its goals and solution were set before the search first ran on it. */

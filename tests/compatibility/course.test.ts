@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
-import { restoreBackup, serializeBackup } from '../../src/app/features/backup/backup-file.ts'
-import { getLabStatus } from '../../src/app/features/course/progress.ts'
-import { listOutline } from '../../src/app/features/outline/outline.ts'
-import { saveAnswer, saveSolution } from '../../src/app/features/outline/saved-work.ts'
+import { restoreBackup, serializeBackup } from '../../src/app/features/course/backup/backup-file.ts'
+import { listOutline } from '../../src/app/features/course/outline/outline.ts'
+import { saveAnswer, saveSolution } from '../../src/app/features/course/outline/saved-work.ts'
+import { getLabStatus } from '../../src/app/features/course/practice/progress.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/storage/progress.ts'
 import { readOwnAnswer } from '../../src/course/answers/saved-answer.ts'
 import type { CourseTask } from '../../src/course/model/task-kinds.ts'

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest'
-import { reflectionQuestions } from '../../src/app/features/notebook/reflection/questions.ts'
-import { symptoms } from '../../src/app/features/symptoms/catalog.ts'
+import { reflectionQuestions } from '../../src/app/features/course/notebook/reflection/questions.ts'
+import { symptoms } from '../../src/app/features/site/symptoms/catalog.ts'
 import { EMBED_PREFIX } from '../../src/app/state/session/embedded.ts'
 import { guideTabs, themes } from '../../src/app/state/storage/preferences.ts'
 import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'

@@ -1,7 +1,7 @@
 // These samples use the application's types. Renaming a field forces the same rename here, and the tests then fail
 // unless the serialised name is preserved. Add values for new fields, but do not change existing values.
 
-import type { Note } from '../../src/app/features/notebook/notebook.ts'
+import type { Note } from '../../src/app/features/course/notebook/notebook.ts'
 import type { SavedRun } from '../../src/app/state/page/history.ts'
 import type { Preferences } from '../../src/app/state/storage/preferences.ts'
 import type { LabProgress, Progress } from '../../src/course/answers/progress.ts'

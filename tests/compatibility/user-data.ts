@@ -1,10 +1,10 @@
 // Importing this module starts the application's stores from browser storage, as a page load does.
-import { recordDrill } from '../../src/app/features/drill/progress.ts'
-import { notebookToMarkdown, parseMarkdownNotes } from '../../src/app/features/notebook/notebook-text.ts'
-import { importNotes, useNotes } from '../../src/app/features/notebook/store.ts'
-import { saveAnswer, saveSolution } from '../../src/app/features/outline/saved-work.ts'
-import { editSequence, useSequences } from '../../src/app/features/present/store.ts'
-import { savedSymptomInputs } from '../../src/app/features/symptoms/store.ts'
+import { recordDrill } from '../../src/app/features/builder/drill/progress.ts'
+import { notebookToMarkdown, parseMarkdownNotes } from '../../src/app/features/course/notebook/notebook-text.ts'
+import { importNotes, useNotes } from '../../src/app/features/course/notebook/store.ts'
+import { saveAnswer, saveSolution } from '../../src/app/features/course/outline/saved-work.ts'
+import { editSequence, useSequences } from '../../src/app/features/sharing/present/store.ts'
+import { savedSymptomInputs } from '../../src/app/features/site/symptoms/store.ts'
 import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/state/page/history.ts'
 import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/storage/preferences.ts'
 import {
@@ -40,8 +40,8 @@ persistPreferences()
 persistProgress()
 
 // The page loads these on demand, after progress.
-const { addSystem, useSavedSystems } = await import('../../src/app/features/system/store.ts')
-const { restoreBackup, serializeBackup } = await import('../../src/app/features/backup/backup-file.ts')
+const { addSystem, useSavedSystems } = await import('../../src/app/features/builder/system/store.ts')
+const { restoreBackup, serializeBackup } = await import('../../src/app/features/course/backup/backup-file.ts')
 
 /** Saves every sample through the application's actions. */
 export function saveSamples(): void {

@@ -78,6 +78,6 @@ export function testContract(subject: LabUnderTest, rules: readonly ContractRule
 export async function testLabContract(id: string): Promise<void> {
   const lab = await loadLab(id)
   if (!lab) throw new Error(`The catalog has no lab called ${id}.`)
-  const path = `src/labs/${id}/lesson.md`
+  const path = `src/labs/${id}/about.md`
   testContract({ lab, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
 }

@@ -1,7 +1,7 @@
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
-import type { Preset } from '../../src/contract/lesson.ts'
 import { type Param, type Params, validValue } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
+import type { Preset } from '../../src/contract/preset.ts'
 import { RESERVED_LINK_KEYS } from '../../src/scenario/sharing/link-text.ts'
 import type { ContractRule } from './rule.ts'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { AnyLab, Diagram, View } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import type { Params } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { simulationSetup, toIntervention } from '../../src/scenario/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { encodeLink } from '../../src/scenario/sharing/codec.ts'

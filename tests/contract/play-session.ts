@@ -2,7 +2,6 @@ import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
 import { listFirstCharts, listFirstMetrics } from '../../src/contract/display/first-screen.ts'
 import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import {
   type ParamValue,
   type ParamValues,
@@ -11,6 +10,7 @@ import {
   withImpliedChanges,
 } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { type AnyRun, startRun } from './running.ts'
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { Preset } from '../../src/contract/lesson.ts'
 import type { Params } from '../../src/contract/param.ts'
+import type { Preset } from '../../src/contract/preset.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import type { Position } from '../../src/sim/model.ts'

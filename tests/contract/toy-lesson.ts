@@ -1,6 +1,6 @@
 import type { Challenge } from '../../src/contract/challenge.ts'
-import type { Importer, Preset, Search, Warning } from '../../src/contract/lesson.ts'
 import type { SweepMap } from '../../src/contract/map.ts'
+import type { Importer, Preset, Search, Warning } from '../../src/contract/preset.ts'
 import type { params } from './toy-diagrams.ts'
 
 export const presets: readonly Preset<typeof params>[] = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { lockMachine } from '../../src/engines/lock/lock-machine.ts'
 import { LOST } from '../../src/kits/tracing.ts'
 import { loadLab } from '../../src/labs/catalog.ts'

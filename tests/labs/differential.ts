@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { transformWithOxc } from 'vite'
 import { describe, expect, test } from 'vitest'
-import { findRequiredChanges } from '../../src/app/features/code/matching.ts'
+import { findRequiredChanges } from '../../src/app/features/play/code/matching.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
   applyDependentBounds,

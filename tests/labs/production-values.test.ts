@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import { defaults, type ParamValues } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { apiGateway } from '../../src/labs/api-gateway/lab.ts'
 import type { GatewayWorld } from '../../src/labs/api-gateway/model/world.ts'
 import { readRequestPath } from '../../src/labs/api-gateway/view/data.ts'

@@ -1,7 +1,7 @@
 import type { Millis } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import { defaults, type Params } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { toIntervention } from '../../src/scenario/run.ts'
 import type { Model } from '../../src/sim/model.ts'
 import { Simulation } from '../../src/sim/simulation.ts'

@@ -1,7 +1,7 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { readCaption } from '../../src/worker/caption.ts'
 import { startRun } from '../contract/running.ts'

@@ -3,8 +3,8 @@ import { labFolder } from '../../src/labs/catalog.ts'
 
 /** Loads a lab's lesson by file name, as the page does. Rejects if the lab has none. */
 export async function loadLesson(id: string): Promise<Lesson> {
-  const file = new URL(`../../src/${labFolder(id)}/lesson/steps.ts`, import.meta.url)
+  const file = new URL(`../../src/${labFolder(id)}/course/steps.ts`, import.meta.url)
   const { lesson } = (await import(/* @vite-ignore */ file.href)) as { lesson?: Lesson }
-  if (!lesson) throw new Error(`src/${labFolder(id)}/lesson/steps.ts must export “lesson”.`)
+  if (!lesson) throw new Error(`src/${labFolder(id)}/course/steps.ts must export “lesson”.`)
   return lesson
 }

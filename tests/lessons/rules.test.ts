@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { Claim, Lesson, LessonStep, PredictionOption, Turn, TurnMiss } from '../../src/contract/lesson-step.ts'
+import { runDemonstration } from '../../src/course/check/demonstration.ts'
 import { claimHolds, fillResultText } from '../../src/course/model/claim.ts'
 import { buildScenario, withBaseline } from '../../src/course/model/recipe.ts'
 import { findMove, recipeAfterMove } from '../../src/course/model/step-move.ts'
-import { runDemonstration } from '../../src/experiment/demonstration.ts'
+import { lesson as templateLesson } from '../tooling/lab-template/course/steps.ts'
 import { templateLab as lab } from '../tooling/lab-template/lab.ts'
-import { lesson as templateLesson } from '../tooling/lab-template/lesson/steps.ts'
 import { checkOutline, checkStep } from './step-rules.ts'
 
 const lesson: Lesson = templateLesson

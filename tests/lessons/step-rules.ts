@@ -3,6 +3,7 @@ import { labOf } from '../../src/contract/derive.ts'
 import { fillTemplate } from '../../src/contract/display/text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Lesson, LessonStep, Prediction } from '../../src/contract/lesson-step.ts'
+import { runDemonstration } from '../../src/course/check/demonstration.ts'
 import {
   type DemonstrationResult,
   fillResultText,
@@ -11,7 +12,6 @@ import {
 } from '../../src/course/model/claim.ts'
 import { buildScenario } from '../../src/course/model/recipe.ts'
 import { startRun } from '../../src/experiment/condition.ts'
-import { runDemonstration } from '../../src/experiment/demonstration.ts'
 import { checkClaimNames, checkPlaceholders, checkResult, checkSetup, listPlaceholders } from './demonstration-rules.ts'
 import { checkControls, checkScreen, listTermTargets } from './screen-rules.ts'
 import { checkLength, type TextKind } from './text-limits.ts'

@@ -3,6 +3,7 @@ import { labOf, SPEC } from '../../src/contract/derive.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { LessonStep, StepControl, StepMove, Turn } from '../../src/contract/lesson-step.ts'
 import type { ParamValue } from '../../src/contract/param.ts'
+import { runDemonstration } from '../../src/course/check/demonstration.ts'
 import type { DemonstrationResult } from '../../src/course/model/claim.ts'
 import { buildScenario } from '../../src/course/model/recipe.ts'
 import {
@@ -13,7 +14,6 @@ import {
   runAfterMove,
 } from '../../src/course/model/step-move.ts'
 import { reportStep, type StepReport } from '../../src/course/model/step-text.ts'
-import { runDemonstration } from '../../src/experiment/demonstration.ts'
 import { checkClaimNames, checkPlaceholders, checkSetup } from './demonstration-rules.ts'
 import { checkLength } from './text-limits.ts'
 

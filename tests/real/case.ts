@@ -1,6 +1,6 @@
 import type { Millis } from '../../src/base/units.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import type { Sandbox } from './sandbox.ts'
 import type { Tolerance } from './tolerance.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import { applyDependentBounds, type Param, type Params, type ParamValue, validValue } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { serializeTrace } from '../../src/contract/trace.ts'
 import type { Scenario, SharedScenario } from '../../src/scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../../src/scenario/valid-values.ts'

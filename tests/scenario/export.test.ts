@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import type { Exporter } from '../../src/contract/lesson.ts'
+import type { Exporter } from '../../src/contract/preset.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { LIMITATIONS_WARNING, renderExport } from '../../src/scenario/config/export.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'

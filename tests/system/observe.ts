@@ -1,7 +1,7 @@
 import type { Millis } from '../../src/base/units.ts'
 import { labOf } from '../../src/contract/derive.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { findViolatedInvariant } from '../../src/course/check/challenge.ts'
 import { readProbe, startRun } from '../../src/experiment/condition.ts'
 import { sortActs, specScenario } from '../../src/scenario/scenario.ts'

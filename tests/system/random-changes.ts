@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
 import { type Params, roundToGrid } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 
 export const time = (max: number, min = 0) => fc.integer({ min, max }).map((value) => `${value}ms`)
 export const optional = <T extends Record<string, fc.Arbitrary<unknown>>>(keys: T) =>

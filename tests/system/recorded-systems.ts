@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { type Scenario, specScenario } from '../../src/scenario/scenario.ts'
 import { type AnyRun, startRun } from '../contract/running.ts'
 import { compile } from './run.ts'

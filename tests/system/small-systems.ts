@@ -1,4 +1,4 @@
-import type { PlannedAct } from '../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import type { Run } from './run.ts'
 
 /** A service whose requests all take `time` milliseconds. */

@@ -2,7 +2,7 @@
 import { act } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, onTestFinished, test } from 'vitest'
-import { AnswerTable } from '../../src/app/features/course/AnswerTable.tsx'
+import { AnswerTable } from '../../src/app/features/course/practice/AnswerTable.tsx'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { checkTable, solveTable } from '../../src/course/check/table-check.ts'
 import type { TaskAnswer } from '../../src/course/model/course-task.ts'

@@ -34,14 +34,16 @@ test.each([
   ['formats', 'kits', 'layer-formats'],
   ['kits', 'labs/gossip', 'layer-kits'],
   ['design', 'engines', 'layer-design'],
+  ['experiment', 'course/model', 'layer-experiment'],
+  ['labs/gossip/model', 'labs/gossip/course', 'lab-course-on-demand'],
   ['cli', 'tooling', 'layer-cli'],
   ['app/ui', 'app/state', 'app-ui'],
   ['app/state', 'app/charts', 'app-state'],
   ['app/charts', 'app/diagram', 'app-charts'],
-  ['app/diagram', 'app/features/share', 'app-diagram'],
-  ['app/features/share', 'app/shell', 'app-features'],
-  ['app/features/embed', 'app/features/share', 'feature-embed'],
-  ['app/features/new', 'app/features/share', 'feature-unlisted'],
+  ['app/diagram', 'app/features/sharing/share', 'app-diagram'],
+  ['app/features/sharing/share', 'app/shell', 'app-features'],
+  ['app/features/sharing/embed', 'app/features/sharing/share', 'feature-embed'],
+  ['app/features/play/new', 'app/features/sharing/share', 'feature-unlisted'],
 ])('%s may not import %s', async (from, to, rule) => {
   expect(await violations(projectWithImport(from, to))).toEqual([`${rule}: src/${from}/a.ts`])
 })
@@ -56,9 +58,9 @@ test.each([
 
 test.each([
   ['formats', 'contract'],
-  ['app/shell', 'app/features/share'],
-  ['app/features/share', 'app/features/embed'],
-  ['app/features/new', 'app/features/new/parts'],
+  ['app/shell', 'app/features/sharing/share'],
+  ['app/features/sharing/share', 'app/features/sharing/embed'],
+  ['app/features/play/new', 'app/features/play/new/parts'],
 ])('%s may import %s', async (from, to) => {
   expect(await violations(projectWithImport(from, to))).toEqual([])
 })

@@ -1,21 +1,21 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
-import { listLabs } from '../../src/app/features/catalog/lab-list.ts'
+import { listLabs } from '../../src/app/features/site/catalog/lab-list.ts'
 import { EMBED_PREFIX } from '../../src/app/state/session/embedded.ts'
 import { pages } from '../../src/scenario/sharing/codec.ts'
 import { labFiles } from '../../src/tooling/new-lab.mjs'
 import { testContract } from '../contract/contract.ts'
 import { templateLab } from './lab-template/lab.ts'
 
-testContract({ lab: templateLab, lesson: readFileSync('tests/tooling/lab-template/lesson.md', 'utf8') })
+testContract({ lab: templateLab, lesson: readFileSync('tests/tooling/lab-template/about.md', 'utf8') })
 
 test('a new lab is registered in the catalog, its imports resolve and no placeholder remains', () => {
   const files = labFiles('made-up')
   expect(files['src/labs/catalog.ts']).toContain("'made-up': async () => (await import('./made-up/lab.ts')).madeUpLab,")
   expect(files['src/labs/made-up/lab.ts']).toContain('export const madeUpLab = defineLab({')
   expect(files['src/labs/made-up/lab.ts']).toContain(`number: ${listLabs([]).length + 1},`)
-  expect(files['src/app/features/catalog/lab-list.ts']).toContain(
+  expect(files['src/app/features/site/catalog/lab-list.ts']).toContain(
     `},\n  { id: 'made-up', group: 'more', title: 'Made up', question: '${templateLab.question}' },\n]`,
   )
   for (const [path, text] of Object.entries(files)) {

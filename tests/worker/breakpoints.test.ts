@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCondition, serializeCondition } from '../../src/contract/condition.ts'
-import type { Condition } from '../../src/contract/lesson.ts'
+import type { Condition } from '../../src/contract/preset.ts'
 import { readProbe, runToCondition, startRun, watchGoals } from '../../src/experiment/condition.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'

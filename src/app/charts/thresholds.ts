@@ -3,8 +3,8 @@ import type { Chart } from '../../contract/chart.ts'
 import { describeGoal } from '../../contract/condition.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Goal } from '../../contract/lesson.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
+import type { Goal } from '../../contract/preset.ts'
 
 /** A threshold line with its current value and label. */
 export interface Threshold {

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react'
 import { HatchPatterns } from '../charts/Hatches.tsx'
-import { PageBar } from '../features/navigation/PageBar.tsx'
+import { PageBar } from '../features/site/navigation/PageBar.tsx'
 import { closeDialog, useDialogs } from '../state/page/dialogs.ts'
 import { getHistoryEntryId } from '../state/page/history.ts'
 import { type Page, showCurrentRoute, usePage } from '../state/routing/navigation.ts'
@@ -40,12 +40,16 @@ const page = { fallback: <LoadingPage />, frame: errorPage }
 const Workbench = lazyComponent('This lab', loadWorkbench, page)
 const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.tsx'), page)
 const DrillPage = lazyComponent('This drill', () => import('./workbench/DrillPage.tsx'), page)
-const Glossary = lazyComponent('The glossary', () => import('../features/glossary/Glossary.tsx'), page)
-const Course = lazyComponent('The course', () => import('../features/course/CoursePage.tsx'), page)
-const Reflection = lazyComponent('This page', () => import('../features/notebook/reflection/Reflection.tsx'), page)
-const SymptomPage = lazyComponent('This page', () => import('../features/symptoms/SymptomPage.tsx'), page)
-const SequencePage = lazyComponent('This sequence', () => import('../features/present/SequencePage.tsx'), page)
-const Embed = lazyComponent('This embed', () => import('../features/embed/Embed.tsx'))
+const Glossary = lazyComponent('The glossary', () => import('../features/site/glossary/Glossary.tsx'), page)
+const Course = lazyComponent('The course', () => import('../features/course/practice/CoursePage.tsx'), page)
+const Reflection = lazyComponent(
+  'This page',
+  () => import('../features/course/notebook/reflection/Reflection.tsx'),
+  page,
+)
+const SymptomPage = lazyComponent('This page', () => import('../features/site/symptoms/SymptomPage.tsx'), page)
+const SequencePage = lazyComponent('This sequence', () => import('../features/sharing/present/SequencePage.tsx'), page)
+const Embed = lazyComponent('This embed', () => import('../features/sharing/embed/Embed.tsx'))
 const About = lazyComponent('This page', () => import('./pages/About.tsx'), page)
 
 const dialog = {
@@ -55,25 +59,29 @@ const dialog = {
     </Dialog>
   ),
 }
-const Palette = lazyComponent('The search', () => import('../features/search/CommandPalette.tsx'), dialog)
-const HelpDialog = lazyComponent('The help', () => import('../features/help/HelpDialog.tsx'), dialog)
-const ShareDialog = lazyComponent('This dialog', () => import('../features/share/ShareDialog.tsx'), dialog)
-const SequenceDialog = lazyComponent('This dialog', () => import('../features/present/SequenceDialog.tsx'), dialog)
-const ExportDialog = lazyComponent('The export', () => import('../features/export/ExportDialog.tsx'), dialog)
-const ImportDialog = lazyComponent('The import', () => import('../features/import/ImportDialog.tsx'), dialog)
+const Palette = lazyComponent('The search', () => import('../features/site/search/CommandPalette.tsx'), dialog)
+const HelpDialog = lazyComponent('The help', () => import('../features/site/help/HelpDialog.tsx'), dialog)
+const ShareDialog = lazyComponent('This dialog', () => import('../features/sharing/share/ShareDialog.tsx'), dialog)
+const SequenceDialog = lazyComponent(
+  'This dialog',
+  () => import('../features/sharing/present/SequenceDialog.tsx'),
+  dialog,
+)
+const ExportDialog = lazyComponent('The export', () => import('../features/sharing/export/ExportDialog.tsx'), dialog)
+const ImportDialog = lazyComponent('The import', () => import('../features/sharing/import/ImportDialog.tsx'), dialog)
 const SystemImportDialog = lazyComponent(
   'The import',
-  () => import('../features/system/import/SystemImportDialog.tsx'),
+  () => import('../features/builder/system/import/SystemImportDialog.tsx'),
   dialog,
 )
-const PlanDialog = lazyComponent('The fault schedule', () => import('../features/plan/PlanDialog.tsx'), dialog)
-const SweepDialog = lazyComponent('The sweep', () => import('../features/sweep/SweepDialog.tsx'), dialog)
+const PlanDialog = lazyComponent('The fault schedule', () => import('../features/play/plan/PlanDialog.tsx'), dialog)
+const SweepDialog = lazyComponent('The sweep', () => import('../features/play/sweep/SweepDialog.tsx'), dialog)
 const WeakPointsDialog = lazyComponent(
   'This dialog',
-  () => import('../features/weak-points/WeakPointsDialog.tsx'),
+  () => import('../features/builder/weak-points/WeakPointsDialog.tsx'),
   dialog,
 )
-const TheoryDialog = lazyComponent('The theory', () => import('../features/theory/TheoryDialog.tsx'), dialog)
+const TheoryDialog = lazyComponent('The theory', () => import('../features/play/theory/TheoryDialog.tsx'), dialog)
 
 /** The root component: the current route, notices, dialogs and tooltips. */
 export function App() {

@@ -30,17 +30,17 @@ export async function openDroppedFile(file: File, all: readonly File[] = [file])
   const error = await openFile(file)
   if (error === undefined) return
   try {
-    const { presentSequenceFile } = await loadModule(() => import('../features/present/actions.ts'))
+    const { presentSequenceFile } = await loadModule(() => import('../features/sharing/present/actions.ts'))
     if (await presentSequenceFile(file)) return
     // A folder is not among its files, and has no text.
     const text = all.includes(file) ? await readFileText(file) : ''
     if (looksLikeSystem(text))
-      return void (await (await loadModule(() => import('../features/system/files.ts'))).openSystem(text))
+      return void (await (await loadModule(() => import('../features/builder/system/files.ts'))).openSystem(text))
     const isBuilding = usePage.getState().page.kind === 'lab' && useSession.getState().lab?.derive
     // A damaged scenario file keeps its own error.
     if (isBuilding && !text.includes('"lab":'))
-      return (await loadModule(() => import('../features/system/files.ts'))).importFiles(all)
-    const { importFile } = await loadModule(() => import('../features/import/find-importers.ts'))
+      return (await loadModule(() => import('../features/builder/system/files.ts'))).importFiles(all)
+    const { importFile } = await loadModule(() => import('../features/sharing/import/find-importers.ts'))
     const importError = await importFile(file, error)
     if (importError) showNotice(importError)
   } catch (failure) {

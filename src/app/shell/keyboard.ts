@@ -47,7 +47,7 @@ function bookmarkInNotes(): void {
   const session = useSession.getState()
   continueInPlay()
   showSideTool('notes')
-  loadModule(() => import('../features/notebook/store.ts')).then(
+  loadModule(() => import('../features/course/notebook/store.ts')).then(
     ({ addBookmark }) => addBookmark(session, usePreferences.getState().diagram[session.lab?.id ?? '']),
     () => showNotice('The notebook could not be loaded.', ['The bookmark was not added.']),
   )

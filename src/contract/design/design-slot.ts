@@ -1,7 +1,7 @@
 import type { Millis, Unit } from '../../base/units.ts'
 import type { Position } from '../../sim/model.ts'
-import type { Goal, PlannedAct } from '../lesson.ts'
 import { type DesignParam, MAX_DESIGN_LENGTH, type Params, type ParamValues, type Setting } from '../param.ts'
+import type { Goal, PlannedAct } from '../preset.ts'
 import type { CodeSlot } from './code-slot.ts'
 import type { DesignParts } from './design-parts.ts'
 import type { DesignWording } from './design-wording.ts'

@@ -1,5 +1,5 @@
-import type { Condition } from '../lesson.ts'
 import type { Claim } from '../lesson-step.ts'
+import type { Condition } from '../preset.ts'
 
 /** One way to miss a requirement. */
 export interface TaskMiss {

@@ -10,8 +10,8 @@ import {
 import type { PartText } from '../../machine/part.ts'
 import { type Metric, UNFINISHED } from '../chart.ts'
 import type { AnyLab } from '../lab.ts'
-import type { PlannedAct } from '../lesson.ts'
 import type { Param, Params, ParamValue, ParamValues, Scoped, Setting } from '../param.ts'
+import type { PlannedAct } from '../preset.ts'
 import { parseTrace } from '../trace.ts'
 
 /** Formats a parameter value for display. */

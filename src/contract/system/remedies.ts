@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import type { PlannedAct } from '../lesson.ts'
 import type { ParamValues } from '../param.ts'
+import type { PlannedAct } from '../preset.ts'
 import type { Curves } from './fault-response.ts'
 
 /** A value as it is written in a specification: `20`, `'500ms'` or a mapping. */

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Goal } from '../../contract/lesson.ts'
+import type { Goal } from '../../contract/preset.ts'
 import {
   isProbeUnfinished,
   isWithinGoal,

@@ -82,7 +82,7 @@ export interface OutcomeRule<P extends Params = Params, World = never> {
 
 /**
  * The learner writes a class, which runs in a design slot or a project. A lab exports it as `codingTask` from
- * `lesson/coding.ts`. `starter.design` is the skeleton, and `reference.design` the source of a solution.
+ * `course/coding.ts`. `starter.design` is the skeleton, and `reference.design` the source of a solution.
  */
 export interface CodingTask<P extends Params = Params, World = never> extends TaskBase<P> {
   readonly kind: 'code'

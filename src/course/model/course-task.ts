@@ -1,9 +1,9 @@
 import type { Millis } from '../../base/units.ts'
 import type { DesignTask } from '../../contract/design/design-slot.ts'
 import type { TaskMiss } from '../../contract/design/task-miss.ts'
-import type { Goal, PlannedAct, Speed } from '../../contract/lesson.ts'
 import type { Claim, ScenarioRecipe, StepControl, StepScreen } from '../../contract/lesson-step.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
+import type { Goal, PlannedAct, Speed } from '../../contract/preset.ts'
 import type { Position } from '../../sim/model.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import type { Goal, PlannedAct } from '../../contract/lesson.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import type { Goal, PlannedAct } from '../../contract/preset.ts'
 import type { DiagramRequirement } from './course-task.ts'
 
 /** The number of seeds on which each further run is tested. */

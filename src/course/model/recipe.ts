@@ -1,8 +1,8 @@
 import { completeParams, withSpecDefaults } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Baseline } from '../../contract/lesson.ts'
 import type { ScenarioRecipe } from '../../contract/lesson-step.ts'
 import type { Params } from '../../contract/param.ts'
+import type { Baseline } from '../../contract/preset.ts'
 import { presetScenario, type Scenario, sortActs } from '../../scenario/scenario.ts'
 
 /** Builds the scenario that a lesson step or worked answer describes. */

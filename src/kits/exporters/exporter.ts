@@ -1,5 +1,5 @@
-import type { Exporter } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
+import type { Exporter } from '../../contract/preset.ts'
 
 /** An exporter that several labs use. It takes a mechanism's settings instead of one lab's parameters. */
 export interface SharedExporter<Settings> extends Pick<Exporter<Params>, 'key' | 'label' | 'language' | 'evidence'> {

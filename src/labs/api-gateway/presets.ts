@@ -1,5 +1,5 @@
-import type { Preset, Search } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset, Search } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
 const unguarded = { guard: 'none', tries: 1 } as const

@@ -1,6 +1,6 @@
-import type { Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
 /** Built-in scenarios. The first is the default. */

@@ -1,5 +1,5 @@
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { ChainParams, params } from './params/index.ts'
 
 /** A calls C, which handles 300 calls per second. A times out after 1 s and retries once. */

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/lesson.ts'
+import type { Exporter } from '../../contract/preset.ts'
 import { breakerExporters } from '../../kits/exporters/breaker/index.ts'
 import type { params } from './params/index.ts'
 

@@ -1,6 +1,6 @@
-import type { Preset } from '../../contract/lesson.ts'
 import type { OutcomeCurve } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset } from '../../contract/preset.ts'
 import { getRolloutSteps } from '../../engines/rollout/rollout.ts'
 import { type params, toRolloutConfig } from './params/index.ts'
 

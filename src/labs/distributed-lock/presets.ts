@@ -1,5 +1,5 @@
-import type { Preset, Search } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset, Search } from '../../contract/preset.ts'
 import type { LockParams, params } from './params/index.ts'
 
 /** Constant work time and a FIFO queue make a pause hit the same point of the work on every run. */

@@ -1,6 +1,6 @@
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 

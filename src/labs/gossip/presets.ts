@@ -1,5 +1,5 @@
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
 type GossipPreset = Preset<typeof params>

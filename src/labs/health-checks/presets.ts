@@ -1,5 +1,5 @@
-import type { Preset } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset } from '../../contract/preset.ts'
 import type { HealthParams, params } from './params/index.ts'
 
 type HealthPreset = Preset<typeof params>

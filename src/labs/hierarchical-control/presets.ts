@@ -1,6 +1,6 @@
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 /** Sweeps report interval and hotspot duration to show when leases outperform static quotas. */

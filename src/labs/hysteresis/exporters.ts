@@ -1,5 +1,5 @@
 import { percent } from '../../base/math.ts'
-import type { Exporter } from '../../contract/lesson.ts'
+import type { Exporter } from '../../contract/preset.ts'
 import {
   applicable,
   cloudWatchAlarmLines,

@@ -1,13 +1,12 @@
 import { defineLab } from '../../contract/lab.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
+import { caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
+import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters.ts'
-import { caption, describeEvent, evidence } from './lesson/captions.ts'
-import { challenges } from './lesson/challenges.ts'
-import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -15,6 +14,7 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
+import { warnings } from './warnings.ts'
 
 /** Hysteresis lab: compares a single-threshold switch with anti-flapping techniques on the same noisy readings. */
 export const hysteresis = defineLab({

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 /** Schedules a sequence of utilization levels at a fixed interval. */

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/lesson.ts'
+import type { Exporter } from '../../contract/preset.ts'
 import {
   applicable,
   cloudWatchAlarmLines,

@@ -1,7 +1,7 @@
 import { formatNumber } from '../../base/units.ts'
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { MapBoundary, SweepMap } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import { gainLimit, maxGainWithoutOvershoot } from '../../kits/control/delay-theory.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import type { params } from './params.ts'

@@ -1,12 +1,11 @@
 import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
+import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
+import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters.ts'
-import { caption, describeEvent } from './lesson/captions.ts'
-import { challenges } from './lesson/challenges.ts'
-import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -14,6 +13,7 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
+import { warnings } from './warnings.ts'
 
 /** The push or pull lab: strategies for distributing desired state to many agents. */
 export const pushOrPull = defineLab({

@@ -1,6 +1,6 @@
-import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { LimiterParams, params } from './params/index.ts'
 
 type LimiterPreset = Preset<typeof params>

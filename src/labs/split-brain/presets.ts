@@ -1,6 +1,6 @@
-import type { PlannedAct, Preset, Search } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset, Search } from '../../contract/preset.ts'
 import { raftProfiles } from '../../engines/raft/profiles.ts'
 import { Random, seededStreams } from '../../sim/random.ts'
 import type { params } from './params.ts'

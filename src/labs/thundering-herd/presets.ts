@@ -1,5 +1,5 @@
-import type { Preset, Search } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset, Search } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 export const manyKeysParams = { keys: 500, clients: 20_000, cores: 20, recomputeTime: 100, scope: 'shared' } as const

@@ -1,5 +1,5 @@
-import type { Preset } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 const quiet = { calls: 0, films: 0, pages: 0 }

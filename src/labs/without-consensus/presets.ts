@@ -1,5 +1,5 @@
-import type { PlannedAct, Preset, Search } from '../../contract/lesson.ts'
 import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct, Preset, Search } from '../../contract/preset.ts'
 import type { params, ShopParams } from './params.ts'
 
 export const partitionBetween = (from: number, until: number): readonly PlannedAct[] => [

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Importer, ImportFailure, ImportResult } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
+import type { Importer, ImportFailure, ImportResult } from '../../contract/preset.ts'
 import { outOfRange, roundToValid } from '../../contract/range.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'

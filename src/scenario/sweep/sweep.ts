@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { SPEC } from '../../contract/derive.ts'
-import type { Goal } from '../../contract/lesson.ts'
+import type { Goal } from '../../contract/preset.ts'
 import { type Scenario, withSettings } from '../scenario.ts'
 import { omitPositions } from '../spec-positions.ts'
 

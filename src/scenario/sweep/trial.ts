@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, type Millis } from '../../base/units.ts'
 import { parseGoal } from '../../contract/condition.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Goal, PlannedAct } from '../../contract/lesson.ts'
+import type { Goal, PlannedAct } from '../../contract/preset.ts'
 import { serializeActs } from '../act-text.ts'
 import { paramsAt } from '../run.ts'
 import { neededRunLength } from '../run-length.ts'

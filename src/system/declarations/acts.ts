@@ -1,7 +1,7 @@
 import { act, oneOf } from '../../contract/declare.ts'
 import type { Act } from '../../contract/lab.ts'
-import type { PlannedAct } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { NumberField } from '../format/field.ts'
 import { faultSection } from '../format/fields.ts'
 import type { FaultKind, FaultSpec } from '../format/types.ts'

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { PlannedAct } from '../../contract/lesson.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
 import type { Trigger } from './triggers.ts'
 import type { Weakness } from './weaknesses.ts'
 

@@ -1,5 +1,5 @@
-import type { Preset } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
+import type { Preset } from '../../contract/preset.ts'
 import { incidentPresets } from './incidents/index.ts'
 
 export const presets: readonly Preset<Params>[] = [

@@ -1,5 +1,5 @@
-import type { Preset } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
+import type { Preset } from '../../contract/preset.ts'
 import { clusterTiming } from '../mechanisms/termination/settings.ts'
 
 const spec = `title: My system

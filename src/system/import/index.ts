@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/lesson.ts'
+import type { ImportFailure } from '../../contract/preset.ts'
 import {
   type CheckedImport,
   describeCheck,

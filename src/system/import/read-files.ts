@@ -1,5 +1,5 @@
 import { formatNumber } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/lesson.ts'
+import type { ImportFailure } from '../../contract/preset.ts'
 import { isEnvFile, MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.ts'
 import { noticeIf } from '../../formats/config/config.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'

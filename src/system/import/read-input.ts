@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/lesson.ts'
+import type { ImportFailure } from '../../contract/preset.ts'
 import { MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.ts'
 import { nameAfterFiles } from './file-names.ts'
 import { describeTooLong, type ReadFiles, readSourceFiles } from './read-files.ts'

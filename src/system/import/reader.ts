@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/lesson.ts'
+import type { ImportFailure } from '../../contract/preset.ts'
 import type { SpecFile, SpecImportOptions } from '../../contract/system/spec-import.ts'
 import type { ImportedGraph } from './graph.ts'
 

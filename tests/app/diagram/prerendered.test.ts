@@ -42,7 +42,7 @@ test.each(diagrams.filter(({ file }) => file !== 'hysteresis.own.json'))(
   async ({ file, lab, diagram }) => {
     const drawings: PrerenderedDrawing[] = JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
     const reserved = diagram.reserves ?? []
-    const { lesson }: { lesson: Lesson } = await import(`../../../src/labs/${lab.id}/lesson/steps.ts`)
+    const { lesson }: { lesson: Lesson } = await import(`../../../src/labs/${lab.id}/course/steps.ts`)
     const keys = lesson.steps.flatMap(({ scenario, screen }) => {
       const { params } = buildScenario(lab, scenario)
       if (findStepDiagram(lab, screen, params) !== diagram.key) return []

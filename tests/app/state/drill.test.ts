@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { listSolvedTopics, recordDrill } from '../../../src/app/features/drill/progress.ts'
-import '../../../src/app/features/system/saved/autosave.ts'
-import { restoreBackup, serializeBackup } from '../../../src/app/features/backup/backup-file.ts'
-import { showDrillRun } from '../../../src/app/features/drill/drill-run.ts'
-import { readDrillTarget } from '../../../src/app/features/drill/open-drill.ts'
-import { addSystem, deleteSystem, loadSystems } from '../../../src/app/features/system/store.ts'
+import { listSolvedTopics, recordDrill } from '../../../src/app/features/builder/drill/progress.ts'
+import '../../../src/app/features/builder/system/saved/autosave.ts'
+import { showDrillRun } from '../../../src/app/features/builder/drill/drill-run.ts'
+import { readDrillTarget } from '../../../src/app/features/builder/drill/open-drill.ts'
+import { addSystem, deleteSystem, loadSystems } from '../../../src/app/features/builder/system/store.ts'
+import { restoreBackup, serializeBackup } from '../../../src/app/features/course/backup/backup-file.ts'
 import { usePage } from '../../../src/app/state/routing/navigation.ts'
 import { setParam } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'

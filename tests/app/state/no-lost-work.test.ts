@@ -30,9 +30,9 @@ async function openTab() {
     ...(await import('../../../src/app/state/storage/progress.ts')),
     ...(await import('../../../src/app/state/storage/lesson-progress.ts')),
     ...(await import('../../../src/app/state/session/session.ts')),
-    ...(await import('../../../src/app/features/outline/saved-work.ts')),
-    ...(await import('../../../src/app/features/drill/progress.ts')),
-    ...(await import('../../../src/app/features/backup/backup-file.ts')),
+    ...(await import('../../../src/app/features/course/outline/saved-work.ts')),
+    ...(await import('../../../src/app/features/builder/drill/progress.ts')),
+    ...(await import('../../../src/app/features/course/backup/backup-file.ts')),
   }
   const events = new EventTarget()
   vi.stubGlobal('addEventListener', events.addEventListener.bind(events))

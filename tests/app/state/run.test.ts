@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import { addActs, removeAct, replaceAct } from '../../../src/app/features/plan/actions.ts'
+import { addActs, removeAct, replaceAct } from '../../../src/app/features/play/plan/actions.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import {
   goToEnd,

@@ -182,7 +182,7 @@ test('a damaged stored sequence is located and keeps its valid bookmarks', async
   const moment = { link: '/gossip', title: 'Gossip', caption: '', speed: 1 }
   localStorage.setItem('setpoint.sequences /', JSON.stringify({ all: { a: { title: 7, moments: [null, moment] } } }))
   const page = await tab()
-  const { useSequences } = await import('../../../src/app/features/present/store.ts')
+  const { useSequences } = await import('../../../src/app/features/sharing/present/store.ts')
   expect(useSequences.getState().all).toEqual({ a: { title: 'Untitled sequence', moments: [moment] } })
   expect(page.noticeLines().slice(0, 2)).toEqual([
     'all.a.title: expected string, found 7.',

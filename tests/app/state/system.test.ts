@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
-import { runSystem } from '../../../src/app/features/system/run-system.ts'
-import { useEditReport } from '../../../src/app/features/system/store.ts'
+import { runSystem } from '../../../src/app/features/builder/system/run-system.ts'
+import { useEditReport } from '../../../src/app/features/builder/system/store.ts'
 import {
   compareWith,
   promoteSecondRun,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { autoscaling } from '../../../src/labs/autoscaling/lab.ts'
 import type { ScalingParams } from '../../../src/labs/autoscaling/params/index.ts'
 import { createRunState } from '../../../src/worker/explain.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lesson } from '../../../src/labs/autoscaling/lesson/steps.ts'
+import { lesson } from '../../../src/labs/autoscaling/course/steps.ts'
 import { readSystem } from '../../../src/labs/autoscaling/view/data/system.ts'
 import { describeAutoscaler, describeCapacity } from '../../../src/labs/autoscaling/view/status.ts'
 import { play, playPreset } from './run.ts'

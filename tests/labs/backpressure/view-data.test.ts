@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { labOf } from '../../../src/contract/derive.ts'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import { overdue } from '../../../src/labs/backpressure/overdue.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { machineLabels } from '../../../src/labs/circuit-breaker/diagrams/index.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import { createRunState } from '../../../src/worker/explain.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
 import { model } from '../../../src/labs/deployment-controller/model/index.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'

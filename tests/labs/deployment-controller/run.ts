@@ -1,5 +1,5 @@
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { defaults } from '../../../src/contract/param.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseWorld } from '../../../src/labs/deployment-controller/model/world.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'

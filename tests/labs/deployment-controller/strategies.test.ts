@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'
 import { startRelease } from './run.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import type { ScenarioRecipe } from '../../../src/contract/lesson-step.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'

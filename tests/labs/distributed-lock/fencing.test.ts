@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
 import { firstViolation } from '../../engines/lock/inspection.ts'
 import { preset, runLab } from './run.ts'

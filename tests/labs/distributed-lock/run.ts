@@ -1,6 +1,6 @@
 import type { Millis } from '../../../src/base/units.ts'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { defaults } from '../../../src/contract/param.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'

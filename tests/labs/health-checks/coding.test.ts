@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
+import { codingTask } from '../../../src/labs/health-checks/course/coding.ts'
 import { healthChecks } from '../../../src/labs/health-checks/lab.ts'
-import { codingTask } from '../../../src/labs/health-checks/lesson/coding.ts'
 import { answers } from '../../tasks/code/answers/health-checks.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 

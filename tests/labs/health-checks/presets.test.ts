@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { healthChecks as health } from '../../../src/labs/health-checks/lab.ts'
 import type { HealthParams } from '../../../src/labs/health-checks/params/index.ts'
 import { createRunState } from '../../../src/worker/explain.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { httpStatus } from '../../../src/engines/health/aggregate.ts'
 import { type Check, isInFlight, verdictAt } from '../../../src/engines/health/check.ts'
 import { type Endpoint, evaluateEndpoint } from '../../../src/engines/health/endpoint.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { recentHistoryRows } from '../../../src/kits/control/loop.ts'
 import { oscillation } from '../../../src/labs/oscillation/lab.ts'
 import type { LoopWorld } from '../../../src/labs/oscillation/model/index.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { type LaneKey, limiterIndex } from '../../../src/labs/rate-limiting/model/lanes.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'

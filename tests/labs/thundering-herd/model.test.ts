@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import type { HerdParams } from '../../../src/labs/thundering-herd/params.ts'

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { Sandbox } from '../sandbox.ts'
 import { type Load, startShop } from './shop.ts'
 
-const EXAMPLE = new URL('../../../src/app/features/system/import/example-traces.jsonl', import.meta.url)
+const EXAMPLE = new URL('../../../src/app/features/builder/system/import/example-traces.jsonl', import.meta.url)
 const LOAD: Load = { rate: 5, duration: 20_000 }
 /** The attributes to keep. The others hold addresses, ports and user names. */
 const PUBLIC_KEY =

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { getPartLabels } from '../../../src/app/features/inspect/part-labels.ts'
-import { groupBySource } from '../../../src/app/features/inspect/transition-sources.ts'
+import { getPartLabels } from '../../../src/app/features/play/inspect/part-labels.ts'
+import { groupBySource } from '../../../src/app/features/play/inspect/transition-sources.ts'
 import type { Millis } from '../../../src/base/units.ts'
 import { system } from '../../../src/system/lab.ts'
 import { start } from '../run.ts'

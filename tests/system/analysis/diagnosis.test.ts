@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sortByBottleneck } from '../../../src/app/features/system/service-order.ts'
+import { sortByBottleneck } from '../../../src/app/features/builder/system/service-order.ts'
 import { MAX_CAPTION_LENGTH } from '../../../src/contract/lab.ts'
 import { example } from '../../../src/system/examples/example.ts'
 import { system } from '../../../src/system/lab.ts'

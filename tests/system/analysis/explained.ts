@@ -1,5 +1,5 @@
 import type { Millis } from '../../../src/base/units.ts'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { system } from '../../../src/system/lab.ts'
 import { readCaption } from '../../../src/worker/caption.ts'

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../src/base/units.ts'
-import type { Goal } from '../../../src/contract/lesson.ts'
+import type { Goal } from '../../../src/contract/preset.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { listRunIndexes, type Sweep, type SweepRunResult } from '../../../src/scenario/sweep/sweep.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { readAllProbes, startRun } from '../../../src/experiment/condition.ts'
 import { type Scenario, specScenario } from '../../../src/scenario/scenario.ts'
 import type { Sweep } from '../../../src/scenario/sweep/sweep.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { graphToMermaid } from '../../../src/app/features/system/graph/mermaid.ts'
-import { listCompletions } from '../../../src/app/features/system/yaml/completion.ts'
+import { graphToMermaid } from '../../../src/app/features/builder/system/graph/mermaid.ts'
+import { listCompletions } from '../../../src/app/features/builder/system/yaml/completion.ts'
 import type { Millis } from '../../../src/base/units.ts'
 import { readWorstCase } from '../../../src/experiment/condition.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadExampleTraces } from '../../../src/app/features/system/import/examples.ts'
+import { loadExampleTraces } from '../../../src/app/features/builder/system/import/examples.ts'
 import { start } from '../run.ts'
 import { imported, importTopology } from './imported.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { removeService, removeValue, renameService } from '../../../src/system/format/edit.ts'
 import { pathOf } from '../../../src/system/format/write.ts'
 import { compile, start } from '../run.ts'

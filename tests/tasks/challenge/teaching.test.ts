@@ -20,7 +20,7 @@ test('every challenge explains its solution', () => {
 test.each([...new Set(challenges.map(({ lab }) => lab))])(
   '$id asks only for settings that its lesson or the task has introduced',
   async (lab) => {
-    const lesson = JSON.stringify(await import(`../../../src/labs/${lab.id}/lesson/steps.ts`)).toLowerCase()
+    const lesson = JSON.stringify(await import(`../../../src/labs/${lab.id}/course/steps.ts`)).toLowerCase()
     const numbered = (await loadTasks(lab.id)).filter(({ kind }) => kind === 'settings')
     const tasks = [...numbered, ...challenges.filter((each) => each.lab === lab).map(({ task }) => task)]
     const untaught = tasks.flatMap(({ background, key, problem, reference, starter }) => {

@@ -33,7 +33,7 @@ export interface CodingSubject {
 /** Loads a lab's coding task and the sandbox that runs it. */
 export async function loadCodingSubject(id: string): Promise<CodingSubject> {
   const lab = (await loadLab(id))!
-  const { codingTask: task }: { codingTask: CodingTask } = await import(`../../../src/labs/${id}/lesson/coding.ts`)
+  const { codingTask: task }: { codingTask: CodingTask } = await import(`../../../src/labs/${id}/course/coding.ts`)
   const { answers }: { answers: Record<string, string> } = await import(`./answers/${id}.ts`)
   await findCodeSlot(lab)?.load()
   const skeleton = withoutComments(designOf(task.starter))

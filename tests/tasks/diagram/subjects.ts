@@ -28,7 +28,7 @@ export const diagramLabs: Readonly<Record<string, string>> = {
 /** Loads a diagram task by its number. */
 export async function loadDiagramSubject(key: string): Promise<DiagramSubject> {
   const lab = (await loadLab(diagramLabs[key]!))!
-  const { tasks }: { tasks: readonly CourseTask[] } = await import(`../../../src/labs/${lab.id}/lesson/tasks.ts`)
+  const { tasks }: { tasks: readonly CourseTask[] } = await import(`../../../src/labs/${lab.id}/course/tasks.ts`)
   const task = tasks.find((each) => each.key === key) as DiagramTask
   return { lab, task, answers: [designOf(task.reference), ...correctDiagrams[key]!] }
 }

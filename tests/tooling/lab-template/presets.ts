@@ -1,5 +1,5 @@
-import type { Preset } from '../../../src/contract/lesson.ts'
 import { PLAY } from '../../../src/contract/play.ts'
+import type { Preset } from '../../../src/contract/preset.ts'
 import type { params } from './params.ts'
 
 /** The built-in scenarios. The lab opens on the first. */

@@ -1,5 +1,5 @@
-import { Backup } from '../../features/backup/Backup.tsx'
-import { PageBar } from '../../features/navigation/PageBar.tsx'
+import { Backup } from '../../features/course/backup/Backup.tsx'
+import { PageBar } from '../../features/site/navigation/PageBar.tsx'
 
 /** Injected by `src/tooling/site.mjs`. */
 declare const SITE: { readonly version: string; readonly source: string }

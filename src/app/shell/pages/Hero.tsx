@@ -1,7 +1,7 @@
 import { ArrowRight, History } from 'lucide-react'
 import { formatTimestamp } from '../../../base/units.ts'
 import { labIds } from '../../../labs/catalog.ts'
-import type { ListedLab } from '../../features/catalog/lab-list.ts'
+import type { ListedLab } from '../../features/site/catalog/lab-list.ts'
 import { lessonLink } from '../../state/page/lab-links.ts'
 import { resumeRun } from '../../state/routing/navigation.ts'
 import { useSession } from '../../state/session/session.ts'

@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
-import { type ListedLab, labGroups, listLabs } from '../../features/catalog/lab-list.ts'
-import { useAllLabs } from '../../features/catalog/use-all-labs.ts'
-import { PageBar } from '../../features/navigation/PageBar.tsx'
-import { SymptomList } from '../../features/symptoms/SymptomList.tsx'
+import { type ListedLab, labGroups, listLabs } from '../../features/site/catalog/lab-list.ts'
+import { useAllLabs } from '../../features/site/catalog/use-all-labs.ts'
+import { PageBar } from '../../features/site/navigation/PageBar.tsx'
+import { SymptomList } from '../../features/site/symptoms/SymptomList.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Hero } from './Hero.tsx'
 import { LabCard } from './LabCard.tsx'
 
-const loadSearchBox = () => afterFirstPicture(() => import('../../features/search/SearchBox.tsx'))
+const loadSearchBox = () => afterFirstPicture(() => import('../../features/site/search/SearchBox.tsx'))
 const SearchBox = lazyComponent('The search', loadSearchBox, { fallback: <div className="filter">Loading…</div> })
 
 /** The home page: a running lab, search, the lab catalog and the symptom list. */

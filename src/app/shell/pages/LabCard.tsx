@@ -1,4 +1,4 @@
-import type { ListedLab } from '../../features/catalog/lab-list.ts'
+import type { ListedLab } from '../../features/site/catalog/lab-list.ts'
 import { playLink } from '../../state/page/lab-links.ts'
 import { selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -10,7 +10,7 @@ const LabThumbnail = lazyComponent('The thumbnail', () => afterFirstPicture(() =
 })
 const LabCount = lazyComponent(
   'The progress',
-  () => afterFirstPicture(() => import('../../features/outline/LabCount.tsx')),
+  () => afterFirstPicture(() => import('../../features/course/outline/LabCount.tsx')),
   {
     frame: () => null,
   },

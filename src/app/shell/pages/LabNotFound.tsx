@@ -1,6 +1,6 @@
-import { listLabs } from '../../features/catalog/lab-list.ts'
-import { useAllLabs } from '../../features/catalog/use-all-labs.ts'
-import { PageBar } from '../../features/navigation/PageBar.tsx'
+import { listLabs } from '../../features/site/catalog/lab-list.ts'
+import { useAllLabs } from '../../features/site/catalog/use-all-labs.ts'
+import { PageBar } from '../../features/site/navigation/PageBar.tsx'
 import { playLink } from '../../state/page/lab-links.ts'
 
 interface LabNotFoundProps {

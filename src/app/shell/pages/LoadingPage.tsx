@@ -1,4 +1,4 @@
-import { Brand } from '../../features/navigation/Brand.tsx'
+import { Brand } from '../../features/site/navigation/Brand.tsx'
 
 /** The frame of a page whose code is loading. `index.html` has the same markup. */
 export function LoadingPage() {

@@ -4,17 +4,17 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { asCode } from '../../../contract/param.ts'
 import type { CodingTask } from '../../../course/model/coding-task.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
-import { CallTable } from '../../features/course/task/CallTable.tsx'
-import type { AttemptProps } from '../../features/course/task/TaskBrief.tsx'
-import { StopNote } from '../../features/stage/CaptionBar.tsx'
-import { OverviewDiagram } from '../../features/stage/OverviewDiagram.tsx'
+import { CallTable } from '../../features/course/practice/task/CallTable.tsx'
+import type { AttemptProps } from '../../features/course/practice/task/TaskBrief.tsx'
+import { StopNote } from '../../features/play/stage/CaptionBar.tsx'
+import { OverviewDiagram } from '../../features/play/stage/OverviewDiagram.tsx'
 import { pause } from '../../state/run/playback.ts'
 import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 
-const CodeEditor = lazyComponent('The editor', () => import('../../features/code/CodeEditor.tsx'))
-const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
+const CodeEditor = lazyComponent('The editor', () => import('../../features/play/code/CodeEditor.tsx'))
+const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
 const labels = { picture: 'System', calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
 type Pane = keyof typeof labels

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { toDrillLink } from '../../features/drill/DrillShare.tsx'
+import { toDrillLink } from '../../features/builder/drill/DrillShare.tsx'
 import {
   type DrillRequest,
   type DrillTarget,
   readDrillTarget,
   withSavedAnswer,
-} from '../../features/drill/open-drill.ts'
-import { PageBar } from '../../features/navigation/PageBar.tsx'
+} from '../../features/builder/drill/open-drill.ts'
+import { PageBar } from '../../features/site/navigation/PageBar.tsx'
 import { useBackgroundJob } from '../../state/jobs/use-job.ts'
 import { getHashQuery } from '../../state/routing/navigation.ts'
 import { preloadLab } from '../../state/run/simulation-connection.ts'

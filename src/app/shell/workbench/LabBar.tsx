@@ -1,10 +1,10 @@
 import { ChevronDown, ChevronLeft } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { Brand } from '../../features/navigation/Brand.tsx'
-import { SwitcherButton } from '../../features/navigation/SwitcherButton.tsx'
-import { switchTheme, ThemeButton } from '../../features/navigation/ThemeButton.tsx'
-import type { OutlinePlace } from '../../features/outline/outline.ts'
+import type { OutlinePlace } from '../../features/course/outline/outline.ts'
+import { Brand } from '../../features/site/navigation/Brand.tsx'
+import { SwitcherButton } from '../../features/site/navigation/SwitcherButton.tsx'
+import { switchTheme, ThemeButton } from '../../features/site/navigation/ThemeButton.tsx'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
 import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
@@ -15,7 +15,7 @@ import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 
 const PracticeTab = lazyComponent(
   'Practice',
-  () => afterFirstPicture(() => import('../../features/outline/PracticeTab.tsx')),
+  () => afterFirstPicture(() => import('../../features/course/outline/PracticeTab.tsx')),
   {
     fallback: <span className="lab-tab">Practice</span>,
     frame: () => (

@@ -1,16 +1,16 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { Stage } from '../../features/stage/Stage.tsx'
+import { Stage } from '../../features/play/stage/Stage.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Columns } from './Columns.tsx'
 import { ResultsColumn, SettingsColumn } from './lazy-columns.tsx'
 
 const OffNotice = lazyComponent('The notice', () =>
-  afterFirstPicture(() => import('../../features/parameters/OffNotice.tsx')),
+  afterFirstPicture(() => import('../../features/play/parameters/OffNotice.tsx')),
 )
 const JourneyBar = lazyComponent('The steps', () =>
-  afterFirstPicture(() => import('../../features/system/journey/JourneyBar.tsx')),
+  afterFirstPicture(() => import('../../features/builder/system/journey/JourneyBar.tsx')),
 )
 
 /** The three columns of Play, side by side or stacked. A system has its steps above them. */

@@ -1,10 +1,10 @@
 import { formatScope } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { RunDetails } from '../../features/inspect/RunDetails.tsx'
-import { ChartArea } from '../../features/stage/ChartArea.tsx'
-import { ComparedCharts } from '../../features/stage/ComparedCharts.tsx'
-import { Metrics } from '../../features/stage/Metrics.tsx'
-import { PlayResults } from '../../features/stage/PlayResults.tsx'
+import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
+import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
+import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
+import { Metrics } from '../../features/play/stage/Metrics.tsx'
+import { PlayResults } from '../../features/play/stage/PlayResults.tsx'
 import { selectResultsTab, showResultsTab } from '../../state/page/panels.ts'
 import { useSelectedScope } from '../../state/page/scope.ts'
 import { useComparison } from '../../state/run/compare.ts'
@@ -14,11 +14,11 @@ import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 
-const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
+const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
 const ServiceTable = lazyComponent('The services', () =>
-  afterFirstPicture(() => import('../../features/system/ServiceTable.tsx')),
+  afterFirstPicture(() => import('../../features/builder/system/ServiceTable.tsx')),
 )
-const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
+const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
 /** The right column, with the Charts, Why, Log and Run details tabs. */
 export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {

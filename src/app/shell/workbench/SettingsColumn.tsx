@@ -1,25 +1,25 @@
 import { X } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { EditedRunSelector } from '../../features/compare/Comparison.tsx'
-import { useTaskControls } from '../../features/course/store.ts'
-import { Settings } from '../../features/parameters/Settings.tsx'
-import { ScenarioSummary } from '../../features/summary/ScenarioSummary.tsx'
+import { useTaskControls } from '../../features/course/practice/store.ts'
+import { EditedRunSelector } from '../../features/play/compare/Comparison.tsx'
+import { Settings } from '../../features/play/parameters/Settings.tsx'
+import { ScenarioSummary } from '../../features/play/summary/ScenarioSummary.tsx'
 import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
-const Challenges = lazyComponent('The goals', () => import('../../features/challenges/Challenges.tsx'))
-const CourseCard = lazyComponent('This task', () => import('../../features/course/CourseCard.tsx'))
-const ReadMore = lazyComponent('The text', () => import('../../features/learn/ReadMore.tsx'))
-const Notes = lazyComponent('The notebook', () => import('../../features/notebook/Notes.tsx'))
+const Challenges = lazyComponent('The goals', () => import('../../features/play/challenges/Challenges.tsx'))
+const CourseCard = lazyComponent('This task', () => import('../../features/course/practice/CourseCard.tsx'))
+const ReadMore = lazyComponent('The text', () => import('../../features/course/learn/ReadMore.tsx'))
+const Notes = lazyComponent('The notebook', () => import('../../features/course/notebook/Notes.tsx'))
 const Introduction = lazyComponent('The example', () =>
-  afterFirstPicture(() => import('../../features/system/builder/Introduction.tsx')),
+  afterFirstPicture(() => import('../../features/builder/system/builder/Introduction.tsx')),
 )
 const Builder = lazyComponent(
   'The builder',
-  () => afterFirstPicture(() => import('../../features/system/builder/Builder.tsx')),
+  () => afterFirstPicture(() => import('../../features/builder/system/builder/Builder.tsx')),
   { fallback: <div className="diagram-wait" /> },
 )
 

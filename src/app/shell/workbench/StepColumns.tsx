@@ -3,11 +3,11 @@ import { useEffect, useMemo } from 'react'
 import { findViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { findStepPicture } from '../../../course/model/step-screen.ts'
-import { Lesson } from '../../features/learn/Lesson.tsx'
-import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
-import { StepResults } from '../../features/stage/StepResults.tsx'
-import { PointedOutline, StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
-import { SharedCaption } from '../../features/summary/Headline.tsx'
+import { Lesson } from '../../features/course/learn/Lesson.tsx'
+import { CaptionBar } from '../../features/play/stage/CaptionBar.tsx'
+import { StepResults } from '../../features/play/stage/StepResults.tsx'
+import { PointedOutline, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
+import { SharedCaption } from '../../features/play/summary/Headline.tsx'
 import { startBaselineRun } from '../../state/lesson/baseline-run.ts'
 import { createStepControls } from '../../state/lesson/step-controls.ts'
 import { useViewData } from '../../state/run/use-view-tab.ts'
@@ -16,7 +16,7 @@ import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { StepStack } from './StepStack.tsx'
 
-const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
+const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
 
 interface StepColumnsProps {
   readonly lab: AnyLab

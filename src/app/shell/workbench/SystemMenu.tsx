@@ -1,13 +1,16 @@
 import { ChevronDown } from 'lucide-react'
 import { useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { useSavedName } from '../../features/system/store.ts'
+import { useSavedName } from '../../features/builder/system/store.ts'
 import { choosePreset } from '../../state/routing/choose-preset.ts'
 import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 
-const MySystemsDialog = lazyComponent('My systems', () => import('../../features/system/saved/MySystemsDialog.tsx'))
+const MySystemsDialog = lazyComponent(
+  'My systems',
+  () => import('../../features/builder/system/saved/MySystemsDialog.tsx'),
+)
 
 /** Chooses one of the builder's examples or saved systems. */
 export default function SystemMenu({ lab }: { readonly lab: AnyLab }) {

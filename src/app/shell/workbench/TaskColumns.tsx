@@ -9,22 +9,22 @@ import { findStepPicture } from '../../../course/model/step-screen.ts'
 import type { CellAnswer } from '../../../course/model/table-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { InitialSelection } from '../../../view/selection.ts'
-import { TaskTable } from '../../features/course/TaskTable.tsx'
-import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/task/TaskBrief.tsx'
-import { AnswerBanner, revealRun, TaskCheck, TaskStatus } from '../../features/course/task/TaskCheck.tsx'
-import { createTaskControls, TaskControls } from '../../features/course/task/TaskControls.tsx'
-import { DesignWorkspace } from '../../features/design/DesignWorkspace.tsx'
-import type { OutlineItem } from '../../features/outline/outline.ts'
-import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
-import { StepResults } from '../../features/stage/StepResults.tsx'
-import { StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
+import type { OutlineItem } from '../../features/course/outline/outline.ts'
+import { TaskTable } from '../../features/course/practice/TaskTable.tsx'
+import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/practice/task/TaskBrief.tsx'
+import { AnswerBanner, revealRun, TaskCheck, TaskStatus } from '../../features/course/practice/task/TaskCheck.tsx'
+import { createTaskControls, TaskControls } from '../../features/course/practice/task/TaskControls.tsx'
+import { DesignWorkspace } from '../../features/play/design/DesignWorkspace.tsx'
+import { CaptionBar } from '../../features/play/stage/CaptionBar.tsx'
+import { StepResults } from '../../features/play/stage/StepResults.tsx'
+import { StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
 import { useViewData } from '../../state/run/use-view-tab.ts'
 import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { CodingEditor, CodingOutput } from './CodingWork.tsx'
 import { PinnedFigure } from './StepStack.tsx'
 
-const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
+const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
 
 /** The heights of the chart beside an editor, below metrics and without them, in pixels. */
 const LOW_CHART_HEIGHT = 150

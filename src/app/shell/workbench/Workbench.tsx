@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
+import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { STACKED_LAYOUT_QUERY } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
 import { usePage } from '../../state/routing/navigation.ts'
@@ -16,7 +16,7 @@ import { PlayColumns } from './PlayColumns.tsx'
 const StepColumns = lazyComponent('The lesson', () => import('./StepColumns.tsx'), {
   fallback: <p className="starting">Loading…</p>,
 })
-const Slide = lazyComponent('The presentation', () => import('../../features/present/Slide.tsx'))
+const Slide = lazyComponent('The presentation', () => import('../../features/sharing/present/Slide.tsx'))
 
 const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
 

@@ -25,11 +25,11 @@ import { measureStep } from './step-results.ts'
 
 type Position = Frame['position']
 
-const lessons = import.meta.glob<Lesson>('../../../{labs/*,system}/lesson/steps.ts', { import: 'lesson' })
+const lessons = import.meta.glob<Lesson>('../../../{labs/*,system}/course/steps.ts', { import: 'lesson' })
 
 /** Loads a lab's lesson. Resolves to undefined for an unknown lab. */
 export function fetchLesson(id: string): Promise<Lesson | undefined> {
-  const load = lessons[`../../../${labFolder(id)}/lesson/steps.ts`]
+  const load = lessons[`../../../${labFolder(id)}/course/steps.ts`]
   return load ? loadModule(load) : Promise.resolve(undefined)
 }
 

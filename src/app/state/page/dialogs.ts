@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 
 /** The open dialog and its initial selection. */
 export type DialogState =

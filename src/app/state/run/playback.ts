@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Speed } from '../../../contract/lesson.ts'
+import type { Speed } from '../../../contract/preset.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
-import type { Preset } from '../../../contract/lesson.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { Preset } from '../../../contract/preset.ts'
 import { serializeActs } from '../../../scenario/act-text.ts'
 import type { PresetResult } from '../../../worker/protocol.ts'
 import { pinCaption } from '../session/displayed-caption.ts'

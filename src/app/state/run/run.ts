@@ -4,7 +4,6 @@ import { completeParams, labOf, runsDesign, specOf } from '../../../contract/der
 import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
 import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
 import {
   applyDependentBounds,
   isCode,
@@ -12,6 +11,7 @@ import {
   type ParamValues,
   withImpliedChanges,
 } from '../../../contract/param.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
 import {
   type ExperimentConfig,

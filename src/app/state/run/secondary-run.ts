@@ -1,6 +1,6 @@
 import { labOf } from '../../../contract/derive.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame } from '../../../worker/protocol.ts'
 import { readCaption, updateCaption } from '../session/displayed-caption.ts'

@@ -1,7 +1,7 @@
 import { DESIGN } from '../../../contract/design/design-slot.ts'
 import type { Act, AnyLab } from '../../../contract/lab.ts'
-import type { PlannedAct, Preset } from '../../../contract/lesson.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { PlannedAct, Preset } from '../../../contract/preset.ts'
 import { isSameAct, presetScenario, type Scenario, specScenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'

@@ -1,5 +1,5 @@
-import type { Exporter } from '../../../contract/lesson.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { Exporter } from '../../../contract/preset.ts'
 import { envoySchema, validated } from '../../../formats/export-evidence.ts'
 import { exportSettingsOf } from '../model/config.ts'
 import type { PressureParams, params } from '../params/index.ts'

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../../contract/lesson.ts'
+import type { Exporter } from '../../../contract/preset.ts'
 import { callPolicyFormats } from '../../../kits/exporters/call-policy.ts'
 import type { params } from '../params/index.ts'
 import { createLimitationLister } from './limitations.ts'

@@ -1,5 +1,5 @@
 import type { DesignTask } from '../../../contract/design/design-slot.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe, getDesignCounter } from '../../../design/driver.ts'
 import type { BreakerWorld } from '../model/world.ts'

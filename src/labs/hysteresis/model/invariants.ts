@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/lesson.ts'
+import type { Invariant } from '../../../contract/preset.ts'
 import type { params } from '../params.ts'
 import type { SwitchingWorld } from './index.ts'
 

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { SPEC } from '../../../contract/derive.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { readCurves, withAddends } from '../weak-points/recovery.ts'

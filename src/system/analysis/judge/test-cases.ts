@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import type { OppositeFault } from '../../../contract/system/remedies.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
 import type { Incident } from './incident.ts'

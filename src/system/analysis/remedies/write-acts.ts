@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../base/units.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import { argumentNames, createActs, planFaults } from '../../declarations/acts.ts'
 import { parseKey } from '../../format/address.ts'
 import { edit, find, itemsOf, mapAt, removeItems, setPair, type Value } from '../../format/edit.ts'

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../../src/contract/lesson.ts'
+import type { Invariant } from '../../../../src/contract/preset.ts'
 import type { params } from '../params.ts'
 import type { BulkheadWorld } from './world.ts'
 

@@ -1,0 +1,93 @@
+import { topicIds, type WeaknessTopic, weaknessTopics } from '../../../../system/drills/exercise.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { LoadError } from '../../../ui/LoadError.tsx'
+import type { DrillProps } from './DrillBrief.tsx'
+import type { Drill, DrillVerdict } from './use-drill.ts'
+
+interface SubjectProps extends DrillProps {
+  /** The selected scope, or the system's text while it is being fixed. */
+  readonly subject: string | undefined
+}
+
+/** A verdict disappears when its subject changes. A place that was right stays the answer, whatever is selected next. */
+const findVerdict = ({ step, verdict }: Drill, subject: string | undefined): DrillVerdict | undefined =>
+  verdict && (verdict.subject === subject || (verdict.isRight && step !== 'fix')) ? verdict : undefined
+
+/** The verdict on the current answer. Screen readers announce it. */
+export function DrillStatus({ drill, subject }: SubjectProps) {
+  const verdict = findVerdict(drill, subject)
+  const tone = verdict?.isRight ? 'fine' : 'failed'
+  return (
+    <div className="task-status" role="status">
+      {verdict && !drill.job.running && (
+        <div className="task-verdict" data-tone={tone}>
+          <strong>
+            <ToneShape tone={tone} /> {!verdict.isRight ? 'Not yet' : drill.step === 'fix' ? 'Solved' : 'Right'}
+          </strong>
+          <p>{verdict.text}</p>
+        </div>
+      )}
+    </div>
+  )
+}
+
+interface DrillCheckProps extends SubjectProps {
+  readonly label: string
+  readonly children: React.ReactNode
+}
+
+function MechanismMenu({ drill: { chooseMechanism, mechanism } }: DrillProps) {
+  return (
+    <select
+      className="menu drill-mechanism"
+      aria-label="Kind of setting"
+      value={mechanism ?? ''}
+      onChange={({ target }) => chooseMechanism(target.value as WeaknessTopic)}
+    >
+      <option value="" disabled>
+        Which kind of setting is wrong or missing?
+      </option>
+      {topicIds.map((topic) => (
+        <option key={topic} value={topic}>
+          {weaknessTopics[topic].settings}
+        </option>
+      ))}
+    </select>
+  )
+}
+
+const nextLabels = { origin: 'Next: What made it an outage?', culprit: 'Next: Fix the system', fix: 'Next: Debrief' }
+
+/** The one action that comes next, below `children`. Its button stays in place, so that it keeps the focus. */
+export function DrillCheck({ drill, label, subject, children }: DrillCheckProps) {
+  const { exercise, hints, isSolved, job, step } = drill
+  if (step === 'debrief') return null
+  const isRight = findVerdict(drill, subject)?.isRight === true
+  const [name, act] = isRight
+    ? [nextLabels[step], drill.next]
+    : job.running
+      ? ['Checking… Cancel', job.cancel]
+      : [label, subject === undefined ? undefined : () => drill.check(subject)]
+  const [helpName, help] = isSolved
+    ? ['Open debrief', drill.next]
+    : hints < exercise.hints[step].length
+      ? [hints === 0 ? 'Show hint' : 'Next hint', drill.showHint]
+      : ['Give up', drill.giveUp]
+  return (
+    <div className="task-check">
+      {children}
+      {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={job.retry} />}
+      {step === 'culprit' && !isRight && <MechanismMenu drill={drill} />}
+      <div className="task-actions">
+        <button type="button" className="button primary" aria-disabled={!act} onClick={act}>
+          {name}
+        </button>
+        {!isRight && (
+          <button type="button" className="button" onClick={help}>
+            {helpName}
+          </button>
+        )}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,135 @@
+import { useEffect, useMemo, useState } from 'react'
+import { formatScope } from '../../../../contract/display/text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Exercise } from '../../../../system/drills/exercise.ts'
+import { useSelectedScope } from '../../../state/page/scope.ts'
+import { pause, seek } from '../../../state/run/playback.ts'
+import { refreshFrameDetail } from '../../../state/run/simulation-connection.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { Tabs } from '../../../ui/Tabs.tsx'
+import { ChartArea } from '../../play/stage/ChartArea.tsx'
+import { GraphOptionsContext } from '../system/graph/graph-options.ts'
+import { SystemGraph } from '../system/graph/SystemGraph.tsx'
+import ServiceTable from '../system/ServiceTable.tsx'
+import { getCalmTime } from './drill-run.ts'
+
+const TracesPanel = lazyComponent('The traces', () => import('../traces/TracesPanel.tsx'))
+
+/** The lab's view that provides the figures of the graph and the table. */
+const VIEW = 'graph'
+
+const tabs = [
+  { key: 'graph', label: 'Graph' },
+  { key: 'services', label: 'Services' },
+  { key: 'traces', label: 'Traces' },
+] as const
+
+interface DrillStageProps {
+  readonly exercise: Exercise
+  /** Highlights the path from the trigger to the symptom. */
+  readonly showsChain: boolean
+  readonly natural: boolean
+  /** Returns to the incident from another run. */
+  readonly onReturn: () => void
+  /** Shown below the evidence. */
+  readonly children: React.ReactNode
+}
+
+/** The graph, the table of services and the traces, with a way to compare the incident with the time before it. */
+export function DrillStage({ exercise, showsChain, natural, onReturn, children }: DrillStageProps) {
+  const condition = useSession(({ drill }) => drill?.condition)
+  const [tab, setTab] = useState<(typeof tabs)[number]['key']>('graph')
+  const options = useMemo(
+    () => ({
+      isLocked: true,
+      ...(showsChain && { chain: exercise.chain.flatMap(({ scope, through = [] }) => [scope, ...through]) }),
+    }),
+    [exercise, showsChain],
+  )
+  useEffect(() => {
+    useSession.setState({ labView: VIEW })
+    refreshFrameDetail()
+  }, [])
+  useEffect(() => {
+    if (showsChain) setTab('graph')
+  }, [showsChain])
+  return (
+    <section id="main" className="stage step-stage drill-stage" aria-label="Evidence" tabIndex={-1}>
+      <header className="column-head">
+        <Tabs label="Evidence" panel="view" tabs={tabs} selected={tab} onSelect={setTab} />
+        {condition === undefined ? (
+          <Moments exercise={exercise} />
+        ) : (
+          <button
+            type="button"
+            className="button small"
+            onClick={({ currentTarget }) => {
+              currentTarget.closest('section')?.focus({ preventScroll: true })
+              onReturn()
+            }}
+          >
+            Return to the incident
+          </button>
+        )}
+      </header>
+      {condition !== undefined && (
+        <p className="drill-condition" data-tone="caution">
+          This run shows your system {condition}.
+        </p>
+      )}
+      <div
+        id="view"
+        className={natural ? 'tab-view phone' : 'tab-view'}
+        role="tabpanel"
+        aria-labelledby={`view-${tab}`}
+        data-natural={natural}
+      >
+        <div className="view-pane" data-kind={tab === 'graph' ? 'diagram' : 'custom'}>
+          {tab === 'graph' && (
+            <GraphOptionsContext value={options}>
+              <SystemGraph view={VIEW} natural={natural} />
+            </GraphOptionsContext>
+          )}
+          {tab === 'services' && <ServiceTable byName />}
+          {tab === 'traces' && <TracesPanel />}
+        </div>
+      </div>
+      {children}
+    </section>
+  )
+}
+
+function Moments({ exercise }: Pick<DrillStageProps, 'exercise'>) {
+  const moments = [
+    { label: 'Before the incident', time: getCalmTime(exercise) },
+    { label: 'At the alert', time: exercise.alert.at },
+  ]
+  const shown = useSession(({ frame }) => moments.find(({ time }) => time === frame?.position.time)?.time)
+  const show = (time: number): void => {
+    pause()
+    seek(time)
+  }
+  return (
+    <fieldset className="segments" aria-label="Moment">
+      {moments.map(({ label, time }) => (
+        <button key={label} type="button" className="segment" aria-pressed={time === shown} onClick={() => show(time)}>
+          {label}
+        </button>
+      ))}
+    </fieldset>
+  )
+}
+
+/** The charts of the selected part, or of the clients, below `children`. */
+export function DrillCharts({ lab, children }: { readonly lab: AnyLab; readonly children?: React.ReactNode }) {
+  const scope = useSelectedScope()
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+    <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+      {children}
+      <h2 className="run-label">{scope === undefined ? 'Whole system' : formatScope(lab, scope)}</h2>
+      <ChartArea lab={lab} />
+    </section>
+  )
+}

@@ -1,0 +1,32 @@
+import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
+import type { DrillAnswer, Exercise } from '../../../../system/drills/exercise.ts'
+import { drillId, encodeDrill } from '../../../../system/drills/link.ts'
+import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { CopyField } from '../../../ui/CopyField.tsx'
+import { Dialog } from '../../../ui/Dialog.tsx'
+import type { DrillProps } from './DrillBrief.tsx'
+
+/** The URL fragment of a drill, without the `#`. Undefined if the system is too long for a link. */
+export function toDrillLink(exercise: Exercise, answer?: DrillAnswer): string | undefined {
+  const link = `/drill?d=${encodeDrill(exercise, answer)}`
+  return link.length > MAX_LINK_LENGTH ? undefined : link
+}
+
+export function DrillShare({ drill: { answer, exercise }, onClose }: DrillProps & { readonly onClose: () => void }) {
+  const bare = toDrillLink(exercise)
+  const answered = toDrillLink(exercise, answer)
+  return (
+    <Dialog title="Share this drill" onClose={onClose}>
+      {bare && answered ? (
+        <>
+          <p>Everyone who opens this link gets drill {drillId(exercise)}, without your answer.</p>
+          <CopyField label="Drill link" text={toAbsoluteUrl(bare)} />
+          <p>To hand in your work, send this link. It carries your diagnosis and your fix.</p>
+          <CopyField label="Answer link" text={toAbsoluteUrl(answered)} />
+        </>
+      ) : (
+        <p role="status">This system is too long for a link.</p>
+      )}
+    </Dialog>
+  )
+}

@@ -1,0 +1,73 @@
+import type { Millis } from '../../../../base/units.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { specScenario } from '../../../../scenario/scenario.ts'
+import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
+import type { Exercise, OtherRun } from '../../../../system/drills/exercise.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+import { selectScope } from '../../../state/page/scope.ts'
+import { usePage } from '../../../state/routing/navigation.ts'
+import { stopComparing } from '../../../state/run/compare.ts'
+import { clearExplanation } from '../../../state/run/inspection.ts'
+import { PLAYBACK_SPEEDS, seek, setSpeed } from '../../../state/run/playback.ts'
+import { openSession } from '../../../state/run/run.ts'
+import { leaveLesson } from '../../../state/session/lesson.ts'
+import { initialRunState, useSession } from '../../../state/session/session.ts'
+import { concealFrame, withAlert } from './conceal.ts'
+
+/** The longest wall-clock time in which a drill's run plays. */
+const PLAYING_TIME: Millis = 90_000
+
+/** A moment at which the system has warmed up, and the trigger has not started. */
+export const getCalmTime = ({ startsAt }: Exercise): Millis => 0.8 * startsAt
+
+interface DrillRun {
+  readonly text: string
+  readonly seed?: number
+  /** Shows the diagnosis and the trigger. */
+  readonly isRevealed?: boolean
+  /** Runs to the end first, so that the charts also show what follows the alert. */
+  readonly isWhole?: boolean
+  /** Replaces the drill's trigger. Such a run has no alert, and nothing to conceal. */
+  readonly other?: OtherRun | undefined
+}
+
+/** Returns the last moment of a run's fault, or the end of the run if the fault has no end. */
+function findPeak({ acts, until }: OtherRun): Millis {
+  const times = acts.map(({ at }) => at)
+  return new Set(times).size > 1 ? Math.min(until, Math.max(...times) - 1) : until
+}
+
+/** Opens a system with the drill's trigger, paused at the alert. */
+export function showDrillRun(
+  builder: AnyLab,
+  exercise: Exercise,
+  { text, seed, isRevealed, isWhole, other }: DrillRun,
+): void {
+  const { lab } = builder.derive!(text)
+  if (!lab) throw new Error('the system of the drill is invalid')
+  const filter = (frame: Frame): Frame =>
+    other ? frame : withAlert(exercise, isRevealed ? frame : concealFrame(exercise, frame))
+  leaveLesson()
+  stopComparing()
+  clearExplanation()
+  useSession.setState({ drill: { filter, condition: other?.condition }, study: {} })
+  const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }), ...(other && { acts: other.acts }) }
+  const pauseAt = other ? findPeak(other) : exercise.alert.at
+  const time = isWhole ? (other ?? exercise).until : pauseAt
+  const opening = openSession({ lab, scenario, position: { time, event: LAST_EVENT }, play: false })
+  const { opened } = useSession.getState()
+  void opening.then(() => isWhole && useSession.getState().opened === opened && seek(pauseAt))
+  setSpeed(
+    PLAYBACK_SPEEDS.find((speed) => speed >= 1 && exercise.until / speed <= PLAYING_TIME) ?? PLAYBACK_SPEEDS.at(-1)!,
+  )
+}
+
+/** Discards the drill's run, so that no other page can show it, save it or return to it with Undo. */
+export function closeDrillRun(): void {
+  if (!useSession.getState().drill) return
+  useSession.setState({ ...initialRunState, drill: undefined, lab: undefined, past: [], future: [] })
+  selectScope(undefined)
+}
+
+// The next page opens its run before React unmounts this one.
+usePage.subscribe(closeDrillRun)

@@ -1,0 +1,44 @@
+import './system.css'
+import './saved/autosave.ts'
+import { type ReactNode, useContext } from 'react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { GraphEditBar } from './graph/editing/EditBar.tsx'
+import { SystemGraph } from './graph/SystemGraph.tsx'
+import { useDoubts } from './journey/use-doubts.ts'
+import { StateDiagram } from './StateDiagrams.tsx'
+
+interface SystemOverviewProps {
+  readonly lab: AnyLab
+  /** Key of the lab view that provides the graph's data. */
+  readonly view: string
+  readonly natural: boolean
+  readonly caption: ReactNode
+}
+
+/** The graph of a system. The state machines of the selected service or call open over it, so it keeps its size. */
+export default function SystemOverview({ lab, view, natural, caption }: SystemOverviewProps) {
+  const isReadOnly = useContext(ReadOnlyContext)
+  return (
+    <div className="overview system-overview">
+      <GraphEditBar />
+      <div className="view-pane" data-kind="diagram">
+        <SystemGraph view={view} natural={natural} />
+      </div>
+      {isReadOnly ? <Doubts lab={lab} /> : <StateDiagram lab={lab} natural={natural} />}
+      {caption}
+    </div>
+  )
+}
+
+/** Qualifies the results on slides and in embeds, which do not have the workbench's notice. */
+function Doubts({ lab }: Pick<SystemOverviewProps, 'lab'>) {
+  const { notice } = useDoubts(lab)
+  if (!notice) return null
+  return (
+    <p className="system-guess-note">
+      <ToneShape tone="caution" /> {notice}
+    </p>
+  )
+}

@@ -1,0 +1,25 @@
+import type { AnyLab } from '../../../../../contract/lab.ts'
+import { useFixSearch } from '../../../../state/jobs/fix-search.ts'
+import { showSettings, usePanels } from '../../../../state/page/panels.ts'
+import { pause } from '../../../../state/run/playback.ts'
+import { useSession } from '../../../../state/session/session.ts'
+import { useSelectedChallenge } from '../../../play/challenges/selection.ts'
+import { getCurrentRun } from '../system-text.ts'
+
+type Challenge = AnyLab['challenges'][number]
+
+/** The challenge that the user is working on, if it applies to this system. */
+export function useOpenChallenge(lab: AnyLab): Challenge | undefined {
+  const isOpen = usePanels((state) => state.tool === 'goals')
+  const challenge = useSelectedChallenge(lab)
+  return isOpen ? challenge : undefined
+}
+
+/** Starts a search for fixes to the current run, which the left column shows. It leaves a challenge's fixed settings alone. */
+export function suggestFixes(lab: AnyLab, challenge: Challenge | undefined): void {
+  const run = getCurrentRun(useSession.getState())
+  if (!run) return
+  pause()
+  showSettings()
+  useFixSearch.getState().start(lab, run.scenario, challenge && { fixed: Object.keys(challenge.fixed ?? {}) })
+}

@@ -1,0 +1,73 @@
+import type { Block } from '../../../../../system/analysis/review/document.ts'
+import { PreviewGraph } from '../graph/PreviewGraph.tsx'
+
+/** The dialog's own title is the second level. */
+const headings = { 1: 'h3', 2: 'h4', 3: 'h5' } as const
+
+function Figures({ columns, rows }: Extract<Block, { kind: 'table' }>) {
+  return (
+    <table className="rows">
+      <thead>
+        <tr>
+          {columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ cells, label, link }) => (
+          <tr key={label}>
+            <th scope="row">
+              {label}{' '}
+              {link && (
+                <a href={link} target="_blank" rel="noreferrer">
+                  Replay
+                </a>
+              )}
+            </th>
+            {cells.map((cell, index) => (
+              <td key={columns[index + 1]}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** Shows one part of the review of the system whose text is `system`. */
+export function ReviewBlock({ block, system }: { readonly block: Block; readonly system: string }) {
+  switch (block.kind) {
+    case 'heading': {
+      const Heading = headings[block.level]
+      return <Heading>{block.text}</Heading>
+    }
+    case 'paragraph':
+      return (
+        <>
+          <p>
+            {block.lead && <strong>{block.lead}</strong>} {block.text}
+          </p>
+          {block.code && <pre>{block.code.join('\n')}</pre>}
+        </>
+      )
+    case 'list':
+      return (
+        <ul>
+          {[...new Set(block.items)].map((item) => (
+            <li key={item}>{item}</li>
+          ))}
+        </ul>
+      )
+    case 'graph':
+      return (
+        <div className="review-graph">
+          <PreviewGraph text={system} />
+        </div>
+      )
+    case 'table':
+      return <Figures {...block} />
+  }
+}

@@ -1,0 +1,74 @@
+import './review.css'
+import { useEffect, useMemo } from 'react'
+import type { AnyLab } from '../../../../../contract/lab.ts'
+import { type Block, composeReview } from '../../../../../system/analysis/review/document.ts'
+import { writeMarkdown } from '../../../../../system/analysis/review/markdown.ts'
+import { type ReviewProgress, reviewSystem } from '../../../../../system/analysis/review/review.ts'
+import { createSearchStore } from '../../../../state/jobs/search-job.ts'
+import { finishStep } from '../../../../state/page/journey.ts'
+import { pause } from '../../../../state/run/playback.ts'
+import { useExperimentConfig } from '../../../../state/run/study.ts'
+import { downloadText } from '../../../../ui/clipboard.ts'
+import { Dialog } from '../../../../ui/Dialog.tsx'
+import { LoadError } from '../../../../ui/LoadError.tsx'
+import { CopyButton } from '../../../play/sweep/SweepProgress.tsx'
+import { findFinishedRuns } from '../../weak-points/store.ts'
+import { useSystemText } from '../system-text.ts'
+import { ReviewBlock } from './ReviewBlock.tsx'
+
+const useReview = createSearchStore<readonly Block[], ReviewProgress>()
+
+/** Reviews the current system. Closing the dialog cancels an unfinished review. */
+export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose: () => void }) {
+  const { scenario } = useExperimentConfig(lab)
+  const text = useSystemText(lab)
+  const current = useMemo(() => JSON.stringify(scenario), [scenario])
+  const { failure, progress, request, result, subject } = useReview()
+  const blocks = subject === current ? result : undefined
+  function start(): () => void {
+    pause()
+    return request(current, async ({ runSweep, ...options }) => {
+      const runOrReuse: typeof runSweep = async (sweep, onRun) => findFinishedRuns(sweep) ?? runSweep(sweep, onRun)
+      const site = location.origin + location.pathname
+      return composeReview(await reviewSystem(lab, scenario, runOrReuse, { ...options, site }))
+    })
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `current` identifies the scenario and its lab
+  useEffect(start, [current])
+  useEffect(() => {
+    if (blocks) finishStep('review')
+  }, [blocks])
+  return (
+    <Dialog onClose={onClose} title="Review" shape="wide">
+      <div className="review-actions">
+        <p role="status">{failure === undefined && progress?.activity}</p>
+        {blocks ? (
+          <>
+            <CopyButton label="Copy Markdown" text={() => writeMarkdown(blocks)} />
+            <button
+              type="button"
+              className="button small primary"
+              onClick={() => downloadText('resilience-review.md', writeMarkdown(blocks), 'text/markdown')}
+            >
+              Download Markdown
+            </button>
+          </>
+        ) : (
+          <>
+            <progress aria-label="Review" max={progress?.total || 1} value={progress?.completed ?? 0} />
+            <button type="button" className="button small" onClick={onClose}>
+              Cancel
+            </button>
+          </>
+        )}
+      </div>
+      {failure !== undefined && <LoadError what="The review" failure={failure} onRetry={start} />}
+      <article className="review">
+        {blocks?.map((block, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the blocks of a review never move
+          <ReviewBlock key={index} block={block} system={text} />
+        ))}
+      </article>
+    </Dialog>
+  )
+}

@@ -1,0 +1,53 @@
+import { useMemo } from 'react'
+import { rememberLast } from '../../../../base/remember.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { specOfLab } from '../../../../contract/derive.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { defaults, type Params, type ParamValues } from '../../../../contract/param.ts'
+import type { Scenario } from '../../../../scenario/scenario.ts'
+import { writeParams } from '../../../../system/format/write.ts'
+import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
+import { createRestartScenario } from '../../../state/session/scenario-edits.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
+
+export interface CurrentRun {
+  readonly scenario: Scenario
+  readonly time: Millis
+}
+
+/** Returns the run that is opening, or else the one that is shown. A seek counts as finished. */
+export function getCurrentRun({ frame }: Session): CurrentRun | undefined {
+  const pending = getPendingOpenCommand()
+  if (pending) return { scenario: pending.scenario, time: pending.position?.time ?? 0 }
+  const target = frame?.underway?.to?.time ?? Infinity
+  return frame && { scenario: frame.scenario, time: target < Infinity ? target : frame.position.time }
+}
+
+const differencesFrom = (lab: AnyLab, params: ParamValues): ParamValues =>
+  Object.fromEntries(Object.entries(params).filter(([key, value]) => lab.params[key]?.default !== value))
+
+const initialDifferences = rememberLast(differencesFrom)
+
+/** The settings that differ from the text. Values that injected faults have set do not count. It runs in every frame. */
+export function findChanges(lab: AnyLab, run: CurrentRun | undefined): ParamValues {
+  if (!run) return {}
+  const params = initialDifferences(lab, run.scenario.params)
+  return differencesFrom(lab, createRestartScenario({ ...run.scenario, params }, [], run.time).params)
+}
+
+/** Returns a system's text with these parameter values. */
+export function withChanges(lab: AnyLab, changes: ParamValues): string {
+  const params = lab.params as Params
+  const values = { ...defaults(params), ...changes }
+  return writeParams(specOfLab(lab), changes, (key) => params[key]?.shownWhen?.(values) !== false)
+}
+
+/** Returns a system's text with the current values of its sliders. */
+export const toSystemText = (lab: AnyLab, run: CurrentRun | undefined): string =>
+  withChanges(lab, findChanges(lab, run))
+
+/** Returns the running system's text, which follows the sliders. */
+export function useSystemText(lab: AnyLab): string {
+  const changes = useSession((state) => JSON.stringify(findChanges(lab, getCurrentRun(state))))
+  return useMemo(() => withChanges(lab, JSON.parse(changes) as ParamValues), [lab, changes])
+}

@@ -1,0 +1,87 @@
+import { ChevronLeft, RotateCcw } from 'lucide-react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { reportStep } from '../../../../course/model/step-text.ts'
+import {
+  answerPrediction,
+  openStep,
+  replayStep,
+  resumeStep,
+  skipToResult,
+} from '../../../state/lesson/lesson-player.ts'
+import { continueInPlay } from '../../../state/routing/lab-tabs.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { IconButton } from '../../../ui/IconButton.tsx'
+import { findNextLab, findNextStep, LESSON } from '../outline/outline.ts'
+import { focusStepTitle } from './focus.ts'
+import { ResultCue } from './ResultCue.tsx'
+
+export interface StepProps {
+  readonly lab: AnyLab
+  readonly active: ActiveStep
+}
+
+/** Opens another step of the lesson and announces it. */
+export function goToStep({ lab, active }: StepProps, index: number): void {
+  void openStep(lab, active.lesson, index)
+  focusStepTitle()
+}
+
+/** Returns the action that follows the lesson: the first open task or challenge, or the builder's own tools. */
+function getFollowUp(lab: AnyLab): { label: string; run: () => void } {
+  if (lab.derive) return { label: 'Open in the builder', run: continueInPlay }
+  const { label, link } = findNextStep(lab.id, useProgress.getState(), LESSON)
+  return { label, run: () => location.assign(link) }
+}
+
+/** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
+function getMainAction(props: StepProps): { label: string; run: () => void; primary?: boolean | undefined } {
+  const { lab, active } = props
+  if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
+  if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
+  if (isAwaitingAnswer(active)) return { label: 'Skip question', run: () => answerPrediction('skipped') }
+  const { step, move, result, reached } = active
+  if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
+  // An open goal does not block the lesson, but the button stands out only once it is met.
+  const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
+  if (!isLastStep(active)) return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
+  const { label, run } = getFollowUp(lab)
+  // On a phone, the next task's long title would cover the controls of an open goal.
+  return { label: primary || lab.derive ? label : 'Next', run, primary }
+}
+
+const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
+
+/** The buttons that continue, go back or replay. */
+export function StepButtons(props: StepProps) {
+  const { lab, active } = props
+  const { label, run, primary } = getMainAction(props)
+  const nextLab = findNextLab(lab.id)
+  return (
+    <footer>
+      <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
+        {label}
+      </button>
+      {active.reached && <ResultCue key={active.step.key} isVerdict={active.step.turn !== undefined} />}
+      <IconButton
+        label="Previous step"
+        icon={ChevronLeft}
+        disabled={active.index === 0}
+        onClick={() => goToStep(props, active.index - 1)}
+      />
+      <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
+      {isLastStep(active) && active.reached && primary && (
+        <nav aria-label="Course">
+          {label !== nextLab.label && (
+            <a className="button" href={nextLab.link}>
+              {nextLab.label}
+            </a>
+          )}
+          <a className="button plain" href="#/course">
+            Course overview
+          </a>
+        </nav>
+      )}
+    </footer>
+  )
+}

@@ -1,0 +1,157 @@
+import { ChevronDown, SkipBack, SkipForward } from 'lucide-react'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { fillTemplate } from '../../../../contract/display/text.ts'
+import { isLessonDone } from '../../../../course/answers/progress.ts'
+import { formatSettings } from '../../../../course/model/claim.ts'
+import { answerPrediction } from '../../../state/lesson/lesson-player.ts'
+import { nextTransition, previousTransition } from '../../../state/run/playback.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
+import { selectLabProgress, useProgress } from '../../../state/storage/progress.ts'
+import { IconButton } from '../../../ui/IconButton.tsx'
+import { Menu } from '../../../ui/Menu.tsx'
+import { useAfterRelease } from './after-release.ts'
+import { focusAfterRender } from './focus.ts'
+import { goToStep, StepButtons, type StepProps } from './StepButtons.tsx'
+import { StepControls } from './StepControls.tsx'
+import { StepOutcome } from './StepOutcome.tsx'
+import { StepText } from './StepText.tsx'
+import { YourTurn } from './YourTurn.tsx'
+
+/** A lesson step: its text, task, result and navigation. `tool` is an extra button in the header. */
+export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactNode }) {
+  const { lab, active } = props
+  const { step, index, lesson, reached, phase } = active
+  const body = useRef<HTMLDivElement>(null)
+  const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
+  const position = `Step ${index + 1} of ${lesson.steps.length}`
+  const hasMoved = active.move !== NO_MOVE
+  const hasPredicted = typeof active.answer === 'number'
+  const goals = useGoals(props)
+  const afterRelease = useAfterRelease()
+  useEffect(() => {
+    // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
+    // A move scrolls at once: by the time its result arrives, the learner may be reaching for the next control.
+    const isAwaited = hasPredicted || body.current?.parentElement?.matches(':has(:is(button, select):focus)')
+    if (hasMoved || (reached && isAwaited))
+      return afterRelease(() => body.current?.querySelector('.step-outcome')?.scrollIntoView({ block: 'nearest' }))
+    return undefined
+  }, [reached, hasMoved, hasPredicted, afterRelease])
+  return (
+    <section className="lesson-step" aria-label="Lesson step" data-step={step.key} data-phase={phase}>
+      <header>
+        <Menu
+          label={position}
+          className="button plain"
+          button={
+            <>
+              {position}
+              <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
+            </>
+          }
+          items={lesson.steps.map(({ key, title }, to) => ({
+            key,
+            label: `${to + 1}. ${title}`,
+            ...(goals[to] && { note: goalNotes[goals[to]] }),
+            checked: to === index,
+            onSelect: () => goToStep(props, to),
+          }))}
+        />
+        <Progress {...props} />
+        {tool}
+      </header>
+      <div key={step.key} ref={body} className="step-body">
+        <h3 className="headline" tabIndex={-1}>
+          <span className="unseen">{position}: </span>
+          {step.title}
+        </h3>
+        <p>
+          <StepText text={fill(step.text)} />
+        </p>
+        {step.prediction && (
+          <p id="step-question" className="step-question">
+            <StepText text={fill(step.prediction.question)} />
+          </p>
+        )}
+        <Options active={active} fill={fill} />
+        {step.stepThrough !== undefined && <StepThrough text={fill(step.stepThrough)} isDone={phase === 'at'} />}
+        {step.turn ? (
+          <YourTurn lab={lab} active={active} turn={step.turn} fill={fill} />
+        ) : (
+          <>
+            <StepControls lab={lab} active={active} />
+            <StepOutcome lab={lab} active={active} fill={fill} />
+          </>
+        )}
+      </div>
+      <StepButtons {...props} />
+    </section>
+  )
+}
+
+const goalNotes = { met: 'Goal met', open: 'Goal not met' } as const
+
+/** Returns the state of each step's goal, once the step has been visited. */
+function useGoals({ lab, active }: StepProps): readonly (keyof typeof goalNotes | undefined)[] {
+  const progress = selectLabProgress(useProgress(), lab.id)
+  return active.lesson.steps.map(({ key, turn }) => {
+    if (progress.goalsMet?.[key]) return 'met'
+    return turn && progress.visited?.[key] && !isLessonDone(progress) ? 'open' : undefined
+  })
+}
+
+/** One segment for each step, filled once it has been visited and its goal met. The step menu has the goals as text. */
+function Progress({ lab, active }: StepProps) {
+  const visited = useProgress((state) => selectLabProgress(state, lab.id).visited)
+  const goals = useGoals({ lab, active })
+  return (
+    <span className="step-progress" aria-hidden>
+      {active.lesson.steps.map(({ key }, index) => (
+        <span
+          key={key}
+          data-visited={visited?.[key]}
+          data-goal={goals[index]}
+          data-current={key === active.step.key || undefined}
+        />
+      ))}
+    </span>
+  )
+}
+
+function Options({ active, fill }: { readonly active: ActiveStep; readonly fill: (text: string) => string }) {
+  if (!isAwaitingAnswer(active) || active.phase === 'changed') return null
+  const choose = (option: number): void => {
+    answerPrediction(option)
+    focusAfterRender('.step-action')
+  }
+  return (
+    <fieldset className="step-options" aria-labelledby="step-question">
+      {active.step.prediction?.options.map(({ label }, option) => (
+        <button key={label} type="button" className="button" onClick={() => choose(option)}>
+          {fill(label)}
+        </button>
+      ))}
+    </fieldset>
+  )
+}
+
+/** Asks the learner to advance the run one transition at a time. */
+function StepThrough({ text, isDone }: { readonly text: string; readonly isDone: boolean }) {
+  return (
+    <div className="step-task">
+      <p className="step-goal">
+        <StepText text={text} />
+      </p>
+      <div className="step-transitions">
+        <button
+          type="button"
+          className="button step-forward"
+          aria-disabled={isDone}
+          onClick={isDone ? undefined : nextTransition}
+        >
+          <SkipForward size={16} strokeWidth={1.75} aria-hidden /> Next transition
+        </button>
+        <IconButton label="Previous transition" icon={SkipBack} onClick={previousTransition} />
+      </div>
+    </div>
+  )
+}

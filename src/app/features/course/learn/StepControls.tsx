@@ -1,0 +1,99 @@
+import { Check, Zap } from 'lucide-react'
+import { useMemo } from 'react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { StepControl, StepFault } from '../../../../contract/lesson-step.ts'
+import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
+import { listStepControls, narrowParam } from '../../../../course/model/step-move.ts'
+import { changeStepSetting, hasFault, toggleStepFault } from '../../../state/lesson/step-controls.ts'
+import type { ActiveStep } from '../../../state/session/lesson.ts'
+import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
+import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
+import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { isSettingVisible } from '../../play/parameters/use-settings.ts'
+
+interface StepControlsProps {
+  readonly lab: AnyLab
+  readonly active: ActiveStep
+}
+
+/** The settings and faults that a step offers. Using one reruns the step. */
+export function StepControls({ lab, active }: StepControlsProps) {
+  const controls = useMemo(() => listStepControls(active.step), [active.step])
+  const faults = active.step.turn?.faults ?? []
+  if (controls.length + faults.length === 0) return null
+  return (
+    <fieldset className="step-controls" aria-label="For this step">
+      {controls
+        .filter(({ param }) => isSettingVisible(lab, param, active.scenario.params))
+        .map((control) => (
+          <Setting key={control.param} lab={lab} active={active} control={control} />
+        ))}
+      {faults.map((fault) => (
+        <FaultToggle key={fault.key} active={active} fault={fault} />
+      ))}
+    </fieldset>
+  )
+}
+
+function Setting({ lab, active, control }: StepControlsProps & { readonly control: StepControl }) {
+  const name = control.param
+  const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
+  const { move, scenario, initial } = active
+  const onChange = (next: ParamValue): void => changeStepSetting(move, name, next)
+  return <OfferedSetting name={name} param={param} params={scenario.params} initial={initial} onChange={onChange} />
+}
+
+interface OfferedSettingProps {
+  readonly name: string
+  readonly param: Param
+  /** The current values of all parameters. */
+  readonly params: ParamValues
+  /** The values that Reset restores. */
+  readonly initial: ParamValues
+  readonly onChange: (value: ParamValue) => void
+}
+
+/** The control for a setting that a lesson step or a task offers. */
+export function OfferedSetting({ name, param, params, initial, onChange }: OfferedSettingProps) {
+  const value = params[name]
+  const original = initial[name]
+  if (param.kind === 'number') {
+    const limits = withDependentBounds(param, params)
+    return (
+      <NumberControl
+        param={param}
+        limits={limits}
+        value={Number(value)}
+        original={Number(original)}
+        onChange={onChange}
+      />
+    )
+  }
+  if (param.kind === 'choice')
+    return <ChoiceControl param={param} value={String(value)} original={String(original)} onChange={onChange} />
+  return (
+    <SwitchControl
+      label={param.label}
+      help={param.help}
+      on={value === true}
+      changed={value !== original}
+      onChange={onChange}
+    />
+  )
+}
+
+function FaultToggle({ active: { move }, fault }: { readonly active: ActiveStep; readonly fault: StepFault }) {
+  const added = hasFault(move, fault.key)
+  const Icon = added ? Check : Zap
+  return (
+    <button
+      type="button"
+      className="button step-fault"
+      aria-pressed={added}
+      onClick={() => toggleStepFault(move, fault.key)}
+    >
+      <Icon size={16} strokeWidth={1.75} aria-hidden />
+      {fault.label}
+    </button>
+  )
+}

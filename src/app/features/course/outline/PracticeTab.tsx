@@ -1,0 +1,58 @@
+import { ChevronDown } from 'lucide-react'
+import { useEffect } from 'react'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { Menu } from '../../../ui/Menu.tsx'
+import { describeItem, describeOutline, isAt, listOutline, type OutlinePlace } from './outline.ts'
+
+/** The link of the task that was open last in each lab. */
+const lastLinks = new Map<string, string>()
+
+/** Leads to the task that the learner left, or the first open one. On a task's page, at `place`, it lists the others. */
+export default function PracticeTab({
+  lab,
+  place,
+}: {
+  readonly lab: string
+  readonly place: OutlinePlace | undefined
+}) {
+  const items = listOutline(lab, useProgress())
+  const current = place && items.find((item) => isAt(item, place))?.link
+  useEffect(() => {
+    if (current) lastLinks.set(lab, current)
+  }, [lab, current])
+  const label = `Practice ${describeOutline(items)}`
+  const text = (
+    <>
+      Practice{' '}
+      <small>
+        {items.filter(({ done }) => done).length} of {items.length}
+      </small>
+    </>
+  )
+  if (!current) {
+    const [, ...tasks] = items
+    const link = lastLinks.get(lab) ?? (tasks.find(({ done }) => !done) ?? tasks[0])?.link
+    return (
+      <a className="lab-tab" href={link} aria-label={label}>
+        {text}
+      </a>
+    )
+  }
+  return (
+    <Menu
+      label={label}
+      className="lab-tab"
+      align="end"
+      button={
+        <>
+          {text}
+          <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
+        </>
+      }
+      items={items.map((item) => {
+        const note = [item.link === current && 'You are here', describeItem(item)].filter(Boolean).join(' · ')
+        return { key: item.link, label: item.label, ...(note && { note }), onSelect: () => location.assign(item.link) }
+      })}
+    />
+  )
+}

@@ -1,0 +1,124 @@
+import { BackupOffer } from '../backup/Backup.tsx'
+import './course.css'
+import { ArrowRight } from 'lucide-react'
+import { useEffect } from 'react'
+import { getHashQuery } from '../../../state/routing/navigation.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { SYSTEM } from '../../../state/session/system.ts'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { DrillCard } from '../../builder/drill/DrillCard.tsx'
+import { type ListedLab, labGroups, listLabs } from '../../site/catalog/lab-list.ts'
+import { PageBar } from '../../site/navigation/PageBar.tsx'
+import { useNotes } from '../notebook/store.ts'
+import { learningGoalOf } from './goals.ts'
+import { LabEntry, LabOutline, Status } from './LabEntry.tsx'
+import { elementIdOf, revealCourseItem } from './position.ts'
+import { getLabStatus, type LabStatus } from './progress.ts'
+
+const labs = listLabs([])
+const chapters = labGroups.filter(({ key }) => labs.some(({ group }) => group === key))
+
+/** The course: all labs in order, with their goals, tasks, worked answers and the user's progress. */
+export default function CoursePage() {
+  const progress = useProgress()
+  const notebook = useNotes((state) => state.notebook)
+  const statusOf = ({ id }: ListedLab): LabStatus => getLabStatus(id, progress, notebook)
+  useEffect(() => {
+    // The previous run is no longer visible.
+    useSession.setState({ playing: false })
+    revealCourseItem(new URLSearchParams(getHashQuery()).get('item'))
+  }, [])
+  return (
+    <div className="page">
+      <PageBar />
+      <main id="main" className="course" tabIndex={-1}>
+        <h1>Course: control and coordination</h1>
+        <p>
+          Take the labs in order. Each begins with a short lesson that assumes no knowledge of its topic. Then solve its
+          tasks or read its questions, and test yourself with its challenges. The simulation checks your answers, and
+          your work is saved in this browser.
+        </p>
+        <Overview statusOf={statusOf} />
+        {Object.keys(progress.labs).length > 0 && <BackupOffer />}
+        <nav className="chips" aria-label="Chapters">
+          {chapters.map(({ key, title }) => (
+            <button key={key} type="button" className="button" onClick={() => revealCourseItem(key)}>
+              {title}
+            </button>
+          ))}
+        </nav>
+        {chapters.map(({ key, title, line }) => (
+          <section key={key} id={elementIdOf(key)} className="course-chapter" aria-label={title}>
+            <h2 tabIndex={-1}>{title}</h2>
+            <p>{line}</p>
+            {labs
+              .filter(({ group }) => group === key)
+              .map((lab) => (
+                <LabEntry key={lab.id} lab={lab} status={statusOf(lab)} />
+              ))}
+          </section>
+        ))}
+        <Capstone status={getLabStatus(SYSTEM, progress, notebook)} />
+        <section id={elementIdOf('drills')} className="course-chapter" aria-label="On-call drills">
+          <h2 tabIndex={-1}>On-call drills</h2>
+          <p>
+            In a real incident, nobody says which mechanism is at fault. Get an alert from a system that nobody has
+            seen, find the cause from the evidence, and fix it. A new drill prefers a kind of weakness that you have not
+            solved.
+          </p>
+          <DrillCard />
+        </section>
+      </main>
+    </div>
+  )
+}
+
+function Capstone({ status }: { readonly status: LabStatus }) {
+  return (
+    <section id={elementIdOf('system')} className="course-chapter" aria-label="Capstone">
+      <h2 tabIndex={-1}>Capstone: build a system</h2>
+      <p>
+        Real outages come from mechanisms that interact. {learningGoalOf(SYSTEM)} Then work through the example
+        incidents, and model an architecture of your own.
+      </p>
+      <div className="course-lab" data-stage={status.stage}>
+        <header>
+          <h3>
+            <a href="#/system">Open the system builder</a>
+          </h3>
+          <Status {...status} />
+        </header>
+        <LabOutline lab={SYSTEM} status={status} />
+      </div>
+    </section>
+  )
+}
+
+/** Overall progress, and a link to the first unfinished lesson or task. */
+function Overview({ statusOf }: { readonly statusOf: (lab: ListedLab) => LabStatus }) {
+  const unfinished = labs.filter((lab) => statusOf(lab).stage !== 'finished')
+  const finished = labs.length - unfinished.length
+  const started = labs.some((lab) => statusOf(lab).stage !== 'new')
+  const [next] = unfinished
+  const item = next && statusOf(next).items.find(({ done }) => !done)
+  return (
+    <div className="course-overview">
+      {next && (
+        <a className="button primary large" href={item?.link ?? `#/${next.id}`}>
+          {started ? 'Continue' : 'Start'} with{' '}
+          {item?.kind === 'task' ? `task ${item.key}: ${item.title}` : `lab ${next.number}: ${next.title}`}
+          <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
+        </a>
+      )}
+      {!next && (
+        <a className="button primary large" href="#/drill">
+          Continue with an on-call drill <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
+        </a>
+      )}
+      <label>
+        {next ? `${finished} of ${labs.length} labs finished` : `You have finished all ${labs.length} labs.`}
+        <progress value={finished} max={labs.length} />
+      </label>
+    </div>
+  )
+}

@@ -1,0 +1,180 @@
+import { useEffect } from 'react'
+import { isSameJson } from '../../../../../base/json.ts'
+import { formatTimestamp, type Millis } from '../../../../../base/units.ts'
+import { readPassingAnswer } from '../../../../../course/answers/saved-answer.ts'
+import { ToneShape } from '../../../../../view/ToneShape.tsx'
+import { STACKED_LAYOUT_QUERY } from '../../../../state/page/panels.ts'
+import { useSession } from '../../../../state/session/session.ts'
+import { useProgress } from '../../../../state/storage/progress.ts'
+import { LoadError } from '../../../../ui/LoadError.tsx'
+import { useMediaQuery } from '../../../../ui/use-media.ts'
+import { NextStepLink } from '../../outline/OutlineProgress.tsx'
+import type { OutlineItem } from '../../outline/outline.ts'
+import { type AttemptProps, findMissedGoal, listGoalTitles } from './TaskBrief.tsx'
+
+/** Brings the run into view, where it is below the task. */
+export const revealRun = (): void =>
+  void requestAnimationFrame(() =>
+    document.querySelector('.task-picture, .task-run')?.scrollIntoView({ block: 'nearest' }),
+  )
+
+/** The verdict on the current answer. Screen readers announce it. */
+export function TaskStatus({ attempt }: AttemptProps) {
+  return (
+    <div className="task-status" role="status">
+      <Verdict attempt={attempt} />
+      {attempt.isChecking && <p className="task-running">Checking…</p>}
+    </div>
+  )
+}
+
+interface TaskCheckProps extends AttemptProps {
+  readonly item: OutlineItem
+  readonly children: React.ReactNode
+}
+
+/** The Check button and what comes next, below `children`. Exactly one action stands out. */
+export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
+  const { lab, verdict, job, source, check } = attempt
+  const isSolved = verdict?.passed === true && source === 'own'
+  useEffect(() => {
+    // On a phone, the verdict would cover what it asks the learner to change.
+    if (verdict) document.querySelector('.task-stack :is(.task-controls, .task-picture)')?.scrollIntoView()
+  }, [verdict])
+  const keep = (event: React.MouseEvent): void => {
+    focusCheck(event)
+    attempt.keep()
+  }
+  return (
+    <div className="task-check">
+      {children}
+      {verdict?.passed && !isSolved && (
+        <button type="button" className="button primary outline-next" onClick={keep}>
+          Keep this answer
+        </button>
+      )}
+      {isSolved && <NextStepLink lab={lab.id} place={item} />}
+      <PassingAnswerButton attempt={attempt} />
+      {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={check} />}
+      <div className="task-actions">
+        <button
+          type="button"
+          className={verdict?.passed ? 'button' : 'button primary'}
+          onClick={job.running ? job.cancel : check}
+        >
+          {job.running ? 'Cancel' : 'Check'}
+        </button>
+        <HelpButtons attempt={attempt} />
+      </div>
+    </div>
+  )
+}
+
+/** Moves the keyboard focus to Check from a button that is about to disappear. */
+const focusCheck = ({ currentTarget }: React.MouseEvent): void =>
+  currentTarget.parentElement?.querySelector<HTMLElement>('.task-actions > button')?.focus()
+
+/** The way back after a solved task has been edited. */
+function PassingAnswerButton({ attempt: { lab, task, answer, source, restore } }: AttemptProps) {
+  const solution = readPassingAnswer(lab, task, useProgress(({ labs }) => labs[lab.id]) ?? {})
+  if (!solution || source !== 'own' || isSameJson(solution, answer)) return null
+  const onClick = (event: React.MouseEvent): void => {
+    focusCheck(event)
+    restore(solution)
+  }
+  return (
+    <button type="button" className="task-moment" onClick={onClick}>
+      Restore my passing answer
+    </button>
+  )
+}
+
+function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, setHints } }: AttemptProps) {
+  const hasMore = hints < task.hints.length
+  return (
+    <>
+      <button type="button" className="button" onClick={() => setHints(hasMore ? hints + 1 : 0)}>
+        {hints === 0 ? 'Show hint' : hasMore ? 'Next hint' : 'Hide hints'}
+      </button>
+      <button type="button" className="button" onClick={toggleReference}>
+        {showsReference ? 'Hide reference' : 'Show reference'}
+      </button>
+    </>
+  )
+}
+
+/** More would crowd out the problem on a laptop. */
+const MAX_OPEN_READINGS = 4
+
+function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
+  if (!verdict) return null
+  const { passed, text, evidence, readings, run, shown = -1 } = verdict
+  const requirements = 'requirements' in task ? task.requirements : []
+  const missed = listGoalTitles(task)[findMissedGoal(verdict)]
+  const tested = requirements.length > 1 ? requirements[shown] : undefined
+  const tone = passed ? 'fine' : 'failed'
+  const showFailure = (): void => {
+    if (run) void show(run)
+    revealRun()
+  }
+  return (
+    <div className="task-verdict" data-tone={tone}>
+      <strong>
+        <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
+      </strong>
+      {missed && (
+        <p className="task-missed">
+          {verdict.isHalted ? 'Stopped while checking' : 'Missed'} “{missed}”
+        </p>
+      )}
+      <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
+      {evidence && <p className="task-scenario">{evidence}</p>}
+      {tested && <p className="task-scenario task-tested">The run shown tests only “{tested.title}”.</p>}
+      {readings && (
+        <details className="task-scenario" open={!passed && readings.length <= MAX_OPEN_READINGS}>
+          <summary>How your labels were read</summary>
+          {readings.map((reading) => (
+            <p key={reading}>{reading}</p>
+          ))}
+        </details>
+      )}
+      {!passed && run && <ShowRunButton time={run.position.time} onClick={showFailure} />}
+    </div>
+  )
+}
+
+/** Leads back to the moment that decides a verdict. While that is on screen, there is nowhere to go. */
+function ShowRunButton({ time, onClick }: { readonly time: Millis; readonly onClick: () => void }) {
+  const isThere = useSession(({ frame }) => frame?.position.time === time)
+  // On a phone, the button also scrolls to the run.
+  const isShown = !useMediaQuery(STACKED_LAYOUT_QUERY) && isThere
+  return (
+    <button type="button" className="task-moment" aria-disabled={isShown} onClick={isShown ? undefined : onClick}>
+      {isShown ? 'Showing' : 'Show'} the run at {formatTimestamp(time)}
+    </button>
+  )
+}
+
+const sources = {
+  reference: 'This is the reference.',
+  link: 'This answer came with the link.',
+  starter: 'This is the task’s starting point.',
+} as const
+
+/** Says whose answer is on screen, unless it is the learner's own. */
+export function AnswerBanner({ attempt: { source, view, keep } }: AttemptProps) {
+  if (source === 'own') return null
+  return (
+    <div className="task-banner" role="status">
+      <p>
+        <strong>{sources[source]}</strong> If you keep it, your answer moves to Earlier versions.
+      </p>
+      <button type="button" className="button" onClick={keep}>
+        Keep as my answer
+      </button>
+      <button type="button" className="button" onClick={() => view(undefined)}>
+        Back to my answer
+      </button>
+    </div>
+  )
+}

@@ -1,0 +1,25 @@
+import { encodeAnswerLink } from '../../../../../course/answers/task-link.ts'
+import { MAX_LINK_LENGTH } from '../../../../../scenario/sharing/link-text.ts'
+import { toAbsoluteUrl } from '../../../../state/page/bookmark.ts'
+import { CopyField } from '../../../../ui/CopyField.tsx'
+import { Dialog } from '../../../../ui/Dialog.tsx'
+import { wasReferenceShownFirst } from '../../outline/saved-work.ts'
+import type { AttemptProps } from './TaskBrief.tsx'
+
+/** Shares the task with the answer on screen. */
+export function TaskShare({
+  attempt: { lab, task, answer },
+  onClose,
+}: AttemptProps & { readonly onClose: () => void }) {
+  const link = encodeAnswerLink(lab.id, task.key, answer, wasReferenceShownFirst(lab.id, task, answer))
+  return (
+    <Dialog title="Share this answer" onClose={onClose}>
+      <p>The link opens the task with this answer. Whoever opens it can check it, and keeps their own saved work.</p>
+      {link.length > MAX_LINK_LENGTH ? (
+        <p role="status">This answer is too long for a link.</p>
+      ) : (
+        <CopyField label="Link" text={toAbsoluteUrl(link)} main />
+      )}
+    </Dialog>
+  )
+}

@@ -1,0 +1,119 @@
+import { X } from 'lucide-react'
+import { labOf, SPEC } from '../../../../contract/derive.ts'
+import { settableParamsOf } from '../../../../contract/design/design-slot.ts'
+import { formatParamValue, qualifiedLabel } from '../../../../contract/display/text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { ParamValue } from '../../../../contract/param.ts'
+import { listStructureChanges } from '../../../../contract/structure-changes.ts'
+import {
+  promoteSecondRun,
+  selectEditedRun,
+  stopComparing,
+  useComparison,
+  useSecondRun,
+} from '../../../state/run/compare.ts'
+import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { labelFirstRun } from './run-label.ts'
+
+const ComparisonResults = lazyComponent('The comparison', () => import('./ComparisonResults.tsx'))
+
+/** Shows and selects which of two compared runs the controls edit. */
+export function EditedRunSelector({ label, note }: { readonly label: string; readonly note?: string }) {
+  const { on, editing } = useComparison()
+  if (!on) return null
+  return (
+    <div className="edited-run">
+      <span aria-hidden>{label}</span>
+      <fieldset className="segments">
+        <legend className="unseen">{label}</legend>
+        {(['first', 'second'] as const).map((run) => (
+          <button
+            key={run}
+            type="button"
+            className="segment"
+            aria-pressed={editing === run}
+            onClick={() => selectEditedRun(run)}
+          >
+            {run === 'first' ? 'Run A' : 'Run B'}
+          </button>
+        ))}
+      </fieldset>
+      {note && <small>{note}</small>}
+    </div>
+  )
+}
+
+interface ComparedRunsProps {
+  readonly lab: AnyLab
+  /** Renders the content of one run. */
+  readonly children: (lab: AnyLab) => React.ReactNode
+}
+
+/** Runs A and B side by side, with the same traffic and clock. */
+export function ComparedRuns({ lab, children }: ComparedRunsProps) {
+  const editing = useComparison((state) => state.editing)
+  const overrides = useComparison((state) => state.overrides)
+  const design = useSession((state) => state.design)
+  const second = useSecondRun((state) => state.lab) ?? lab
+  return (
+    <>
+      <ComparisonResults lab={lab} />
+      <div className="runs">
+        <section className="run" aria-label="Run A">
+          <header className="run-head">
+            <h2>A</h2>
+            <p>{labelFirstRun(design, overrides)}</p>
+            {editing === 'first' && <span className="editing-badge">Editing</span>}
+          </header>
+          {children(lab)}
+        </section>
+        <section className="run" aria-label="Run B">
+          <header className="run-head">
+            <h2>B</h2>
+            <Differences lab={lab} />
+            {editing === 'second' && <span className="editing-badge">Editing</span>}
+            <button
+              type="button"
+              className="button small"
+              onClick={promoteSecondRun}
+              data-hint="End the comparison and continue with run B"
+            >
+              Keep B
+            </button>
+            <button type="button" className="icon-button" aria-label="End comparison" onClick={stopComparing}>
+              <X size={16} strokeWidth={1.75} aria-hidden />
+            </button>
+          </header>
+          <DisplayedRunContext value={useSecondRun}>{children(second)}</DisplayedRunContext>
+        </section>
+      </div>
+    </>
+  )
+}
+
+function Differences({ lab }: { readonly lab: AnyLab }) {
+  const other = useComparison((state) => state.overrides)
+  const first = useSession((state) => state.frame?.params)
+  const isShared = (name: string): boolean => !lab.derive || (name !== SPEC && Object.hasOwn(lab.params, name))
+  const names = Object.keys(other).filter((name) => isShared(name) && other[name] !== first?.[name])
+  const structure = SPEC in other ? listStructureChanges(lab, labOf(lab, other)).join(', ') || 'edited system' : ''
+  if (names.length === 0 && structure === '') return <p>Same as A. Change a setting.</p>
+  const text = (name: string, value: ParamValue | undefined): string => {
+    const param = settableParamsOf(lab)[name]
+    return param ? formatParamValue(param, value ?? param.default) : String(value)
+  }
+  const label = (name: string): string => qualifiedLabel(settableParamsOf(lab)[name] ?? { label: name })
+  return (
+    <p>
+      {structure && <b>{structure}</b>}
+      {names.map((name, i) => (
+        <span key={name}>
+          {(i > 0 || structure !== '') && ', '}
+          {label(name)}: {text(name, first?.[name])} → <b>{text(name, other[name])}</b>
+        </span>
+      ))}
+    </p>
+  )
+}

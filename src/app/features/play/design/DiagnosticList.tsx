@@ -1,0 +1,79 @@
+import { useRef } from 'react'
+import { formatCount } from '../../../../base/units.ts'
+import { applyQuickFix, type Diagnostic } from '../../../../contract/design/design-slot.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+
+const severityStyles = {
+  stops: { tone: 'failed', words: ' has an error' },
+  'left out': { tone: 'caution', words: ' is ignored' },
+  note: { tone: 'idle', words: '' },
+} as const
+
+interface Props {
+  readonly diagnostics: readonly Diagnostic[]
+  /** The source that the diagnostics refer to. Undefined while it is being edited. */
+  readonly text: string | undefined
+  /** Whether the source and its line numbers are on screen. */
+  readonly showsLines: boolean
+  readonly onChange: (text: string) => void
+  /** Opens the popover for a diagnostic's question. Undefined while the design cannot run. */
+  readonly onAsk: ((diagnostic: Diagnostic) => void) | undefined
+}
+
+/** Lists a design's diagnostics with their quick fixes and questions. */
+export function DiagnosticList({ diagnostics, text, showsLines, onChange, onAsk }: Props) {
+  const list = useRef<HTMLUListElement>(null)
+  const applyFix = (diagnostic: Diagnostic): void => {
+    if (text !== undefined) onChange(applyQuickFix(text, diagnostic))
+    // Move focus to the list, because the button disappears with its diagnostic.
+    list.current?.focus()
+  }
+  return (
+    <>
+      <p className="unseen" role="status">
+        {formatCount(diagnostics.length, 'diagnostics')} for your design
+      </p>
+      <ul
+        ref={list}
+        className="design-faults"
+        aria-label="Design diagnostics"
+        tabIndex={diagnostics.length > 0 ? 0 : -1}
+      >
+        {diagnostics.map((diagnostic) => (
+          <li key={`${diagnostic.line} ${diagnostic.message}`} data-tone={severityStyles[diagnostic.severity].tone}>
+            <ToneShape tone={severityStyles[diagnostic.severity].tone} />
+            <p>
+              {(showsLines || diagnostic.severity !== 'note') && (
+                <b>
+                  Line {diagnostic.line}
+                  {severityStyles[diagnostic.severity].words}.{' '}
+                </b>
+              )}
+              {diagnostic.message}
+            </p>
+            {diagnostic.fix && (
+              <button
+                type="button"
+                className="button small"
+                aria-disabled={text === undefined}
+                onClick={() => applyFix(diagnostic)}
+              >
+                {diagnostic.fix.label}
+              </button>
+            )}
+            {diagnostic.question && onAsk && (
+              <button
+                type="button"
+                className="button small"
+                aria-disabled={text === undefined}
+                onClick={() => text !== undefined && onAsk(diagnostic)}
+              >
+                Choose rule
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

@@ -1,0 +1,132 @@
+import './drawing.css'
+import { type RefObject, useEffect, useId, useMemo, useRef, useState } from 'react'
+import { DESIGN } from '../../../../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../../../../contract/lab.ts'
+import type { DiagramEditor } from '../../../../diagram/diagram-props.ts'
+import type { DiagramHeights } from '../../../../diagram/fit.ts'
+import { LiveDiagram } from '../../../../diagram/LiveDiagram.tsx'
+import { useSteadyLayout } from '../layout/use-steady-layout.ts'
+import { applyIntent, removeElement } from './edits.ts'
+import { createDesignFrames } from './frames.ts'
+import type { Scene } from './geometry.ts'
+import type { Intent } from './gesture.ts'
+import { Legend } from './Legend.tsx'
+import { Overlay } from './Overlay.tsx'
+import { Popover } from './Popover.tsx'
+import { findSubject } from './placement.ts'
+import type { Editor } from './use-editor.ts'
+import { useGesture } from './use-gesture.ts'
+import { findFocusable, toElement, useScene } from './use-scene.ts'
+
+interface Props {
+  readonly lab: AnyLab
+  /** The source to draw, which can run. It lags behind the editor's while that is typed or has an error. */
+  readonly text: string
+  readonly editor: Editor
+  /** False if the drawing has other elements than the source, so that it cannot be edited. */
+  readonly isEditable: boolean
+  readonly expected: string | undefined
+}
+
+/** Returns the focus to the edited element, unless the user has put it somewhere else in the meantime. */
+function useFocusReturn(canvas: RefObject<HTMLElement | null>, scene: Scene | undefined, { design, focus }: Editor) {
+  const handled = useRef<Editor['focus']>(undefined)
+  useEffect(() => {
+    const root = canvas.current
+    if (!root || !design || !focus || handled.current === focus) return
+    const isLost = document.activeElement === document.body || root.contains(document.activeElement)
+    if (scene) handled.current = focus
+    if (isLost) (scene ? findFocusable(root, design.parts, focus.element) : root)?.focus({ preventScroll: true })
+  }, [canvas, scene, design, focus])
+}
+
+/** Delete removes the focused element. Undo and Redo keep the focus on the canvas, because the drawing is replaced. */
+function handleKey(event: React.KeyboardEvent<HTMLElement>, editor: Editor, isDrawn: boolean): void {
+  const { design } = editor
+  const { part, state } = (event.target as SVGElement).dataset
+  const key = event.key.toLowerCase()
+  if ((event.ctrlKey || event.metaKey) && (key === 'z' || key === 'y')) {
+    event.currentTarget.focus()
+    editor[key === 'y' || event.shiftKey ? 'redo' : 'undo']?.()
+  } else if ((key === 'delete' || key === 'backspace') && design && isDrawn) {
+    const element = toElement(design.parts, part ? { kind: 'part', key: part } : { kind: 'state', key: state ?? '' })
+    if (element) editor.apply(removeElement(design, element))
+  } else return
+  event.preventDefault()
+  event.stopPropagation()
+}
+
+/** Returns the lab with a design installed, and the source of that design's frames. */
+function useInstalled({ designSlot }: AnyLab, text: string) {
+  const { install } = designSlot!
+  const installed = useMemo(() => install(text), [install, text])
+  return [installed, useMemo(() => createDesignFrames(installed, text), [installed, text])] as const
+}
+
+/** A design's live diagram, on which states, boxes and arrows are drawn and edited. */
+export function Canvas({ lab, text, editor, isEditable, expected }: Props) {
+  const [installed, subscribe] = useInstalled(lab, text)
+  const canvas = useRef<HTMLDivElement>(null)
+  const help = useId()
+  const [drawn, setDrawn] = useState<{ readonly lab: AnyLab }>()
+  const [heights, setHeights] = useState<DiagramHeights>()
+  const design = isEditable && editor.design?.text === text ? editor.design : undefined
+  const scene = useScene(canvas, design?.parts, drawn?.lab === installed ? drawn : undefined)
+  const act = (intent: Intent): void => design && scene && editor.apply(applyIntent(design, intent))
+  const { gesture, hovered, handlers } = useGesture(canvas, scene, act)
+  const { draft } = editor
+  const subject = useMemo(() => scene && design && draft && findSubject(scene, design, draft), [scene, design, draft])
+  useFocusReturn(canvas, scene, editor)
+  const diagramEditor: DiagramEditor = {
+    layOut: useSteadyLayout(installed, text, lab.designSlot!.review, expected),
+    onDrawn: (shown) => setDrawn({ lab: shown }),
+    pick(target) {
+      const element = design && toElement(design.parts, target)
+      if (element) act({ kind: 'press', element })
+    },
+  }
+  return (
+    <>
+      {/* biome-ignore lint/a11y/useSemanticElements: this groups graphics, not form fields */}
+      <div
+        ref={canvas}
+        className="design-canvas"
+        role="group"
+        aria-label="Diagram editor"
+        aria-describedby={help}
+        aria-busy={design !== undefined && !scene}
+        tabIndex={-1}
+        style={{ '--legible-height': `${heights?.min ?? 0}px` } as React.CSSProperties}
+        data-grip={gesture?.isDragging ? 'dragging' : hovered?.kind}
+        data-direction={installed.partRegistry.diagrams[DESIGN]?.direction}
+        onKeyDown={(event) => handleKey(event, editor, scene !== undefined)}
+        {...handlers}
+      >
+        <LiveDiagram
+          lab={installed}
+          name={DESIGN}
+          editor={diagramEditor}
+          subscribe={subscribe}
+          onHeights={setHeights}
+        />
+        {scene && design && (
+          <Overlay scene={scene} gesture={gesture} hovered={hovered} subject={subject} parts={design.parts} />
+        )}
+        <p id={help} className="design-keys">
+          Arrow keys move, Enter edits or adds an arrow, and Delete removes.
+        </p>
+      </div>
+      <Legend lab={installed} subscribe={subscribe} />
+      {editor.design && draft && (
+        <Popover
+          key={editor.opened}
+          editor={editor}
+          draft={draft}
+          scene={scene}
+          subject={subject}
+          design={editor.design}
+        />
+      )}
+    </>
+  )
+}

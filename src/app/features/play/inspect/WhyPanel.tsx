@@ -1,0 +1,193 @@
+import { ArrowRight, PinOff } from 'lucide-react'
+import { useEffect } from 'react'
+import type { AnyLab, DecisionEvidence } from '../../../../contract/lab.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import type { WhyExplanation as Answer } from '../../../../worker/protocol.ts'
+import { openTrace } from '../../../state/page/traces.ts'
+import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../../state/run/inspection.ts'
+import { seekEvent } from '../../../state/run/playback.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { CausalChain, FailurePath } from './CausalChain.tsx'
+import { PartList } from './PartList.tsx'
+import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels.ts'
+import { TimeLink } from './TimeLink.tsx'
+import { findSource } from './transition-sources.ts'
+
+/** Time between refreshes of the explanation during playback, in milliseconds. */
+const REFRESH_INTERVAL = 1000
+
+/** Explains the pinned transition: its guard and values, its causes and its effects. */
+export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
+  const pinned = useSession((state) => state.pinned)
+  const source = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
+  const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, source)
+  useExplanationRefresh()
+  if (pinned === undefined || !labels) return <PartList lab={lab} />
+  return (
+    <>
+      <Subject name={pinned} labels={labels} />
+      <Reasons labels={labels} />
+      <section className="panel-section">
+        <BreakpointSwitch name={pinned} />
+      </section>
+    </>
+  )
+}
+
+function useExplanationRefresh(): void {
+  const playing = useSession((state) => state.playing)
+  const event = useSession((state) => (state.playing ? -1 : (state.frame?.position.event ?? -1)))
+  useEffect(() => {
+    if (!playing) return undefined
+    const timer = setInterval(refreshExplanation, REFRESH_INTERVAL)
+    return () => clearInterval(timer)
+  }, [playing])
+  useEffect(() => {
+    if (event >= 0) refreshExplanation()
+  }, [event])
+}
+
+function Subject({ name, labels }: { readonly name: string; readonly labels: PartLabels }) {
+  const count = useSession((state) => state.frame?.counts[labels.number] ?? 0)
+  const last = useSession((state) => state.frame?.lastTime[labels.number] ?? Number.NaN)
+  const event = useSession((state) => state.frame?.lastEvent[labels.number] ?? 0)
+  const chosen = useSession((state) => (state.pinnedEvent === undefined ? undefined : state.why?.taken?.position))
+  const times =
+    count === 0
+      ? 'Has not occurred yet.'
+      : count === 1
+        ? 'Occurred once, at '
+        : `Occurred ${count} times, most recently at `
+  return (
+    <section className="panel-section" data-part={name}>
+      <h3 className="why-subject">
+        <EndBadge end={labels.from} />
+        <ArrowRight size={16} strokeWidth={1.75} aria-label="to" />
+        <EndBadge end={labels.to} />
+        <button
+          type="button"
+          className="icon-button"
+          aria-label="Unpin"
+          data-hint="Back to the list of transitions"
+          onClick={clearExplanation}
+        >
+          <PinOff size={16} strokeWidth={1.75} aria-hidden />
+        </button>
+      </h3>
+      <p className="why-description">
+        {times}
+        {count > 0 && <TimeLink time={last} event={event} />}
+        {count > 0 && '. '} {labels.text.description}
+      </p>
+      {chosen && (
+        <p className="why-description">
+          Showing the occurrence at <TimeLink {...chosen} />.
+        </p>
+      )}
+    </section>
+  )
+}
+
+function EndBadge({ end: { label, tone } }: { readonly end: PartEndpoint }) {
+  return (
+    <span className="badge" data-tone={tone}>
+      <ToneShape tone={tone} />
+      {label}
+    </span>
+  )
+}
+
+function Reasons({ labels }: { readonly labels: PartLabels }) {
+  const why = useSession((state) => state.why)
+  if (!why?.taken || labels.number < 0) return null
+  const { rule, evidence, chain, traced, followUpStats } = why.taken
+  const path = traced?.failurePath ?? []
+  return (
+    <>
+      {rule && <Rule rule={rule} evidence={evidence} />}
+      {path.length > 0 ? <FailurePath path={path} /> : chain.length > 0 && <CausalChain chain={chain} />}
+      {traced && (
+        <section className="panel-section">
+          <button type="button" className="button" onClick={() => openTrace({ request: traced.request })}>
+            Open the trace of request {traced.request}
+          </button>
+        </section>
+      )}
+      {followUpStats.length > 0 && (
+        <section className="panel-section">
+          <h4>Since then</h4>
+          <dl className="facts-list">
+            {followUpStats.map(([label, text]) => (
+              <div key={label}>
+                <dt>{label}</dt>
+                <dd>{text}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      )}
+    </>
+  )
+}
+
+interface RuleProps {
+  readonly rule: NonNullable<NonNullable<Answer['taken']>['rule']>
+  readonly evidence: DecisionEvidence | undefined
+}
+
+function Rule({ rule, evidence }: RuleProps) {
+  return (
+    <section className="panel-section">
+      <h4>
+        Guard <span className="held">satisfied</span>
+      </h4>
+      <div className="rule">
+        {rule.names && <div>{rule.names}</div>}
+        <div>
+          {rule.numbers.split(/(\d[\d.,]*)/).map((piece, i) =>
+            // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
+            i % 2 === 1 ? <b key={i}>{piece}</b> : piece,
+          )}
+        </div>
+      </div>
+      {evidence && (
+        <>
+          <ul className="evidence" style={columns(evidence.items.length)}>
+            {evidence.items.map(({ label, tone, event }) => (
+              <li key={`${label} ${event}`}>
+                <button type="button" data-tone={tone} onClick={() => seekEvent(event)}>
+                  <ToneShape tone={tone} />
+                  {label}
+                </button>
+              </li>
+            ))}
+          </ul>
+          <p className="note">{evidence.title}</p>
+        </>
+      )}
+    </section>
+  )
+}
+
+/** Maximum number of evidence badges per row. Rows are filled evenly. */
+const MAX_COLUMNS = 8
+
+const columns = (count: number): React.CSSProperties =>
+  ({ '--columns': Math.ceil(count / Math.max(1, Math.ceil(count / MAX_COLUMNS))) }) as React.CSSProperties
+
+function BreakpointSwitch({ name }: { readonly name: string }) {
+  const on = useSession((state) => state.breakpoints.includes(name))
+  return (
+    <SwitchControl
+      label={
+        <>
+          <span className="breakpoint-mark" data-on={on || undefined} /> Pause before this transition
+        </>
+      }
+      keyCap="B"
+      on={on}
+      onChange={() => toggleBreakpoint(name)}
+    />
+  )
+}

@@ -1,0 +1,97 @@
+import { qualifiedLabel } from '../../../../contract/display/text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
+import { setSecondRunParam, useComparison } from '../../../state/run/compare.ts'
+import { setParam, setParams } from '../../../state/run/run.ts'
+import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
+import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
+import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
+import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { TraceControl } from '../../../ui/controls/TraceControl.tsx'
+import { isSettingVisible, useSettings } from './use-settings.ts'
+import { WarningNote } from './WarningNote.tsx'
+
+interface ControlsProps {
+  readonly lab: AnyLab
+  readonly names: readonly string[]
+  /** Adds the service or call to each label. */
+  readonly qualified?: boolean
+}
+
+/** Controls and warnings for the named parameters. Those without effect in the current mode are omitted. */
+export function Controls({ lab, names, qualified = false }: ControlsProps) {
+  const { values, baseline } = useSettings(lab)
+  return names
+    .filter((name) => isSettingVisible(lab, name, values))
+    .map((name) => {
+      const warning = lab.warnings?.find(({ param, when }) => param === name && when(values as never))
+      const param: Param = qualified
+        ? { ...lab.params[name], label: qualifiedLabel(lab.params[name]) }
+        : lab.params[name]
+      return (
+        <div key={name} data-param={name}>
+          <Control name={name} param={param} values={values} baseline={baseline} />
+          {warning && <WarningNote lab={lab} warning={warning} values={values} />}
+        </div>
+      )
+    })
+}
+
+/** The main load and fault sliders, side by side. */
+export function LoadAndFaultSliders({ lab }: { readonly lab: AnyLab }) {
+  return (
+    <section className="dials" aria-label="Load and faults">
+      <Controls lab={lab} names={lab.dials} qualified />
+    </section>
+  )
+}
+
+interface ControlProps {
+  readonly name: string
+  readonly param: Param
+  readonly values: ParamValues
+  readonly baseline: ParamValues
+}
+
+function Control({ name, param, values, baseline }: ControlProps) {
+  const value = values[name] ?? param.default
+  const original = baseline[name] ?? param.default
+  const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
+  const change = (next: ParamValue): void => (editsRunB ? setSecondRunParam : setParam)(name, next)
+  const changeAll = (next: ParamValues): void => {
+    if (editsRunB) for (const entry of Object.entries(next)) setSecondRunParam(...entry)
+    else void setParams(next)
+  }
+  switch (param.kind) {
+    case 'number':
+      return (
+        <NumberControl
+          param={param}
+          limits={withDependentBounds(param, values)}
+          value={Number(value)}
+          original={Number(original)}
+          onChange={change}
+        />
+      )
+    case 'choice':
+      return Object.values(param.options).some(({ impliedParams }) => impliedParams !== undefined) ? (
+        <ImpliedParamsChoice name={name} param={param} values={values} baseline={baseline} onChange={changeAll} />
+      ) : (
+        <ChoiceControl param={param} value={String(value)} original={String(original)} onChange={change} />
+      )
+    case 'spec':
+      return null
+    case 'trace':
+      return <TraceControl param={param} value={String(value)} />
+    case 'switch':
+      return (
+        <SwitchControl
+          label={param.label}
+          help={param.help}
+          on={value === true}
+          changed={value !== original}
+          onChange={change}
+        />
+      )
+  }
+}

@@ -1,0 +1,58 @@
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
+import { CODE } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { ParamValues } from '../../../../contract/param.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { setSecondRunParam, useComparison } from '../../../state/run/compare.ts'
+import { play } from '../../../state/run/playback.ts'
+import { restartWithSettings, setParams, triggerAction } from '../../../state/run/run.ts'
+import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { selectView } from '../../../state/storage/preferences.ts'
+import { useSettings } from './use-settings.ts'
+
+/** Says that the lab's mechanism is off, with a button that turns it on. */
+export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
+  const { values } = useSettings(lab)
+  const tab = useSelectedTab(lab)
+  const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
+  const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
+  // A user's design takes the place of the mechanism.
+  const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
+  if (lab.project?.isRunning && tab.kind === 'overview') return <CodeNotice lab={lab} />
+  // Other views need their whole height, and have their own notice when they are inactive.
+  if (!off || tab.kind !== 'overview') return null
+  const set = off.set as ParamValues
+  const turnOn = (): void => {
+    if (off.act) void triggerAction(off.act).then(play)
+    else if (editsRunB) for (const entry of Object.entries(set)) setSecondRunParam(...entry)
+    else if (Object.keys(set).some((name) => set[name] !== values[name] && lab.params[name]?.restarts))
+      restartWithSettings(set, off.label)
+    else
+      void setParams(Object.fromEntries(Object.entries(set).filter(([name, value]) => value !== values[name]))).then(
+        play,
+      )
+  }
+  return (
+    <div className="off-notice">
+      <p role="status">
+        <ToneShape tone="caution" /> {off.text}
+      </p>
+      <button type="button" className="button small primary" onClick={turnOn}>
+        {off.label}
+      </button>
+    </div>
+  )
+}
+
+/** A project keeps the lab's own picture, so nothing else tells that the built-in mechanism is off. */
+function CodeNotice({ lab }: { readonly lab: AnyLab }) {
+  return (
+    <div className="off-notice">
+      <p role="status">Your code makes the decisions.</p>
+      <button type="button" className="button small" onClick={() => selectView(lab.id, CODE)}>
+        Edit code
+      </button>
+    </div>
+  )
+}

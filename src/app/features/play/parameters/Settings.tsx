@@ -1,0 +1,52 @@
+import { useRef } from 'react'
+import { listMainSettings } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { FaultButtons } from '../playback/FaultButton.tsx'
+import { SendOne } from '../tracking/SendOne.tsx'
+import { AllSettings } from './AllSettings.tsx'
+import { Scenarios } from './Scenarios.tsx'
+import { SettingsGroup } from './SettingsGroup.tsx'
+import { useSettings } from './use-settings.ts'
+
+/** Controls that a task needs, by key. They are listed first. */
+export interface FeaturedControls {
+  readonly title: string
+  readonly params: readonly string[]
+  readonly acts: readonly string[]
+}
+
+interface SettingsProps {
+  readonly lab: AnyLab
+  readonly featured: FeaturedControls | undefined
+}
+
+/** The main settings follow the values, unless that would move the control that is being edited to another list. */
+function useMainSettings(lab: AnyLab): readonly string[] {
+  const names = listMainSettings(lab, useSettings(lab).values)
+  const shown = useRef({ lab, names })
+  const edited = document.activeElement?.closest<HTMLElement>('[data-param]')?.dataset['param'] ?? ''
+  if (shown.current.lab !== lab || names.includes(edited) === shown.current.names.includes(edited))
+    shown.current = { lab, names }
+  return shown.current.names
+}
+
+/** Featured controls, load and faults, the mechanism's main settings, and the way to all others. Each appears once. */
+export function Settings({ lab, featured }: SettingsProps) {
+  const { params = [] } = featured ?? {}
+  const main = useMainSettings(lab).filter((name) => !params.includes(name) && !lab.dials.includes(name))
+  const load = lab.dials.filter((name) => !params.includes(name))
+  return (
+    <section className="settings" aria-label="Settings">
+      {featured && <SettingsGroup lab={lab} {...featured} />}
+      <SettingsGroup lab={lab} title="Load and faults" params={load}>
+        <div className="acts">
+          <FaultButtons lab={lab} />
+          <SendOne lab={lab} />
+        </div>
+      </SettingsGroup>
+      <SettingsGroup lab={lab} title={lab.title} params={main} />
+      <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
+      <Scenarios lab={lab} />
+    </section>
+  )
+}

@@ -1,0 +1,32 @@
+import { rememberLast } from '../../../../base/remember.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Params, ParamValues } from '../../../../contract/param.ts'
+import { useComparison } from '../../../state/run/compare.ts'
+import { useLesson } from '../../../state/session/lesson.ts'
+import { getPresetParams } from '../../../state/session/scenario-edits.ts'
+import { useSession } from '../../../state/session/session.ts'
+
+interface EditedSettings {
+  readonly values: ParamValues
+  /** What a control resets to: the values of the lesson step or preset, or run A's while run B is edited. */
+  readonly baseline: ParamValues
+}
+
+/** Every group of controls asks for these. */
+const presetParamsOf = rememberLast(getPresetParams)
+
+/** Returns the current settings of the run that the controls edit. */
+export function useSettings(lab: AnyLab): EditedSettings {
+  const preset = useSession((state) => state.preset)
+  const stepParams = useLesson((state) => state.active?.initial)
+  const baseline = stepParams ?? presetParamsOf(lab, preset)
+  const values = useSession((state) => state.frame?.params) ?? baseline
+  const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
+  return overrides ? { values: { ...values, ...overrides }, baseline: values } : { values, baseline }
+}
+
+/** Whether a parameter has an effect under these settings, and therefore a control. */
+export function isSettingVisible(lab: AnyLab, name: string, values: ParamValues): boolean {
+  const param = (lab.params as Params)[name]
+  return param !== undefined && param.shownWhen?.(values) !== false
+}

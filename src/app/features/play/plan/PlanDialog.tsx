@@ -1,0 +1,188 @@
+import './plan.css'
+import { Pencil, X } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { formatNumber, formatTimestamp } from '../../../../base/units.ts'
+import { describeAct, markerLabel, qualifiedLabel } from '../../../../contract/display/text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Params } from '../../../../contract/param.ts'
+import type { PlannedAct } from '../../../../contract/preset.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+import { useSelectedScope } from '../../../state/page/scope.ts'
+import { pauseAndWait, play } from '../../../state/run/playback.ts'
+import { triggerAction } from '../../../state/run/run.ts'
+import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { Dialog } from '../../../ui/Dialog.tsx'
+import { ActForm } from './ActForm.tsx'
+import { addActs, removeAct, replaceAct } from './actions.ts'
+
+/** Maximum number of actions listed around the current position. */
+const MAX_LISTED = 100
+/** Prefix that distinguishes settings from actions in the menu's option values. */
+const SETTING = '='
+
+interface PlanDialogProps {
+  readonly lab: AnyLab
+  /** An existing action to edit, or the name of one to add. */
+  readonly act: PlannedAct | string | undefined
+  readonly onClose: () => void
+}
+
+/** Schedules, edits and lists the run's actions. Playback pauses while the dialog is open. */
+export default function PlanDialog({ lab, act, onClose }: PlanDialogProps) {
+  const [wasPlaying] = useState(useSession.getState().playing)
+  const [halted, setHalted] = useState(false)
+  const frame = useSession((state) => state.frame)
+  useEffect(() => {
+    void pauseAndWait().then(() => setHalted(true))
+  }, [])
+  const close = (): void => {
+    onClose()
+    if (wasPlaying) play()
+  }
+  return (
+    <Dialog title="Schedule actions" onClose={close}>
+      {halted && frame && <Plan lab={lab} frame={frame} act={act} onClose={close} />}
+    </Dialog>
+  )
+}
+
+/** The act that the form opens with: the first one of a system's selected part, or else the lab's main fault. */
+function findFirstAct({ acts, presets }: AnyLab, scope: string | undefined): string {
+  const names = Object.keys(acts)
+  const ofSelection = names.find((name) => scope !== undefined && acts[name]?.scope === scope)
+  return ofSelection ?? names.find((name) => name === presets[0]?.fault?.[0]) ?? names[0] ?? ''
+}
+
+function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: Frame }) {
+  const [edited, setEdited] = useState(typeof act === 'object' ? act : undefined)
+  const scope = useSelectedScope()
+  const [chosen, choose] = useState(typeof act === 'string' ? act : findFirstAct(lab, scope))
+  const form = useRef<HTMLElement>(null)
+  const focus = (): void =>
+    form.current?.querySelector<HTMLElement>(act || edited ? 'form :is(input, select)' : 'select')?.focus()
+  useEffect(focus, [act, edited])
+  const now = frame.position.time
+  const setting = chosen.slice(SETTING.length)
+  const action = chosen.startsWith(SETTING)
+    ? { set: { [setting]: frame.params[setting]! } }
+    : createTargetedAction(lab, chosen)
+  const done = (submitted: PlannedAct, end: PlannedAct | undefined): void => {
+    const last = frame.scenario.acts.every(({ at }) => at <= now)
+    if (edited) replaceAct(edited, submitted)
+    // A plain action at the current time needs no replay, unless later actions must be preserved.
+    else if (submitted.at === now && last && submitted.do && !submitted.set && !end)
+      void triggerAction(submitted.do, submitted.with ?? {})
+    else addActs(end ? [submitted, end] : [submitted])
+    onClose()
+  }
+  const remove = (removed: PlannedAct): void => {
+    removeAct(removed)
+    setEdited(undefined)
+    focus()
+  }
+  return (
+    <>
+      <section ref={form} className="plan-part">
+        {edited ? (
+          <h3>Change “{markerLabel(lab, edited, frame.params)}”</h3>
+        ) : (
+          <ActMenu lab={lab} frame={frame} chosen={chosen} choose={choose} />
+        )}
+        <ActForm
+          key={JSON.stringify(edited ?? chosen)}
+          lab={lab}
+          frame={frame}
+          act={edited ?? { at: now, ...action }}
+          planned={edited !== undefined}
+          onDone={done}
+        >
+          {edited && (
+            <button type="button" className="button" onClick={() => setEdited(undefined)}>
+              Add another instead
+            </button>
+          )}
+        </ActForm>
+      </section>
+      <ActList lab={lab} frame={frame} onEdit={setEdited} onRemove={remove} />
+    </>
+  )
+}
+
+interface ActMenuProps {
+  readonly lab: AnyLab
+  readonly frame: Frame
+  readonly chosen: string
+  readonly choose: (key: string) => void
+}
+
+function ActMenu({ lab, frame, chosen, choose }: ActMenuProps) {
+  const settings = Object.entries(lab.params as Params).filter(
+    ([, param]) =>
+      !param.restarts && !param.replays && param.kind !== 'trace' && param.shownWhen?.(frame.params) !== false,
+  )
+  return (
+    <div className="act-row act-menu">
+      <label htmlFor="planned-act">Action</label>
+      <select id="planned-act" className="menu" value={chosen} onChange={(event) => choose(event.target.value)}>
+        {Object.entries(lab.acts).map(([name, declared]) => (
+          <option key={name} value={name}>
+            {qualifiedLabel(declared)}
+          </option>
+        ))}
+        <optgroup label="Change a setting">
+          {settings.map(([name, param]) => (
+            <option key={name} value={SETTING + name}>
+              {qualifiedLabel(param)}
+            </option>
+          ))}
+        </optgroup>
+      </select>
+      <p>{lab.acts[chosen]?.help}</p>
+    </div>
+  )
+}
+
+interface ActListProps {
+  readonly lab: AnyLab
+  readonly frame: Frame
+  readonly onEdit: (act: PlannedAct) => void
+  readonly onRemove: (act: PlannedAct) => void
+}
+
+function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove }: ActListProps) {
+  const { acts } = scenario
+  const passed = acts.findLastIndex(({ at }) => at <= position.time) + 1
+  const from = Math.max(0, Math.min(passed - MAX_LISTED / 2, acts.length - MAX_LISTED))
+  return (
+    <section className="plan-part">
+      <h3>In this run</h3>
+      <ol className="act-list">
+        {acts.slice(from, from + MAX_LISTED).map((act, index) => {
+          const text = describeAct(lab, act, params)
+          const name = `${text} at ${formatTimestamp(act.at)}`
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: actions can be identical
+            <li key={index}>
+              <span className="mono">{formatTimestamp(act.at)}</span>
+              <span>{text}</span>
+              <small>{from + index < passed ? 'done' : 'scheduled'}</small>
+              <button type="button" className="icon-button" aria-label={`Change ${name}`} onClick={() => onEdit(act)}>
+                <Pencil size={14} strokeWidth={1.75} aria-hidden />
+              </button>
+              <button type="button" className="icon-button" aria-label={`Remove ${name}`} onClick={() => onRemove(act)}>
+                <X size={16} strokeWidth={1.75} aria-hidden />
+              </button>
+            </li>
+          )
+        })}
+      </ol>
+      {acts.length === 0 && <p className="note">This run has no actions yet.</p>}
+      {acts.length > MAX_LISTED && (
+        <p className="note">
+          Showing {MAX_LISTED} of {formatNumber(acts.length)} actions around the current time.
+        </p>
+      )}
+    </section>
+  )
+}

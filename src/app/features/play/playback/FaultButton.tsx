@@ -1,0 +1,85 @@
+import { qualifiedLabel } from '../../../../contract/display/text.ts'
+import type { Act, AnyLab } from '../../../../contract/lab.ts'
+import type { Params, ParamValues } from '../../../../contract/param.ts'
+import type { Preset } from '../../../../contract/preset.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+import { useSelectedScope } from '../../../state/page/scope.ts'
+import { triggerAction } from '../../../state/run/run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { getActionIcon } from '../../../ui/controls/icons.ts'
+import { ACTION_DRAG_TYPE } from '../plan/drag-type.ts'
+
+/** Returns the same action for the selected service of a system, if it has one. */
+function forSelection(lab: AnyLab, name: string, selection: string | undefined): string {
+  const scope = lab.acts[name]?.scope
+  const selected = scope !== undefined && selection !== undefined ? name.replace(scope, () => selection) : name
+  return Object.hasOwn(lab.acts, selected) ? selected : name
+}
+
+/** An action, and the one that reverts it. */
+type Fault = readonly (string | undefined)[]
+
+function findMainFault(lab: AnyLab, preset: string | undefined): Fault {
+  const presets: readonly Preset<Params>[] = lab.presets
+  return presets.find(({ key }) => key === preset)?.fault ?? presets[0]?.fault ?? []
+}
+
+/** Returns a fault's action, or the action that reverts it while the fault is active. */
+function currentFaultAction(
+  lab: AnyLab,
+  fault: Fault,
+  frame: Frame | undefined,
+  selection: string | undefined,
+): string | undefined {
+  const [inject, revert] = fault.map((name) => name && forSelection(lab, name, selection))
+  const sets = Object.entries(inject === undefined ? {} : ((lab.acts[inject]?.sets ?? {}) as ParamValues))
+  // A fault that sets no parameter, such as a partition, is active from its injection until it is reverted.
+  const last = frame?.scenario.acts.findLast(
+    (action) => action.at <= frame.position.time && (action.do === inject || action.do === revert),
+  )
+  const isActive =
+    sets.length > 0
+      ? sets.every(([name, value]) => frame?.params[name] === (last?.set?.[name] ?? value))
+      : last?.do === inject
+  return isActive && revert !== undefined ? revert : inject
+}
+
+/** The scenario's main fault, followed by Play's further buttons. */
+export function FaultButtons({ lab }: { readonly lab: AnyLab }) {
+  const main = useSession(({ preset }) => findMainFault(lab, preset)[0])
+  const others = lab.play?.buttons?.filter(([act]) => act !== main) ?? []
+  return (
+    <>
+      <FaultButton lab={lab} />
+      {others.map((fault) => (
+        <FaultButton key={fault[0]} lab={lab} fault={fault} />
+      ))}
+    </>
+  )
+}
+
+/** Injects or reverts a fault, by default the scenario's main one. */
+export function FaultButton({ lab, fault }: { readonly lab: AnyLab; readonly fault?: Fault }) {
+  const selection = useSelectedScope()
+  const name = useSession(({ preset, frame }) => {
+    const offered = fault ? undefined : frame?.highlight[lab.main ?? '']?.act
+    return offered ?? currentFaultAction(lab, fault ?? findMainFault(lab, preset), frame, selection)
+  })
+  const declared = name === undefined ? undefined : (lab.acts[name] as Act<Params, unknown> | undefined)
+  if (name === undefined || !declared) return null
+  const { help, icon, key } = declared
+  const Icon = getActionIcon(icon)
+  return (
+    <button
+      type="button"
+      className="button fault-button"
+      data-hint={key ? `${help} (${key.toUpperCase()})` : help}
+      onClick={() => void triggerAction(name)}
+      draggable
+      onDragStart={(event) => event.dataTransfer.setData(ACTION_DRAG_TYPE, name)}
+    >
+      <Icon size={16} strokeWidth={1.75} aria-hidden />
+      <span>{qualifiedLabel(declared)}</span>
+    </button>
+  )
+}

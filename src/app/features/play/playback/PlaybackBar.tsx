@@ -1,0 +1,73 @@
+import { ChevronsLeft, Ellipsis, FlagTriangleRight, RotateCcw } from 'lucide-react'
+import { useState } from 'react'
+import type { Millis } from '../../../../base/units.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { openDialog } from '../../../state/page/dialogs.ts'
+import { restartRun } from '../../../state/run/run.ts'
+import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
+import { afterFirstPicture } from '../../../ui/first-picture.ts'
+import { IconButton } from '../../../ui/IconButton.tsx'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { FaultButton } from './FaultButton.tsx'
+import { RunProgress } from './RunProgress.tsx'
+import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './Transport.tsx'
+
+const Timeline = lazyComponent('The timeline', () => afterFirstPicture(() => import('./Timeline.tsx')))
+
+interface PlaybackBarProps {
+  readonly lab: AnyLab
+  /** For small windows. The builder's bar then includes the fault button, because its settings scroll away. */
+  readonly compact: boolean
+  /** For lessons: only Play, the clock and the timeline. */
+  readonly simple?: boolean
+  /** Adds the transition buttons to a simple bar, if a diagram is shown. */
+  readonly steps?: boolean
+  /** The planned end of the run. */
+  readonly until?: Millis | undefined
+}
+
+/** The bar at the bottom of a lab. */
+export function PlaybackBar({ lab, compact, simple = false, steps = false, until }: PlaybackBarProps) {
+  const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
+  const [isUnfolded, setUnfolded] = useState(false)
+  const isFull = !simple && isUnfolded
+  const hasSteps = simple ? hasDiagram && steps : isFull || !lab.derive
+  const hasFault = !simple && compact && lab.derive !== undefined
+  return (
+    <section
+      className="playback"
+      data-simple={simple || undefined}
+      data-folded={(!simple && !isFull && !hasFault) || undefined}
+      aria-label="Playback"
+    >
+      <RunProgress />
+      <div className="playback-buttons">
+        <PlayButton />
+        {hasSteps && <StepButtons simple={!isFull} />}
+        {hasFault && !isFull && <FaultButton lab={lab} />}
+        {isFull && <IconButton label="Restart run" icon={RotateCcw} onClick={restartRun} />}
+        {!simple && (
+          <IconButton
+            label="Step, restart and schedule"
+            icon={isUnfolded ? ChevronsLeft : Ellipsis}
+            aria-expanded={isUnfolded}
+            onClick={() => setUnfolded(!isUnfolded)}
+          />
+        )}
+      </div>
+      <div className="playback-time">
+        {!simple && (!compact || isFull || hasFault) && <SpeedSelect />}
+        <Clock />
+        <Timeline lab={lab} compact={compact} editable={!compact && !simple} until={until} />
+        {isFull && (
+          <TransportButton
+            label="Schedule a fault"
+            hint="Add, move or remove scheduled actions. You can also drag an action onto the timeline."
+            icon={FlagTriangleRight}
+            onClick={() => openDialog({ shown: 'plan' })}
+          />
+        )}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,28 @@
+import { formatTimeRemaining } from '../../../../base/time-remaining.ts'
+import { pause } from '../../../state/run/playback.ts'
+import { useSession } from '../../../state/session/session.ts'
+
+/** Progress of a slow seek or replay, with the estimated time remaining and a stop button. */
+export function RunProgress() {
+  const since = useSession((state) => state.since)
+  const underway = useSession((state) => state.frame?.underway)
+  if (since === undefined || !underway) return null
+  const { what, share } = underway
+  return (
+    <div className="underway">
+      <div>
+        <span role="status">{what}</span>
+        {share !== undefined && ': '}
+        {share !== undefined && (
+          <span className="underway-share">
+            {Math.floor(share * 100)}%, {formatTimeRemaining(performance.now() - since, share)}
+          </span>
+        )}
+      </div>
+      <progress aria-label={what} value={share} />
+      <button type="button" className="button small" onClick={pause}>
+        Stop here
+      </button>
+    </div>
+  )
+}

@@ -1,0 +1,98 @@
+import { Undo2 } from 'lucide-react'
+import { useRef } from 'react'
+import { formatTimestamp, type Millis } from '../../../../base/units.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { neededRunLength } from '../../../../scenario/run-length.ts'
+import { useWidth } from '../../../../view/use-width.ts'
+import { getTimelineHeight, StateStrip } from '../../../charts/StateStrip.tsx'
+import { setTimeCursor } from '../../../state/run/inspection.ts'
+import { restoreBranch, seek } from '../../../state/run/playback.ts'
+import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
+import { getStepEnd, useLesson } from '../../../state/session/lesson.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { getTimelineLength } from '../../../state/session/timeline-length.ts'
+import { PlanTimeline } from '../plan/PlanTimeline.tsx'
+
+const none: readonly never[] = []
+
+interface TimelineProps {
+  readonly lab: AnyLab
+  readonly compact: boolean
+  /** Whether scheduled actions can be dragged. Otherwise the timeline only seeks. */
+  readonly editable: boolean
+  /** The planned end of the run. The timeline fits it until the run passes it. */
+  readonly until?: Millis | undefined
+}
+
+/** The run's timeline, for seeking and for moving scheduled actions. */
+export default function Timeline(props: TimelineProps) {
+  const area = useRef<HTMLDivElement>(null)
+  const width = useWidth(area)
+  return (
+    <section className="scrubber" aria-label="Timeline">
+      <div ref={area}>{width > 0 && <Strip {...props} width={width} />}</div>
+
+      <Restore />
+    </section>
+  )
+}
+
+function Strip({ lab, compact, editable, until, width }: TimelineProps & { readonly width: number }) {
+  const frame = useSession((state) => state.frame)
+  const detail = useSession((state) => state.detail)
+  const view = useSession((state) => state.view)
+  const flags = useTimelineMarkers()
+  const stopped = useSession((state) => state.stop?.by === 'breakpoint')
+  const stepEnd = useLesson((state) => state.active && getStepEnd(state.active))
+  if (!frame) return <div style={{ height: getTimelineHeight(compact) }} />
+  const { position, end } = frame
+  const rewound = end.time > position.time
+  const total =
+    until !== undefined && end.time <= until
+      ? until
+      : getTimelineLength(
+          Math.max(end.time, stepEnd ?? frame.scenario.acts.at(-1)?.at ?? 0),
+          stepEnd ?? Math.max(200 * lab.sampleInterval, neededRunLength(lab, frame.params)),
+        )
+  const strip = (
+    <StateStrip
+      lab={lab}
+      spans={detail?.spans ?? none}
+      flags={flags}
+      position={position.time}
+      end={end.time}
+      total={total}
+      view={view}
+      {...(stopped && { breakpoints: [position.time] })}
+      {...(editable &&
+        rewound &&
+        !stopped && { notes: ['already played: a change replaces this part', 'already played'] })}
+      width={width}
+      phone={compact}
+      onSeek={seek}
+      onCursor={setTimeCursor}
+    />
+  )
+  if (!editable) return strip
+  return (
+    <PlanTimeline lab={lab} total={total} width={width}>
+      {strip}
+    </PlanTimeline>
+  )
+}
+
+function Restore() {
+  const abandoned = useSession((state) => state.frame?.abandoned?.time)
+  if (abandoned === undefined) return null
+  return (
+    <button
+      type="button"
+      className="button small restore"
+      data-hint={`Returns to the run as it was before your change, up to ${formatTimestamp(abandoned)}`}
+      onClick={() => void restoreBranch()}
+    >
+      <Undo2 size={14} strokeWidth={1.75} aria-hidden />
+      Restore previous branch
+    </button>
+  )
+}

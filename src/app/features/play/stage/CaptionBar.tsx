@@ -1,0 +1,85 @@
+import { Pause } from 'lucide-react'
+import { useContext, useEffect, useState } from 'react'
+import { formatEventTime } from '../../../../base/units.ts'
+import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { describeBreakpoint } from '../inspect/part-labels.ts'
+import { TransitionGuard } from '../inspect/TransitionGuard.tsx'
+import { useScenarioSummary } from '../summary/Headline.tsx'
+
+/** Minimum time between screen reader announcements, in milliseconds. */
+const ANNOUNCE_INTERVAL = 2000
+
+/** Captions with more characters use a smaller font. */
+const LONG = 170
+
+interface CaptionBarProps {
+  /** The visible tab. Transitions in its diagram take priority while stepping. */
+  readonly tab: ViewTab
+  /** Shows the scenario's result when guided playback pauses. Used on pages without a visible lesson. */
+  readonly withSummary?: boolean
+  readonly children?: React.ReactNode
+}
+
+/** Explains the current state of the run. */
+export function CaptionBar({ tab, withSummary = false, children }: CaptionBarProps) {
+  const diagram = useSession(({ lab, frame }) => lab && findTabDiagram(lab, tab, frame?.params))
+  const live = useDisplayedRun((state) => state.caption)
+  const first = useContext(DisplayedRunContext) === useSession
+  const summary = useScenarioSummary()
+  const caption = summary && withSummary ? { tone: live?.tone ?? 'fine', text: summary[1] } : live
+  return (
+    <div className="caption" data-long={(caption?.text.length ?? 0) > LONG || undefined}>
+      {caption && <ToneShape tone={caption.tone} />}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+      <div className="caption-text" tabIndex={0}>
+        {first && caption === live && <TransitionGuard diagram={diagram} />}
+        <p>
+          {caption && <Emphasis text={caption.text} />}
+          {caption === live && live?.outdated && <small> (as of {formatEventTime(live.time)})</small>}
+        </p>
+      </div>
+      {first && <StopNote />}
+      {children}
+      {first && <CaptionAnnouncer />}
+    </div>
+  )
+}
+
+/** Names the breakpoint or violated invariant that paused the run. */
+export function StopNote() {
+  const lab = useSession((state) => state.lab)
+  const stop = useSession((state) => state.stop)
+  if (!lab || !stop || stop.by === 'limit') return null
+  if (stop.by === 'breakpoint') {
+    return (
+      <span className="stop-note" role="status">
+        <Pause size={12} strokeWidth={2.5} aria-hidden /> {describeBreakpoint(lab, stop.what)}
+      </span>
+    )
+  }
+  const invariants: readonly { readonly key: string; readonly label: string }[] = lab.invariants
+  const label = invariants.find(({ key }) => key === stop.what)?.label ?? stop.what
+  return (
+    <span className="stop-note" data-tone="failed" role="status">
+      <ToneShape tone="failed" /> The invariant “{label}” does not hold
+    </span>
+  )
+}
+
+function CaptionAnnouncer() {
+  const [text, setText] = useState('')
+  useEffect(() => {
+    const speak = (): void => setText(useSession.getState().caption?.text.replaceAll('**', '') ?? '')
+    const timer = setInterval(speak, ANNOUNCE_INTERVAL)
+    return () => clearInterval(timer)
+  }, [])
+  return (
+    <p className="unseen" role="status" aria-live="polite">
+      {text}
+    </p>
+  )
+}

@@ -1,0 +1,95 @@
+import { type ComponentType, useContext, useMemo } from 'react'
+import type { XYPlot } from '../../../../contract/chart.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { LabViewProps } from '../../../../view/lab-view.ts'
+import { PlaybackSpeedContext } from '../../../../view/motion.ts'
+import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../../../../view/touch/controls.ts'
+import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { useBaselineRun } from '../../../state/lesson/baseline-run.ts'
+import { showResultsTab } from '../../../state/page/panels.ts'
+import { createPictureControls } from '../../../state/page/picture-controls.ts'
+import { setSecondRunParam, useSecondRun } from '../../../state/run/compare.ts'
+import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
+import { setParam, triggerAction } from '../../../state/run/run.ts'
+import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { SweepMapView } from './MapView.tsx'
+
+type Module = { readonly default: ComponentType<LabViewProps> }
+
+/** A view with the key `side` loads on its own if the lab has `view/SideTab.tsx`. */
+const modules = import.meta.glob<Module>(['../../../../labs/*/View.tsx', '../../../../labs/*/view/*Tab.tsx'])
+const waiting = <div className="diagram-wait picture-wait" />
+const PlanePlot = lazyComponent('This view', () => import('../../../../view/PlanePlot.tsx'), { fallback: waiting })
+const components = Object.fromEntries(
+  Object.entries(modules).map(([path, load]) => [
+    path.replace(/.*\/labs\/|\/View\.tsx|view\/|Tab\.tsx/g, '').toLowerCase(),
+    lazyComponent('This view', load, { fallback: waiting }),
+  ]),
+)
+
+interface Props {
+  readonly lab: AnyLab
+  readonly view: string
+  /** Whether embedded sweep maps are computed and shown. */
+  readonly maps: boolean
+  /** Omits legends, pickers and secondary rows, as in a lesson step. */
+  readonly compact?: boolean
+  /** Whether a lesson step draws the run and its baseline together. */
+  readonly paired?: boolean
+  /** Replaces Play's controls, which change the run at its current time. */
+  readonly controls?: PictureControls
+}
+
+function explain(part: string, event: number): void {
+  showResultsTab('why')
+  explainTransitionAt(part, event)
+}
+
+const onAct: LabViewProps['onAct'] = (name, numbers) => void triggerAction(name, numbers)
+
+/** Renders a custom view with the lab's `View.tsx`. */
+export function LabView({ lab, view, maps, compact = false, paired = false, controls }: Props) {
+  const frame = useDisplayedRun((state) => state.frame)
+  const speed = useDisplayedRun((state) => state.speed)
+  const playing = useDisplayedRun((state) => state.playing)
+  const followed = useSession((state) => state.followed)
+  const run = useContext(DisplayedRunContext)
+  const first = run === useSession
+  const baselineView = useBaselineRun((state) => (first ? state.frame?.view : undefined))
+  const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
+  const other = paired ? (baselineView ?? mainView) : undefined
+  const readOnly = useContext(ReadOnlyContext)
+  const onSet = run === useSecondRun ? setSecondRunParam : setParam
+  const values = useDisplayedParams()
+  const live = useMemo(
+    () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly },
+    [lab, values, onSet, readOnly],
+  )
+  const Component = components[`${lab.id}/${view}`] ?? components[lab.id]
+  if (frame?.view?.key !== view) return waiting
+  if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
+  if (!Component) return waiting
+  return (
+    <PictureControlsContext value={controls ?? live ?? NO_CONTROLS}>
+      <PlaybackSpeedContext value={playing ? speed : 0}>
+        <Component
+          view={view}
+          data={frame.view.data}
+          compared={other?.key === view ? other.data : undefined}
+          params={frame.params}
+          compact={compact}
+          speed={speed}
+          playing={playing}
+          followed={followed}
+          onFollow={followNode}
+          onSet={onSet}
+          onAct={onAct}
+          onWhy={first && maps && !readOnly ? explain : undefined}
+          map={(name) => maps && <SweepMapView lab={lab} name={name} />}
+        />
+      </PlaybackSpeedContext>
+    </PictureControlsContext>
+  )
+}

@@ -1,0 +1,120 @@
+import { useEffect, useRef, useState } from 'react'
+import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
+import { isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { usePanels } from '../../../state/page/panels.ts'
+import { rememberPlayView } from '../../../state/routing/lab-tabs.ts'
+import { useComparison } from '../../../state/run/compare.ts'
+import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { Tabs } from '../../../ui/Tabs.tsx'
+import { useMediaQuery } from '../../../ui/use-media.ts'
+import { usePinned } from '../../../ui/use-pinned.ts'
+import { WhyButton } from '../inspect/WhyButton.tsx'
+import { SharedCaption } from '../summary/Headline.tsx'
+import { CaptionBar } from './CaptionBar.tsx'
+import { FittedCharts } from './ChartArea.tsx'
+import { AllViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
+import { PHONE_WIDTH, TabView } from './Views.tsx'
+
+const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
+
+/** The largest part of a small window's height that the stage may cover while the settings scroll below it. */
+const MAX_PINNED_SHARE = 0.72
+
+/** A phone shows one part of the Overview at a time, which leaves room for the sliders. */
+const FIGURES = [
+  { key: 'picture', label: 'Picture' },
+  { key: 'diagram', label: 'Diagram' },
+  { key: 'chart', label: 'Chart' },
+] as const
+
+interface StageProps {
+  readonly lab: AnyLab
+  readonly stacked: boolean
+  /** A notice above the view. */
+  readonly children: React.ReactNode
+}
+
+/** The centre column: view tabs, the selected view and the caption. */
+export function Stage({ lab, stacked, children }: StageProps) {
+  const tab = useSelectedTab(lab)
+  const params = useSession((state) => state.frame?.params)
+  const comparing = useComparison((state) => state.on)
+  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design'
+  const hasColumn = usePreferences((state) => state.controlsOpen)
+  const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && !stacked
+  const root = useRef<HTMLElement>(null)
+  const isOverview = tab.kind === 'overview' && !showAll && !comparing
+  const pinned = usePinned(root, stacked && isOverview && !lab.derive ? MAX_PINNED_SHARE : 0)
+  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px), (max-height: 479px)`)
+  const [chosen, setFigure] = useState<(typeof FIGURES)[number]['key']>('picture')
+  const figure = isPhone && isOverview && !lab.derive ? chosen : undefined
+  const [chart] = figure === 'chart' && params ? listFirstCharts(lab, params) : []
+  const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
+  const shown = tabs.filter(
+    ({ key, kind }, index) => lab.derive || index === 0 || kind === 'overview' || key === tab.key,
+  )
+  const caption = (
+    <CaptionBar tab={tab} withSummary={!hasSummary}>
+      {!lab.derive && <WhyButton lab={lab} />}
+    </CaptionBar>
+  )
+  // In the single-column layout, put the caption right under the graph so that it stays on screen.
+  const inlineCaption = stacked && isOverview && lab.derive !== undefined
+  useViewData(lab, tab)
+  useEffect(() => rememberPlayView(lab.id, tab.key), [lab.id, tab.key])
+  return (
+    <section
+      ref={root}
+      id="main"
+      className="stage"
+      data-pinned={pinned}
+      data-figure={figure}
+      tabIndex={-1}
+      aria-label="Simulation"
+    >
+      <header className="column-head">
+        {figure ? (
+          <Tabs label="Views" panel="view" tabs={FIGURES} selected={figure} onSelect={setFigure} />
+        ) : (
+          <Tabs
+            label="Views"
+            panel="view"
+            tabs={shown}
+            selected={tab.key}
+            onSelect={(key) => selectView(lab.id, key)}
+          />
+        )}
+        {!lab.derive && <AllViewsMenu lab={lab} labelled />}
+        <ViewOptionsMenu />
+      </header>
+      <SharedCaption />
+      {children}
+      <div id="view" className="stage-body" data-follows-state={figure && true} role="tabpanel" aria-label={tab.label}>
+        {comparing && <ComparedViews lab={lab} tab={tab} stacked={stacked} />}
+        {!comparing && showAll && (
+          <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
+        )}
+        {!comparing && !showAll && <TabView lab={lab} tab={tab} natural={stacked} caption={inlineCaption && caption} />}
+        {chart && <FittedCharts lab={lab} charts={[chart]} />}
+      </div>
+      {!comparing && !inlineCaption && caption}
+    </section>
+  )
+}
+
+function ViewGrid({ lab, tabs }: { readonly lab: AnyLab; readonly tabs: readonly ViewTab[] }) {
+  return (
+    <div className="view-grid">
+      {tabs.map((tab) => (
+        <section key={tab.key} aria-label={tab.label}>
+          <h2>{tab.label}</h2>
+          <TabView lab={lab} tab={tab} natural />
+        </section>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,115 @@
+import { useMemo, useRef } from 'react'
+import type { Chart } from '../../../../contract/chart.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { StepDisplay } from '../../../../contract/lesson-step.ts'
+import { findStepChart, listStepMetrics } from '../../../../course/model/step-screen.ts'
+import { useWidth } from '../../../../view/use-width.ts'
+import type { ComparedRun } from '../../../charts/chart-props.ts'
+import { overlayChart, overlayGauges, overlaySamples } from '../../../charts/overlay.ts'
+import { useBaselineRun } from '../../../state/lesson/baseline-run.ts'
+import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
+import { LiveCharts } from './ChartArea.tsx'
+import { Metrics } from './Metrics.tsx'
+import { useStepHeading } from './use-step-heading.ts'
+
+/** Heights in pixels of a step's only chart, and of each of two. */
+const CHART_HEIGHT = 280
+const PAIRED_CHART_HEIGHT = 186
+
+interface StepResultsProps {
+  readonly lab: AnyLab
+  readonly step: StepDisplay
+  /** Whether the baseline is running. */
+  readonly compared: boolean
+  /** The height of the chart without a baseline. */
+  readonly height?: number
+}
+
+/** The metrics and the chart that a lesson step declares, each with its baseline. */
+export function StepResults({ lab, step: { screen, baseline }, compared, height = CHART_HEIGHT }: StepResultsProps) {
+  const area = useRef<HTMLElement>(null)
+  const width = useWidth(area)
+  const withMetrics = useMemo(() => ({ ...lab, metrics: listStepMetrics(lab, screen) }), [lab, screen])
+  useWatchedScope(...withMetrics.metrics.map(({ probe }) => lab.probes[probe]?.scope))
+  const chart = useMemo(() => findStepChart(lab, screen), [lab, screen])
+  const titles = { own: useStepHeading(lab, screen) ?? 'This run', other: baseline?.title ?? '' }
+  // The state strip belongs to the diagram, so it is left out with it.
+  const props = chart && width > 0 && { lab, chart, width, hasStrip: screen.diagram !== false }
+  const isOneLine = chart?.kind === 'lines' && chart.series.length === 1
+  return (
+    <>
+      <Metrics lab={withMetrics} />
+      <section ref={area} className="chart-area" aria-label="Charts">
+        {props && !compared && <StepChart {...props} height={height} />}
+        {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
+      </section>
+    </>
+  )
+}
+
+interface ChartProps {
+  readonly lab: AnyLab
+  readonly chart: Chart
+  readonly width: number
+  readonly hasStrip: boolean
+}
+
+type StepChartProps = ChartProps & Omit<React.ComponentProps<typeof LiveCharts>, 'only'>
+
+const selectGauges = ({ frame }: Session) => frame?.readings.levels
+
+function StepChart({ lab, chart, hasStrip, ...rest }: StepChartProps) {
+  const withChart = useMemo(() => {
+    const { main: _, ...withoutStrip } = lab
+    return { ...(hasStrip ? lab : withoutStrip), charts: [chart] }
+  }, [lab, chart, hasStrip])
+  const gauges = useDisplayedRun(selectGauges)
+  return <LiveCharts key={chart.key} lab={withChart} gauges={gauges} {...rest} />
+}
+
+interface ComparedProps extends ChartProps {
+  readonly own: string
+  readonly other: string
+}
+
+/** One line for this run and one for the baseline, in the same plot. */
+function Overlay({ chart, own, other, ...rest }: ComparedProps) {
+  const detail = useSession((state) => state.detail)
+  const baseline = useBaselineRun((state) => state.detail?.samples)
+  const both = useMemo(() => overlayChart(chart, own, other), [chart, own, other])
+  const merged = useMemo(
+    () => detail && { ...detail, samples: overlaySamples(chart, detail.samples, baseline) },
+    [chart, detail, baseline],
+  )
+  const gauges = overlayGauges(chart, useSession(selectGauges), useBaselineRun(selectGauges))
+  return <StepChart {...rest} chart={both} detail={merged} gauges={gauges} height={CHART_HEIGHT} />
+}
+
+function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {
+  const params = useRun((state) => state.frame?.params)
+  const samples = useRun((state) => state.detail?.samples)
+  return useMemo(() => params && { params, samples }, [params, samples])
+}
+
+/** The baseline's chart above this run's, on the same scales. */
+function Pair({ own, other, ...rest }: ComparedProps) {
+  const first = useRunSamples(useSession)
+  const baseline = useRunSamples(useBaselineRun)
+  const isBehind = useBaselineRun((state) => state.catchingUp)
+  return (
+    <>
+      <div className="step-chart" aria-busy={isBehind}>
+        <h3>{other}</h3>
+        <DisplayedRunContext value={useBaselineRun}>
+          <StepChart {...rest} hasStrip={false} beside={first} height={PAIRED_CHART_HEIGHT} />
+        </DisplayedRunContext>
+      </div>
+      <div className="step-chart">
+        <h3>{own}</h3>
+        <StepChart {...rest} hasStrip={false} beside={baseline} height={PAIRED_CHART_HEIGHT} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,153 @@
+import './step-stage.css'
+import { useContext, useRef, useState } from 'react'
+import { formatTimestamp } from '../../../../base/units.ts'
+import type { ViewTab } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { StepDisplay } from '../../../../contract/lesson-step.ts'
+import { findStepDiagram } from '../../../../course/model/step-screen.ts'
+import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
+import { useWidth } from '../../../../view/use-width.ts'
+import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import { useBaselineRun } from '../../../state/lesson/baseline-run.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useLesson } from '../../../state/session/lesson.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { LabView } from './LabView.tsx'
+import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
+import { useStepHeading } from './use-step-heading.ts'
+import { PHONE_WIDTH, TabView } from './Views.tsx'
+
+const StepGraph = lazyComponent('The graph', () => import('../../builder/system/StepGraph.tsx'), {
+  fallback: <div className="diagram-wait picture-wait" />,
+})
+
+/** The height of a picture other than the system view, in pixels. */
+const DEFAULT_VIEW_HEIGHT = 380
+
+/** The height that a compact diagram gets beyond its least, in pixels. */
+const DIAGRAM_PADDING = 12
+
+interface StepPicturesProps {
+  readonly lab: AnyLab
+  readonly step: StepDisplay
+  readonly tab: ViewTab
+  /** Whether the baseline is running. */
+  readonly compared: boolean
+  /** Shows one of two compared pictures. */
+  readonly only?: 'run' | 'baseline'
+  /** What the learner can do on this run's picture. Defaults to nothing. */
+  readonly controls?: PictureControls | undefined
+}
+
+/** Returns the height of one picture of a step, without its heading. */
+export function getPictureHeight(lab: AnyLab, { screen }: StepDisplay, tab: ViewTab): number {
+  const usual = tab.kind === 'overview' ? (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT) : DEFAULT_VIEW_HEIGHT
+  return screen.pictureHeight ?? usual
+}
+
+/** A lesson step's picture, below that of its baseline if the step compares them. */
+export function StepPictures({ lab, step, tab, compared, only, controls }: StepPicturesProps) {
+  const root = useRef<HTMLDivElement>(null)
+  const width = useWidth(root)
+  const { screen, baseline } = step
+  const heading = useStepHeading(lab, screen)
+  const other = compared && screen.compare !== undefined ? baseline?.title : undefined
+  const style = { '--picture-height': `${getPictureHeight(lab, step, tab)}px`, '--pictures': other && !only ? 2 : 1 }
+  return (
+    <div
+      ref={root}
+      className={width > 0 && width < PHONE_WIDTH ? 'step-pictures phone' : 'step-pictures'}
+      style={style as React.CSSProperties}
+    >
+      {other !== undefined && only !== 'run' && (
+        <DisplayedRunContext value={useBaselineRun}>
+          <Picture lab={lab} tab={tab} title={other} />
+        </DisplayedRunContext>
+      )}
+      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && heading} controls={controls} />}
+    </div>
+  )
+}
+
+interface PictureProps extends Pick<StepPicturesProps, 'lab' | 'tab' | 'controls'> {
+  readonly title: string | undefined
+}
+
+function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
+  const pausedAt = useDisplayedRun(({ frame, playing }) => (playing ? undefined : frame?.position.time))
+  const isBaseline = useContext(DisplayedRunContext) !== useSession
+  const caption = useDisplayedRun((state) => (isBaseline ? state.caption?.text : undefined))
+  const isBehind = useDisplayedRun((state) => state.catchingUp)
+  return (
+    <figure
+      className="step-picture"
+      aria-busy={isBehind}
+      data-time={pausedAt === undefined ? undefined : formatTimestamp(pausedAt)}
+    >
+      {title && <figcaption>{title}</figcaption>}
+      {isBehind && <p className="catching-up">Catching up…</p>}
+      {/* The baseline's picture has no controls or landmarks of its own, so its caption describes it. */}
+      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
+      {lab.derive ? (
+        <StepGraph view={tab.key} />
+      ) : tab.kind === 'overview' || tab.kind === 'custom' ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+        <div className="view-pane" tabIndex={0} inert={isBaseline}>
+          <LabView lab={lab} view={tab.key} maps compact paired={title !== undefined} controls={controls} />
+        </div>
+      ) : (
+        <TabView lab={lab} tab={tab} />
+      )}
+    </figure>
+  )
+}
+
+interface StepDiagramProps {
+  readonly lab: AnyLab
+  readonly step: StepDisplay
+  /** The diagram sets its own height instead of filling the column. */
+  readonly natural: boolean
+}
+
+/** A lesson step's live diagram, if it has one. */
+export function StepDiagram({ lab, step: { screen, stepThrough }, natural }: StepDiagramProps) {
+  const name = useSession(({ frame }) => frame && findStepDiagram(lab, screen, frame.params))
+  const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
+  if (name === undefined) return null
+  const isAlone = screen.picture === false
+  const isSubject = screen.aboutDiagram ?? stepThrough !== undefined
+  return (
+    <div
+      className="tab-view step-diagram"
+      data-natural={natural}
+      style={
+        natural || isAlone
+          ? {}
+          : {
+              minHeight: needed.min,
+              flex: isSubject ? `1 1 ${needed.preferred}px` : `0 1 ${needed.min + DIAGRAM_PADDING}px`,
+            }
+      }
+    >
+      <div className="view-pane" data-kind="diagram">
+        <LiveDiagram
+          key={name}
+          lab={lab}
+          name={name}
+          compact={!screen.nested}
+          natural={natural}
+          steady={!isAlone}
+          onHeights={setNeeded}
+        />
+      </div>
+    </div>
+  )
+}
+
+/** Outlines the object in the pictures that the learner points at in the step's text. */
+export function PointedOutline() {
+  const pointed = useLesson((state) => state.pointed)
+  const rule = `[data-object~="${pointed}"] { outline: 2.5px dashed var(--accent); outline-offset: 3px }`
+  return pointed === undefined ? null : <style>{rule}</style>
+}

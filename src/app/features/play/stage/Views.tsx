@@ -1,0 +1,104 @@
+import { useContext, useRef } from 'react'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
+import { isTabInactive, type ViewTab } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { isCode, type ParamValues } from '../../../../contract/param.ts'
+import { presetScenario, withSettings } from '../../../../scenario/scenario.ts'
+import { useWidth } from '../../../../view/use-width.ts'
+import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { TRACES_VIEW } from '../../../state/page/traces.ts'
+import { openPreset, openScenario } from '../../../state/run/run.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { YAML_VIEW } from '../../../state/session/system.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { LabView } from './LabView.tsx'
+import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
+import { Overview } from './Overview.tsx'
+import { OverviewDiagram } from './OverviewDiagram.tsx'
+
+const CodePanel = lazyComponent('The code', () => import('../code/CodePanel.tsx'))
+const DiagramChooser = lazyComponent('The selector', () => import('./DiagramChooser.tsx'))
+const DesignPanel = lazyComponent('The editor', () => import('../design/DesignPanel.tsx'))
+const SystemOverview = lazyComponent('The graph', () => import('../../builder/system/SystemOverview.tsx'), {
+  fallback: <div className="diagram-wait picture-wait" />,
+})
+const TracesPanel = lazyComponent('The traces', () => import('../../builder/traces/TracesPanel.tsx'))
+const YamlPanel = lazyComponent('The editor', () => import('../../builder/system/yaml/YamlPanel.tsx'))
+
+/** Below this width in pixels, custom views use their phone styles. */
+export const PHONE_WIDTH = 640
+
+interface TabViewProps {
+  readonly lab: AnyLab
+  readonly tab: ViewTab
+  /** The content sets its own height instead of filling the parent. For pages that scroll. */
+  readonly natural?: boolean
+  /** Omits nested states, the design editor and embedded sweep maps. */
+  readonly compact?: boolean
+  /** Overview only: shown directly under the diagram. */
+  readonly caption?: React.ReactNode
+}
+
+/** The content of one tab. The page must also call `useViewData` for it. */
+export function TabView(props: TabViewProps) {
+  const { lab, tab, natural = false, compact = false } = props
+  const root = useRef<HTMLDivElement>(null)
+  const width = useWidth(root)
+  const readOnly = useContext(ReadOnlyContext)
+  const inactive = useDisplayedRun(({ frame }) => isTabInactive(lab, tab.key, frame?.params))
+  return (
+    <div ref={root} className={width > 0 && width < PHONE_WIDTH ? 'tab-view phone' : 'tab-view'} data-natural={natural}>
+      {inactive && <InactiveNotice lab={lab} tab={tab} />}
+      {lab.derive && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
+        <SystemOverview caption={props.caption} lab={lab} view={tab.key} natural={natural} />
+      ) : tab.kind === 'overview' ? (
+        <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} maps={!compact} />
+      ) : (
+        <div key={tab.key} className="view-pane" data-kind={tab.kind} tabIndex={tab.kind === 'custom' ? 0 : undefined}>
+          <PaneContent {...props} />
+        </div>
+      )}
+    </div>
+  )
+}
+
+function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false }: TabViewProps) {
+  const readOnly = useContext(ReadOnlyContext)
+  const isRunB = useContext(DisplayedRunContext) !== useSession
+  const runsCode = useSession(({ design }) => isCode(design))
+  if (lab.derive && key === YAML_VIEW) return <YamlPanel lab={lab} view={key} />
+  if (lab.tracer && key === TRACES_VIEW) return <TracesPanel />
+  if (kind === 'custom') return <LabView lab={lab} view={key} maps={!compact} />
+  if (kind === 'code' && lab.project && (compact || readOnly || isRunB))
+    return <OverviewDiagram lab={lab} compact={compact} natural={natural} idle={isRunB} />
+  // Where the running code cannot be edited, its diagram takes the editor's place.
+  if (kind === 'code' && runsCode && (compact || readOnly))
+    return <LiveDiagram lab={lab} name={DESIGN} compact={compact} natural={natural} idle={isRunB} />
+  if (kind === 'code') return <CodePanel key={lab.id} lab={lab} />
+  if (kind === 'map') return <SweepMapView lab={lab} name={key} />
+  if (kind === 'curve') return <OutcomeCurveView lab={lab} name={key} />
+  if (kind === 'design' && !compact && !readOnly) return <DesignPanel lab={lab} natural={natural} />
+  return (
+    <>
+      <DiagramChooser lab={lab} diagram={key} />
+      <LiveDiagram lab={lab} name={key} compact={compact} natural={natural} idle={isRunB} />
+    </>
+  )
+}
+
+function InactiveNotice({ lab, tab }: TabViewProps) {
+  const { preset, set } = lab.layout.inactive?.[tab.key] ?? {}
+  const load = (): void => {
+    if (set) openScenario(withSettings(presetScenario(lab, preset), set as ParamValues), true, { preset })
+    else void openPreset(lab, preset)
+  }
+  return (
+    <p className="inactive-notice">
+      This view is inactive in the current scenario.
+      <button type="button" className="button small primary" onClick={load}>
+        Load a scenario that uses it
+      </button>
+    </p>
+  )
+}

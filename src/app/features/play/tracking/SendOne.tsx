@@ -1,0 +1,14 @@
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { sendOne } from './send.ts'
+
+/** Renders nothing in a lab without requests or messages. */
+export function SendOne({ lab }: { readonly lab: AnyLab }) {
+  const { act, noun } = lab.play?.sendOne ?? {}
+  if (act === undefined) return null
+  return (
+    <button type="button" className="button send-one" onClick={() => void sendOne(act)}>
+      <i className="tracked-dot" />
+      <span>Send one {noun}</span>
+    </button>
+  )
+}

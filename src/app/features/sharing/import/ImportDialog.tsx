@@ -1,0 +1,295 @@
+import { FileUp } from 'lucide-react'
+import { useEffect, useId, useRef, useState } from 'react'
+import { formatParamValue } from '../../../../contract/display/text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import {
+  applyDependentBounds,
+  defaults,
+  type Params,
+  type ParamValue,
+  type ParamValues,
+} from '../../../../contract/param.ts'
+import type { Importer } from '../../../../contract/preset.ts'
+import {
+  type ImportError,
+  type ImportSuccess,
+  importersOf,
+  importText,
+  maxImportLength,
+  mayBelongElsewhere,
+} from '../../../../scenario/config/import.ts'
+import { sizeLimitNotice } from '../../../../scenario/notice.ts'
+import { neededRunLength } from '../../../../scenario/run-length.ts'
+import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
+import { formatActiveWarnings } from '../../../../scenario/warnings.ts'
+import { useImportedNames } from '../../../state/page/imported-names.ts'
+import { PLAYBACK_SPEEDS, setSpeed } from '../../../state/run/playback.ts'
+import { restartWithSettings } from '../../../state/run/run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { Dialog } from '../../../ui/Dialog.tsx'
+import { readFileText } from '../../../ui/file-text.ts'
+import { LoadError } from '../../../ui/LoadError.tsx'
+import { loadModule } from '../../../ui/module-loading.ts'
+import { OtherImporters } from './OtherImporters.tsx'
+import { TypedTextButton } from './TypedTextButton.tsx'
+import { listTypedTexts, saveTypedText } from './typed-texts.ts'
+
+interface ImportDialogProps {
+  readonly lab: AnyLab
+  /** Key of the importer. */
+  readonly source: string
+  /** Initial contents of the text area. */
+  readonly initialText?: string | undefined
+  readonly onClose: () => void
+}
+
+/** Imports a pasted or uploaded file, with a preview of the resulting settings. */
+export default function ImportDialog({ lab, source, initialText = '', onClose }: ImportDialogProps) {
+  const found = importersOf(lab).find(({ key }) => key === source)
+  const dialog = `${lab.id} ${source}`
+  const [text, setText] = useState(() => initialText || (listTypedTexts(dialog)[0] ?? ''))
+  useEffect(() => saveTypedText(dialog, initialText), [dialog, initialText])
+  const [fileError, setFileError] = useState('')
+  const [attempt, setAttempt] = useState(0)
+  const [choice, setChoice] = useState<{ readonly text: string; readonly name: string }>()
+  const wanted = choice?.text === text ? choice.name : undefined
+  const first = useImportResult(found, text, attempt)
+  const chosen = useImportResult(wanted === undefined ? undefined : found, text, attempt, wanted)
+  const read = wanted === undefined ? first : chosen
+  const id = useId()
+  if (!found) return null
+  /** Returns false if the text is too long. */
+  const edit = (next: string): boolean => {
+    // Oversized input never reaches the text area, whose layout alone would block the page.
+    const limit = Math.min(MAX_FILE_LENGTH, maxImportLength([found]))
+    setFileError(next.length > limit ? sizeLimitNotice(limit) : '')
+    setText(next.length > limit ? '' : next)
+    return next.length <= limit
+  }
+  const take = (file: File): void => {
+    setFileError('')
+    readFileText(file).then(edit, () => setFileError('This file could not be read.'))
+  }
+  const set: ParamValues | undefined = read && 'set' in read ? settingsOf(read.set) : undefined
+  const names = Object.keys(set ?? {})
+  return (
+    <Dialog onClose={onClose} title={found.label} shape="wide" onFile={take}>
+      <p>{found.help}</p>
+      <label className="unseen" htmlFor={id}>
+        Text to import
+      </label>
+      <textarea
+        id={id}
+        className="import-text"
+        value={text}
+        placeholder={found.example}
+        spellCheck={false}
+        rows={10}
+        onChange={({ target }) => {
+          if (edit(target.value)) saveTypedText(dialog, target.value, text)
+        }}
+      />
+      <Sources accept={found.accept} onFile={take} onText={edit} example={found.example}>
+        <TypedTextButton dialog={dialog} text={text} onText={edit} />
+      </Sources>
+      <Choice read={first} wanted={wanted} onChoose={(name) => setChoice({ text, name })} />
+      <p role="alert" className="failed-text">
+        {fileError && `${fileError} Nothing was changed.`}
+      </p>
+      {read instanceof Error ? (
+        <LoadError what="The importer" failure={read} onRetry={() => setAttempt(attempt + 1)} />
+      ) : (
+        <Preview lab={lab} read={read} set={set} text={text} />
+      )}
+      <div className="dialog-buttons">
+        <button
+          type="button"
+          className="button primary"
+          disabled={names.length === 0}
+          onClick={() => {
+            if (set) startImportedRun(lab, set, found.label)
+            if (found.group === 'mechanism') useImportedNames.setState({ [lab.id]: wanted ?? firstName(read) })
+            saveTypedText(dialog, '', text)
+            onClose()
+          }}
+        >
+          Start a run with {names.length === 1 ? 'this setting' : `these ${names.length || ''} settings`}
+        </button>
+        <button type="button" className="button" onClick={onClose}>
+          Cancel
+        </button>
+      </div>
+    </Dialog>
+  )
+}
+
+/** Playback of an imported run is sped up until its longest duration fits into about this much real time. */
+const PLAYBACK_TIME = 120_000
+
+function startImportedRun(lab: AnyLab, set: ParamValues, change: string): void {
+  const needed = neededRunLength(lab, withCurrentSettings(lab, set)) / PLAYBACK_TIME
+  restartWithSettings(set, change)
+  if (needed > useSession.getState().speed)
+    setSpeed(PLAYBACK_SPEEDS.find((speed) => speed >= needed) ?? Math.max(...PLAYBACK_SPEEDS))
+}
+
+const withCurrentSettings = (lab: AnyLab, set: ParamValues): ParamValues => ({
+  ...defaults(lab.params as Params),
+  ...useSession.getState().frame?.params,
+  ...set,
+})
+
+const settingsOf = (set: Readonly<Record<string, ParamValue | undefined>>): ParamValues =>
+  Object.fromEntries(Object.entries(set).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])))
+
+type Reading = ImportSuccess | ImportError | Error
+
+interface Answer {
+  readonly text: string
+  readonly attempt: number
+  readonly wanted: string | undefined
+  readonly read: Reading
+}
+
+/** Parses the text. Returns undefined while it is empty or being parsed. Increment `attempt` to retry. */
+function useImportResult(
+  source: Importer<Params> | undefined,
+  text: string,
+  attempt: number,
+  wanted?: string,
+): Reading | undefined {
+  const [answer, setAnswer] = useState<Answer>()
+  useEffect(() => {
+    if (!source || text.trim() === '') return
+    let isStale = false
+    const publish = (read: Reading | undefined): void => {
+      if (read && !isStale) setAnswer({ text, attempt, wanted, read })
+    }
+    loadModule(() => importText([source], text, wanted)).then(
+      (read) => publish('failed' in read ? read : read[0]),
+      publish,
+    )
+    return () => {
+      isStale = true
+    }
+  }, [source, text, attempt, wanted])
+  return answer?.text === text && answer.attempt === attempt && answer.wanted === wanted ? answer.read : undefined
+}
+
+interface ChoiceProps {
+  readonly read: Reading | undefined
+  readonly wanted: string | undefined
+  readonly onChoose: (name: string) => void
+}
+
+/** Selects the breaker, limit or route to import if the text defines several. */
+function Choice({ read, wanted, onChoose }: ChoiceProps) {
+  if (!read || !('names' in read) || read.names.length < 2) return null
+  return (
+    <label className="import-choice">
+      Which of the {read.names.length}?
+      <select className="menu" value={wanted ?? read.names[0]} onChange={({ target }) => onChoose(target.value)}>
+        {read.names.map((name) => (
+          <option key={name} value={name}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+interface SourcesProps {
+  readonly accept: string
+  readonly example: string
+  readonly onFile: (file: File) => void
+  readonly onText: (text: string) => void
+  readonly children: React.ReactNode
+}
+
+function Sources({ accept, example, onFile, onText, children }: SourcesProps) {
+  const file = useRef<HTMLInputElement>(null)
+  return (
+    <div className="dialog-buttons">
+      <button type="button" className="button" onClick={() => file.current?.click()}>
+        <FileUp size={16} strokeWidth={1.75} aria-hidden />
+        Choose a file
+      </button>
+      <button type="button" className="button" onClick={() => onText(example)}>
+        Try the example
+      </button>
+      {children}
+      <input
+        ref={file}
+        type="file"
+        accept={accept}
+        hidden
+        aria-label="File to import"
+        onChange={(event) => {
+          const [chosen] = event.target.files ?? []
+          // Reset the input so that the same file can be chosen again after editing it.
+          event.target.value = ''
+          if (chosen) onFile(chosen)
+        }}
+      />
+    </div>
+  )
+}
+
+/** Returns warnings about imported values that conflict with other settings or are clamped by them. */
+function conflicts(lab: AnyLab, set: ParamValues): readonly string[] {
+  const params: Params = lab.params
+  const wanted = withCurrentSettings(lab, set)
+  const values = applyDependentBounds(params, wanted)
+  const moved = Object.entries(values).flatMap(([name, value]) => {
+    const param = params[name]
+    if (!param || value === wanted[name]) return []
+    return [
+      `${param.label} will be adjusted to ${formatParamValue(param, value)} to stay within the range ` +
+        'that other settings allow.',
+    ]
+  })
+  return [...formatActiveWarnings(lab, values), ...moved]
+}
+
+interface PreviewProps {
+  readonly lab: AnyLab
+  readonly read: ImportSuccess | ImportError | undefined
+  readonly set: ParamValues | undefined
+  readonly text: string
+}
+
+function Preview({ lab, read, set, text }: PreviewProps) {
+  const params: Params = lab.params
+  const adjusted = applyDependentBounds(params, withCurrentSettings(lab, set ?? {}))
+  const notices = read && 'notices' in read ? [...conflicts(lab, set ?? {}), ...read.notices] : []
+  return (
+    <div className="import-preview" role="status">
+      {read && 'failed' in read && <p className="failed-text">{read.failed} Nothing was changed.</p>}
+      {read && 'failed' in read && mayBelongElsewhere(read) && <OtherImporters key={text} text={text} />}
+      {notices.length > 0 && (
+        <ul className="sentences">
+          {notices.map((notice) => (
+            <li key={notice}>{notice}</li>
+          ))}
+        </ul>
+      )}
+      {set && (
+        <dl>
+          {Object.entries(set).map(([name, value]) => {
+            const param = params[name]
+            return (
+              <div key={name}>
+                <dt>{param?.label ?? name}</dt>
+                <dd>{param ? formatParamValue(param, adjusted[name] ?? value) : String(value)}</dd>
+              </div>
+            )
+          })}
+        </dl>
+      )}
+    </div>
+  )
+}
+
+const firstName = (result: Reading | undefined): string | undefined =>
+  result && 'names' in result ? result.names[0] : undefined

@@ -1,0 +1,42 @@
+import { findImporters, type ImporterMatch, importersOf, importText } from '../../../../scenario/config/import.ts'
+import { presetLink } from '../../../../scenario/sharing/codec.ts'
+import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
+import { openDialog } from '../../../state/page/dialogs.ts'
+import { usePage } from '../../../state/routing/navigation.ts'
+import { fetchLabs } from '../../../state/session/loaded-labs.ts'
+import { getOpeningPreset } from '../../../state/session/scenario-edits.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { readFileText } from '../../../ui/file-text.ts'
+
+/** Finds importers that accept the text. Tries the current lab first, then loads all labs. */
+export async function findMatchingImporters(text: string): Promise<readonly ImporterMatch[]> {
+  const { lab } = useSession.getState()
+  const here = await findImporters(text, lab ? [lab] : [])
+  return here.length > 0 ? here : findImporters(text, await fetchLabs())
+}
+
+/** Navigates to an importer's lab and opens its dialog with the text. */
+export function openImport({ lab, source }: ImporterMatch, text: string): void {
+  if (usePage.getState().page.kind !== 'lab' || useSession.getState().lab?.id !== lab.id)
+    location.hash = presetLink(lab.id, getOpeningPreset(lab))
+  openDialog({ shown: 'import', source, text })
+}
+
+/**
+ * Opens a file with the first importer that accepts it, unless one of the current lab rejects its content. Returns an
+ * error on failure: `scenarioError` if the file is not recognised as anything else.
+ */
+export async function importFile(file: Blob, scenarioError: string): Promise<string | undefined> {
+  const text = await readFileText(file)
+  if (text.length > MAX_FILE_LENGTH || text.trim() === '') return scenarioError
+  const { lab } = useSession.getState()
+  const here = await importText(lab ? importersOf(lab) : [], text)
+  if ('failed' in here && here.cause === 'content') return `${here.failed} Nothing was changed.`
+  const [importer] = await findMatchingImporters(text)
+  if (importer) {
+    openImport(importer, text)
+    return undefined
+  }
+  const read = await importText((await fetchLabs()).flatMap(importersOf), text)
+  return 'failed' in read && read.cause !== 'format' ? `${read.failed} Nothing was changed.` : scenarioError
+}

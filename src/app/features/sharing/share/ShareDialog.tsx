@@ -1,0 +1,98 @@
+import './share.css'
+import { FileDown, FileUp } from 'lucide-react'
+import { useEffect, useId, useRef, useState } from 'react'
+import { formatTimestamp } from '../../../../base/units.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+import { downloadRun } from '../../../state/page/bookmark.ts'
+import { openFile } from '../../../state/routing/navigation.ts'
+import { pauseAndWait } from '../../../state/run/playback.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { CopyField } from '../../../ui/CopyField.tsx'
+import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { Dialog } from '../../../ui/Dialog.tsx'
+import { EmbedCode } from '../embed/EmbedCode.tsx'
+import { AddToSequence } from '../present/AddToSequence.tsx'
+import { presentSequenceFile } from '../present/actions.ts'
+import { currentRunUrl } from './share-url.ts'
+
+/** Shares the run as a link, file, bookmark or embed, and shows its digest for verification. */
+export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const sentence = useSession((state) => state.sentence)
+  const [withPosition, setWithPosition] = useState(true)
+  const [frame, setFrame] = useState<Frame>()
+  const [fileError, setFileError] = useState<string>()
+  const open = async (file: File): Promise<void> => {
+    if (await presentSequenceFile(file)) return
+    const error = await openFile(file)
+    if (error === undefined) onClose()
+    setFileError(error)
+  }
+  useEffect(() => {
+    void pauseAndWait().then(setFrame)
+  }, [])
+  return (
+    <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
+      <p>The link contains the settings, the seed and your actions. It reproduces the same run in any browser.</p>
+      <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
+      <LinkField link={currentRunUrl(withPosition, sentence)} />
+      <dl className="facts">
+        <div>
+          <dt>Time</dt>
+          <dd className="mono">{frame ? formatTimestamp(frame.position.time) : '–'}</dd>
+        </div>
+        <div>
+          <dt>Event</dt>
+          <dd className="mono">{frame?.position.event ?? '–'}</dd>
+        </div>
+        <div data-hint="A hash of the run up to this event. Matching digests mean identical runs.">
+          <dt>Digest</dt>
+          <dd className="mono" data-testid="digest">
+            {frame?.digest ?? '–'}
+          </dd>
+        </div>
+      </dl>
+      <AddToSequence />
+      <EmbedCode paused={withPosition} />
+      <FileButtons onFile={(file) => void open(file)} />
+      <p role="alert" className="failed-text">
+        {fileError}
+      </p>
+    </Dialog>
+  )
+}
+
+function LinkField({ link }: { readonly link: string | undefined }) {
+  if (link === undefined) return <p role="status">This run is too long for a link. Save it as a file instead.</p>
+  return <CopyField label="Link" text={link} main />
+}
+
+function FileButtons({ onFile }: { readonly onFile: (file: File) => void }) {
+  const id = useId()
+  const picker = useRef<HTMLInputElement>(null)
+  return (
+    <div className="dialog-buttons">
+      <button type="button" className="button" onClick={downloadRun}>
+        <FileDown size={16} strokeWidth={1.75} aria-hidden />
+        Save as file
+      </button>
+      <button type="button" className="button" onClick={() => picker.current?.click()}>
+        <FileUp size={16} strokeWidth={1.75} aria-hidden />
+        Open a file
+      </button>
+      <input
+        ref={picker}
+        id={id}
+        type="file"
+        accept=".json,application/json"
+        hidden
+        aria-label="Scenario file"
+        onChange={(event) => {
+          const [file] = event.target.files ?? []
+          // Clearing the input allows selecting the same file again.
+          event.target.value = ''
+          if (file) onFile(file)
+        }}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,68 @@
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { openDialog } from '../../../state/page/dialogs.ts'
+import { togglePanels } from '../../../state/page/panels.ts'
+import { startComparison, stopComparing, useComparison } from '../../../state/run/compare.ts'
+import { nextTransition, previousTransition } from '../../../state/run/playback.ts'
+import { redo, restartRun, restartWithSeed, triggerAction, undo } from '../../../state/run/run.ts'
+import { setPreferences } from '../../../state/storage/preferences.ts'
+import { presentRun } from '../../sharing/present/actions.ts'
+import type { SearchEntry } from './entries.ts'
+
+const command = (title: string, words: string, target: SearchEntry['target']): SearchEntry => ({
+  kind: 'Command',
+  title,
+  words,
+  target,
+})
+
+const globalCommands = [
+  command('Dark theme', 'dark mode, theme, night', () => setPreferences({ theme: 'dark' })),
+  command('Light theme', 'light mode, theme', () => setPreferences({ theme: 'light' })),
+  command('Help', 'keyboard shortcuts', () => openDialog({ shown: 'help' })),
+  command('Your sequences', 'sequence, present a sequence, lecture, slides', () => openDialog({ shown: 'sequence' })),
+  command('Clear all data', 'delete my data, forget everything', () => openDialog({ shown: 'help' })),
+  command('Home', 'all labs, symptoms', '#/'),
+  command('On-call drill', 'practise an incident, outage, rehearse, game day', '#/drill'),
+  command('Glossary', 'terms', '#/glossary'),
+  command('About', 'version, licence, backup', '#/about'),
+]
+
+/** Returns the global commands, plus those of the open lab. */
+export function listCommands(lab: AnyLab | undefined): readonly SearchEntry[] {
+  if (!lab) return globalCommands
+  return [
+    useComparison.getState().on
+      ? command('End comparison', 'compare', stopComparing)
+      : command('Compare two runs', 'side by side', startComparison),
+    command('Export', 'configuration, download, yaml, png, svg, mermaid, markdown, csv', () =>
+      openDialog({ shown: 'export' }),
+    ),
+    command('Share', 'link, copy link, save', () => openDialog({ shown: 'share' })),
+    command('Present', 'projector, full screen, QR code', presentRun),
+    command('Add to sequence', '', () => openDialog({ shown: 'share' })),
+    command('Embed in a page', 'embed, iframe', () => openDialog({ shown: 'share' })),
+    command('Sweep a setting', 'many runs', () => openDialog({ shown: 'sweep' })),
+    command('Schedule a fault', 'plan, schedule a fault, size, duration, timeline', () =>
+      openDialog({ shown: 'plan' }),
+    ),
+    command('Next transition', '', nextTransition),
+    command('Previous transition', '', previousTransition),
+    command('Restart run', 'reset, restart', restartRun),
+    command('New seed', 'random', () => restartWithSeed()),
+    command('Undo', '', undo),
+    command('Redo', '', redo),
+    command('Collapse or expand the side columns', 'panels, controls', togglePanels),
+    ...(lab.importers ?? []).map(({ key, label }) =>
+      command(label, 'import', () => openDialog({ shown: 'import', source: key })),
+    ),
+    ...(lab.derive
+      ? [
+          command('Import into the system', 'traces, compose, mermaid, flowchart, kubernetes', () =>
+            openDialog({ shown: 'system-import' }),
+          ),
+        ]
+      : []),
+    ...Object.entries(lab.acts).map(([name, { label }]) => command(label, '', () => void triggerAction(name))),
+    ...globalCommands,
+  ]
+}

@@ -1,0 +1,46 @@
+import type { Millis } from '../../base/units.ts'
+import { labOf } from '../../contract/derive.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { DemonstrationRun } from '../../contract/lesson-step.ts'
+import { type AnyRun, readAllProbes, runToCondition, startRun } from '../../experiment/condition.ts'
+import type { DemonstrationResult, RunReadings } from '../model/claim.ts'
+import { buildScenario, withBaseline } from '../model/recipe.ts'
+
+/** Default for the maximum virtual time to wait for a pause point. */
+const MAX_PAUSE_TIME: Millis = 3_600_000
+
+/** Reads everything that claims and texts can refer to, at the run's current position. */
+export function takeReadings(named: AnyLab, run: AnyRun): RunReadings {
+  const lab = labOf(named, run.params)
+  const { counts, lastTime } = run.tally
+  const byPart = (read: (part: number) => number): Record<string, number> =>
+    Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, read(part)]))
+  return {
+    params: run.params,
+    probes: readAllProbes(lab, run),
+    counts: byPart((part) => counts[part] ?? 0),
+    lastTimes: byPart((part) => (counts[part] ? (lastTime[part] ?? NaN) : NaN)),
+    states: lab.diagrams.flatMap(({ key, highlight }) =>
+      highlight(run.world, run.params as never, run.now).current.map((state) => `${key}.${state}`),
+    ),
+  }
+}
+
+/**
+ * Runs a demonstration to its pause point, and its baseline to the same time. Returns undefined if the pause point is
+ * not reached by `until`.
+ */
+export function runDemonstration(
+  lab: AnyLab,
+  { scenario: recipe, pauseAt, baseline }: DemonstrationRun,
+  until: Millis = MAX_PAUSE_TIME,
+): DemonstrationResult | undefined {
+  const scenario = buildScenario(lab, recipe)
+  const run = runToCondition(lab, scenario, pauseAt, until)
+  if (!run) return undefined
+  const result = { position: run.position, here: takeReadings(lab, run) }
+  if (!baseline) return result
+  const other = startRun(lab, withBaseline(scenario, baseline))
+  other.advance({ time: run.now, event: Infinity })
+  return { ...result, against: takeReadings(lab, other) }
+}

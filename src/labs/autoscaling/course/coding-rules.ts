@@ -1,0 +1,138 @@
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import type { params, ScalingParams } from '../params/index.ts'
+
+const percent = (share: number): string => `${formatNumber(Math.round(share * 1000) / 10)}%`
+
+/** Returns the count that the thresholds and limits ask for, and why. */
+function recommend(cpu: number, current: number, values: ScalingParams): { count: number; reason: string } {
+  const { addStep, lower, maxInstances, minInstances, removeStep, upper } = values
+  if (Number.isNaN(cpu)) return { count: current, reason: 'The CPU reading is missing, so the count must stay.' }
+  if (cpu === upper || cpu === lower) {
+    const side = cpu === upper ? 'added only above' : 'removed only below'
+    return { count: current, reason: `CPU is exactly ${percent(cpu)}, and instances are ${side} that threshold.` }
+  }
+  if (cpu <= upper && cpu >= lower)
+    return { count: current, reason: `CPU is between the thresholds of ${percent(lower)} and ${percent(upper)}.` }
+  const isHigh = cpu > upper
+  const wanted = isHigh ? current + addStep : current - removeStep
+  const count = Math.max(minInstances, Math.min(maxInstances, wanted))
+  const step = formatCount(isHigh ? addStep : removeStep, 'instances')
+  const cause = isHigh ? `above ${percent(upper)}, which adds` : `below ${percent(lower)}, which removes`
+  const limit = count === wanted ? '' : `, but the ${isHigh ? 'maximum' : 'minimum'} is ${count}`
+  return { count, reason: `CPU is ${cause} ${step}${limit}.` }
+}
+
+/** Follows the cooldown through the evaluations, and returns the first count that contradicts it or the reading. */
+function findWrongCount(calls: readonly CodeCall[], values: ScalingParams): RuleViolation | undefined {
+  let action: { readonly at: Millis; readonly cooldown: Millis; readonly name: string } | undefined
+  for (const call of calls.filter(({ method }) => method === 'evaluate')) {
+    const [{ cpu }, current] = call.args as readonly [{ readonly cpu: number }, number]
+    const { count, reason } = recommend(cpu, current, values)
+    const age = call.time - (action?.at ?? 0)
+    const isCooling = action !== undefined && age < action.cooldown
+    const expected = isCooling ? current : count
+    if (call.result !== expected) {
+      const history = action
+        ? `The last ${action.name} was ${formatDuration(age)} ago, and its cooldown lasts ${formatDuration(action.cooldown)}.`
+        : 'Nothing has changed yet, so no cooldown is running.'
+      const isRelevant = values.cooldownUp > 0 && count !== current
+      return {
+        call,
+        expected: String(expected),
+        reason: isCooling ? history : isRelevant ? `${reason} ${history}` : reason,
+      }
+    }
+    if (expected > current) action = { at: call.time, cooldown: values.cooldownUp, name: 'scale-up' }
+    if (expected < current) action = { at: call.time, cooldown: values.cooldownDown, name: 'scale-down' }
+  }
+  return undefined
+}
+
+/** Rates that keep every fleet in these scenarios above the upper threshold, and below the lower one. */
+const BUSY = 4000
+const IDLE = 20
+
+const rateAt = (at: Millis, rate: number): PlannedAct => ({ at, set: { rate } })
+
+/** No cooldown in a rule is a multiple of the evaluation interval, so its last instant may count either way. */
+const base: Partial<ScalingParams> = {
+  loadShape: 'steady',
+  arrivals: 'even',
+  metricNoise: 0,
+  evaluatePeriod: 10_000,
+  metricPeriod: 10_000,
+  startUp: 5000,
+  queueRoom: 0,
+  cooldownUp: 0,
+  cooldownDown: 0,
+}
+
+/** Every rule has the same judge. Its scenario decides which mistake can show. */
+const rule = (
+  key: string,
+  title: string,
+  until: Millis,
+  set: Partial<ScalingParams>,
+  acts: readonly PlannedAct[] = [],
+): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: { preset: 'morning', set: { ...base, ...set }, acts },
+  until,
+  findViolation: findWrongCount,
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  rule('add', 'High CPU adds one step of instances', 35_000, { rate: BUSY, addStep: 2 }),
+  rule('remove', 'Low CPU removes one step of instances', 35_000, { rate: IDLE, startInstances: 12, removeStep: 3 }),
+  rule(
+    'thresholds',
+    'Between the thresholds, the count stays',
+    65_000,
+    { rate: 550, startInstances: 4, upper: 0.65, lower: 0.45 },
+    [rateAt(10_000, 620), rateAt(20_000, 480), rateAt(30_000, 700), rateAt(40_000, 500)],
+  ),
+  // Four instances serve 1,000 requests per second, and these fractions of that have no rounding error.
+  rule(
+    'boundary',
+    'Exactly at a threshold, the count stays',
+    45_000,
+    { rate: 750, startInstances: 4, upper: 0.75, lower: 0.5 },
+    [rateAt(20_000, 500)],
+  ),
+  rule(
+    'limits',
+    'A step stops at the minimum or maximum',
+    65_000,
+    { rate: BUSY, startInstances: 3, minInstances: 2, maxInstances: 7, addStep: 3, removeStep: 3 },
+    [rateAt(30_000, IDLE)],
+  ),
+  rule('missing', 'A missing reading changes nothing', 45_000, { rate: BUSY, startInstances: 4 }, [
+    { at: 15_000, do: 'blind' },
+    { at: 35_000, do: 'heal' },
+  ]),
+  rule('zero', '0% CPU is a reading like any other', 25_000, { rate: 0, startInstances: 4 }),
+  rule(
+    'cooldown',
+    'The first change starts a cooldown that blocks any other',
+    55_000,
+    { rate: BUSY, startInstances: 4, cooldownUp: 65_000, cooldownDown: 65_000 },
+    [rateAt(30_000, IDLE)],
+  ),
+  rule(
+    'expiry',
+    'Each cooldown ends after its own duration',
+    195_000,
+    { rate: BUSY, startInstances: 4, cooldownUp: 25_000, cooldownDown: 45_000 },
+    [rateAt(50_000, IDLE), rateAt(130_000, BUSY)],
+  ),
+  rule(
+    'change',
+    'Only a change starts a cooldown',
+    95_000,
+    { rate: BUSY, startInstances: 4, minInstances: 3, maxInstances: 4, cooldownUp: 35_000, cooldownDown: 35_000 },
+    [rateAt(20_000, IDLE), rateAt(80_000, BUSY)],
+  ),
+]

@@ -1,0 +1,220 @@
+import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { OutcomeJudge, OutcomeRule, OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { ChainWorld } from '../model/world.ts'
+import type { ChainParams, params } from '../params/index.ts'
+
+type Judge = OutcomeJudge<typeof params, ChainWorld>
+type Run = OutcomeRun<typeof params, ChainWorld>
+
+/** Allows a class to round its times up. */
+const ROUNDING: Millis = 1
+
+/** Objects once a counter has grown by more than `limit` since `from`. */
+const limitGrowth =
+  (read: (world: ChainWorld) => number, limit: number, from: Millis, explain: (count: number) => string) =>
+  (): Judge => {
+    let before = 0
+    return ({ now, world }) => {
+      if (now < from) before = read(world)
+      return read(world) - before > limit ? explain(read(world) - before) : undefined
+    }
+  }
+
+const maxFailures = (limit: number, advice: string, from: Millis = 0) =>
+  limitGrowth(
+    ({ requests: { served } }) => served.failed + served.rejected,
+    limit,
+    from,
+    (count) => {
+      const when = from > 0 ? ` after ${formatDuration(from)}` : ''
+      const what =
+        limit === 0 ? `A user’s request failed${when}` : `${count} requests failed${when}, and the limit is ${limit}`
+      return `${what}. ${advice}`
+    },
+  )
+
+/** Objects when a timeout or a backoff holds a worker after its caller has given up. */
+const withinDeadline = (): Judge => {
+  let seen = 0
+  return ({ calls }) => {
+    for (; seen < calls.length; seen += 1) {
+      const { args, method, result } = calls[seen]!
+      if (typeof result !== 'number' || (method !== 'timeout' && method !== 'onFailure')) continue
+      const { service, timeLeft } = args[0] as { readonly service: string; readonly timeLeft: Millis }
+      if (result <= Math.max(0, timeLeft) + ROUNDING) continue
+      const caller = timeLeft > 0 ? `waits only another ${Math.round(timeLeft)} ms` : 'has already timed out'
+      return (
+        `${service} chose a ${method === 'timeout' ? 'timeout' : 'backoff'} of ${Math.round(result)} ms, ` +
+        `but its caller ${caller}. ` +
+        'Waiting beyond call.timeLeft holds a worker for a response that nobody will use.'
+      )
+    }
+    return undefined
+  }
+}
+
+const minSuccesses =
+  (limit: number) =>
+  (): Judge =>
+  ({ isEnd, world: { requests, stats } }) => {
+    if (!isEnd || requests.served.succeeded >= limit) return undefined
+    const cause =
+      stats.wasted > stats.worked / 10
+        ? 'C spent its time on calls that had too little time left to finish.'
+        : 'C’s workers were idle while calls were rejected.'
+    return `Only ${formatCount(requests.served.succeeded, 'requests')} succeeded, and ${limit} must. ${cause}`
+  }
+
+interface Case {
+  readonly set: Partial<ChainParams>
+  readonly acts?: readonly PlannedAct[]
+  /** When users stop arriving. The run continues until the last of them has a result. */
+  readonly traffic: Millis
+}
+
+const run = (situation: string, { acts = [], set, traffic }: Case, ...factories: readonly (() => Judge)[]): Run => ({
+  situation,
+  scenario: { preset: 'document', keepActs: false, set, acts: [...acts, { at: traffic, set: { arrivalRate: 0 } }] },
+  until: traffic + set.patience!,
+  createJudge() {
+    const judges = factories.map((create) => create())
+    return (state) => judges.reduce<string | undefined>((fault, judge) => fault ?? judge(state), undefined)
+  },
+})
+
+const slowChain = { patience: 5000, arrivalRate: 1, arrivals: 'even' } as const
+const fastChain = { serviceTime: 100, patience: 2000, arrivalRate: 10, arrivals: 'even' } as const
+const errors = (from: Millis, to: Millis): readonly PlannedAct[] => [
+  { at: from, set: { errorShare: 1 } },
+  { at: to, set: { errorShare: 0 } },
+]
+
+export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
+  {
+    key: 'chain',
+    title: 'Under light load every request succeeds, even if C takes three times as long as usual',
+    runs: [
+      run(
+        'C takes 4 s, and users wait 5 s.',
+        { set: slowChain, traffic: 8000 },
+        maxFailures(0, 'Every service must start the call and wait long enough for C.'),
+      ),
+      run(
+        'C takes 300 ms instead of 100 ms, and users wait 2 s.',
+        { set: { ...fastChain, service: 'slow' }, traffic: 2000 },
+        maxFailures(0, 'The timeouts of A and B must allow for a slow response.'),
+      ),
+    ],
+  },
+  {
+    key: 'deadline',
+    title: 'No timeout or backoff outlasts the caller’s deadline',
+    runs: [
+      run(
+        'C does not respond, and users wait 5 s.',
+        { set: { ...slowChain, service: 'stopped' }, traffic: 2500 },
+        withinDeadline,
+      ),
+      run(
+        'C fails every call, and users wait 2 s.',
+        { set: { ...fastChain, errorShare: 1 }, traffic: 250 },
+        withinDeadline,
+      ),
+    ],
+  },
+  {
+    key: 'stacking',
+    title: 'When requests stack up, at least 80% of C’s capacity does useful work',
+    runs: [
+      run(
+        'About 200 requests arrive in 40 s. C’s ten workers need 4 s each, so they can serve 100.',
+        { set: { patience: 5000 }, traffic: 40_000 },
+        minSuccesses(80),
+      ),
+    ],
+  },
+  {
+    key: 'error',
+    title: 'An error that lasts 300 ms fails no request, and causes at most 20 retries at C',
+    runs: [
+      run(
+        'C fails every call from 3 s to 3.3 s, which affects three requests. Users wait 2 s.',
+        { set: fastChain, acts: errors(3000, 3300), traffic: 4000 },
+        maxFailures(0, 'It needs enough retries, with enough backoff, to outlast the error.'),
+        limitGrowth(
+          ({ requests: { served, services } }) => services.reached.at(-1)! - served.offered,
+          20,
+          0,
+          (count) =>
+            `C has received ${count} retries, and the limit is 20. A longer backoff outlasts the error with fewer attempts.`,
+        ),
+      ),
+    ],
+  },
+  {
+    key: 'loss',
+    title: 'If the network loses 8% of calls, 97% of requests succeed',
+    runs: [
+      run(
+        'Calls to B and to C are sometimes lost. C takes 100 ms, and each of 150 users waits 2 s.',
+        { set: { ...fastChain, loss: 0.08 }, traffic: 15_000 },
+        maxFailures(
+          4,
+          'A lost call gets no response, so both A and B must time out early enough to retry, and be allowed to.',
+        ),
+      ),
+    ],
+  },
+  {
+    key: 'outage',
+    title: 'In a long outage, retries add at most 50% to C’s load',
+    runs: [
+      run(
+        'After 400 successful requests, C fails every call while another 200 arrive.',
+        { set: { ...fastChain, arrivalRate: 20 }, acts: errors(20_000, 40_000), traffic: 30_000 },
+        limitGrowth(
+          ({ requests }) => requests.services.reached.at(-1)!,
+          300,
+          20_000,
+          (count) =>
+            `C has received ${count} calls in the outage, and the limit is 300. ` +
+            `The retries of A and B multiply, so limit them across all calls, as a retry budget does.`,
+        ),
+      ),
+    ],
+  },
+  {
+    key: 'overload',
+    title: 'Five seconds after an overload, every request succeeds again',
+    runs: [
+      run(
+        'C is ten times slower from 1 s to 5 s, and users repeat a failed request once.',
+        {
+          set: { ...fastChain, workers: 3, arrivalRate: 20, slowFactor: 10, userRetries: 1 },
+          acts: [
+            { at: 1000, do: 'slow' },
+            { at: 5000, do: 'start' },
+          ],
+          traffic: 11_000,
+        },
+        maxFailures(
+          0,
+          'Reject the queued calls that cannot finish, and send new ones again once C has recovered.',
+          10_000,
+        ),
+      ),
+    ],
+  },
+  {
+    key: 'again',
+    title: 'Retries work again after an outage',
+    runs: [
+      run(
+        'C fails for the first 5 s, serves 150 requests, and then fails from 20 s to 20.3 s.',
+        { set: fastChain, acts: [...errors(0, 5000), ...errors(20_000, 20_300)], traffic: 21_000 },
+        maxFailures(0, 'Whatever limited the retries in the outage must have recovered by now.', 20_000),
+      ),
+    ],
+  },
+]

@@ -1,0 +1,128 @@
+import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { CodeRule } from '../../../course/model/coding-task.ts'
+import { OK, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import type { BreakerParams, params } from '../params/index.ts'
+import { findWrongStep } from './coding-judge.ts'
+
+/** Only scripted calls arrive, and each takes 50 ms. */
+const scripted: Partial<BreakerParams> = {
+  arrivalRate: 0,
+  connectionErrors: 0,
+  serviceDistribution: 'constant',
+  serviceTime: 50,
+  windowCalls: 4,
+  failuresToOpen: 2,
+  minimumCalls: 2,
+  openWait: 1000,
+}
+
+/** Sends a call every 100 ms, where S succeeds and F fails. */
+const send = (from: Millis, outcomes: string): readonly PlannedAct[] =>
+  [...outcomes].map((outcome, index) => ({
+    at: from + 100 * index,
+    do: 'call',
+    with: { fault: outcome === 'S' ? OK : SERVER_ERROR },
+  }))
+
+/** Opens the breaker at 250 ms, so that its recovery timeout ends at 1,250 ms. */
+const trip = send(100, 'FF')
+
+const burst = (at: Millis): PlannedAct => ({ at, do: 'burst', with: { calls: 3 } })
+
+interface Case {
+  readonly acts: readonly PlannedAct[]
+  readonly set?: Partial<BreakerParams>
+  readonly until: Millis
+}
+
+/** Every rule has the same judge. Its scenario decides which mistake can show. */
+const rule = (key: string, title: string, { acts, set, until }: Case): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: { preset: 'outage', keepActs: false, set: { ...scripted, ...set }, acts },
+  until,
+  findViolation: findWrongStep,
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  rule('trip', 'Enough failures open the breaker', {
+    set: { windowCalls: 6, failuresToOpen: 3, minimumCalls: 3 },
+    acts: send(100, 'SFSFFS'),
+    until: 1000,
+  }),
+  rule('minimum', 'It opens only with enough results', {
+    set: { windowCalls: 6, minimumCalls: 4 },
+    acts: send(100, 'FFSSS'),
+    until: 1000,
+  }),
+  rule('window', 'Old failures leave the window', {
+    set: { failuresToOpen: 3, minimumCalls: 3 },
+    acts: send(100, 'SFFSSFFSF'),
+    until: 1200,
+  }),
+  rule('timeout', 'A probe follows the recovery timeout', {
+    acts: [...trip, ...send(700, 'S'), ...send(1220, 'SS')],
+    until: 1360,
+  }),
+  rule('close', 'Successful probes close and clear it', {
+    acts: [...trip, ...send(1300, 'SSFF')],
+    until: 2000,
+  }),
+  rule('reopen', 'A failed probe restarts the recovery', {
+    acts: [...trip, ...send(1300, 'F'), ...send(2320, 'SSF'), ...send(3600, 'SS')],
+    until: 4000,
+  }),
+  rule('probes', 'Probes in flight are limited', {
+    set: { probes: 2, probesToClose: 5 },
+    acts: [...trip, burst(1300), burst(1400)],
+    until: 2000,
+  }),
+  // Calls take 1 s. Results arrive late in three ways: of a call while half-open, of a probe in the next half-open
+  // period, and of a call that times out after the breaker has closed again.
+  rule('late', 'Late results are discarded', {
+    set: {
+      serviceTime: 1000,
+      callTimeout: 5000,
+      openWait: 200,
+      failuresToOpen: 1,
+      minimumCalls: 1,
+      probes: 2,
+      probesToClose: 1,
+    },
+    acts: [
+      ...send(100, 'F'),
+      ...send(900, 'S'),
+      { at: 1000, do: 'call', with: { fault: TIMEOUT } },
+      ...send(1400, 'F'),
+      ...send(2200, 'S'),
+      ...send(2700, 'S'),
+    ],
+    until: 6500,
+  }),
+  // The first reset finds the breaker open, and the second finds it closed with one failure.
+  rule('reset', 'override() closes and clears it, if defined', {
+    acts: [...trip, { at: 400, do: 'reset' }, ...send(500, 'F'), { at: 600, do: 'reset' }, ...send(700, 'FF')],
+    until: 1000,
+  }),
+  rule('traffic', 'It works in traffic with ignored errors', {
+    set: {
+      arrivalRate: 30,
+      serviceDistribution: 'exponential',
+      serverErrors: 0.25,
+      clientErrors: 0.2,
+      countsClientErrors: false,
+      windowCalls: 8,
+      failuresToOpen: 4,
+      minimumCalls: 6,
+      openWait: 400,
+      probes: 2,
+      probesToClose: 3,
+    },
+    acts: [
+      { at: 8000, do: 'kill' },
+      { at: 10_000, set: { backend: 'up' } },
+    ],
+    until: 20_000,
+  }),
+]

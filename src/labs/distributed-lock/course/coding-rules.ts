@@ -1,0 +1,112 @@
+import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { CodeRule } from '../../../course/model/coding-task.ts'
+import type { LockParams, params } from '../params/index.ts'
+import { findWrongResponse } from './coding-judge.ts'
+
+/** Two clients that each want the lock once, and retry until they have it. */
+const scripted: Partial<LockParams> = {
+  clients: 2,
+  thinkTime: 600_000,
+  workTime: 400,
+  ttl: 1000,
+  backoff: 'fullJitter',
+  backoffBase: 200,
+  backoffLongest: 200,
+  restartTime: 60_000,
+}
+
+const pause = (at: Millis, time: Millis): PlannedAct => ({ at, do: 'pause', with: { time } })
+
+interface Case {
+  /** They follow the clients' requests at 100 ms. */
+  readonly acts?: readonly PlannedAct[]
+  readonly set?: Partial<LockParams>
+  readonly until: Millis
+  readonly checksTokens?: boolean
+}
+
+/** Every rule has the same judge. Its scenario decides which mistake can show. */
+const rule = (
+  key: string,
+  title: string,
+  { acts = [], set, until, checksTokens = false }: Case,
+): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: {
+    preset: 'pause',
+    keepActs: false,
+    set: { ...scripted, ...set },
+    acts: [{ at: 100, do: 'everybody' }, ...acts],
+  },
+  until,
+  findViolation: (calls, { ttl }) => findWrongResponse(calls, ttl, checksTokens),
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  rule('exclusive', 'One client holds the lock at a time', { until: 500 }),
+  rule('release', 'A release frees the lock', { until: 1050 }),
+  // The last request arrives 0.5 ms after the second crashed holder's lease has expired. The simulation has not asked
+  // isHolder() by then, so acquire() must notice the expiry itself.
+  rule('expiry', 'A lease expires after its TTL', {
+    set: { clients: 3, latency: 10, latencyDistribution: 'constant' },
+    acts: [
+      { at: 300, do: 'crash' },
+      { at: 3000, set: { acquireTimeout: 0 } },
+      { at: 3000, do: 'everybody' },
+      { at: 3200, do: 'crash' },
+      { at: 4000, set: { latency: 10.5 } },
+      { at: 4000, do: 'everybody' },
+    ],
+    until: 4100,
+  }),
+  rule('tokens', 'Every grant has a higher token', {
+    set: { clients: 3 },
+    acts: [{ at: 300, do: 'crash' }],
+    until: 2500,
+    checksTokens: true,
+  }),
+  rule('extend', 'A heartbeat restarts the TTL', {
+    set: { heartbeat: 400, workTime: 3000 },
+    acts: [{ at: 1900, do: 'crash' }],
+    until: 3300,
+  }),
+  // The first holder resumes while its successor holds the lock. The successor resumes while the lock is free.
+  rule('stale', 'An expired lease stays invalid', {
+    set: { heartbeat: 400, workTime: 1800, guard: 'service' },
+    acts: [pause(200, 2000), pause(2500, 1500)],
+    until: 4500,
+  }),
+  rule('owner', 'Only the holder can release the lock', {
+    set: { workTime: 800 },
+    acts: [pause(200, 1400)],
+    until: 2500,
+  }),
+  // A stale heartbeat arrives after the successor has crashed. Another arrives while the lock is free, just before a request.
+  rule('rejected', 'A rejected heartbeat changes nothing', {
+    set: { heartbeat: 400, workTime: 1000, guard: 'service' },
+    acts: [
+      pause(200, 2000),
+      { at: 1900, do: 'crash', with: { client: 2 } },
+      { at: 4000, do: 'everybody' },
+      pause(4900, 1500),
+      { at: 7000, do: 'everybody' },
+    ],
+    until: 7500,
+  }),
+  rule('traffic', 'It works in traffic with another TTL', {
+    set: {
+      clients: 4,
+      thinkTime: 600,
+      workDistribution: 'exponential',
+      ttl: 700,
+      heartbeat: 300,
+      guard: 'service',
+      restartTime: 1000,
+    },
+    acts: [pause(3000, 1000), { at: 7000, do: 'crash' }, { at: 10_000, do: 'loseRelease' }, pause(14_000, 2000)],
+    until: 20_000,
+    checksTokens: true,
+  }),
+]

@@ -1,0 +1,151 @@
+import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import {
+  type DiagramRequirement,
+  type Expectation,
+  requireDesignTask,
+  requireScripts,
+  type Script,
+} from '../../../course/model/course-task.ts'
+import { designSlot } from '../design/index.ts'
+
+const UNTIL: Millis = 15_000
+const CHECK_SENDER = 'Check who sent it.'
+
+/** Four clients ask for the lock at time 0, and keep competing for it. */
+const script = (
+  set: Script['fixed'],
+  acts: readonly PlannedAct[],
+  expectation: Pick<Expectation, 'probe' | 'text'> & { readonly atMost: number },
+): Script => ({
+  fixed: { workDistribution: 'constant', thinkTime: 200, ...set },
+  acts: [{ at: 0, do: 'everybody' }, ...acts],
+  expects: [{ from: 0, until: UNTIL, measures: 'level', ...expectation }],
+})
+
+/** Times in a hold. A design can be in another state at each of them, so every rule is tested at all three. */
+const moments: readonly (readonly [time: Millis, when: string])[] = [
+  [100, 'before its first heartbeat'],
+  [600, 'after one heartbeat'],
+  [1600, 'after several heartbeats'],
+]
+
+const firstRequest = script({ workTime: UNTIL, backoffLongest: 50 }, [], {
+  probe: 'lateDenials',
+  atMost: 0,
+  text: 'No client has held the lock yet, but {state} denies it. The first state must grant a request.',
+})
+
+const releases = moments.map(([workTime, when]) =>
+  script({ workTime }, [], {
+    probe: 'lateDenials',
+    atMost: 0,
+    text: `A holder released the lock ${when}, but more than 200 ms later {state} still denies it to the next client.`,
+  }),
+)
+
+const crashes = moments.map(([at, when]) =>
+  script({ workTime: 3000 }, [{ at, do: 'crash' }], {
+    probe: 'orphanTime',
+    atMost: 2000,
+    text: `A holder crashed ${when}, and {state} still keeps the lock for it 2 s later.`,
+  }),
+)
+
+const longWork = script({ workTime: 9000, acquireTimeout: UNTIL }, [], {
+  probe: 'falseExpiryShare',
+  atMost: 0,
+  text: 'A holder lost the lock during 9 s of work, although it sent a heartbeat every 500 ms.',
+})
+
+const lateReleases = (times: readonly Millis[]): readonly PlannedAct[] =>
+  times.map((at) => ({ at, do: 'loseRelease', with: { late: 3000 } }))
+
+/** The late releases reach holders that have not sent a heartbeat yet. */
+const shortHolds = script({ workTime: 400, backoffLongest: 50 }, lateReleases([1000, 4000, 7000, 10_000]), {
+  probe: 'falseExpiryShare',
+  atMost: 0,
+  text: `The release of an earlier holder arrived late, and took the lock from a client that was using it. ${CHECK_SENDER}`,
+})
+
+const delayHeartbeat = (at: Millis, late: Millis): PlannedAct => ({ at, do: 'delayRenewal', with: { late } })
+
+const lateHeartbeats = script(
+  { workTime: 1100, backoffLongest: 50 },
+  Array.from({ length: 8 }, (_, index) => delayHeartbeat(1200 * index, 2500 + 170 * index)),
+  {
+    probe: 'foreignExtensions',
+    atMost: 0,
+    text:
+      'The heartbeat of an earlier holder arrived late, and restarted the timer of {state}. It could keep the lock for ' +
+      `a holder that has crashed. ${CHECK_SENDER}`,
+  },
+)
+
+/** The first holder's heartbeats arrive one by one after a later holder has crashed. */
+const heartbeatsAfterCrash = script(
+  { workTime: 480, heartbeat: 50 },
+  [...Array.from({ length: 8 }, (_, index) => delayHeartbeat(0, 2000 + 400 * index)), { at: 1900, do: 'crash' }],
+  {
+    probe: 'orphanTime',
+    atMost: 2000,
+    text: 'Late heartbeats of an earlier holder kept the lock for a crashed client for more than 2 s. Check who sent them.',
+  },
+)
+
+/** The only client has released the lock when its heartbeat arrives, and then asks again. */
+const heartbeatWhileFree = script(
+  { clients: 1, workTime: 520, thinkTime: 600_000 },
+  [delayHeartbeat(0, 1500), { at: 2150, do: 'everybody' }],
+  {
+    probe: 'lateDenials',
+    atMost: 0,
+    text: 'A heartbeat arrived after its sender had released the lock, and now {state} denies a lock that nobody holds.',
+  },
+)
+
+const safety = [
+  { probe: 'conflictsSoFar', atMost: 0 },
+  { probe: 'falseExpiryShare', atMost: 0 },
+]
+
+/** What the life cycle of a lock must do. */
+export const requirements: readonly DiagramRequirement[] = [
+  requireDesignTask(designSlot, 'one', {
+    title: 'Grant the lock to one client after another, for 50 writes in 40 s',
+    runs: 2,
+    misses: [
+      {
+        when: [
+          { value: 'acquired', equals: 1 },
+          { value: 'heededReleases', equals: 1 },
+        ],
+        text:
+          'The first release led to {state}, and the lock was never granted again. The textbook diagram ends there too, ' +
+          'because it describes one grant. This task goes beyond it: a release must lead back to a state that grants.',
+        showAt: { probe: 'lateDenials', atLeast: 1 },
+      },
+    ],
+  }),
+  requireScripts(
+    'release',
+    'Make it available at the start, and within 200 ms of a release',
+    firstRequest,
+    ...releases,
+  ),
+  requireDesignTask(designSlot, 'crash', { title: 'Still allow 45 writes when three holders crash', runs: 2 }),
+  requireDesignTask(designSlot, 'extend', {
+    title: 'Keep it through 9 s of work, but free it within 2 s of a crash',
+    goals: [...safety, { probe: 'orphanTime', atMost: 2000 }],
+    runs: 2,
+    scripts: [...crashes, longWork],
+  }),
+  requireDesignTask(designSlot, 'extend', {
+    key: 'late',
+    title: 'Ignore late releases and heartbeats from an earlier holder',
+    draw: (between) => lateReleases([2000, 14_000, 26_000].map((at) => at + between(0, 2000))),
+    goals: [{ probe: 'falseExpiryShare', atMost: 0 }],
+    runs: 2,
+    scripts: [shortHolds, lateHeartbeats, heartbeatsAfterCrash, heartbeatWhileFree],
+  }),
+]

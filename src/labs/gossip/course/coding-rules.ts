@@ -1,0 +1,109 @@
+import { formatDuration, type Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import type { GossipParams, params } from '../params/index.ts'
+
+/** Within this time of the end of a suspicion timeout, a member may be suspect or dead. */
+const TOLERANCE: Millis = 1
+const DRAWN_MEMBER = 'n1'
+
+/** The last report that changed a member's status. */
+interface Entry {
+  readonly report: string
+  readonly at: Millis
+}
+
+/** Returns the statuses that a member may have, the expected one first, and why. */
+function expectStatus(entry: Entry | undefined, now: Millis, timeout: Millis): { statuses: string[]; reason: string } {
+  if (!entry) return { statuses: ['alive'], reason: 'There has been no report about this member.' }
+  const age = now - entry.at
+  const when = age === 0 ? 'just now' : `${formatDuration(age)} ago`
+  if (entry.report === 'alive')
+    return { statuses: ['alive'], reason: `It was reported alive ${when}, which ends every earlier report.` }
+  if (entry.report === 'dead')
+    return { statuses: ['dead'], reason: `It was reported dead ${when}, and only alive() changes that.` }
+  return {
+    statuses: Math.abs(age - timeout) <= TOLERANCE ? ['dead', 'suspect'] : [age < timeout ? 'suspect' : 'dead'],
+    reason: `Its suspicion began ${when} and was not refuted. The timeout is ${formatDuration(timeout)}.`,
+  }
+}
+
+/**
+ * Follows each member through its reports, and returns the first status that they contradict. A wrong status of the member
+ * in the diagram comes first.
+ */
+function findWrongStatus(calls: readonly CodeCall[]): RuleViolation | undefined {
+  const entries = new Map<unknown, Entry>()
+  const violations: RuleViolation[] = []
+  let timeout = 0
+  for (const call of calls) {
+    const { args, method, result, time } = call
+    const [subject] = args
+    const entry = entries.get(subject)
+    if (method === 'constructor' || method === 'configure')
+      timeout = (subject as { readonly suspicionTimeout: Millis }).suspicionTimeout
+    else if (method === 'status') {
+      const { reason, statuses } = expectStatus(entry, time, timeout)
+      const isRelated = (other: CodeCall): boolean => other.args[0] === subject || other.method === 'constructor'
+      if (!statuses.includes(String(result))) violations.push({ call, expected: `"${statuses[0]}"`, reason, isRelated })
+    } else if (method !== 'suspect' || !entry || entry.report === 'alive')
+      entries.set(subject, { report: method, at: time })
+  }
+  return violations.find(({ call }) => call.args[0] === DRAWN_MEMBER) ?? violations[0]
+}
+
+const toNode1 = (at: Millis, act: string): PlannedAct => ({ at, do: act, with: { node: 1 } })
+
+/** Delays the messages to node 1 for long enough that a probe fails. It then refutes the suspicion. */
+export const stall = (at: Millis): readonly PlannedAct[] => [
+  { at, do: 'distance', with: { node: 1, delay: 1100 } },
+  { at: at + 3000, do: 'distance', with: { node: 1, delay: 0 } },
+]
+
+/** Cuts node 0 off, so that it hears no other node's verdict and its own timeouts decide. */
+const isolate: PlannedAct = { at: 0, do: 'partition' }
+
+/** With 8 nodes, the suspicion timeout is `suspicionMultiplier` seconds. */
+const base: Partial<GossipParams> = { suspicionStretch: 1, localHealth: false, cutShare: 0.1, exchangeInterval: 0 }
+
+/** Every rule has the same judge. Its scenario decides which mistake can show. */
+const rule = (
+  key: string,
+  title: string,
+  until: Millis,
+  set: Partial<GossipParams>,
+  acts: readonly PlannedAct[],
+): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: { preset: 'death', keepActs: false, set: { ...base, ...set }, acts },
+  until,
+  findViolation: findWrongStatus,
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  rule('suspect', 'A report makes only that member suspect', 6000, { suspicionMultiplier: 10 }, [toNode1(0, 'crash')]),
+  rule('timeout', 'A suspect is dead after the timeout', 11_000, { suspicionMultiplier: 1.5 }, [isolate]),
+  rule('repeat', 'Another report does not restart the timeout', 16_000, { suspicionMultiplier: 10.5 }, [isolate]),
+  // The lab's own timer is stretched, so the second failed probe is the first call after the timeout.
+  rule(
+    'expired',
+    'A late report leaves a dead member dead',
+    14_000,
+    { suspicionMultiplier: 6.5, suspicionStretch: 2 },
+    [isolate],
+  ),
+  rule('refute', 'A refutation cancels the timeout', 12_000, { suspicionMultiplier: 6 }, stall(0)),
+  rule('again', 'A new suspicion gets a full timeout', 18_000, { suspicionMultiplier: 6 }, [
+    ...stall(0),
+    toNode1(7000, 'crash'),
+  ]),
+  rule('dead', 'A member that is reported dead is dead', 3000, {}, [toNode1(500, 'leave')]),
+  rule('rejoin', 'A dead member that rejoins is alive', 14_000, { suspicionMultiplier: 2 }, [
+    toNode1(0, 'crash'),
+    toNode1(9000, 'restart'),
+  ]),
+  rule('loss', 'Every status is right under 30% packet loss', 20_000, { loss: 0.3, streamProbe: false }, [
+    toNode1(10_000, 'crash'),
+  ]),
+]

@@ -1,0 +1,105 @@
+import { formatCount, type Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import { hostName } from '../model/topology.ts'
+import type { HealthParams, params } from '../params/index.ts'
+
+/** Follows one replica's results, and returns the first status that they contradict. */
+function findWrongStatus(calls: readonly CodeCall[], { lbFall, lbRise }: HealthParams): RuleViolation | undefined {
+  let status = 'unknown'
+  let hasPassed = false
+  let streak = 0
+  for (const call of calls) {
+    if (call.method === 'record') {
+      const passes = call.args[0] === 'pass'
+      streak = passes === hasPassed ? streak + 1 : 1
+      hasPassed = passes
+      if (streak >= (passes ? lbRise : lbFall)) status = passes ? 'pass' : 'fail'
+    }
+    if (call.method !== 'status' || call.result === status) continue
+    const results = `${hasPassed ? 'passed' : 'failed'} ${formatCount(streak, 'probes')} in a row`
+    const threshold = hasPassed ? `rise is ${lbRise}` : `fall is ${lbFall}`
+    const effect = streak < (hasPassed ? lbRise : lbFall) ? ', so its status must not change yet' : ''
+    return {
+      call,
+      expected: `"${status}"`,
+      reason: `Replica ${hostName(call.instance)} has ${results}, and ${threshold}${effect}.`,
+    }
+  }
+  return undefined
+}
+
+/** Judges the replicas in order, so that a failure is shown for the one in the diagram if it has any. */
+function findViolation(calls: readonly CodeCall[], values: HealthParams): RuleViolation | undefined {
+  const hosts = [...new Set(calls.map(({ instance }) => instance))].sort((a, b) => a - b)
+  const callsOf = (host: number) => calls.filter(({ instance }) => instance === host)
+  return hosts.map((host) => findWrongStatus(callsOf(host), values)).find((violation) => violation !== undefined)
+}
+
+const INTERVAL: Millis = 2000
+
+/** Probes query the database themselves, so a change of its state decides the very next result. */
+const base: Partial<HealthParams> = {
+  replicas: 1,
+  arrivalRate: 5,
+  liveReads: 'none',
+  checkMode: 'sequential',
+  firstRuns: 'together',
+  lbInterval: INTERVAL,
+  lbTimeout: 500,
+  lbRise: 2,
+  lbFall: 3,
+}
+
+const conditions = {
+  P: { db: 'up', probeLoss: 0 },
+  F: { db: 'down', probeLoss: 0 },
+  T: { db: 'up', probeLoss: 1 },
+} as const
+
+/** A rule in which every replica's probes pass (P), fail (F) or time out (T) in the given order. */
+const scripted = (
+  key: string,
+  title: string,
+  results: string,
+  first: readonly PlannedAct[] = [],
+): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: {
+    preset: 'cache-down',
+    keepActs: false,
+    set: base,
+    acts: [
+      ...first,
+      ...([...results] as (keyof typeof conditions)[]).flatMap((result, index): readonly PlannedAct[] =>
+        result === (results[index - 1] ?? 'P') ? [] : [{ at: index * INTERVAL, set: conditions[result] }],
+      ),
+    ],
+  },
+  until: results.length * INTERVAL,
+  findViolation,
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  scripted('rise', 'Enough passes make the status pass', 'PPPP'),
+  // One service has no database from the start, so its status is still unknown when it must be removed.
+  scripted('fall', 'Enough failures remove a replica', 'PPFFFF', [
+    { at: 0, do: 'cut', with: { service: 1, dependency: 0 } },
+  ]),
+  scripted('timeout', 'A timeout counts as a failure', 'PPTFTT'),
+  scripted('forgive', 'A pass resets the count of failures', 'PPFFPFFF'),
+  scripted('readmit', 'Enough passes readmit a replica', 'FFFFPPP'),
+  scripted('relapse', 'A failure resets the count of passes', 'FFFPFPTPPF'),
+  {
+    key: 'traffic',
+    title: 'Both thresholds hold under probe loss',
+    scenario: {
+      preset: 'cache-down',
+      keepActs: false,
+      set: { ...base, replicas: 2, firstRuns: 'spread', lbInterval: 1000, lbRise: 3, lbFall: 2, probeLoss: 0.35 },
+    },
+    until: 30_000,
+    findViolation,
+  },
+]

@@ -1,0 +1,153 @@
+import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import {
+  type DiagramRequirement,
+  type Expectation,
+  requireDesignTask,
+  type Script,
+} from '../../../course/model/course-task.ts'
+import { designSlot } from '../design/index.ts'
+
+/** Only the checks matter in the scripts, so they have little traffic. */
+const quiet = { liveReads: 'none', lbInterval: 2000, arrivalRate: 1 }
+
+const fault = (at: Millis, act: 'hang' | 'kill'): PlannedAct => ({ at, do: act, with: { replica: 0 } })
+
+const inRotation = { probe: 'available', measures: 'level' } as const
+const isOut = (from: Millis, until: Millis, text: string): Expectation => ({
+  ...inRotation,
+  from,
+  until,
+  atMost: 8,
+  text,
+})
+const isBack = (from: Millis, until: Millis, text: string): Expectation => ({
+  ...inRotation,
+  from,
+  until,
+  atLeast: 9,
+  text,
+})
+
+const READMIT = 'Only a check that passes shows that a replica has recovered.'
+
+const longHang: Script = {
+  fixed: quiet,
+  acts: [fault(5000, 'hang')],
+  expects: [
+    isOut(20_000, 120_000, `{state} has the hung replica in rotation, although its checks keep timing out. ${READMIT}`),
+    {
+      from: 120_000,
+      until: 180_000,
+      probe: 'timedReadmissions',
+      measures: 'increase',
+      atMost: 0,
+      text: `A timer returns the hung replica to {state}, although none of its checks has passed. ${READMIT}`,
+    },
+  ],
+}
+
+const slowRestart: Script = {
+  fixed: { ...quiet, startTime: 90_000, starting: 'says' },
+  acts: [fault(5000, 'kill')],
+  expects: [
+    isOut(20_000, 95_000, `{state} has the crashed replica in rotation, although its checks keep failing. ${READMIT}`),
+  ],
+}
+
+/** Two probes are lost, and then the first service loses its database, which its probes query themselves. */
+const failuresAfterTimeouts: Script = {
+  fixed: { ...quiet, checkMode: 'sequential', firstRuns: 'together', lbTimeout: 500 },
+  acts: [
+    { at: 4000, set: { probeLoss: 1 } },
+    { at: 8000, set: { probeLoss: 0 } },
+    { at: 8000, do: 'cut', with: { service: 0, dependency: 0 } },
+  ],
+  expects: [
+    isOut(
+      25_000,
+      40_000,
+      'Two checks timed out, and every check since then has failed, but {state} has the replica in rotation.',
+    ),
+  ],
+}
+
+const relapse: Script = {
+  fixed: quiet,
+  acts: [fault(5000, 'hang'), { at: 25_000, do: 'heal' }, fault(80_000, 'hang'), { at: 105_000, do: 'heal' }],
+  expects: [
+    isBack(
+      55_000,
+      80_000,
+      'The hung replica recovered at 25 s and its checks pass, but {state} keeps it out more than 30 s later.',
+    ),
+    isOut(
+      95_000,
+      105_000,
+      'The readmitted replica hung again at 80 s, and {state} has it in rotation more than 15 s later.',
+    ),
+    isBack(
+      135_000,
+      140_000,
+      'The replica recovered a second time at 105 s, but {state} keeps it out more than 30 s later.',
+    ),
+  ],
+}
+
+/** Shorter than the probe interval, so that no replica loses two probes in a row. */
+const LOSS_TIME: Millis = 1500
+
+const singleLosses: Script = {
+  fixed: quiet,
+  acts: Array.from({ length: 10 }, (_, index) => 10_000 + 31_000 * index).flatMap((at) => [
+    { at, set: { probeLoss: 1 } },
+    { at: at + LOSS_TIME, set: { probeLoss: 0 } },
+  ]),
+  expects: [
+    {
+      from: 0,
+      until: 300_000,
+      probe: 'falseRemovals',
+      measures: 'increase',
+      atMost: 0,
+      text:
+        'A healthy replica was removed, although it lost at most one probe every 30 s and passed all the others. ' +
+        'Count the timeouts in a row, so that a pass starts the count again.',
+    },
+  ],
+}
+
+/** What a load balancer's health check must do. */
+export const requirements: readonly DiagramRequirement[] = [
+  requireDesignTask(designSlot, 'out', {
+    title: 'Remove only the hung replica, within 15 s, and keep it out',
+    runs: 2,
+    misses: [
+      {
+        when: [
+          { value: 'removals', equals: 0 },
+          { value: 'stateSince', above: 0, below: 3000 },
+        ],
+        text:
+          'The replica entered {state} after its first check and never left, so it stayed in rotation when it hung. The ' +
+          'textbook diagram ends there too, because it describes one check. This task goes beyond it: the state must ' +
+          'follow all of a replica’s checks, and one state must decide “out”.',
+        showAt: { probe: 'detection', atLeast: 15_000 },
+      },
+    ],
+    scripts: [longHang],
+  }),
+  requireDesignTask(designSlot, 'back', {
+    title: 'Remove a failing replica before 2% of requests fail, and readmit it within 30 s of its recovery',
+    runs: 2,
+    scripts: [slowRestart, failuresAfterTimeouts, relapse],
+  }),
+  requireDesignTask(designSlot, 'forgive', {
+    title: 'Keep healthy replicas when single probes are lost',
+    // A design may keep a replica out until its first probe has passed, so that one is not lost.
+    fixed: { ...quiet, arrivalRate: 15 },
+    draw: (between) => [{ at: 4000, set: { probeLoss: 0.02 } }, fault(between(5000, 10_000), 'hang')],
+    runs: 1,
+    scripts: [singleLosses],
+  }),
+]

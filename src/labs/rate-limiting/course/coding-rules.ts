@@ -1,0 +1,89 @@
+import { formatNumber, type Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import type { LimiterParams, params } from '../params/index.ts'
+
+/** Within this many tokens of the cost, rounding may decide either way, unless the number of tokens is whole. */
+const TOLERANCE = 1e-6
+
+/** Follows each key's bucket through the calls, and returns the first decision that its tokens contradict. */
+function findWrongDecision(
+  calls: readonly CodeCall[],
+  { capacity, refill, cost }: LimiterParams,
+  note: string,
+): RuleViolation | undefined {
+  const buckets = new Map<unknown, { readonly tokens: number; readonly at: Millis }>()
+  for (const call of calls.filter(({ method }) => method === 'allow')) {
+    const [key] = call.args
+    const before = buckets.get(key) ?? { tokens: capacity, at: call.time }
+    const tokens = Math.min(capacity, before.tokens + ((call.time - before.at) * refill) / 1000)
+    const isAllowed = tokens >= cost
+    const isBorderline = !Number.isInteger(tokens) && Math.abs(tokens - cost) < TOLERANCE
+    if (call.result !== isAllowed && !isBorderline) {
+      const held = `${formatNumber(Math.floor(tokens * 100 + TOLERANCE) / 100)} of ${capacity} tokens`
+      const reason = `The bucket should hold ${held}, and the request costs ${cost}. ${note}`
+      return { call, expected: String(isAllowed), reason }
+    }
+    buckets.set(key, { tokens: call.result ? tokens - cost : tokens, at: call.time })
+  }
+  return undefined
+}
+
+const burst = (at: Millis, calls: number, user = 1): PlannedAct => ({ at, do: 'burst', with: { calls, user } })
+
+interface Case {
+  readonly acts: readonly PlannedAct[]
+  readonly set?: Partial<LimiterParams>
+  readonly until?: Millis
+  /** Completes the reason for a failure. */
+  readonly note: string
+}
+
+/** Every rule has the same judge. Its scenario decides which mistake can show. */
+const rule = (key: string, title: string, { acts, set, until = 3000, note }: Case): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: { preset: 'token-bucket', set: { pattern: 'none', background: 0, capacity: 4, refill: 2, ...set }, acts },
+  until,
+  findViolation: (calls, values) => findWrongDecision(calls, values, note),
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  rule('burst', 'A burst can take a full bucket, and no more', {
+    acts: [burst(100, 5)],
+    note: 'A new bucket is full, and each allowed request takes tokens from it.',
+  }),
+  rule('refill', 'Tokens return at the refill rate', {
+    acts: [burst(100, 4), burst(1200, 3)],
+    note: 'It gains 2 tokens per second, and times are in milliseconds.',
+  }),
+  rule('fractions', 'Fractions of a token add up', {
+    acts: [burst(100, 4), burst(850, 1), burst(1200, 1)],
+    note: 'It gains 2 tokens per second continuously, and keeps every fraction.',
+  }),
+  rule('rejection', 'A rejected request takes no tokens', {
+    acts: [burst(100, 4), burst(500, 3), burst(1200, 2)],
+    note: 'The three rejected requests must not change what it has earned since it was emptied.',
+  }),
+  rule('cap', 'An idle bucket fills only to its capacity', {
+    acts: [burst(100, 1), burst(10_000, 5)],
+    until: 12_000,
+    note: 'Tokens that are earned while it is full are lost.',
+  }),
+  rule('keys', 'Each key has its own bucket', {
+    set: { users: 2 },
+    acts: [burst(100, 4, 2), burst(200, 5)],
+    note: 'The requests of another key do not count against it.',
+  }),
+  rule('cost', 'A request takes as many tokens as it costs', {
+    set: { capacity: 8, cost: 3 },
+    acts: [burst(100, 3), burst(700, 1)],
+    note: 'A request takes its whole cost or nothing.',
+  }),
+  rule('traffic', 'The limit holds under random traffic', {
+    set: { capacity: 7, refill: 1.5, background: 6, users: 3 },
+    acts: [burst(10_000, 10)],
+    until: 30_000,
+    note: 'In this run it gains 1.5 tokens per second.',
+  }),
+]

@@ -1,0 +1,153 @@
+import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { OutcomeRule, OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { ClusterWorld } from '../model/world.ts'
+import type { ClusterParams, params } from '../params.ts'
+import { createClusterJudge } from './coding-judge.ts'
+
+/** With this seed, the rival and stale candidates time out first. */
+const SEED = 1
+
+interface Case {
+  readonly set?: Partial<ClusterParams>
+  readonly acts: readonly PlannedAct[]
+  /** The start of the run's last two seconds, in which `share` of the writes must be committed. */
+  readonly servesFrom: Millis
+  readonly share?: number
+}
+
+const run = (situation: string, { acts, servesFrom, set, share }: Case): OutcomeRun<typeof params, ClusterWorld> => ({
+  situation,
+  scenario: {
+    preset: 'document',
+    keepActs: false,
+    seed: SEED,
+    set: { readRate: 0, latencyDistribution: 'constant', ...set },
+    acts,
+  },
+  until: servesFrom + 2000,
+  createJudge: () => createClusterJudge(servesFrom, share),
+})
+
+const A = 0
+const B = 1
+const C = 2
+const E = 4
+
+const partition = (at: Millis, sides = 0): PlannedAct => ({ at, do: 'part', with: { sides } })
+const heal = (at: Millis): PlannedAct => ({ at, do: 'heal' })
+const crashLeader = (at: Millis): PlannedAct => ({ at, do: 'crash' })
+const down = (node: number, from: Millis, to: Millis): readonly PlannedAct[] => [
+  { at: from, do: 'crash', with: { node } },
+  { at: to, do: 'restart', with: { node } },
+]
+
+/** Figure 8 of the Raft paper on three nodes. Without random timeouts, a node campaigns every second after its restart. */
+const figure8: Case = {
+  set: { nodes: 3, votesNeeded: 2, randomTimeouts: false, latency: 10, writeRate: 300, patience: 5000 },
+  acts: [
+    // A appends more entries than one message can carry.
+    partition(0, 1 << A),
+    { at: 900, set: { writeRate: 0 } },
+    // C wins term 2, but B never receives its entry.
+    ...down(B, 0, 500),
+    ...down(B, 1015, 2700),
+    ...down(C, 1100, 3300),
+    // A wins term 3, and B receives only the first message.
+    ...down(A, 1100, 1200),
+    heal(1200),
+    ...down(A, 3265, 5400),
+    ...down(B, 3265, 4800),
+    { at: 6000, set: { writeRate: 10 } },
+  ],
+  servesFrom: 6000,
+}
+
+export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
+  {
+    key: 'healthy',
+    title: 'A healthy cluster commits every write',
+    runs: [
+      run('All five nodes are connected.', { acts: [{ at: 1500, set: { writeRate: 0 } }], servesFrom: 0, share: 1 }),
+    ],
+  },
+  {
+    key: 'partition',
+    title: 'In a 3–2 partition, the majority keeps serving and no commits conflict',
+    runs: [
+      run('At 0.5 s, A (the leader) and B are cut off from the other three.', {
+        acts: [partition(500)],
+        servesFrom: 3500,
+      }),
+    ],
+  },
+  {
+    key: 'sizes',
+    title: 'The same holds for three and for seven nodes',
+    runs: [
+      run('At 0.5 s, the leader is cut off from the other two nodes.', {
+        set: { nodes: 3, votesNeeded: 2 },
+        acts: [partition(500)],
+        servesFrom: 3500,
+      }),
+      run('At 0.5 s, seven nodes split 4–3, with the leader in the minority.', {
+        set: { nodes: 7, votesNeeded: 4 },
+        acts: [partition(500)],
+        servesFrom: 3500,
+      }),
+    ],
+  },
+  {
+    key: 'rivals',
+    title: 'A term has at most one leader',
+    runs: [
+      run('The leader crashes, and two nodes campaign at almost the same time.', {
+        set: { latency: 60 },
+        acts: [crashLeader(0)],
+        servesFrom: 4500,
+      }),
+    ],
+  },
+  {
+    key: 'stale',
+    title: 'A stale candidate cannot erase committed writes',
+    runs: [
+      run('E is cut off and misses writes. At 2 s it returns, and the leader crashes.', {
+        acts: [partition(500, 1 << E), crashLeader(2000), heal(2000)],
+        servesFrom: 5500,
+      }),
+    ],
+  },
+  {
+    key: 'returning',
+    title: 'A returning leader’s uncommitted writes neither win nor block an election',
+    runs: [
+      run(
+        'A and B are cut off, and collect writes that they cannot commit. ' +
+          'A restarts. At 4.5 s they return, and the new leader crashes.',
+        {
+          acts: [
+            partition(500),
+            { at: 2500, set: { writeRate: 0 } },
+            ...down(A, 2500, 2600),
+            crashLeader(4500),
+            heal(4500),
+            { at: 8000, set: { writeRate: 20 } },
+          ],
+          servesFrom: 8000,
+        },
+      ),
+    ],
+  },
+  {
+    key: 'inherited',
+    title: 'Committed writes survive a series of short-lived leaders',
+    runs: [
+      run(
+        'A collects writes alone in term 1. C wins term 2 and crashes. ' +
+          'A wins term 3, copies some of its old writes to B and crashes. C wins term 4.',
+        figure8,
+      ),
+    ],
+  },
+]

@@ -1,0 +1,194 @@
+import { NONE } from '../../../base/linked-list.ts'
+import { formatDuration, type Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { OutcomeJudge, OutcomeRule, OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { HerdWorld } from '../model/world.ts'
+import type { HerdParams, params } from '../params.ts'
+
+type Judge = OutcomeJudge<typeof params, HerdWorld>
+
+const maxQueries =
+  (limit: number, advice: string): Judge =>
+  ({ world: { stats } }) =>
+    stats.queries > limit
+      ? `The database has received ${stats.queries} queries, and the limit is ${limit}. ${advice}`
+      : undefined
+
+/** Limits the wait of every reader. Time before `from` does not count. */
+const maxWait =
+  (limit: Millis, advice: string, from: Millis = 0): Judge =>
+  ({ now, world: { queries, readers, waiting } }) => {
+    const row = waiting.first[0]!
+    if (row === NONE || now - Math.max(from, readers.since[row]!) <= limit) return undefined
+    const since = from > 0 ? ' since the database recovered' : ''
+    const idle = queries.used === 0 ? ', and no query is running' : ''
+    return `A reader of key-${readers.key[row]! + 1} has waited more than ${formatDuration(limit)}${since}${idle}. ${advice}`
+  }
+
+/** Only the readers that refresh may wait. */
+const nobodyWaits =
+  (advice: string): Judge =>
+  ({ calls }) =>
+    calls.at(-1)?.result === 'wait'
+      ? `A reader was told to wait, although the cached value could be served. ${advice}`
+      : undefined
+
+const isRefreshedBy =
+  (time: Millis): Judge =>
+  ({ now, world: { cache } }) =>
+    now >= time && cache.storedAt[0] === 0
+      ? `The value has not been replaced by ${formatDuration(time)}. One reader must refresh it without delay.`
+      : undefined
+
+const withinGrace: Judge = ({ params: { grace }, world: { violations } }) =>
+  violations.age > 0
+    ? `A reader got a value that had been stale for more than the grace period of ${formatDuration(grace)}. ` +
+      'After that, readers must refresh or wait.'
+    : undefined
+
+interface Case {
+  readonly set?: Partial<HerdParams>
+  readonly acts?: readonly PlannedAct[]
+  readonly until: Millis
+}
+
+/** Unless a run says otherwise, it has 100 reads per second, and a query takes 200 ms. */
+const run = (
+  situation: string,
+  { acts = [], set, until }: Case,
+  ...judges: readonly Judge[]
+): OutcomeRun<typeof params, HerdWorld> => ({
+  situation,
+  scenario: { preset: 'expiry', set: { clients: 1000, grace: 2000, ...set }, acts },
+  until,
+  createJudge: () => (state) => judges.reduce<string | undefined>((fault, judge) => fault ?? judge(state), undefined),
+})
+
+const purge = (at: Millis): PlannedAct => ({ at, do: 'purge' })
+const COALESCE = 'While one reader refreshes a key, the others can wait or take the stale value.'
+
+export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
+  {
+    key: 'hits',
+    title: 'A fresh value is served from the cache',
+    runs: [
+      run(
+        'The value is fresh for another minute.',
+        { set: { ttl: 60_000, clients: 200 }, until: 3000 },
+        maxQueries(1, 'A value that is far from its expiry needs no refresh.'),
+        nobodyWaits('It has not expired.'),
+      ),
+    ],
+  },
+  {
+    key: 'crowd',
+    title: 'An expiry under 10,000 clients causes at most 10 queries',
+    runs: [
+      run(
+        '10,000 clients read a value every 10 s. It expires at 0.1 s.',
+        { set: { clients: 10_000 }, acts: [{ at: 100, do: 'expire' }], until: 700 },
+        maxQueries(10, COALESCE),
+        isRefreshedBy(700),
+      ),
+      run(
+        'The TTL of 5 s passes twice under light traffic. The grace period is 10 s.',
+        { set: { clients: 200, grace: 10_000 }, until: 11_000 },
+        maxQueries(20, 'A value that was just cached needs no refresh.'),
+        isRefreshedBy(6000),
+      ),
+    ],
+  },
+  {
+    key: 'stale',
+    title: 'During the grace period, only a reader that refreshes waits',
+    runs: [
+      run(
+        'The value expires at 0.5 s. A query takes 1 s, and the grace period is 2 s.',
+        { set: { recomputeTime: 1000, ttl: 60_000 }, acts: [{ at: 500, do: 'expire' }], until: 2000 },
+        nobodyWaits('A stale value is usable until expiresAt + grace.'),
+        isRefreshedBy(2000),
+      ),
+    ],
+  },
+  {
+    key: 'cold',
+    title: 'A cold cache takes at most two queries and two query times to fill',
+    runs: [
+      run(
+        'The cache is purged at 0.1 s, and a query takes 200 ms.',
+        { acts: [purge(100)], until: 800 },
+        maxQueries(2, COALESCE),
+        maxWait(400, 'One reader must refresh a missing value without delay.'),
+      ),
+      run(
+        'The cache is purged at 0.1 s, and again at 0.42 s. A query takes 200 ms.',
+        { acts: [purge(100), purge(420)], until: 1000 },
+        maxWait(400, 'A refresh that has succeeded must not delay the next one.'),
+      ),
+    ],
+  },
+  {
+    key: 'keys',
+    title: 'The refresh of one key does not delay another',
+    runs: [
+      run(
+        'Eight keys are purged at 0.1 s, and a query takes 200 ms.',
+        { set: { keys: 8, clients: 3000 }, acts: [purge(100)], until: 800 },
+        maxQueries(16, COALESCE),
+        maxWait(400, 'Different keys can be refreshed at the same time.'),
+      ),
+    ],
+  },
+  {
+    key: 'crash',
+    title: 'If the refresher crashes, readers wait at most seven query times',
+    runs: [
+      run(
+        'The cache is purged, and the first reader to refresh crashes. A query takes 200 ms.',
+        { set: { clients: 500 }, acts: [{ at: 100, do: 'kill' }, purge(100)], until: 1900 },
+        maxWait(1400, 'A crashed reader never calls onRefreshEnd(), so another must take over in time.'),
+        maxQueries(3, 'Only one of the waiting readers needs to take over.'),
+      ),
+    ],
+  },
+  {
+    key: 'slow',
+    title: 'A query that takes 50% longer than usual is not repeated',
+    runs: [
+      // Three queries share two cores.
+      run(
+        'Three keys are purged. queryTime is 1 s, but the busy database needs up to 1.5 s.',
+        { set: { keys: 3, cores: 2, recomputeTime: 1000, clients: 300, ttl: 60_000 }, acts: [purge(100)], until: 2000 },
+        maxQueries(3, 'The first refresh of this key was slow, but it had not crashed.'),
+      ),
+    ],
+  },
+  {
+    key: 'grace',
+    title: 'No value is served after its grace period',
+    runs: [
+      run(
+        'The value expires at 1 s while the database is down.',
+        { set: { ttl: 1000, grace: 800, database: 'down', clients: 300 }, until: 2200 },
+        withinGrace,
+        (state) => (state.now < 1750 ? nobodyWaits('The grace period lasts until 1.8 s.')(state) : undefined),
+      ),
+    ],
+  },
+  {
+    key: 'outage',
+    title: 'A 2 s outage causes at most 25 queries, and readers are served within 2 s of its end',
+    runs: [
+      run(
+        'The cache is empty, and the database fails every query at once for the first 2 s.',
+        {
+          set: { database: 'down', clients: 300 },
+          acts: [purge(0), { at: 2000, set: { database: 'up' } }],
+          until: 4200,
+        },
+        maxQueries(25, 'Pause after a failed refresh.'),
+        maxWait(2000, 'Try again soon after a failed refresh.', 2000),
+      ),
+    ],
+  },
+]

@@ -1,0 +1,31 @@
+import { symptoms } from '../../../../../src/app/features/site/symptoms/catalog.ts'
+import {
+  measureFix,
+  measureVariant,
+  type SweepRunner,
+} from '../../../../../src/app/features/site/symptoms/diagnosis.ts'
+import { parseInputs, readFieldTexts } from '../../../../../src/app/features/site/symptoms/inputs.ts'
+import type { SymptomCase } from '../../../../../src/app/features/site/symptoms/scenarios.ts'
+import type { SymptomInputs } from '../../../../../src/app/features/site/symptoms/symptom.ts'
+import type { SymptomKey } from '../../../../../src/app/state/routing/symptom-routes.ts'
+import type { AnyLab } from '../../../../../src/contract/lab.ts'
+import { measureRun } from '../../../../../src/experiment/sweep.ts'
+import { loadLabs } from '../../../../../src/labs/catalog.ts'
+import { listRunIndexes } from '../../../../../src/scenario/sweep/sweep.ts'
+
+export const labs = await loadLabs()
+const findLab = (name: string | undefined) => labs.find(({ id }) => id === name) as AnyLab
+
+export const runAllSeeds: SweepRunner = (sweep) =>
+  Promise.resolve(listRunIndexes(sweep).map((run) => measureRun(findLab(sweep.scenarios[0]?.lab), sweep, run)))
+export const runOneSeed: SweepRunner = (sweep) => runAllSeeds({ ...sweep, scenarios: sweep.scenarios.slice(0, 1) })
+
+export function createCase(key: SymptomKey, overrides: SymptomInputs = {}): SymptomCase {
+  const symptom = symptoms[key]
+  const { inputs } = parseInputs(symptom, readFieldTexts(symptom, ''))
+  return { lab: findLab(symptom.lab), symptom, inputs: { ...inputs, ...overrides } }
+}
+
+/** Measures a case with and without its recommended fix. */
+export const diagnose = async (symptomCase: SymptomCase, runSweep = runOneSeed) =>
+  measureFix({ ...symptomCase, current: await measureVariant(symptomCase, runSweep) }, runSweep)
