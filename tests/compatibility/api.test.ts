@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import * as api from '../../src/api/index.ts'
 import { leaves, loadFixtures, missingLeaves } from './fixtures.ts'
+import drills from './releases/96526b0e/drills.json' with { type: 'json' }
 import { readInput } from './system-files.ts'
 
 /** The name of a function and its arguments. */
@@ -63,6 +64,22 @@ const CALLS: Readonly<Record<string, Call>> = {
     { lab: 'circuit-breaker', tasks: ['1.3'], jobs: 1 },
   ],
   'checkAnswers of an unknown task': ['checkAnswers', [file('backup.json')], { tasks: ['unknown'] }],
+  'checkAnswers of a challenge in a table': [
+    'checkAnswers',
+    [file('class.csv')],
+    { challenges: ['circuit-breaker/outage'], learnerBy: ['Email'], jobs: 1 },
+  ],
+  'checkAnswers of an assigned drill': [
+    'checkAnswers',
+    [file('backup.json')],
+    { tasks: [Object.values(drills)[0]!.link], jobs: 1 },
+  ],
+  reviewSystem: [
+    'reviewSystem',
+    { system: readInput('drill-base.yaml') },
+    { seed: 2, jobs: 1, set: { 'traffic.rate': 3 }, site: 'https://example.org/' },
+  ],
+  'reviewSystem without a system': ['reviewSystem', breaker],
   listLabs: ['listLabs'],
   'an unknown lab': ['run', { lab: 'unknown' }],
   'an unknown option': ['run', breaker, { unknown: 1 }],

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { loadAllLabs } from '../../src/labs/catalog.ts'
 import { leaves, loadFixtures, missingLeaves } from './fixtures.ts'
+import drills from './releases/96526b0e/drills.json' with { type: 'json' }
 
 const labs = await loadAllLabs()
 
@@ -13,6 +14,7 @@ const CODE = `--lab rate-limiting --until 2s --design ${INPUTS}`
 const HANGING = `${SYSTEM} --set traffic.timeout=0 --set web.calls.db.timeout=0 --act 0:web.calls.db.cut`
 const DRILL = `--drill 1 --system ${INPUTS}/drill-base.yaml`
 const CHECK = `--check ${INPUTS}/backup.json --jobs 1`
+const REVIEW = `--system ${INPUTS}/drill-base.yaml --review --jobs 1`
 const TABLES = [
   CHECK,
   `--system ${INPUTS}/system.yaml --weak-points --seeds 1 --jobs 1`,
@@ -100,6 +102,18 @@ const CALLS = [
   '--drill 1 --within 0',
   `${DRILL} --json`,
   `${DRILL} --level 1 --site https://example.org/ --json`,
+  `${RUN} --counters`,
+  `${RUN} --counters --json`,
+  '--lab circuit-breaker --preset play --until 2s --json',
+  `--system ${INPUTS}/guessed-calls.yaml --until 2s --seeds 1 --goal successRate:atLeast:0.1 --json`,
+  `${REVIEW} --site https://example.org/ --json`,
+  `${REVIEW} --within 1ms`,
+  '--lab circuit-breaker --challenge outage --set failuresToOpen=2 --set openWait=3500 --json',
+  '--challenge unknown',
+  `--check ${INPUTS}/submissions.zip --learner-by folder --jobs 1 --json`,
+  `--check ${INPUTS}/class.csv --challenge circuit-breaker/outage --learner-by Email --jobs 1 --csv`,
+  `${CHECK} --lab drill --json`,
+  `${CHECK} --drill ${Object.values(drills)[0]!.id} --json`,
   ...TABLES.flatMap((call) => [call, `${call} --json`, `${call} --csv`, `${call} --jsonl`]),
 ]
 

@@ -77,6 +77,26 @@ export const sampleLessonRun: SavedRun = { ...sampleTabRun, lessonStep: 1 }
 /** A lesson whose steps have all been visited, with one goal met and one still open. */
 export const sampleGoals = { tourDone: true, goalsMet: { first: true }, openGoal: 2 }
 
+/** The columns as the user has arranged them. */
+export const sampleColumns: Partial<Preferences> = { leftWidth: 320, rightWidth: 400, resultsTab: 'details' }
+
+/** A lesson whose steps are recorded, so that its state can be derived in a merge. */
+export const sampleSteps: Partial<LabProgress> = {
+  steps: [
+    { key: 'first', hasGoal: false },
+    { key: 'second', hasGoal: true },
+  ],
+  tourStep: 1,
+  tourDone: true,
+  visited: { first: true, second: true },
+  openGoal: 1,
+}
+
+/** An answer to a challenge that lost to the one in another tab. */
+export const sampleTabConflict: LabProgress['earlier'] = {
+  'challenge-outage': [{ answer: { openWait: 9000 }, time: 1_700_000_004_000, reason: 'tab' }],
+}
+
 /** Answers that are no longer in a task's editor or the design editor, with each reason for that. */
 export const sampleEarlierVersions = {
   '1.1': [

@@ -10,7 +10,7 @@ import { readInput } from './system-files.ts'
 const labs = await loadLabs()
 const labById = (id: string): AnyLab => labs.find((lab) => lab.id === id)!
 
-/** One preset of each lab, and scenarios that use every optional field of links and files. */
+/** Two presets of each lab, and scenarios that use every optional field of links and files. */
 function samples(): Record<string, SharedScenario> {
   const lab = labById('circuit-breaker')
   const limiter = labById('rate-limiting')
@@ -19,6 +19,8 @@ function samples(): Record<string, SharedScenario> {
   const manyActs = Array.from({ length: 90 }, (_, index) => ({ at: 1000 * index, set: { arrivalRate: index + 1 } }))
   return {
     ...Object.fromEntries(labs.map((each) => [each.id, plain(presetScenario(each, each.presets.at(-1)!.key))])),
+    ...Object.fromEntries(labs.map((each) => [`${each.id} in Play`, plain(presetScenario(each, 'play'))])),
+    'changes in Play': plain({ ...presetScenario(lab, 'play'), acts: [{ at: 2000, set: { connectionErrors: 0.5 } }] }),
     'packed acts': plain({ ...base, acts: manyActs }),
     'user design': plain(withDesign(lab, base, lab.designSlot!.reference)),
     'user code': plain(withDesign(limiter, presetScenario(limiter), readInput('limiter.ts'))),

@@ -3,6 +3,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import legacy from './releases/cfa346f/legacy-storage.json' with { type: 'json' }
 import {
+  sampleColumns,
   sampleLastRun,
   sampleLayout,
   sampleLesson,
@@ -188,6 +189,26 @@ describe.each(await loadFixtures('class-work', writeClassWork))(
     })
   },
 )
+
+async function writeCourseRecord(): Promise<{ local: object; backup: object }> {
+  const page = await loadPage()
+  await page.saveCourseRecord(readInput('guessed-calls.yaml'))
+  flushWrites()
+  return { local: dump(localStorage), backup: page.exportBackupFile() }
+}
+
+describe.each(await loadFixtures('course-record', writeCourseRecord))('course record of %s', (_, released) => {
+  test('tasks, challenges, drills and lesson steps are loaded from storage', async () => {
+    const page = await loadPage(released)
+    expect(page.exportBackupFile()).toMatchObject(released.backup)
+    expect(page.loadedData()).toMatchObject({ preferences: sampleColumns })
+  })
+
+  test('they are restored from a backup, and survive a reload', async () => {
+    expect((await loadPage()).importBackupFile(released.backup)).not.toHaveProperty('skipped')
+    expect((await loadPage({ local: dump(localStorage) })).exportBackupFile()).toMatchObject(released.backup)
+  })
+})
 
 test('records of cfa346f, whose keys have no site path, are loaded', async () => {
   const page = await loadPage({ local: legacy })

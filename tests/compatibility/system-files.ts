@@ -11,6 +11,7 @@ export const SYSTEM_FILES = [
   'every-concept.yaml',
   'concept-defaults.yaml',
   'traced-concepts.yaml',
+  'guessed-calls.yaml',
 ]
 
 export const readInput = (name: string): string => readFileSync(`tests/compatibility/inputs/${name}`, 'utf8')

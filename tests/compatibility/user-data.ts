@@ -16,10 +16,13 @@ import {
   useProgress,
 } from '../../src/app/state/storage/progress.ts'
 import { readOwnAnswer } from '../../src/course/answers/saved-answer.ts'
+import { findChallengeTask } from '../../src/course/model/challenge-task.ts'
+import { withDesignChallenges } from '../../src/course/model/design-challenge.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../src/labs/task-catalog.ts'
 import drills from './releases/96526b0e/drills.json' with { type: 'json' }
 import {
+  sampleColumns,
   sampleEarlierVersions,
   sampleGoals,
   sampleLastRun,
@@ -31,7 +34,9 @@ import {
   samplePreferences,
   sampleProgress,
   sampleSequence,
+  sampleSteps,
   sampleSystem,
+  sampleTabConflict,
   sampleTabRun,
   sampleVisits,
 } from './samples.ts'
@@ -122,6 +127,21 @@ export async function saveClassWork(system: string): Promise<void> {
   saveAnswer(lab.id, task, { design: 'stateDiagram-v2\n  [*] --> Later' })
   updateProgress(lab.id, { ...sampleGoals, earlier: sampleEarlierVersions })
   addSystem('Arranged', { text: system })
+}
+
+/** Saves every kind of entry in `tasks`: a task, a design challenge, a challenge and drills. Also a lesson's steps. */
+export async function saveCourseRecord(system: string): Promise<void> {
+  await saveClassWork(system)
+  const lab = (await loadLab('circuit-breaker'))!
+  const numbered = await loadAllTasks(lab.id)
+  const designChallenge = withDesignChallenges(lab, numbered)[numbered.length]!
+  saveSolution(lab, designChallenge, designChallenge.reference)
+  const challenge = findChallengeTask(lab, 'challenge-outage')!
+  saveSolution(lab, challenge, challenge.reference)
+  saveAnswer(lab.id, challenge, { ...challenge.reference, openWait: 5000 })
+  updateProgress(lab.id, { earlier: { ...sampleEarlierVersions, ...sampleTabConflict } })
+  updateProgress('gossip', sampleSteps)
+  setPreferences(sampleColumns)
 }
 
 /** The data that the application currently holds. */
