@@ -14,24 +14,80 @@ type Version = Pick<EarlierVersion, 'answer' | 'afterReference'>
 /** What a merge writes on the answers that it sets aside. */
 type Stamp = Pick<EarlierVersion, 'reason' | 'time'>
 
-/** Returns the merged work, and the answers that it has no place for. Of two answers to a drill, the further one stays. */
-function mergeWork(mine: TaskWork, theirs: TaskWork, base?: TaskWork): readonly [TaskWork, readonly Version[]] {
-  const isDrill = packedOf(mine) !== ''
-  const lead = isDrill ? rankDrill(mine) - rankDrill(theirs) : 0
-  const order = (takesTheirs: boolean) => (takesTheirs ? ([theirs, mine] as const) : ([mine, theirs] as const))
-  const [kept, other] = order(lead === 0 ? isSameJson(mine.answer, base?.answer) : lead < 0)
-  const isOutdated = !mine.solution || (isDrill ? kept === theirs : isSameJson(mine.solution, base?.solution))
-  const [{ solution, solutionAfterReference }, rival] = order(theirs.solution !== undefined && isOutdated)
-  const setAside = (answer: TaskAnswer | undefined, afterReference: boolean | undefined, ...known: unknown[]) =>
-    answer && !known.some((each) => isSameJson(answer, each)) ? [{ answer, afterReference }] : []
-  // A drill records only the places that were right, so its fix is all that another answer can lack.
-  const hasOwnFix = (version: Version): boolean =>
-    ![undefined, peekDrillAnswer(kept)['fix']].some((fix) => isSameJson(peekDrillAnswer(version)['fix'], fix))
-  const displaced = [
-    ...setAside(other.answer, other.afterReference, kept.answer, base?.answer),
-    ...setAside(rival.solution, rival.solutionAfterReference, solution, base?.solution),
-  ]
-  return [{ ...kept, solution, solutionAfterReference }, isDrill ? displaced.filter(hasOwnFix) : displaced]
+/** One entry of `tasks` in both copies, and as they last had it in common. */
+interface Copies {
+  readonly mine: TaskWork
+  readonly theirs: TaskWork
+  readonly base: TaskWork | undefined
+}
+
+interface MergedWork {
+  readonly work: TaskWork
+  /** The answers that the merged work has no place for. They become earlier versions. */
+  readonly displaced: readonly Version[]
+}
+
+/** The answer in this copy's editor stays, unless it has not been touched since `base`. */
+const pickEditedAnswer = ({ base, mine, theirs }: Copies): TaskWork =>
+  isSameJson(mine.answer, base?.answer) ? theirs : mine
+
+/** A drill only moves forward, so the copy that has come further stays. */
+function pickFurtherAnswer(copies: Copies): TaskWork {
+  const lead = rankDrill(copies.mine) - rankDrill(copies.theirs)
+  if (lead === 0) return pickEditedAnswer(copies)
+  return lead < 0 ? copies.theirs : copies.mine
+}
+
+/** This copy's solution stays, unless it has not been replaced since `base`. */
+const pickNewSolution = ({ base, mine, theirs }: Copies): TaskWork =>
+  isSameJson(mine.solution, base?.solution) ? theirs : mine
+
+/** Success is never undone: if only one copy has a solution, it stays, whichever copy is preferred. */
+function keepSuccess({ mine, theirs }: Copies, preferred: TaskWork): TaskWork {
+  if (!theirs.solution) return mine
+  if (!mine.solution) return theirs
+  return preferred
+}
+
+/** An answer needs no earlier version if it is the one that stays, or if it is only what `base` had. */
+const isLost = (answer: TaskAnswer, kept: TaskAnswer | undefined, base: TaskAnswer | undefined): boolean =>
+  !isSameJson(answer, kept) && !isSameJson(answer, base)
+
+/** Takes the answer from one copy and the solution from the same or the other one, and lists what is lost. */
+function combine({ base, mine, theirs }: Copies, answered: TaskWork, solved: TaskWork): MergedWork {
+  const otherThan = (copy: TaskWork): TaskWork => (copy === mine ? theirs : mine)
+  const displaced: Version[] = []
+  const { answer, afterReference } = otherThan(answered)
+  if (isLost(answer, answered.answer, base?.answer)) displaced.push({ answer, afterReference })
+  const { solution, solutionAfterReference } = otherThan(solved)
+  if (solution && isLost(solution, solved.solution, base?.solution))
+    displaced.push({ answer: solution, afterReference: solutionAfterReference })
+  return {
+    work: { ...answered, solution: solved.solution, solutionAfterReference: solved.solutionAfterReference },
+    displaced,
+  }
+}
+
+/** A task's answer can be edited after it has passed, so the answer and the solution are merged separately. */
+const mergeTask = (copies: Copies): MergedWork =>
+  combine(copies, pickEditedAnswer(copies), keepSuccess(copies, pickNewSolution(copies)))
+
+/** A drill records only the places that were right, so its fix is all that another answer can lack. */
+function hasOwnFix(version: Version, kept: TaskWork): boolean {
+  const { fix } = peekDrillAnswer(version)
+  return fix !== undefined && !isSameJson(fix, peekDrillAnswer(kept)['fix'])
+}
+
+/** A drill's solution is one of its states, so it goes with the answer that stays. */
+function mergeDrill(copies: Copies): MergedWork {
+  const further = pickFurtherAnswer(copies)
+  const { work, displaced } = combine(copies, further, keepSuccess(copies, further))
+  return { work, displaced: displaced.filter((version) => hasOwnFix(version, further)) }
+}
+
+function mergeWork(copies: Copies): MergedWork {
+  const isDrill = packedOf(copies.mine) !== ''
+  return isDrill ? mergeDrill(copies) : mergeTask(copies)
 }
 
 /** Identifies a version by its values. An edit is listed separately, because the next keystroke takes its place. */
@@ -77,7 +133,7 @@ export function mergeLab(stamp: Stamp, mine: Lab = {}, theirs: Lab = {}, base: L
   const tasks = new Map(Object.entries({ ...theirs.tasks, ...mine.tasks }))
   for (const [key, other] of Object.entries(theirs.tasks ?? {})) {
     if (isSameJson(tasks.get(key), other)) continue
-    const [work, displaced] = mergeWork(tasks.get(key)!, other, base.tasks?.[key])
+    const { work, displaced } = mergeWork({ mine: tasks.get(key)!, theirs: other, base: base.tasks?.[key] })
     tasks.set(key, work)
     setAside(key, displaced)
   }

@@ -46,13 +46,13 @@ export const exceedsTolerance: Test = (own, other) =>
 export const isClearlyWorse: Test = (own, other) =>
   exceedsTolerance(own, other) && exceedsNoise(costOf(own), costOf(other))
 
-const whole = (count: number): string => formatNumber(Math.round(count))
+const formatCount = (count: number): string => formatNumber(Math.round(count))
 
 export function describeToll(own: Toll, other: Toll): string {
   const { isQueue, name, undone } = own
   const isMostlyUndone = 2 * (undone - other.undone) >= costOf(own) - costOf(other)
   return isMostlyUndone
-    ? `${whole(undone)} ${name} ${isQueue ? 'are lost, repeated or left waiting' : 'fail'} instead of ${whole(other.undone)}`
+    ? `${formatCount(undone)} ${name} ${isQueue ? 'are lost, repeated or left waiting' : 'fail'} instead of ${formatCount(other.undone)}`
     : `${name} wait much longer`
 }
 
@@ -90,21 +90,68 @@ export function describeCost({ condition, kind }: TestCase, comparison: Comparis
   return cost ? [`${capitalize(condition)}, ${cost}.`] : []
 }
 
+/** A change cannot help if the load then outgrows the simulation, or if it avoids the fault by never releasing. */
+function isDisqualified({ before, run }: Comparison): boolean {
+  const blocksRelease = run.isHeldBack && !before.isHeldBack
+  return run.isStopped || blocksRelease
+}
+
+/** Ending an outage that would have gone on is worth more than the harm that the run has time to show. */
+function preventsHarm(comparison: Comparison): boolean {
+  const allowed = hasRecovered(comparison.before) ? PREVENTED : ENDS_OUTAGE
+  return remainingHarm(comparison) <= allowed
+}
+
+/** Failing faster also lowers the harm, so at least half of the lost work must get done. */
+function savesWork({ before, coverage = 1, run }: Comparison): boolean {
+  const allowed = Math.max(MIN_LOSS, ENDS_OUTAGE * before.lostWork)
+  return coverage * run.undoneWork <= allowed
+}
+
+/** The incident is not over while requests are still overdue or queued at the end of the run. */
+const clearsBacklog = ({ run }: Comparison): boolean => run.unfinished < MIN_LOSS
+
+/** A request that hangs is worse than one that fails, so a change must not turn failures into hangs. */
+const addsHangs = ({ before, run }: Comparison): boolean => run.hung > before.hung && run.hung >= MIN_LOSS
+
+/** Users who wait for a long client timeout would not say that the incident is over, even if they get a response. */
+function keepsUsersWaiting({ before, run }: Comparison): boolean {
+  const lateRequests = run.late - run.lateMessages
+  const affectedBefore = Math.max(before.lostWork, before.late)
+  return lateRequests >= MIN_LOSS && lateRequests > PREVENTED * affectedBefore
+}
+
+function resolves(comparison: Comparison): boolean {
+  if (!preventsHarm(comparison) || !savesWork(comparison)) return false
+  if (!hasRecovered(comparison.run) || !clearsBacklog(comparison)) return false
+  return !addsHangs(comparison) && !keepsUsersWaiting(comparison)
+}
+
+/** A smaller difference is not worth a change. */
+const lowersHarm = (comparison: Comparison): boolean => remainingHarm(comparison) <= NOTICEABLE
+
+/** Repeated restarts are a problem in themselves, so ending them helps even if no more work gets done. */
+function endsRestarts({ before, run }: Comparison): boolean {
+  const hasEnded = before.restarts > 1 && run.restarts === 0
+  return hasEnded && hasRecovered(run) && !losesMore(run, before)
+}
+
+/** Late messages are left out, because no user waits for them. */
+const countWaits = ({ tolls }: Measured): number =>
+  tolls.reduce((sum, { isQueue, late }) => sum + (isQueue ? 0 : late), 0)
+
+/** Prompt failures are better than long waits, unless they cost much more work than the waits did. */
+function failsFast(comparison: Comparison): boolean {
+  const { before, run } = comparison
+  const hadManyWaits = countWaits(before) >= Math.max(MIN_LOSS, run.undoneWork) / 2
+  const endsWaits = countWaits(run) <= PREVENTED * countWaits(before)
+  return hadManyWaits && endsWaits && remainingHarm(comparison) <= TOLERANCE
+}
+
 /** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */
 export function verdictOf(comparison: Comparison): Verdict | undefined {
-  const { before, run } = comparison
-  if (run.isStopped || (run.isHeldBack && !before.isHeldBack)) return undefined
-  const remaining = remainingHarm(comparison)
-  // Failing faster lowers the harm, but resolves nothing unless most of the lost work is saved too.
-  const savesWork = (comparison.coverage ?? 1) * run.undoneWork <= Math.max(MIN_LOSS, ENDS_OUTAGE * before.lostWork)
-  const isEnough = savesWork && remaining <= (hasRecovered(before) ? PREVENTED : ENDS_OUTAGE)
-  const hangsMore = run.hung > before.hung && run.hung >= MIN_LOSS
-  // Users who wait for a long client timeout would not say that the incident is over, even if they get a response.
-  const stalled = run.late - run.lateMessages
-  const stalls = stalled >= MIN_LOSS && stalled > PREVENTED * Math.max(before.lostWork, before.late)
-  if (isEnough && hasRecovered(run) && run.unfinished < MIN_LOSS && !hangsMore && !stalls) return 'resolves'
-  const endsRestarts = before.restarts > 1 && run.restarts === 0 && hasRecovered(run) && !losesMore(run, before)
-  const waits = ({ tolls }: Measured): number => tolls.reduce((sum, { isQueue, late }) => sum + (isQueue ? 0 : late), 0)
-  const failsFast = 2 * waits(before) >= Math.max(MIN_LOSS, run.undoneWork) && waits(run) <= PREVENTED * waits(before)
-  return remaining <= NOTICEABLE || endsRestarts || (failsFast && remaining <= TOLERANCE) ? 'improves' : undefined
+  if (isDisqualified(comparison)) return undefined
+  if (resolves(comparison)) return 'resolves'
+  if (lowersHarm(comparison) || endsRestarts(comparison) || failsFast(comparison)) return 'improves'
+  return undefined
 }
