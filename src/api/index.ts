@@ -33,7 +33,7 @@ import {
   describeExceededLimit,
   describeViolation,
   executeRun,
-  listSkippedActWarnings,
+  listRunLengthWarnings,
   summarizeRun,
 } from './single-run.ts'
 import { checkGoals, compareRuns, countPlannedRuns } from './trials.ts'
@@ -61,6 +61,7 @@ export type * from './answer-types.ts'
 export { SetpointError, type SetpointErrorCode } from './error.ts'
 export type * from './import-types.ts'
 export type * from './review-types.ts'
+export type * from './story-types.ts'
 export type * from './types.ts'
 export type * from './weakness-types.ts'
 
@@ -82,7 +83,7 @@ export async function run(input: Input, options: RunOptions = {}): Promise<RunRe
   const comparison = await compareRuns(request, execution).catch((error: unknown) => {
     throw error instanceof ResourceLimitError ? new SetpointError(error.message, 'LIMIT_EXCEEDED') : error
   })
-  const skipped = listSkippedActWarnings(request, goals?.sweep.until)
+  const skipped = listRunLengthWarnings(request, finished, goals?.sweep.until)
   for (const message of [...skipped, ...(goals?.notices ?? []), ...finished.violations.map(describeViolation)])
     checked.onWarning?.(message)
   return asJson<RunResult>({ ...summarizeRun(request, finished), ...goals?.json, ...comparison?.json })

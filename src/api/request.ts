@@ -68,6 +68,8 @@ export interface RunRequest {
     readonly position: NonNullable<SharedScenario['position']>
     readonly trial: TrialConfig
   }
+  /** Whether `position` is only the default end, which a system's story may exceed. */
+  readonly isOpenEnded: boolean
   readonly notices: readonly string[]
   /** The playground's address. */
   readonly site: string
@@ -128,6 +130,7 @@ export function* resolveRequest(
   return {
     lab,
     shared: { ...checked.shared, position: end, trial },
+    isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
     notices: [
       ...notices,
       ...checked.adjustments,

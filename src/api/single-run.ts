@@ -16,11 +16,15 @@ import type { Resumable } from '../experiment/resumable.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { isSameAct, presetScenario } from '../scenario/scenario.ts'
+import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
 import { readCaption } from '../worker/caption.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
+import { extendUntilSettled } from './run-length.ts'
+import { StoryRecorder } from './story.ts'
+import type { Story } from './story-types.ts'
 import type { RunResult } from './types.ts'
 
 /** The first violation of an invariant and the event that caused it. */
@@ -36,6 +40,8 @@ export interface FinishedRun {
   readonly violations: readonly InvariantViolation[]
   /** Keys of the invariants that could be checked with these settings. */
   readonly checked: ReadonlySet<string>
+  /** Only a system has one, and only without a `Recording`. */
+  readonly story: Story | undefined
 }
 
 /** Additional output of a run. */
@@ -45,13 +51,16 @@ interface Recording {
   readonly isFull?: () => boolean
 }
 
-/** Runs the scenario to its position and checks the invariants after every event. */
+/** Runs the scenario to its position, or to the end of its story, and checks the invariants after every event. */
 export async function executeRun(
-  { lab, shared: { scenario, position } }: RunRequest,
+  request: RunRequest,
   execution: Execution,
   recording?: Recording,
 ): Promise<FinishedRun> {
+  const { isOpenEnded, lab, shared } = request
+  const { position, scenario } = shared
   const simulation = startRun(lab, scenario)
+  const recorder = lab.diagnostics && !recording ? new StoryRecorder(request) : undefined
   const invariants: readonly Invariant<Params, unknown>[] = lab.invariants
   const broken = new Map<string, InvariantViolation>()
   const checked = new Set<string>()
@@ -71,6 +80,7 @@ export async function executeRun(
   let current: unknown
   const observer: Observer<unknown> = {
     ...recording?.observe(simulation),
+    ...(recorder && { sampled: () => recorder.sample(simulation) }),
     handling(_number, _now, _cause, event) {
       current = event
     },
@@ -80,23 +90,28 @@ export async function executeRun(
   simulation.observer = observer
   const isFull = (): boolean => recording?.isFull?.() ?? false
   const budget = { events: Infinity, expired: () => isFull() || execution.budget.expired() }
+  function* listTargets(): Iterable<Position> {
+    yield* stepsToPosition(position, simulation)
+    if (recorder && isOpenEnded)
+      for (const time of extendUntilSettled(lab, scenario, simulation)) yield { time, event: LAST_EVENT }
+  }
   function* advance(): Resumable<AdvanceResult> {
-    for (const target of stepsToPosition(position, simulation)) {
+    for (const target of listTargets()) {
       let outcome = simulation.advance(target, budget)
       while (outcome === 'behind' && !isFull() && !(yield)) outcome = simulation.advance(target, budget)
       if (outcome !== 'arrived') return outcome
     }
     return 'arrived'
   }
-  const ended = await execution.drive(advance(), () => simulation.now / position.time || 0)
+  const ended = await execution.drive(advance(), () => Math.min(1, simulation.now / position.time) || 0)
   execution.completeRun()
-  return { simulation, ended, violations: [...broken.values()], checked }
+  return { simulation, ended, violations: [...broken.values()], checked, story: recorder?.finish(simulation) }
 }
 
 /** Reads the final state of a run. The field names are public. */
 export function summarizeRun(
   { lab, shared: { scenario } }: RunRequest,
-  { simulation, violations, checked }: FinishedRun,
+  { simulation, violations, checked, story }: FinishedRun,
 ): RunResult {
   const { world, params, now } = simulation
   const probes = Object.entries(lab.probes as Readonly<Record<string, Probe<Params, unknown>>>)
@@ -115,6 +130,7 @@ export function summarizeRun(
     digest: runDigest(lab, simulation),
     caption: readCaption(lab, simulation).text.replaceAll('**', ''),
     ...(status && { status: status.key }),
+    ...(story && { story }),
     probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params as never, now))])),
     unfinished: Object.keys(lab.probes).filter(
       (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),
@@ -141,28 +157,47 @@ export const describeViolation = ({ invariant, at, eventText }: InvariantViolati
  * Warns if the run ends before an act that the user scheduled. A preset's own acts are exempt, because stopping a preset
  * early is normal. `trialEnd` is the end of the goals' trial, if one follows: it has its own warning.
  */
-export function listSkippedActWarnings({ lab, shared, notation }: RunRequest, trialEnd?: Millis): readonly string[] {
-  const { scenario, position } = shared
-  if (trialEnd === position.time) return []
+function listSkippedActWarnings(
+  { lab, shared, notation }: RunRequest,
+  end: Millis,
+  trialEnd?: Millis,
+): readonly string[] {
+  const { scenario } = shared
+  if (trialEnd === end) return []
   const presetActs = lab.presets
     .filter(({ params }) => specOf(params as typeof scenario.params) === specOf(scenario.params))
     .map(({ key }) => presetScenario(lab, key))
     .filter(({ acts }) => acts.every((act) => scenario.acts.some((other) => isSameAct(act, other))))
     .flatMap(({ acts }) => acts)
-  const skipped = scenario.acts.filter(
-    (act) => act.at > position.time && !presetActs.some((other) => isSameAct(act, other)),
-  )
+  const skipped = scenario.acts.filter((act) => act.at > end && !presetActs.some((other) => isSameAct(act, other)))
   const last = skipped.at(-1)
   if (!last) return []
   return [
-    `The run ends after ${formatDuration(position.time)} and skips ${formatCount(skipped.length, 'actions')} ` +
+    `The run ends after ${formatDuration(end)} and skips ${formatCount(skipped.length, 'actions')} ` +
       `scheduled later. Set ${notation.options.until} beyond ${formatDuration(last.at)} to include every action.`,
+  ]
+}
+
+/** Says that a run was extended beyond its default end, or that it skips acts. */
+export function listRunLengthWarnings(
+  request: RunRequest,
+  { simulation }: FinishedRun,
+  trialEnd?: Millis,
+): readonly string[] {
+  const { time } = request.shared.position
+  const extension =
+    `The run was extended to ${formatDuration(simulation.now)} to follow its faults and the recovery. ` +
+    `Use ${request.notation.options.until} to change it.`
+  return [
+    ...(simulation.now > time ? [extension] : []),
+    ...listSkippedActWarnings(request, Math.max(time, simulation.now), trialEnd),
   ]
 }
 
 /** States how far a run got before it stopped early. */
 export const describeStop = ({ shared }: RunRequest, { simulation }: FinishedRun): string =>
-  `The run was stopped at ${formatTimestamp(simulation.now)} of ${formatTimestamp(shared.position.time)}.`
+  `The run was stopped at ${formatTimestamp(simulation.now)}` +
+  `${simulation.now > shared.position.time ? '' : ` of ${formatTimestamp(shared.position.time)}`}.`
 
 /** Explains which size limit stopped a run. Undefined if none did. */
 export function describeExceededLimit(request: RunRequest, run: FinishedRun): string | undefined {

@@ -1,3 +1,4 @@
+import type { Story } from './story-types.ts'
 import type { BreakingPoint, Weakness } from './weakness-types.ts'
 
 // The package's public types. They are published as they are, so this file must not import anything.
@@ -121,6 +122,8 @@ export interface RunResult {
   readonly caption: string
   /** For a system, its status at this position: `healthy`, `degraded`, `failing`, or `unknown` for too little data. */
   readonly status?: string
+  /** For a system, what happened during the run. */
+  readonly story?: Story
   /** Null for a probe that has no value. */
   readonly probes: Readonly<Record<string, number | null>>
   /**

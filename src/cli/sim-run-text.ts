@@ -1,16 +1,15 @@
 import type { RunRequest } from '../api/request.ts'
 import { type FinishedRun, summarizeRun } from '../api/single-run.ts'
+import type { Story, UnhealthyPeriod } from '../api/story-types.ts'
 import type { RunResult } from '../api/types.ts'
 import { sum } from '../base/math.ts'
-import { formatCount, formatNumber, formatPercent, formatQuantity, formatTimestamp } from '../base/units.ts'
-import { describeAct } from '../contract/display/text.ts'
+import { capitalize, formatCount, formatNumber, formatPercent, formatQuantity, formatTimestamp } from '../base/units.ts'
 import { type Harm, lostShare, readHarm } from '../contract/system/harm.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
-import { describeCauses, listTriggers, type UnhealthyPeriod } from './sim-periods.ts'
 import { formatTable } from './sim-report.ts'
 
 /** These limits keep the short form within one screen. */
-const MAX_SHOWN = { periods: 4, triggers: 3, sources: 3, services: 5 }
+const MAX_SHOWN = { periods: 4, triggers: 3, peaks: 3, sources: 3, services: 5 }
 
 const whole = (count: number): string => formatNumber(Math.round(count))
 
@@ -20,32 +19,45 @@ function keepWorst<Item>(items: readonly Item[], count: number, score: (item: It
   return items.filter((item) => worst.has(item))
 }
 
-function describePeriods(request: RunRequest, periods: readonly UnhealthyPeriod[], harm: Harm, limit: number): string {
-  const { lab, shared } = request
-  const noun = [...new Set(harm.workloads.map(({ key }) => lab.probes[`${key}.lostWork`]!.unit))].join(' and ')
-  const shown = keepWorst(periods, limit, ({ lost }) => lost)
-  const lines = shown.flatMap((period) => {
-    const { from, lost, status, to } = period
-    const acts = listTriggers(request, periods[periods.indexOf(period) - 1]?.to ?? 0, to ?? shared.position.time)
-    const triggers = acts
-      .slice(0, MAX_SHOWN.triggers)
-      .map((act) => `“${describeAct(lab, act, shared.scenario.params)}” at ${formatTimestamp(act.at)}`)
-    const more = acts.length > triggers.length ? ` and ${acts.length - triggers.length} more` : ''
-    const time = `from ${formatTimestamp(from)} to ${to === undefined ? 'the end' : formatTimestamp(to)}`
-    return [
-      `  ${status} ${time}, with ${whole(lost)} lost.${triggers[0] ? ` Actions: ${triggers.join(', ')}${more}.` : ''}`,
-      ...describeCauses(period).map((cause) => `    ${cause}`),
-    ]
-  })
+/** Says how a period began and, if another cause held for longer, what kept it going. */
+function describeCauses({ causes }: UnhealthyPeriod): readonly string[] {
+  const [first] = causes
+  const [longest] = causes.toSorted((a, b) => b.duration - a.duration)
+  if (!first || !longest) return ['The diagnosis found no cause.']
+  return first === longest ? [first.text] : [`At first: ${first.text}`, `Later: ${longest.text}`]
+}
+
+const describeStuck = (stuck: number): string => (stuck > 0 ? `, including ${whole(stuck)} still stuck` : '')
+
+function describePeriod(period: UnhealthyPeriod): readonly string[] {
+  const { actions, from, lost, peaks, status, stuck, to } = period
+  const triggers = actions.slice(0, MAX_SHOWN.triggers).map(({ at, text }) => `“${text}” at ${formatTimestamp(at)}`)
+  const more = actions.length > triggers.length ? ` and ${actions.length - triggers.length} more` : ''
+  const time = `from ${formatTimestamp(from)} to ${to === null ? 'the end' : formatTimestamp(to)}`
+  const highest = keepWorst(peaks, MAX_SHOWN.peaks, ({ count }) => count).map(
+    ({ at, count, noun }) => `${whole(count)} ${noun} at ${formatTimestamp(at)}`,
+  )
+  return [
+    `  ${capitalize(status)} ${time}, with ${whole(lost + stuck)} lost${describeStuck(stuck)}.` +
+      (triggers[0] ? ` Actions: ${triggers.join(', ')}${more}.` : ''),
+    ...describeCauses(period).map((cause) => `    ${cause}`),
+    ...(highest[0] ? [`    Peak: ${highest.join(', then ')}.`] : []),
+  ]
+}
+
+function describeStory({ lab }: RunRequest, story: Story, { workloads }: Harm, limit: number): string {
+  const { periods, stuck, useful } = story
+  const lost = story.lost + stuck
+  const noun = [...new Set(workloads.map(({ key }) => lab.probes[`${key}.lostWork`]!.unit))].join(' and ')
+  const lossOf = (period: UnhealthyPeriod): number => period.lost + period.stuck
+  const shown = keepWorst(periods, limit, lossOf)
   const hidden = periods.filter((period) => !shown.includes(period))
   const count = periods.length > 0 ? formatCount(periods.length, 'unhealthy periods') : 'no unhealthy period'
   return [
-    `  The run had ${count}. It lost ${whole(harm.lost)} of ${whole(harm.lost + harm.useful)} ${noun}` +
-      `${harm.lost > 0 ? ` (${formatPercent(lostShare(harm))}) to failures or delays` : ''}.`,
-    ...lines,
-    ...(hidden[0]
-      ? [`  ${formatCount(hidden.length, 'other periods')} lost ${whole(sum(hidden.map(({ lost }) => lost)))}.`]
-      : []),
+    `  The run had ${count}. It lost ${whole(lost)} of ${whole(lost + useful)} ${noun}` +
+      `${lost > 0 ? ` (${formatPercent(lostShare({ lost, useful }))}) to failures or delays` : ''}${describeStuck(stuck)}.`,
+    ...shown.flatMap(describePeriod),
+    ...(hidden[0] ? [`  ${formatCount(hidden.length, 'other periods')} lost ${whole(sum(hidden.map(lossOf)))}.`] : []),
   ].join('\n')
 }
 
@@ -74,15 +86,10 @@ function formatParts({ lab }: RunRequest, { probes }: RunResult, { workloads }: 
   ]
 }
 
-/** Formats a run for people. Only a system has `periods`. The short form leaves out the counters. */
-export function formatRunText(
-  request: RunRequest,
-  outcome: FinishedRun,
-  periods: readonly UnhealthyPeriod[] | undefined,
-  isShort: boolean,
-): string {
+/** Formats a run for people. The short form leaves out the counters. */
+export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort: boolean): string {
   const result = summarizeRun(request, outcome)
-  const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants } = result
+  const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants, story } = result
   const { lab } = request
   const { params, world } = outcome.simulation
   const status = lab.status?.(world)
@@ -94,8 +101,8 @@ export function formatRunText(
     if (!unfinished.includes(name)) return text
     return lab.overdue?.worstCases[name] && overdue > 0 ? `${text}, excluding overdue` : 'unfinished'
   }
-  const harm = periods && readHarm(lab.faultResponse!(params as never).workloads, (probe) => probes[probe] ?? 0)
-  const history = harm ? describePeriods(request, periods, harm, isShort ? MAX_SHOWN.periods : Infinity) : ''
+  const harm = story && readHarm(lab.faultResponse!(params as never).workloads, (probe) => probes[probe] ?? 0)
+  const history = harm ? describeStory(request, story, harm, isShort ? MAX_SHOWN.periods : Infinity) : ''
   const title = `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ${formatCount(position.event, 'events')}`
   const ending = [
     `  ${status ? `Status${isShort ? ' at the end' : ''}: ${status.label}. ` : ''}${caption}`,

@@ -7,7 +7,7 @@ import {
   describeViolation,
   executeRun,
   type FinishedRun,
-  listSkippedActWarnings,
+  listRunLengthWarnings,
 } from '../api/single-run.ts'
 import { countPlannedRuns } from '../api/trials.ts'
 import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
@@ -22,7 +22,6 @@ import { type CliArguments, parseArguments, UsageError, usage } from './sim-argu
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
-import { PeriodRecorder } from './sim-periods.ts'
 import type { ProgressListener } from './sim-progress.ts'
 import { type CliReport, formatRows, formatRunJson } from './sim-report.ts'
 import { reportReview } from './sim-review.ts'
@@ -99,13 +98,7 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   if (args.seeds !== undefined && !request.shared.goals && !request.shared.versus)
     throw new UsageError('--seeds needs a --goal, --versus or --sweep.')
   execution.plan(countPlannedRuns(request))
-  const recorder = request.lab.faultResponse && !args.format ? new PeriodRecorder(request) : undefined
-  const outcome = await executeRun(
-    request,
-    execution,
-    recorder && { observe: (run) => ({ sampled: () => recorder.sample(run) }) },
-  )
-  recorder?.sample(outcome.simulation)
+  const outcome = await executeRun(request, execution)
   const isShort = !args.counters
   const sections = [
     ...(await reportGoals(request, execution, isShort)),
@@ -115,10 +108,10 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   return {
     text: args.format
       ? formatRunJson(request, outcome, more)
-      : [formatRunText(request, outcome, recorder?.periods, isShort), ...sections.map(({ text }) => text)].join('\n'),
+      : [formatRunText(request, outcome, isShort), ...sections.map(({ text }) => text)].join('\n'),
     violations: outcome.violations,
     notices: [
-      ...listSkippedActWarnings(request, request.shared.goals && request.shared.trial.until),
+      ...listRunLengthWarnings(request, outcome, request.shared.goals && request.shared.trial.until),
       ...sections.flatMap(({ notices: messages = [] }) => messages),
     ],
     stopped: [...stoppedText(request, outcome, args.within), ...sections.flatMap(({ stopped }) => stopped)],
@@ -168,7 +161,7 @@ async function reportSeriesOrLog(
   return {
     text: formatRows(rows, format),
     violations,
-    notices: listSkippedActWarnings(request),
+    notices: listRunLengthWarnings(request, outcome),
     stopped: ended === 'behind' && full() ? [tooLong] : stoppedText(request, outcome, within),
   }
 }

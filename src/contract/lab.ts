@@ -12,6 +12,7 @@ import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Playground } from './play.ts'
 import type { Exporter, Importer, Invariant, PlannedAct, Preset, Search, Warning } from './preset.ts'
 import type { Solution } from './solution.ts'
+import type { Diagnostics } from './system/diagnosis.ts'
 import type { FaultResponse } from './system/fault-response.ts'
 import type { RemedyRules } from './system/remedies.ts'
 import type { SpecImporter } from './system/spec-import.ts'
@@ -140,8 +141,6 @@ export const MAX_CAPTION_LENGTH = 220
 export interface Caption {
   readonly tone: 'fine' | 'caution' | 'failed' | 'idle' | 'suspect'
   readonly text: string
-  /** For a system in trouble: the sentences that say why, without the last second's summary. */
-  readonly cause?: string
   /** The text without its note on guessed values, for a page that has a notice of its own. */
   readonly unqualified?: string
 }
@@ -265,6 +264,8 @@ export interface Lab<
   readonly plannedActs?: readonly PlannedAct[]
   /** Derived labs only: what a search for weak points needs to know about the system with these settings. */
   readonly faultResponse?: (params: Values<P>) => FaultResponse
+  /** Derived labs only: reads the diagnosis behind the caption. */
+  readonly diagnostics?: Diagnostics<RunState<P, World>, World>
   /** Derived labs only: loads the rules for suggested fixes. */
   readonly loadRemedies?: () => Promise<RemedyRules>
   /** Derived labs only: loads the rules that explain the results of a search for weak points. */

@@ -1,6 +1,7 @@
 import type { CompiledLab } from '../contract/derive.ts'
 import type { Derivation } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { createDiagnostics } from './analysis/captions/diagnostics.ts'
 import { withGuessNote } from './analysis/captions/guess-note.ts'
 import { createCaption, describeEvent } from './analysis/captions/index.ts'
 import { describeFaultResponse } from './analysis/fault-response.ts'
@@ -66,6 +67,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     firstSweep: { param: load, probe: source ? 'failed' : 'overdue' },
     sampleInterval: 500,
     caption: withGuessNote(spec, createCaption(system)),
+    diagnostics: createDiagnostics(system),
     invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),
     exporters: createExporters(system),

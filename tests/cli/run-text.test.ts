@@ -60,3 +60,60 @@ test('an outage that outlasts its trigger has both causes', async () => {
   const { stdout } = await runSimCommand(argv, undefined, undefined, true)
   expect(stdout).toMatch(/At first: Service database fails.*\n.*Later: Service database is overloaded.*Retries/)
 })
+
+const hang = `traffic: { to: web, rate: 20, timeout: 60s }
+services:
+  web: { workers: 100, calls: { api: { timeout: 60s } } }
+  api: { replicas: 3, serviceTime: 100ms }
+faults: [{ at: 20s, for: 3m, service: api, slow: 1000, replicas: 1 }]`
+
+test('requests that hang within their timeout count in the headline, and the probe keeps its meaning', async () => {
+  const { overdue, probes, story } = JSON.parse(await print(hang, ['--until', '1m', '--json']))
+  expect([overdue, probes.lostWork]).toEqual([412, 0])
+  expect(story).toMatchObject({ lost: 0, stuck: 412, periods: [{ to: null, stuck: 412 }] })
+  expect(await print(hang, ['--until', '1m'])).toMatch(/It lost 412 of 1,081 .*412 still stuck.*\n.*with 412 lost/)
+})
+
+test('a run lasts until its faults are over and the system has settled', async () => {
+  const { position, status, story } = JSON.parse(await print(hang, ['--json']))
+  expect([position.time, status]).toEqual([220_000, 'healthy'])
+  expect(story.periods).toMatchObject([{ lost: 2041, stuck: 0 }])
+  expect(story.periods[0].causes[0].text).toMatch(/^Service api is 1,000× slower/)
+})
+
+test.each([
+  ['has recovered', '{ at: 5s, for: 10s, service: db, errors: 100% }'],
+  ['cannot recover', '{ at: 5s, service: db, errors: 100% }'],
+])('a system that %s ends at the usual time', async (_, fault) => {
+  expect(JSON.parse(await print(shop(fault), ['--json'])).position.time).toBe(60_000)
+})
+
+test('a backlog is quoted at its peak, and followed until it has drained', async () => {
+  const text = await print(`services: { loader: { workers: 10, serviceTime: 500ms, distribution: constant } }
+queues: { rows: { consumer: loader, rate: 0.2, partitions: 2 } }
+faults: [{ at: 5s, queue: rows, burst: 800 }]`)
+  expect(text).toMatch(/partitions of rows allow only 2.*\n +Peak: 800 messages in queue rows at 00:05/)
+  expect(text).toContain('Status at the end: Healthy.')
+})
+
+test('a batch that starves another queue is named in the caption and the story, with peaks in time order', async () => {
+  const batch = `services:
+  worker: { workers: 4, operations: { reminder: { calls: [gateway] }, login: { serviceTime: 50ms } } }
+  gateway: { workers: 2, serviceTime: 400ms, distribution: constant }
+queues:
+  logins: { consumer: worker, operation: login, rate: 1, visibilityTimeout: 5m }
+  reminders: { consumer: worker, operation: reminder, visibilityTimeout: 5m }
+faults: [{ at: 10s, queue: reminders, burst: 1500 }]`
+  const cause = 'Messages of reminders hold the workers of worker that messages of logins need.'
+  const { caption, story } = JSON.parse(await print(batch, ['--until', '2m', '--json']))
+  expect(caption).toContain(cause)
+  expect(story.periods).toMatchObject([{ causes: [{ text: cause }], peaks: [{ count: 1500 }, { part: 'logins' }] }])
+})
+
+test('messages without another delivery are blamed on what failed them, not on the visibility timeout', async () => {
+  const mail = `services: { mailer: { workers: 5, calls: [provider] }, provider: { serviceTime: 150ms, rateLimit: { rate: 14 } } }
+queues: { mail: { consumer: mailer, rate: 0.2, maxDeliveries: 1 } }
+faults: [{ at: 30s, queue: mail, burst: 50 }]`
+  const { story } = JSON.parse(await print(mail, ['--json']))
+  expect(story.periods).toMatchObject([{ causes: [{ kind: 'rateLimit', part: 'provider' }] }])
+})

@@ -8,7 +8,7 @@ import type { QueueState } from '../mechanisms/queue/state.ts'
 import { isActive } from './controllers/pool.ts'
 import { SLOW } from './expected.ts'
 import { type Ledger, rateWait } from './ledger.ts'
-import { lateAfter, MIN_OVERDUE_AGE } from './overdue.ts'
+import { findOverdue, lateAfter, MIN_OVERDUE_AGE } from './overdue.ts'
 import type { Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
@@ -112,6 +112,17 @@ function weighHanging(world: SystemWorld, plan: Plan, now: Millis): readonly num
     if (age > bounds[source[row]!]!) lost[source[row]!]! += weigh(world, plan, source[row]!, age)
   }
   return lost
+}
+
+/** Counts the overdue requests that are not lost yet, because they are within `latencyBound`. */
+export function countStuck(world: SystemWorld, plan: Plan, now: Millis): number {
+  const { caller, held, request, sentAt, source } = world.requests.calls
+  const stuck = new Set(findOverdue(world, plan, now))
+  for (let row = 0; row < held.length; row += 1) {
+    if (caller[row] !== USER || (held[row]! & HELD_BY_CALLER) === 0) continue
+    if (now - sentAt[row]! > latencyBound(plan, source[row]!) + MIN_CYCLE) stuck.delete(request[row]!)
+  }
+  return stuck.size
 }
 
 /** A message is useful if it is processed in time. A delivery that is killed or repeats another is lost work as well. */

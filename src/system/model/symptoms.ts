@@ -1,7 +1,7 @@
 import type { OperationState } from '../mechanisms/operations/state.ts'
 import type { Replica } from './controllers/pool.ts'
 import type { OperationPlan } from './operation-plan.ts'
-import type { EdgePlan, Plan } from './plan.ts'
+import type { EdgePlan, Plan, QueuePlan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
 // Conditions that captions, the diagnosis and the Why panel report, judged by the last second.
@@ -47,6 +47,25 @@ export function findCrowdingOperation(world: SystemWorld, plan: Plan, service: n
     return own && held >= MIN_CROWDING && 2 * own.requests < held * total.requests
   })
   return index === undefined ? undefined : plan.operations[index]
+}
+
+/**
+ * Finds a queue whose deliveries hold most of a service's busy workers while other work waits for them. `starved` is
+ * the queue of that work, or undefined if it consists of requests.
+ */
+export function findCrowdingQueue(
+  { messaging, services }: SystemWorld,
+  plan: Plan,
+  service: number,
+): { readonly queue: QueuePlan; readonly starved: QueuePlan | undefined } | undefined {
+  const { calling, processing, queued } = services[service]!
+  const consumed = plan.services[service]!.consumes.map((index) => plan.queues[index]!)
+  const waiting = consumed.filter(({ index }) => messaging.queues[index]!.broker.waiting > 0)
+  const queue = waiting.find(
+    ({ index }) => messaging.queues[index]!.running >= MIN_CROWDING * Math.max(1, calling + processing),
+  )
+  const starved = waiting.find((other) => other !== queue)
+  return queue && (starved || queued > 0) ? { queue, starved } : undefined
 }
 
 /** Finds a named operation of a service that has been slowed down, or that has injected errors. */

@@ -190,7 +190,7 @@ describe('the cause', () => {
       'that is a queue’s partitions',
       yaml('rate: 40', 'a: { publishes: [q] }, w: { serviceTime: 200ms }', '', 'q: { consumer: w, partitions: 1 }'),
       'q: too few partitions',
-      /partitions allow only 1/,
+      /partitions of q allow only 1/,
     ],
   ])('%s', (_, text, causes, caption) => {
     const run = start(text)

@@ -5,14 +5,15 @@ import { linkName, serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { describeExhaustion } from '../../mechanisms/pool/index.ts'
 import { isRefusing } from '../../mechanisms/pool/state.ts'
-import { outlastsTimeout } from '../../mechanisms/queue/describe.ts'
+import { describeQueueCause, outlastsTimeout } from '../../mechanisms/queue/describe.ts'
 import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
-import type { Cause, CauseKind } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause, CauseKind } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { countStalled } from '../../model/harm.ts'
 import type { EdgePlan } from '../../model/plan.ts'
-import { findBlockingCall, listDraining } from '../../model/symptoms.ts'
+import { findBlockingCall, findCrowdingQueue, listDraining } from '../../model/symptoms.ts'
 import { plainTitle } from '../../model/titles.ts'
+import type { SystemWorld } from '../../model/world.ts'
 import { findTrigger, listCauses } from '../diagnosis/index.ts'
 import { listWorstSteps } from '../diagnosis/worst-steps.ts'
 import {
@@ -33,11 +34,20 @@ import {
 import { describeRelease, describeScaling } from './controllers.ts'
 import { describeFailures, describeRateLimit, explainUnsent } from './failures.ts'
 
+function describeCrowdingQueue({ plan, world }: Observed, service: number): string | undefined {
+  const found = findCrowdingQueue(world, plan, service)
+  if (!found) return undefined
+  const work = found.starved ? `messages of ${plainTitle(found.starved)}` : 'requests'
+  return `Messages of ${plainTitle(found.queue)} hold the workers of ${serviceName(plan, service)} that ${work} need.`
+}
+
 function describeOverload(run: Observed, service: number): string {
   const { plan, world } = run
   const { queued, recent } = world.services[service]!
   const name = serviceName(plan, service)
   const subject = `Service ${name} is overloaded`
+  const starvation = describeCrowdingQueue(run, service)
+  if (starvation) return starvation
   const crowding = explainCrowding(run, service)
   if (crowding) return `${subject}${crowding}.`
   const call = findBlockingCall(world, plan, service)
@@ -123,8 +133,8 @@ function describeCause(run: Observed, cause: Cause): string | undefined {
   const { kind, node } = cause
   const call = plan.edges[cause.edge ?? -1]
   if (call) return describeCall(run, call, kind)
-  // The sentences about a queue's backlog already name its partitions and its visibility timeout.
-  if (node >= plan.services.length) return undefined
+  const queue = plan.queues[node - plan.services.length]
+  if (queue) return describeQueueCause(run.world, queue, kind)
   switch (kind) {
     case 'slow':
       return withCallers(run, node, describeSlowdown(run, node))
@@ -166,18 +176,19 @@ function describeConfiguredErrors(run: Observed, { node }: Cause): string | unde
   return operation === undefined ? undefined : describeErrors(run, node, operation)
 }
 
-/**
- * Describes the nearest caller whose requests queue because its workers are blocked on the path to the cause. Applies
- * only if the diagnosed service has no queued requests itself.
- */
-function describeBlocked({ plan, world }: Observed, { node, steps }: Cause): string | undefined {
-  if ((world.services[node]?.queued ?? 0) > 0) return undefined
-  const step = listWorstSteps(world, plan, steps).find(
+/** Finds the nearest caller whose requests queue because its workers are blocked on the path to the cause. */
+export const findBlockedStep = ({ plan, world }: Observed, { steps }: Cause): CausalStep | undefined =>
+  listWorstSteps(world, plan, steps).find(
     ({ effect, from }) =>
       effect === 'waits' &&
       (world.services[from]?.queued ?? 0) > 0 &&
       findBlockingCall(world, plan, from) !== undefined,
   )
+
+/** Describes a blocked caller, if the diagnosed service has no queued requests itself. */
+function describeBlocked(run: Observed, cause: Cause): string | undefined {
+  const { plan, world } = run
+  const step = (world.services[cause.node]?.queued ?? 0) === 0 && findBlockedStep(run, cause)
   if (!step) return undefined
   const { calling, processing } = world.services[step.from]!
   const workers = `${calling} of the ${calling + processing} busy workers of ${serviceName(plan, step.from)}`
@@ -230,13 +241,18 @@ export interface Account {
   readonly factors?: readonly (string | undefined)[]
 }
 
+/** The graph waits a second for confirmation, but a caption that reports failures should explain them at once. */
+export function listShownCauses(world: SystemWorld): readonly Cause[] {
+  const { calmSeconds, suspects } = world.diagnosis
+  if (calmSeconds > 0) return []
+  const confirmed = listCauses(world)
+  return confirmed.length > 0 ? confirmed : suspects.slice(0, 1).map(({ cause }) => cause)
+}
+
 /** Describes the diagnosed causes. For the first cause, it adds how requests fail and what sustains the failure. */
 export function describeDiagnosis(run: Observed): Account | undefined {
-  const { calmSeconds, suspects } = run.world.diagnosis
-  const confirmed = listCauses(run.world)
-  // The graph waits a second for confirmation, but a caption that reports failures should explain them at once.
-  const [first, second, ...others] = confirmed.length > 0 ? confirmed : suspects.slice(0, 1).map(({ cause }) => cause)
-  if (!first || calmSeconds > 0) return undefined
+  const [first, second, ...others] = listShownCauses(run.world)
+  if (!first) return undefined
   const failures =
     run.world.clients.recent.failed > 0 && first.kind !== 'draining' ? describeFailures(run, first) : undefined
   const scaling = describeScaling(run, first)
@@ -252,6 +268,7 @@ export function describeDiagnosis(run: Observed): Account | undefined {
       first.kind === 'stalledRollout' ? describeMechanisms(run, first.node) : undefined,
       first.kind === 'badRelease' ? describeStall(run, first.node) : undefined,
       first.kind === 'idleInTransaction' ? undefined : describeTransactions(run, first),
+      first.steps.map(({ from }) => run.plan.services[from] && describeCrowdingQueue(run, from)).find(Boolean),
       describeRefill(run, first),
       describeRedeliveries(run, first),
       describeRelease(run, first),

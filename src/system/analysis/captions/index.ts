@@ -141,9 +141,7 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent
     const hasTrouble = status === 'degraded' || cause !== undefined || queue !== undefined || overdue > 0
     const calm = isUnknown || succeeded + failed + sumQueues(world.messaging, storedIn) === 0 ? 'idle' : 'fine'
-    const reasons = [cause ?? backlog[0], otherCauses[0], factor, scaling, limit]
     return {
-      ...(reasons.some(Boolean) && { cause: compose(reasons, reasons) }),
       tone: status === 'failing' ? 'failed' : hasTrouble ? 'caution' : calm,
       text: keepFirstEmphasis(text),
     }

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import { listTroubledQueues } from '../../mechanisms/queue/describe.ts'
+import { listTroubledQueues, outlastsTimeout } from '../../mechanisms/queue/describe.ts'
+import { losesMessages } from '../../mechanisms/queue/health.ts'
 import type { CausalStep, Cause, Suspect } from '../../model/diagnosis-state.ts'
 import { isDown, listStalled } from '../../model/harm.ts'
 import { DEGRADED_FROM } from '../../model/machines/status.ts'
@@ -67,6 +68,18 @@ function lookBehindTimeout({ diagnosis, health }: SystemWorld, cause: Cause, now
   )
 }
 
+/**
+ * If the cause is the visibility timeout of messages that get no further delivery, returns the earlier suspect that
+ * made them fail. A shorter timeout would only dead-letter them sooner.
+ */
+function lookBehindVisibility(world: SystemWorld, plan: Plan, { kind, node }: Cause): Suspect | undefined {
+  if (kind !== 'visibilityTimeout') return undefined
+  const { index, spec } = plan.queues[node - plan.services.length]!
+  const state = world.messaging.queues[index]!
+  if (outlastsTimeout(state) || !(spec.maxDeliveries === 1 || losesMessages(state))) return undefined
+  return world.diagnosis.suspects.find(({ cause }) => cause.steps.some(({ from }) => from === node))
+}
+
 /** Keeps the earlier steps that were found lately, in their order, so that the victims of a cause do not flicker. */
 function mergeSteps(earlier: readonly CausalStep[], found: readonly CausalStep[], now: Millis): readonly CausalStep[] {
   const keyOf = ({ edge, from, to }: CausalStep): string => `${from} ${to} ${edge}`
@@ -83,9 +96,12 @@ function mergeSteps(earlier: readonly CausalStep[], found: readonly CausalStep[]
  * Creates or updates the suspect for a cause found in this second. A confirmed suspect changes its kind only after the
  * new kind has been found twice in a row.
  */
-function support(world: SystemWorld, cause: Cause, now: Millis): Suspect {
+function support(world: SystemWorld, plan: Plan, cause: Cause, now: Millis): Suspect {
   const { suspects } = world.diagnosis
-  const hidden = lookBehindBreaker(cause, suspects, now) ?? lookBehindTimeout(world, cause, now)
+  const hidden =
+    lookBehindBreaker(cause, suspects, now) ??
+    lookBehindTimeout(world, cause, now) ??
+    lookBehindVisibility(world, plan, cause)
   if (hidden) return hidden
   const known = suspects.find((suspect) => isSamePlace(suspect.cause, cause))
   const suspect = known ?? { cause, isConfirmed: false, score: 0, lastKind: cause.kind, foundAt: now }
@@ -97,10 +113,10 @@ function support(world: SystemWorld, cause: Cause, now: Millis): Suspect {
   return suspect
 }
 
-function weigh(world: SystemWorld, causes: readonly Cause[], now: Millis): void {
+function weigh(world: SystemWorld, plan: Plan, causes: readonly Cause[], now: Millis): void {
   const { diagnosis, status } = world
   const { suspects } = diagnosis
-  const found = new Set(causes.map((cause) => support(world, cause, now)))
+  const found = new Set(causes.map((cause) => support(world, plan, cause, now)))
   const isUrgent = status === 'failing' && !suspects.some(({ isConfirmed }) => isConfirmed)
   let hasNews = false
   for (const suspect of suspects) {
@@ -162,7 +178,7 @@ export function updateDiagnosis(world: SystemWorld, plan: Plan, now: Millis): vo
   for (const source of sources) search.followCall(source)
   for (const queue of queues) search.followQueue(queue)
   for (const service of stalled) search.followRollout(service)
-  weigh(world, search.listCauses(), now)
+  weigh(world, plan, search.listCauses(), now)
   updateFirstCause(world)
   addCauseTimes(world)
 }

@@ -1,8 +1,9 @@
-import type { CausalStep, Cause, CauseKind } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause } from '../../model/diagnosis-state.ts'
 import type { Plan } from '../../model/plan.ts'
-import { findCrowdingOperation } from '../../model/symptoms.ts'
+import { findCrowdingOperation, findCrowdingQueue } from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { findTrigger, listCauses } from './index.ts'
+import { causeWordings } from './kinds.ts'
 import { listWorstSteps } from './worst-steps.ts'
 
 /** The part that a node or call plays in the current failure. It changes at most once per second. */
@@ -13,38 +14,6 @@ export interface IncidentRole {
 }
 
 export const FINE: IncidentRole = { kind: 'fine', text: '' }
-
-const reasons: Readonly<Record<CauseKind, string>> = {
-  slow: 'slow',
-  errors: 'returning errors',
-  badRelease: 'bad release',
-  crashed: 'crashed',
-  failedProbes: 'failing probes',
-  draining: 'draining',
-  stalledRollout: 'rollout stalled',
-  killedWork: 'jobs killed',
-  outOfMemory: 'out of memory',
-  noReplica: 'no ready replica',
-  unreachableReplicas: 'stale endpoints',
-  overloaded: 'overloaded',
-  outOfCpu: 'out of CPU',
-  rateLimit: 'rate limit',
-  emptyRoute: 'empty route',
-  coldCache: 'cold cache',
-  poolExhausted: 'pool exhausted',
-  idleInTransaction: 'long transactions',
-  holdsConnections: 'idle connections',
-  connectionLimit: 'connection limit',
-  partitions: 'too few partitions',
-  visibilityTimeout: 'visibility timeout',
-  cut: 'link cut',
-  slowNetwork: 'slow network',
-  openBreaker: 'breaker open',
-  ejected: 'replicas ejected',
-  shortTimeout: 'timeout too short',
-  unevenConnections: 'uneven connections',
-  resets: 'connection resets',
-}
 
 const sufferings: Readonly<Record<CausalStep['effect'], (title: string) => string>> = {
   waits: (title) => `waiting for ${title}`,
@@ -60,8 +29,9 @@ function describeReason(world: SystemWorld, plan: Plan, { kind, node }: Cause): 
     return 'replicas crashed'
   if (kind === 'slow' && world.diagnosis.services[node]!.isWarming && world.services[node]!.slowdown === 1)
     return 'warming up'
-  const crowding = kind === 'overloaded' && findCrowdingOperation(world, plan, node)
-  return crowding ? `overloaded by ${crowding.name}` : reasons[kind]
+  const crowding =
+    kind === 'overloaded' && (findCrowdingQueue(world, plan, node)?.queue ?? findCrowdingOperation(world, plan, node))
+  return crowding ? `overloaded by ${crowding.name}` : causeWordings[kind][0]
 }
 
 /** The roles of the nodes and calls that are not fine, by index. */

@@ -1,5 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
 import { countReplicas } from '../../model/controllers/pool.ts'
+import type { CauseKind } from '../../model/diagnosis-state.ts'
 import type { QueueEvent } from '../../model/events.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { isDown } from '../../model/harm.ts'
@@ -90,19 +91,32 @@ function describeState(world: SystemWorld, queue: QueuePlan, now: Millis): strin
     : `**Queue ${name} has recently lost work.**`
 }
 
+const describePartitions = (queue: QueuePlan): string =>
+  `The partitions of ${plainTitle(queue)} allow only ${formatNumber(queue.spec.partitions!)} at a time.`
+
+function describeVisibility(state: QueueState): readonly string[] {
+  const repeats = repeatRatio(state)
+  const share = repeats > 0 ? `, and ${formatPercent(repeats)} are repeats` : ''
+  return [
+    ...(hidesTooLong(state) ? [describeInvisible(state.broker.invisible)] : []),
+    ...(outlastsTimeout(state) ? [`Deliveries outlast the visibility timeout${share}.`] : []),
+  ]
+}
+
+/** Describes a setting of a queue that the diagnosis names as a cause, in the words of `describeQueues`. */
+export const describeQueueCause = (world: SystemWorld, queue: QueuePlan, kind: CauseKind): string | undefined =>
+  kind === 'partitions' ? describePartitions(queue) : describeVisibility(world.messaging.queues[queue.index]!).at(-1)
+
 /** Says what is wrong with a queue, and which of its own mechanisms contributes. */
 function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Millis): readonly string[] {
   const state = world.messaging.queues[queue.index]!
   const consumer = plainTitle(plan.services[queue.consumer]!)
   const obstacle = state.broker.waiting > 0 ? findObstacle(world, queue) : undefined
-  const repeats = repeatRatio(state)
   const sentences = [
     describeState(world, queue, now),
-    obstacle === 'partitions' && `Its partitions allow only ${formatNumber(queue.spec.partitions!)} at a time.`,
+    obstacle === 'partitions' && describePartitions(queue),
     obstacle === 'scaledToZero' && `Service ${consumer} is scaled to zero until its autoscaler next looks.`,
-    hidesTooLong(state) && describeInvisible(state.broker.invisible),
-    outlastsTimeout(state) &&
-      `Deliveries outlast the visibility timeout${repeats > 0 ? `, and ${formatPercent(repeats)} are repeats` : ''}.`,
+    ...describeVisibility(state),
   ]
   return sentences.filter((text) => text !== false)
 }

@@ -1,0 +1,64 @@
+import type { Millis } from '../../base/units.ts'
+
+/** The main cause of a system's trouble at one moment. Captions, stories, weaknesses and fixes all quote it. */
+export interface Diagnosis {
+  /** Such as `overloaded` or `rateLimit`. */
+  readonly kind: string
+  /** The key of the service, queue or call, and its name within a sentence: "the queue mail". */
+  readonly part: string
+  readonly partTitle: string
+  /** The name of the service that does the part's work. */
+  readonly service: string
+  /** A clause without figures: "the rate limit of provider rejects requests". */
+  readonly summary: string
+  /** If the cause blocks a caller, a clause that says so: "the workers of web all wait for db". */
+  readonly effect?: string | undefined
+  /** The caption's sentences about the cause and what sustains it. */
+  readonly text: string
+  /** The work that is waiting or failing, by which the worst moment of a cause is chosen. */
+  readonly severity: number
+}
+
+/** The time during which one cause was diagnosed, described at its worst moment. */
+export interface Phase extends Diagnosis {
+  readonly from: Millis
+  readonly duration: Millis
+}
+
+/** Adds a diagnosis that has held for `duration` until `now` to phases, which are in the order of their start. */
+export function addDiagnosis(phases: Phase[], diagnosis: Diagnosis, now: Millis, duration: Millis): void {
+  const index = phases.findIndex(({ kind, part }) => kind === diagnosis.kind && part === diagnosis.part)
+  const known = phases[index]
+  if (!known) phases.push({ ...diagnosis, from: now, duration })
+  else {
+    const worst = diagnosis.severity >= known.severity ? diagnosis : known
+    phases[index] = { ...worst, from: known.from, duration: known.duration + duration }
+  }
+}
+
+/** A cause that held for less than this part of the longest one's time is passed over. */
+const MIN_SHARE = 1 / 4
+
+/** Lists the phases that lasted, in the order of their start. */
+export function listLasting(phases: readonly Phase[]): readonly Phase[] {
+  const longest = Math.max(...phases.map(({ duration }) => duration))
+  return phases.filter(({ duration }) => duration >= MIN_SHARE * longest)
+}
+
+/** Work that can pile up. */
+export interface Level<World> {
+  /** The key of its service or queue, or `traffic`. */
+  readonly part: string
+  /** Follows a count: "messages in queue mail". */
+  readonly noun: string
+  read(world: World): number
+}
+
+/** Reads what is wrong with a running system. `Run` is the lab's `RunState`. */
+export interface Diagnostics<Run, World> {
+  /** Undefined while no cause is known. */
+  diagnose(run: Run): Diagnosis | undefined
+  /** Counts the overdue requests that do not count as lost yet, because their clients still wait. */
+  countStuck(run: Run): number
+  readonly levels: readonly Level<World>[]
+}

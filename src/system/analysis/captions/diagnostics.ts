@@ -1,0 +1,81 @@
+import { capitalize } from '../../../base/units.ts'
+import type { RunState } from '../../../contract/lab.ts'
+import type { Params } from '../../../contract/param.ts'
+import type { Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
+import { linkName, serviceName } from '../../mechanisms/names.ts'
+import type { Observed } from '../../mechanisms/observed.ts'
+import { storedIn, sumQueues } from '../../mechanisms/queue/state.ts'
+import type { Origin } from '../../model/diagnosis-state.ts'
+import { countStuck } from '../../model/harm.ts'
+import type { Plan } from '../../model/plan.ts'
+import type { System } from '../../model/system.ts'
+import { plainTitle } from '../../model/titles.ts'
+import type { SystemWorld } from '../../model/world.ts'
+import { causeWordings } from '../diagnosis/kinds.ts'
+import { describeDiagnosis, findBlockedStep, listShownCauses } from './diagnosis.ts'
+import { OVER_LIMIT } from './failures.ts'
+
+function locate(plan: Plan, { edge, node }: Origin): Pick<Diagnosis, 'part' | 'partTitle' | 'service'> {
+  const { edges, queues, services } = plan
+  const call = edges[edge ?? -1]
+  if (call) return { part: call.key, partTitle: `the call ${linkName(plan, call)}`, service: services[call.to]!.name }
+  const queue = queues[node - services.length]
+  if (queue)
+    return { part: queue.name, partTitle: `the queue ${plainTitle(queue)}`, service: services[queue.consumer]!.name }
+  const service = services[node]!
+  return { part: service.name, partTitle: plainTitle(service), service: service.name }
+}
+
+const countTroubled = ({ clients, messaging, services }: SystemWorld): number =>
+  services.reduce((sum, { calling, processing, queued }) => sum + calling + processing + queued, 0) +
+  sumQueues(messaging, storedIn) +
+  clients.recent.failed
+
+function diagnose(run: Observed): Diagnosis | undefined {
+  const { plan, world } = run
+  const [first] = listShownCauses(world)
+  if (!first) return undefined
+  const place = locate(plan, first)
+  const summary = causeWordings[first.kind][1].replace('{}', () => place.partTitle)
+  const { cause, factors = [], mechanism, otherCauses = [], scaling } = describeDiagnosis(run)!
+  // A cause that has just ended has no sentence of its own, so an earlier moment describes it better.
+  const isPresent = cause !== undefined && cause !== mechanism
+  const statement = isPresent ? cause : `${capitalize(summary)}.`
+  const factor = factors.find((text) => text !== undefined && text !== cause)
+  const limit = world.clients.recent.failed > 0 && world.overLimit > 0 ? OVER_LIMIT : undefined
+  const blocked = findBlockedStep(run, first)
+  return {
+    kind: first.kind,
+    ...place,
+    summary,
+    effect:
+      blocked &&
+      `${serviceName(plan, blocked.from)} runs out of workers, which wait for ${serviceName(plan, blocked.to)}`,
+    text: [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter(Boolean).join(' '),
+    severity: isPresent ? countTroubled(world) : 0,
+  }
+}
+
+/** Gives stories and searches the diagnosis that the caption shows. */
+export function createDiagnostics({
+  planOf,
+  topology: { queues, services },
+}: System): Diagnostics<RunState<Params, SystemWorld>, SystemWorld> {
+  const levels: readonly Level<SystemWorld>[] = [
+    ...services.map((service) => ({
+      part: service.name,
+      noun: `requests queued at ${plainTitle(service)}`,
+      read: (world: SystemWorld) => world.services[service.index]!.queued,
+    })),
+    ...queues.map((queue) => ({
+      part: queue.name,
+      noun: `messages in queue ${plainTitle(queue)}`,
+      read: (world: SystemWorld) => storedIn(world.messaging.queues[queue.index]!),
+    })),
+  ]
+  return {
+    diagnose: ({ last, now, params, world }) => diagnose({ last, now, plan: planOf(params), world }),
+    countStuck: ({ now, params, world }) => countStuck(world, planOf(params), now),
+    levels,
+  }
+}
