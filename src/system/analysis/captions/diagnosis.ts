@@ -259,7 +259,7 @@ export function describeDiagnosis(run: Observed): Account | undefined {
   return {
     scaling,
     mechanism: failures,
-    cause: describeCause(run, first) ?? failures,
+    cause: describeCause(run, first),
     otherCauses: [
       second && describeCause(run, second),
       others.length > 0 ? `The graph marks ${formatCount(others.length, 'more causes')}.` : undefined,

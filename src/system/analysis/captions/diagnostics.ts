@@ -1,4 +1,3 @@
-import { capitalize } from '../../../base/units.ts'
 import type { RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import type { Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
@@ -37,10 +36,8 @@ function diagnose(run: Observed): Diagnosis | undefined {
   if (!first) return undefined
   const place = locate(plan, first)
   const summary = causeWordings[first.kind][1].replace('{}', () => place.partTitle)
-  const { cause, factors = [], mechanism, otherCauses = [], scaling } = describeDiagnosis(run)!
-  // A cause that has just ended has no sentence of its own, so an earlier moment describes it better.
-  const isPresent = cause !== undefined && cause !== mechanism
-  const statement = isPresent ? cause : `${capitalize(summary)}.`
+  const { cause, factors = [], otherCauses = [], scaling } = describeDiagnosis(run)!
+  const statement = cause ?? `The cause is that ${summary}.`
   const factor = factors.find((text) => text !== undefined && text !== cause)
   const limit = world.clients.recent.failed > 0 && world.overLimit > 0 ? OVER_LIMIT : undefined
   const blocked = findBlockedStep(run, first)
@@ -52,7 +49,8 @@ function diagnose(run: Observed): Diagnosis | undefined {
       blocked &&
       `${serviceName(plan, blocked.from)} runs out of workers, which wait for ${serviceName(plan, blocked.to)}`,
     text: [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter(Boolean).join(' '),
-    severity: isPresent ? countTroubled(world) : 0,
+    // A cause that has just ended has no sentence of its own, so an earlier moment describes it better.
+    severity: cause ? countTroubled(world) : 0,
   }
 }
 

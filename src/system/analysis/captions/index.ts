@@ -108,7 +108,8 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const troubled = listTroubledQueues(world, run.plan, now)
     const [queue] = troubled
     const account: Account = describeDiagnosis(run) ?? { cause: describeCondition(run) }
-    const { cause, factors = [], mechanism, otherCauses = [], scaling } = account
+    const { factors = [], mechanism, otherCauses = [], scaling } = account
+    const cause = account.cause ?? mechanism
     const isUnknown = shownStatus(world) === 'unknown'
     const unseen = isUnknown ? 'Too little work has completed to judge the system.' : describeUnseenSource(run)
     const advice = isUnknown && 'Let it run for longer.'
