@@ -10,9 +10,11 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       release: true
+      # The site is built on Linux, so a failure on Windows or macOS does not hold it back.
+      linux-only: true
   build:
     needs: test
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v4
@@ -31,7 +33,7 @@ jobs:
           path: dist
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       pages: write

@@ -12,6 +12,8 @@ on:
     inputs:
       release:
         type: boolean
+      linux-only:
+        type: boolean
 permissions:
   contents: read
 concurrency:
@@ -25,7 +27,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
+        os: ${{ fromJSON(inputs.linux-only && '["ubuntu-24.04"]' || '["ubuntu-24.04", "windows-latest", "macos-latest"]') }}
         node: ["20.19", latest]
     steps:
       - uses: actions/checkout@v4
@@ -41,7 +43,8 @@ jobs:
           path: test-results
   suites:
     name: npm run test:${{ matrix.suite }} (${{ matrix.shard }} of 2)
-    runs-on: ubuntu-latest
+    # Pinned because package names differ: Ubuntu 26.04 calls the WebKit driver webkitgtk-webdriver.
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
       fail-fast: false

@@ -2,17 +2,25 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { installDebianPackages } from './browser.mjs'
 
-/** @typedef {{ name: 'Firefox' | 'WebKit', programs: readonly string[][], packages: readonly string[] }} Engine */
+/** @typedef {{ name: 'Firefox' | 'WebKit', programs: readonly string[][], packageSets: readonly string[][] }} Engine */
 
 /**
  * Browser engines tested in addition to Chromium, with their required executables (each a list of alternative names)
- * and Debian packages. WebKit is the engine of Safari and of browsers on iOS.
+ * and the alternative sets of Debian packages that provide them. WebKit is the engine of Safari and of browsers on iOS.
  *
  * @type {readonly Engine[]}
  */
 const engines = [
-  { name: 'Firefox', programs: [['firefox', 'firefox-esr']], packages: ['firefox-esr'] },
-  { name: 'WebKit', programs: [['WebKitWebDriver'], ['Xvfb']], packages: ['webkit2gtk-driver', 'xvfb'] },
+  { name: 'Firefox', programs: [['firefox', 'firefox-esr']], packageSets: [['firefox-esr']] },
+  {
+    name: 'WebKit',
+    programs: [['WebKitWebDriver'], ['Xvfb']],
+    // Ubuntu 26.04 has only the second name.
+    packageSets: [
+      ['webkit2gtk-driver', 'xvfb'],
+      ['webkitgtk-webdriver', 'xvfb'],
+    ],
+  },
 ]
 
 /** Firefox install folders that are usually not on the PATH. */
@@ -35,10 +43,14 @@ export function installedEngine(name) {
  * @returns {Promise<string>}
  */
 export async function ensureEngines() {
-  for (const { name, packages } of engines) if (!installedEngine(name)) await installDebianPackages(packages)
+  for (const { name, packageSets } of engines)
+    for (const packages of packageSets) if (!installedEngine(name)) await installDebianPackages(packages)
   const found = engines.filter(({ name }) => installedEngine(name))
   const missing = engines.filter((engine) => !found.includes(engine))
-  const hints = missing.map(({ name, packages }) => ` ${name} was not found (on Debian: ${packages.join(', ')}).`)
+  const hints = missing.map(({ name, packageSets }) => {
+    const choices = packageSets.map((packages) => packages.join(' and '))
+    return ` ${name} was not found (on Debian or Ubuntu: ${choices.join(', or ')}).`
+  })
   return `Browser tests ran in ${['Chromium', ...found.map(({ name }) => name)].join(', ')}.${hints.join('')}`
 }
 
