@@ -74,6 +74,12 @@ describe('AIMD', () => {
     expect(sendingRate(producer, config, 50)).toBe(50)
   })
 
+  test('the first decrease does not wait for a round', () => {
+    const producer = createProducer(80)
+    receiveSignal(producer, config, 'yellow', 1, config.round / 2)
+    expect(producer.rate).toBe(40)
+  })
+
   test('decreases at most once per round', () => {
     const producer = createProducer(80)
     receiveSignal(producer, config, 'yellow', 1, 1000)

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Remedy } from '../../../src/contract/system/remedies.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
+import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
+import { Judge } from '../../../src/system/analysis/judge/judge.ts'
 import { judgeAgainstReference } from '../../../src/system/analysis/judge/reference.ts'
+import { createSimulate } from '../../../src/system/analysis/judge/runs.ts'
+import { planIncident } from '../../../src/system/analysis/judge/test-cases.ts'
 import { countPoints, listGrowth } from '../../../src/system/format/capacity.ts'
 import { callSection, serviceSection } from '../../../src/system/format/fields.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
@@ -108,4 +112,24 @@ test('every mechanism that an operator controls declares its opposite faults', (
   const covered = tradeOffs.flatMap(({ faults, settings }) => (faults.length > 0 ? settings : []))
   const mechanisms = Object.keys({ ...serviceSection.sections, ...callSection.sections })
   expect(mechanisms.filter((name) => !covered.includes(name))).toEqual(['warmup'])
+})
+
+test('each seed gets a run of its own, and no run is repeated', async () => {
+  const incident = await describeIncident(system, specScenario(derive(shop)), 60_000)
+  let runs = 0
+  const simulate = createSimulate(
+    incident,
+    (sweep) => {
+      runs += sweep.scenarios.length
+      return Promise.resolve(runSweep(sweep))
+    },
+    () => undefined,
+  )
+  const seeded = new Judge(incident, [1, 2], simulate)
+  const measureOn = (seed: number) => seeded.measure(incident.spec, planIncident(incident), [seed])
+  const [first, second, firstAgain] = [await measureOn(1), await measureOn(2), await measureOn(1)]
+  expect(second.requests).not.toBe(first.requests)
+  expect(firstAgain).toEqual(first)
+  // The incident and a healthy run, on each seed.
+  expect(runs).toBe(4)
 })

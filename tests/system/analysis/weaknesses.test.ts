@@ -14,6 +14,14 @@ test('a spike is raised to the cliff just beyond its default strength', async ()
   expect((await run(breakingPoints[0]!.link)).probes['lostWork']).toBe(breakingPoints[0]!.additionalLost)
 })
 
+test('a loss is compared with the work that arrives during the spike, and not with that of the whole run', async () => {
+  // At 3×, the limit rejects about 2 of 30 requests per second. That is over 5% of the spike, but under 5% of the run.
+  const { breakingPoints } = await screen(`
+traffic: { to: api, rate: 10, arrivals: constant }
+services: { api: { rateLimit: { rate: 28, burst: 2 } } }`)
+  expect(breakingPoints).toMatchObject([{ holds: 2.5, breaks: 3, recovered: true }])
+})
+
 test('a burst is raised until its consumers overload the database', async () => {
   const burst = (await screen(messageBurst)).breakingPoints.find(({ fault }) => fault === 'jobs.burst')!
   expect(burst).toMatchObject({ holds: 300, breaks: 500, part: 'db', recovered: true })
@@ -102,4 +110,23 @@ spec: { scaleTargetRef: { name: web }, ${fields} }`
   const { system } = await importSystem([{ name: 'web.yaml', text }])
   const { weaknesses } = await screen(system, { set: { 'traffic.rate': 1 } })
   expect(weaknesses.filter(({ kind }) => kind === 'single-replica')).toMatchObject(expected)
+})
+
+test.each([
+  [1, 'single-replica'],
+  [2, 'failover'],
+])('a crash under an autoscaler whose minimum is %i is the weakness %s', async (min, kind) => {
+  // The infrequent probe leaves the crashed replica in service, so the crash loses requests even beside another one.
+  const { weaknesses } = await screen(`
+traffic: { to: web, rate: 3, timeout: 5s }
+services:
+  web: { calls: { api: { timeout: 3s } } }
+  api:
+    replicas: 1
+    workers: 40
+    serviceTime: 50ms
+    startupTime: 20s
+    readinessProbe: { period: 30s }
+    autoscaler: { min: ${min}, max: 2, metric: workers }`)
+  expect(weaknesses.find(({ faults }) => faults.includes('api.crash'))?.kind).toBe(kind)
 })
