@@ -106,8 +106,10 @@ describe('an act after the end of a single run', () => {
     ])
   })
 
-  test('is reported if it is a system’s fault after the default end', async () => {
-    expect(await warningsOf({ system: `${SYSTEM}faults: [{ at: 2m, service: web, slow: 10 }]` })).toHaveLength(1)
+  test('is reported if it is a system’s fault, unless the default end is extended to it', async () => {
+    const input = { system: `${SYSTEM}faults: [{ at: 2m, service: web, slow: 10 }]` }
+    expect(await warningsOf(input, { until: 60_000 })).toHaveLength(1)
+    expect((await run(input)).position.time).toBeGreaterThan(120_000)
   })
 
   test('is reported once if the goals’ trial skips it too', async () => {
