@@ -3,6 +3,7 @@ import { labOf, runsDesign, SPEC, specDifferences, specOf, specOfLab } from '../
 import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { defaults, type ParamValue } from '../contract/param.ts'
+import { PLAY } from '../contract/play.ts'
 import { similarNames } from '../contract/similar-names.ts'
 import type { Position } from '../sim/model.ts'
 import { validateActs } from './acts.ts'
@@ -97,20 +98,21 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
 
 /**
  * Returns the source of omitted values: the named preset, the lab's defaults for a full link, or else the first preset.
+ * Play stands in for an unknown preset.
  */
 function baseOf(raw: RawScenario, lab: AnyLab, report: ErrorReporter): Scenario {
   const { preset } = raw
   if (preset === undefined && raw.semantics !== undefined) {
     return { ...presetScenario(lab), seed: 1, params: defaults(lab.params) as Scenario['params'], acts: [] }
   }
-  const found = lab.presets.find(({ key }) => key === preset)
-  if (preset !== undefined && !found) {
-    const keys = lab.presets.map(({ key }) => key)
-    const [near] = typeof preset === 'string' ? similarNames(preset, keys) : []
-    const hint = near === undefined || near === keys[0] ? '' : ` (did you mean “${near}”?)`
-    report(`the preset ${quoteUntrusted(preset)} is unknown${hint} and “${keys[0]}” was used`)
-  }
-  return presetScenario(lab, found?.key)
+  const keys = lab.presets.map(({ key }) => key)
+  const found = keys.find((key) => key === preset)
+  if (found || preset === undefined) return presetScenario(lab, found)
+  const used = keys.includes(PLAY) ? PLAY : keys[0]
+  const [near] = typeof preset === 'string' ? similarNames(preset, keys) : []
+  const hint = near === undefined || near === used ? '' : ` (did you mean “${near}”?)`
+  report(`the preset ${quoteUntrusted(preset)} is unknown${hint} and “${used}” was used`)
+  return presetScenario(lab, used)
 }
 
 /** Returns the lab that the specification among `params` describes. Reports an invalid specification. */

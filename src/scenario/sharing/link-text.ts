@@ -4,6 +4,7 @@ import { quoteUntrusted } from '../notice.ts'
 import { collectErrors, type ErrorReporter, IGNORED, type ScenarioErrors } from '../valid-values.ts'
 import { parseRecord, parseValue } from '../value-text.ts'
 import { decompressText, withUnpackedText } from './packing.ts'
+import { repairLink } from './repair.ts'
 
 /** Longer links are truncated when read. The app offers a file instead of creating one. */
 export const MAX_LINK_LENGTH = 60_000
@@ -42,7 +43,7 @@ export interface ParsedLink extends ScenarioErrors {
 /** Parses a link's fragment and ignores everything before the `#`. Never throws. */
 export function parseLink(text: string): ParsedLink {
   const { errors, problems, report } = collectErrors()
-  const fragment = fragmentOf(text)
+  const fragment = fragmentOf(repairLink(text))
   if (fragment.length > MAX_LINK_LENGTH)
     report(`the link is longer than ${MAX_LINK_LENGTH} characters and was truncated`)
   const [path = '', ...query] = fragment.slice(0, MAX_LINK_LENGTH).split('?')

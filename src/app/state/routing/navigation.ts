@@ -6,6 +6,7 @@ import { type DisplayOptions, parseDisplayOptions } from '../../../scenario/shar
 import { labIdInLink, readLink } from '../../../scenario/sharing/codec.ts'
 import { parseScenarioFile } from '../../../scenario/sharing/file.ts'
 import type { ScenarioReadResult } from '../../../scenario/sharing/read.ts'
+import { repairLink } from '../../../scenario/sharing/repair.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { readFileText } from '../../ui/file-text.ts'
 import { loadModule } from '../../ui/module-loading.ts'
@@ -101,6 +102,7 @@ export async function showCurrentRoute(): Promise<void> {
   navigationCount += 1
   const navigationId = navigationCount
   const entryId = getHistoryEntryId()
+  repairAddress()
   if (!getSavedRun(entryId)) redirectToPlay()
   const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
   const name = labIdInLink(link)
@@ -150,6 +152,12 @@ export async function showCurrentRoute(): Promise<void> {
   else if (opened.kind === 'symptom') showSymptom(opened.name)
   else if (opened.kind === 'page') usePage.setState({ page: { kind: opened.page } })
   else usePage.setState({ page: opened })
+}
+
+/** Pages read their own fields from the address, so it is repaired in place. */
+function repairAddress(): void {
+  const repaired = repairLink(location.hash)
+  if (repaired !== location.hash) history.replaceState(history.state, '', repaired)
 }
 
 /** A user who chose the workbench in an earlier release gets Play at a lab's bare address. */
