@@ -245,6 +245,11 @@ const systemLayers = {
 
 const systemPaths = (names) => `^src/system/(${names.flatMap((name) => systemLayers[name].files).join('|')})`
 
+/** The modules of a lab that only its `tools.ts` needs. */
+const labTools = '(tools|exporters|importers)[./]'
+/** The modules of src/design that labs import. */
+const eagerDesignFiles = '(design-slot|driver|conventions|words|code/project)[.]ts$'
+
 const browserCode = { path: '^src/', pathNot: '^src/(api|cli|tooling)/' }
 
 /** Builds one rule per folder of `root`: within `root`, it may import only itself and the paths in `table`. */
@@ -358,6 +363,18 @@ const rules = [
     comment: 'Play does not download a lab’s course, so the rest of the lab may only load it on demand',
     from: { path: '^src/labs/[^/]+/', pathNot: '^src/labs/[^/]+/course/' },
     to: { path: '^src/(labs/[^/]+/course|course)/', dynamic: false },
+  },
+  {
+    name: 'lab-tools-on-demand',
+    comment: 'Play does not download a lab’s tools, so the rest of the lab may only load them on demand',
+    from: { path: '^src/labs/[^/]+/', pathNot: `^src/labs/[^/]+/(course/|${labTools})` },
+    to: { path: `^src/labs/[^/]+/${labTools}`, dynamic: false },
+  },
+  {
+    name: 'interpreter-on-demand',
+    comment: 'A lab may import only the part of src/design that its first picture needs',
+    from: { path: `^src/(labs/[^/]+/|design/${eagerDesignFiles})` },
+    to: { path: '^src/design/(install|execution|interpreter|drawing|compiler|presenters|outline)[.]ts$' },
   },
   {
     name: 'no-view-in-model',

@@ -1,8 +1,8 @@
 import AxeBuilder from '@axe-core/playwright'
 import { type BrowserContext, expect, type Locator, type Page, type TestDetails } from '@playwright/test'
-import { loadLabs } from '../src/labs/catalog.ts'
+import { loadLabsWithTools } from '../tests/labs/with-tools.ts'
 
-export const catalog = await loadLabs()
+export const catalog = await loadLabsWithTools()
 
 /** Test details that move a test from `npm test` to `npm run test:extended`. */
 export const extended = { tag: '@extended' }

@@ -8,7 +8,7 @@ import { labFiles } from '../src/tooling/new-lab.mjs'
 type Files = Readonly<Record<string, string>>
 
 /** Each module is either `name.ts` or a folder with `name/index.ts`. */
-const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets', 'captions']
+const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets', 'captions', 'tools']
 const modules = [
   ...requiredModules,
   'play',
@@ -21,7 +21,7 @@ const modules = [
   'solution',
   'view/data',
 ]
-const requiredFiles = ['lab.ts', 'about.md', 'course/steps.ts']
+const requiredFiles = ['lab.ts', 'about.md', 'course/steps.ts', 'course/challenges.ts']
 const otherEntries = [...requiredFiles, 'course', 'View.tsx', 'view']
 
 /** The module that defines each field of the lab contract. */
@@ -39,17 +39,11 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   partRegistry: 'diagrams/parts',
   presets: 'presets',
   play: 'play',
-  maps: 'presets',
-  curves: 'presets',
-  searches: 'presets',
   warnings: 'warnings',
-  challenges: 'course/challenges',
   caption: 'captions',
   evidence: 'captions',
   followUpStats: 'captions',
   describeEvent: 'captions',
-  importers: 'importers',
-  exporters: 'exporters',
   solutions: 'solution',
   views: 'view/data',
 }

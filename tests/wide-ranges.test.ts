@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { NumberParam, Params, ParamValues } from '../src/contract/param.ts'
 import { roundToValid, validRange } from '../src/contract/range.ts'
-import { loadLabs } from '../src/labs/catalog.ts'
 import { presetScenario, type Scenario } from '../src/scenario/scenario.ts'
 import { MAX_MEMORY } from '../src/sim/limits.ts'
 import { estimateBytes } from '../src/sim/memory-estimate.ts'
@@ -12,6 +11,7 @@ import { ungrammatical } from './contract/captions/claims.ts'
 import { findDisplayError } from './contract/fuzzing.ts'
 import { type NamedScenario, startRun, violatedInvariant } from './contract/running.ts'
 import { thorough } from './contract/thorough.ts'
+import { loadLabsWithTools } from './labs/with-tools.ts'
 import { fullSystem } from './system/full-system.ts'
 
 const EVENTS = thorough ? 20_000 : 1200
@@ -92,7 +92,7 @@ function findError(lab: AnyLab, scenario: Scenario): string | undefined {
 
 /** Declares every mechanism and optional setting, so that each numeric field of the format becomes a parameter. */
 // To find a value that hangs or is slow, set TRACE_RANGES=1: each case is then printed before it runs.
-test.each([...(await loadLabs()), fullSystem].map((lab) => [lab.id, lab] as const))(
+test.each([...(await loadLabsWithTools()), fullSystem].map((lab) => [lab.id, lab] as const))(
   '%s runs with every number beyond its slider and at its limits',
   (_, lab) => {
     const errors: string[] = []

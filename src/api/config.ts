@@ -1,8 +1,9 @@
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
+import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import type { SpecFile, SpecImportOptions } from '../contract/system/spec-import.ts'
 import { type RenderedExport, renderExport } from '../scenario/config/export.ts'
-import { findImporters, importersOf, importText, mayBelongElsewhere } from '../scenario/config/import.ts'
+import { findImporters, importText, loadImporters, mayBelongElsewhere } from '../scenario/config/import.ts'
 import { applyDependentLimits } from '../scenario/dependent-limits.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { toIntervention } from '../scenario/run.ts'
@@ -25,8 +26,8 @@ export async function readConfig(
   { text, label, wanted }: ConfigText,
   loadAllLabs: () => Promise<readonly AnyLab[]>,
 ) {
-  if (lab.importSpec) throw invalidConfig(`${label}: a system’s files are imported with importSystem.`)
-  const importers = importersOf(lab)
+  if (asSystem(lab)?.importSpec) throw invalidConfig(`${label}: a system’s files are imported with importSystem.`)
+  const importers = await loadImporters(lab)
   const read = await importText(importers, text, wanted)
   if ('failed' in read) {
     const others = mayBelongElsewhere(read) ? (await loadAllLabs()).filter((item) => item !== lab) : []
@@ -51,7 +52,7 @@ export async function readSystem(lab: AnyLab, files: readonly SpecFile[], option
   const { samplingRate = 1 } = options
   if (!(samplingRate > 0 && samplingRate <= 1))
     throw new SetpointError('The sampling rate must be a ratio above 0 and at most 1, such as 0.1 for 10%.')
-  const read = await lab.importSpec!(files, options)
+  const read = await requireSystem(lab).importSpec!(files, options)
   if (!('failed' in read)) return read
   const [, line] = /\bline (\d+)/i.exec(read.failed) ?? []
   throw invalidConfig(read.failed, line === undefined ? undefined : Number(line))
@@ -67,9 +68,10 @@ export function fitImportedSettings({ lab, shared: { scenario } }: RunRequest, i
 }
 
 /** Exports the settings at the request's position. Throws `SetpointError` for an unknown format. */
-export function writeConfig({ lab, shared }: RunRequest, format: string, name?: string): RenderedExport {
-  const keys = lab.exporters.map(({ key }) => key)
-  const exporter = lab.exporters[keys.indexOf(format)]
+export async function writeConfig({ lab, shared }: RunRequest, format: string, name?: string): Promise<RenderedExport> {
+  const { exporters } = await lab.loadTools()
+  const keys = exporters.map(({ key }) => key)
+  const exporter = exporters[keys.indexOf(format)]
   if (!exporter)
     throw new SetpointError(`${lab.id} has no export format ${quoteUntrusted(format)}${suggestionSuffix(format, keys)}`)
   let { params } = shared.scenario

@@ -1,4 +1,6 @@
 import { loadSandboxFor } from '../contract/design/code-slot.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { asSystem, isSystem } from '../contract/system/lab.ts'
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import { loadAllLabs } from '../labs/catalog.ts'
 import { withImpliedSettings } from '../scenario/implied-settings.ts'
@@ -149,7 +151,7 @@ export async function reviewSystem(input: Input, options: ReviewOptions = {}): P
 }
 
 function requireSystem(request: RunRequest, name: string): RunRequest {
-  if (request.lab.derive) return request
+  if (isSystem(request.lab)) return request
   throw new SetpointError(`${name} needs a system, not the lab ${request.lab.id}. Pass a system’s text as { system }.`)
 }
 
@@ -184,7 +186,7 @@ export async function importSystem(
     system: text,
     scenario: JSON.parse(serializeScenarioFile(shared)) as Input,
     checks,
-    guessed: lab.guesses!(shared.scenario.params as never),
+    guessed: asSystem(lab)!.guesses(shared.scenario.params),
     warnings: notices,
   }
 }
@@ -193,7 +195,7 @@ export async function importSystem(
 export async function exportConfig(input: Input, format: string, options: ExportOptions = {}): Promise<ExportedConfig> {
   const checked = validate(optionSchemas.exportConfig, options, 'options') as ExportOptions
   const request = await prepare(input, checked, new Execution({}), true)
-  const { text, limitations } = writeConfig(request, validate(textSchema, format, 'format'), checked.name)
+  const { text, limitations } = await writeConfig(request, validate(textSchema, format, 'format'), checked.name)
   return { text, limitations: [...limitations] }
 }
 
@@ -227,7 +229,7 @@ export async function checkAnswers(
 
 /** Lists the labs with the keys that each accepts. The keys of `system` are those of its example system. */
 export async function listLabs(): Promise<LabInfo[]> {
-  return (await loadAllLabs()).map(({ id, title, question, presets, params, acts, probes, exporters }) => ({
+  const describe = async ({ id, title, question, presets, params, acts, probes, loadTools }: AnyLab) => ({
     id,
     title,
     question,
@@ -235,8 +237,9 @@ export async function listLabs(): Promise<LabInfo[]> {
     params: Object.keys(params).filter((key) => params[key].kind !== 'spec'),
     acts: Object.keys(acts),
     probes: Object.keys(probes),
-    exportFormats: exporters.map(({ key }) => key),
-  }))
+    exportFormats: (await loadTools()).exporters.map(({ key }) => key),
+  })
+  return Promise.all((await loadAllLabs()).map(describe))
 }
 
 const notation: Notation = {

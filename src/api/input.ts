@@ -44,7 +44,7 @@ async function loadSystem(system: string | object): Promise<LoadedScenario> {
       `${quoteUntrusted(system)} looks like a path. Read the file and pass its text as { system }.`,
     )
   const text = isText ? system : toJson(system, 'INVALID_SYSTEM')
-  const { lab, diagnostics } = (await loadSystemLab()).derive!(text)
+  const { lab, diagnostics } = (await loadSystemLab()).derive(text)
   if (lab) return fromSystem(lab)
   // The lines of generated JSON would mean nothing to the caller.
   const messages = diagnostics.map(({ line, column, message }) =>

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { parseGoal } from '../contract/condition.ts'
-import { labOf, needsOf, specDifferences } from '../contract/derive.ts'
+import { labOf, needsOf, specDifferences, specLabOf } from '../contract/derive.ts'
 import { DESIGN, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import {
@@ -13,6 +13,7 @@ import {
 } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { validRange } from '../contract/range.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { withImpliedActSettings, withImpliedSettings } from '../scenario/implied-settings.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
@@ -88,7 +89,7 @@ export function* resolveRequest(
 ): Resumable<RunRequest> {
   const { imported = {}, design: written, acts = [], goals = [], endsAtStart } = overrides
   const { scenario } = shared
-  const named = listed.derive ? labOf(listed, scenario.params) : listed
+  const named = specLabOf(listed, scenario.params)
   const design = written === undefined ? {} : { ...needsOf(named, written), [DESIGN]: written }
   const settings = { ...imported, ...readSettings(overrides.set, named, { ...scenario.params, ...imported }, notation) }
   const params = { ...scenario.params, ...design, ...settings }
@@ -150,7 +151,7 @@ export const listActiveWarnings = ({ lab, shared }: RunRequest): readonly string
 /** Says that the results of a request rest on guessed values, in either of its runs. Empty if they do not. */
 export function listGuessNotes({ lab, shared }: RunRequest): readonly string[] {
   const { params } = trialScenario(lab, shared.scenario, shared.trial)
-  const other = lab.derive && shared.versus && { ...params, ...shared.versus }
+  const other = isSystem(lab) && shared.versus && { ...params, ...shared.versus }
   const note = describeGuesses(lab, params) ?? (other && describeGuesses(labOf(lab, other), other))
   return note ? [note] : []
 }
@@ -166,7 +167,7 @@ function resolveVersus(
   const base = versusSystem ? specDifferences(lab, versusSystem) : saved
   if (versus.length === 0) return base
   const second = { ...params, ...base }
-  return { ...base, ...readSettings(versus, lab.derive ? labOf(lab, second) : lab, second, notation) }
+  return { ...base, ...readSettings(versus, specLabOf(lab, second), second, notation) }
 }
 
 /** Returns the warnings and notes that explain how a design runs. */

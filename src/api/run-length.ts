@@ -1,5 +1,6 @@
 import { formatDuration, type Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { requireSystem } from '../contract/system/lab.ts'
 import { affordableDuration } from '../experiment/affordable.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
@@ -56,14 +57,17 @@ const MAX_UNFINISHED = 20_000
 export function* extendUntilSettled(lab: AnyLab, { acts }: Scenario, run: AnyRun): Iterable<Millis> {
   const lastAct = acts.at(-1)?.at
   if (lastAct === undefined) return
-  const watch = Math.min(MAX_WATCH, Math.max(MIN_WATCH, lab.faultResponse!(run.params as never).reactionTime))
+  const watch = Math.min(
+    MAX_WATCH,
+    Math.max(MIN_WATCH, requireSystem(lab).faultResponse(run.params as never).reactionTime),
+  )
   const read = (probe: string): number => (probe in lab.probes ? readProbe(lab, run, probe) : 0)
   let lowest = { unfinished: Infinity, at: run.now }
   while (run.number < MAX_EVENTS && run.now + STEP <= MAX_RUN_DURATION) {
     const unfinished = read('inFlight') + read('messagesStored')
     // A backlog is still draining while it keeps reaching new lows.
     if (unfinished < lowest.unfinished || run.now <= lastAct) lowest = { unfinished, at: run.now }
-    const isUnwell = ['degraded', 'failing'].includes(lab.status!(run.world).key)
+    const isUnwell = ['degraded', 'failing'].includes(requireSystem(lab).status(run.world).key)
     const isDraining = unfinished >= MIN_BACKLOG && run.now < lowest.at + MIN_WATCH
     const isOver = run.now >= lastAct + STEP && !(isUnwell && (run.now < lastAct + watch || isDraining))
     if (isOver || unfinished > MAX_UNFINISHED) return

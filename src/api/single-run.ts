@@ -1,8 +1,9 @@
 import { formatCount, formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import type { Probe } from '../contract/chart.ts'
 import { specOf } from '../contract/derive.ts'
+import type { Invariant } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
-import type { Invariant } from '../contract/preset.ts'
+import { asSystem, isSystem } from '../contract/system/lab.ts'
 import {
   type AnyRun,
   countOverdue,
@@ -60,7 +61,7 @@ export async function executeRun(
   const { isOpenEnded, lab, shared } = request
   const { position, scenario } = shared
   const simulation = startRun(lab, scenario)
-  const recorder = lab.diagnostics && !recording ? new StoryRecorder(request) : undefined
+  const recorder = isSystem(lab) && !recording ? new StoryRecorder(request) : undefined
   const invariants: readonly Invariant<Params, unknown>[] = lab.invariants
   const broken = new Map<string, InvariantViolation>()
   const checked = new Set<string>()
@@ -119,9 +120,10 @@ export function summarizeRun(
   const omitsOverdue = (name: string): boolean =>
     !Object.is(readWorstCase(lab, simulation, name), readProbe(lab, simulation, name))
   const broken = new Set(violations.map(({ invariant }) => invariant.key))
-  const guessed = lab.guesses?.(scenario.params as never) ?? []
+  const system = asSystem(lab)
+  const guessed = system?.guesses(scenario.params) ?? []
   const { counts } = simulation.tally
-  const status = lab.status?.(world)
+  const status = system?.status(world)
   return {
     lab: lab.id,
     semantics: lab.semantics,
@@ -137,7 +139,7 @@ export function summarizeRun(
     ),
     overdue: countOverdue(lab, simulation),
     ...(guessed.length > 0 && { guessed }),
-    ...(lab.mismatches?.length && { mismatched: lab.mismatches }),
+    ...(system?.mismatches.length && { mismatched: system.mismatches }),
     parts: Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, counts[part] ?? 0])),
     invariants: Object.fromEntries(
       invariants.map(({ key }) => [key, broken.has(key) ? false : checked.has(key) ? true : null]),

@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { describeAct } from '../contract/display/text.ts'
 import { addDiagnosis, type Phase } from '../contract/system/diagnosis.ts'
+import { requireSystem } from '../contract/system/lab.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -50,7 +51,7 @@ export class StoryRecorder {
 
   sample(run: AnyRun): void {
     const { lab } = this.#request
-    const { key } = lab.status!(run.world)
+    const { key } = requireSystem(lab).status(run.world)
     const lost = readProbe(lab, run, 'lostWork')
     const second = Math.max(0, (Math.floor(run.now / SECOND) - 1) * SECOND)
     const last = this.#periods.at(-1)
@@ -74,7 +75,7 @@ export class StoryRecorder {
   finish(run: AnyRun): Story {
     this.sample(run)
     const { lab, shared } = this.#request
-    const stuck = lab.diagnostics!.countStuck(createRunState(lab, run))
+    const stuck = requireSystem(lab).diagnostics.countStuck(createRunState(lab, run))
     const periods = this.#periods.map(({ from, lost, peaks, phases, status, to }, index) => ({
       from,
       to: to ?? null,
@@ -98,7 +99,7 @@ export class StoryRecorder {
   }
 
   #measureBacklogs({ now, world }: AnyRun): void {
-    for (const [index, { noun, part, read }] of this.#request.lab.diagnostics!.levels.entries()) {
+    for (const [index, { noun, part, read }] of requireSystem(this.#request.lab).diagnostics.levels.entries()) {
       const count = read(world)
       if (count < MIN_PEAK) this.#backlogs.delete(index)
       else if (count > (this.#backlogs.get(index)?.count ?? 0))
@@ -111,7 +112,7 @@ export class StoryRecorder {
     const interval = run.now - this.#diagnosedAt
     if (interval < DIAGNOSIS_SPACING * (run.now - from)) return
     this.#diagnosedAt = run.now
-    const diagnosis = lab.diagnostics!.diagnose(createRunState(lab, run))
+    const diagnosis = requireSystem(lab).diagnostics.diagnose(createRunState(lab, run))
     if (diagnosis) addDiagnosis(phases, diagnosis, run.now, interval)
   }
 

@@ -1,4 +1,5 @@
 import { serializeCondition } from '../contract/condition.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import { findDifferencesResumably } from '../experiment/difference.ts'
 import { summarizeCells } from '../scenario/sweep/sweep-analysis.ts'
 import { createComparisonSweep, createTrialSweep, shortRunWarnings } from '../scenario/sweep/trial.ts'
@@ -18,7 +19,9 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
   if (!goals) return undefined
   const sweep = createTrialSweep(lab, scenario, trial, goals)
   const results = await runBatch(lab, sweep, execution)
-  const restsOnGuesses = lab.guesses?.(sweep.scenarios[0]!.params as never).length ? (true as const) : undefined
+  const restsOnGuesses = asSystem(lab)?.guesses(sweep.scenarios[0]!.params as never).length
+    ? (true as const)
+    : undefined
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({
       seed: sweep.scenarios[run]!.seed,
@@ -32,7 +35,7 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
       goal: serializeCondition(goal),
       passed: firstMiss < 0 && results.length === trial.seeds,
       restsOnGuesses,
-      restsOnMismatch: lab.mismatches?.length ? (true as const) : undefined,
+      restsOnMismatch: asSystem(lab)?.mismatches?.length ? (true as const) : undefined,
       seeds,
       link: firstMiss < 0 ? undefined : linkToRun(request, sweep, firstMiss),
     }

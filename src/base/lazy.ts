@@ -14,3 +14,23 @@ export function withLazy<Base extends object, More extends object>(
   }
   return result as Base & More
 }
+
+/** Holds a value that a module provides once it has loaded on demand, for synchronous code that runs after that. */
+export class LateBinding<Value> {
+  readonly #name: string
+  #value: Value | undefined
+
+  /** `name` is the subject of the error for a use that comes too early. */
+  constructor(name: string) {
+    this.#name = name
+  }
+
+  provide(value: Value): void {
+    this.#value = value
+  }
+
+  get value(): Value {
+    if (this.#value === undefined) throw new Error(`${this.#name} must be loaded first.`)
+    return this.#value
+  }
+}

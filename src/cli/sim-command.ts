@@ -4,9 +4,10 @@ import { linkTo } from '../api/link.ts'
 import { listActiveWarnings, type RunRequest } from '../api/request.ts'
 import { specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import { loadAllLabs } from '../labs/catalog.ts'
 import { LIMITATIONS_WARNING } from '../scenario/config/export.ts'
-import { importersOf, maxImportLength } from '../scenario/config/import.ts'
+import { loadImporters, maxImportLength } from '../scenario/config/import.ts'
 import { serializeScenarioFile } from '../scenario/sharing/file.ts'
 import { scenarioSchema } from '../scenario/sharing/schema.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
@@ -67,14 +68,14 @@ async function execute(
     if (!(args.lab ?? args.source ?? args.system)) return success(listLabs(labs))
     const { lab } = requestOf(withoutEstimate, labs)
     // --system cannot be combined with --preset.
-    return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }))
+    return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }, await lab.loadTools()))
   }
   const { settings, resourceName, importNotices: messages } = await importAll(args, labs, given)
   if (args.shows) await loadSandboxForArguments(args, labs, settings)
   const request = requestOf(args.shows ? args : withoutEstimate, labs, settings)
   const { shared, notices } = request
   let ended: CommandResult
-  if (args.export !== undefined) ended = exportConfiguration(request, args.export, resourceName)
+  if (args.export !== undefined) ended = await exportConfiguration(request, args.export, resourceName)
   else if (args.shows === 'save') ended = success(serializeScenarioFile(shared))
   else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
   else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
@@ -89,8 +90,8 @@ function linkOf({ lab, shared, site }: RunRequest, args: CliArguments): string {
   return link
 }
 
-function exportConfiguration(request: RunRequest, format: string, name?: string): CommandResult {
-  const { text, limitations } = writeConfig(request, format, name)
+async function exportConfiguration(request: RunRequest, format: string, name?: string): Promise<CommandResult> {
+  const { text, limitations } = await writeConfig(request, format, name)
   const warnings = limitations.length > 0 ? [LIMITATIONS_WARNING, ...limitations] : []
   return { stdout: text, stderr: warnings.map((line) => `${line}\n`).join(''), status: 0 }
 }
@@ -101,7 +102,7 @@ async function importAll(args: CliArguments, labs: readonly AnyLab[], given?: re
   const unset = { ...args, until: args.until ?? 0, set: [] }
   // Acts, goals and comparisons may name services that only the import adds.
   const { lab } = requestOf({ ...unset, act: [], goal: [], versus: [] }, labs)
-  if (lab.importSpec && inputs.length > 0) return importSystem(args, lab)
+  if (asSystem(lab)?.importSpec && inputs.length > 0) return importSystem(args, lab)
   const idle =
     args.shows === 'yaml' ? 'yaml' : (['sampling-rate', 'keep-paths', 'omit'] as const).find((name) => name in args)
   if (idle) throw new UsageError(`--${idle} needs --import with a system, such as --lab system --import traces.json.`)
@@ -112,7 +113,7 @@ async function importAll(args: CliArguments, labs: readonly AnyLab[], given?: re
   let resourceName: string | undefined
   for (const input of inputs) {
     const { path, wanted } = splitImport(input)
-    const text = readTextFile(path, maxImportLength(importersOf(request.lab)))
+    const text = readTextFile(path, maxImportLength(await loadImporters(request.lab)))
     const { set, notices, name } = await readConfig(request, { text, label: path, wanted }, loadOthers)
     Object.assign(imported, set)
     resourceName = name ?? resourceName

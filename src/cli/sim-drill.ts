@@ -5,6 +5,7 @@ import { resolveSite } from '../api/site.ts'
 import { formatDuration, formatPercent } from '../base/units.ts'
 import { specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import { isSameAct, specScenario } from '../scenario/scenario.ts'
 import { MAX_LINK_LENGTH } from '../scenario/sharing/link-text.ts'
 import type { DrillLevel, Exercise } from '../system/drills/exercise.ts'
@@ -35,11 +36,11 @@ export async function reportDrill(
   }
   const base = own && specOfLab(own)
   function toReport(content: Pick<Drill, 'spec'>, toText: (link: string | null) => string): CliReport {
-    const system = lab.derive!(content.spec).lab!
+    const system = requireSystem(lab).derive(content.spec).lab!
     const link = linkTo(site, system, { scenario: specScenario(system), breakpoints: [] }) ?? null
     return {
       text: args.format ? `${JSON.stringify({ seed, ...content, link }, undefined, 2)}\n` : toText(link),
-      notices: own?.plannedActs?.some((act) => !system.plannedActs?.some((kept) => isSameAct(act, kept)))
+      notices: asSystem(own)?.plannedActs.some((act) => !system.plannedActs.some((kept) => isSameAct(act, kept)))
         ? ['The system’s own faults are left out, apart from one that serves as the drill’s trigger.']
         : [],
       stopped: [],

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import type { AnyLab } from '../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../contract/param.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import { quoteUntrusted, sizeLimitNotice } from '../scenario/notice.ts'
 import { UsageError } from './sim-arguments.ts'
@@ -35,7 +36,9 @@ function readSystemText(path: string): string {
 }
 
 /** Compiles a system file. Throws `UsageError` with one `file:line:column: message` line for each error. */
-export function readSystemFile(path: string, { id, derive }: AnyLab): AnyLab {
+export function readSystemFile(path: string, named: AnyLab): AnyLab {
+  const { id } = named
+  const derive = asSystem(named)?.derive
   if (!derive) throw new UsageError(`A system file cannot be used with the lab ${id}.`)
   const { lab, diagnostics } = derive(readSystemText(path))
   if (lab) return lab

@@ -1,6 +1,7 @@
 import type { Execution } from '../api/execution.ts'
 import { findFixes, toFixesJson } from '../api/fixes.ts'
 import type { RunRequest } from '../api/request.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
 import {
   describeAssumption,
@@ -19,7 +20,7 @@ export async function reportFixes(
   args: CliArguments,
   execution: Execution,
 ): Promise<CliReport> {
-  if (!lab.derive) throw new UsageError(`--suggest-fixes needs a system, not the lab ${lab.id}: use --system file.`)
+  if (!isSystem(lab)) throw new UsageError(`--suggest-fixes needs a system, not the lab ${lab.id}: use --system file.`)
   if (args.until !== undefined && args.until < 1000)
     throw new UsageError('--suggest-fixes needs an --until of at least 1s.')
   const options = {

@@ -1,6 +1,7 @@
 import { describeValidValues } from '../api/request.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, Params } from '../contract/param.ts'
+import type { LabTools } from '../contract/tools.ts'
 
 function section(title: string, rows: readonly (readonly [name: string, text: string])[]): string {
   const width = Math.max(...rows.map(([name]) => name.length))
@@ -25,7 +26,10 @@ export const listLabs = (labs: readonly AnyLab[]): string =>
   )
 
 /** Lists the keys that command-line options accept for one lab. */
-export const listLabKeys = ({ exporters, presets, params, acts, probes, maps = [], importers = [] }: AnyLab): string =>
+export const listLabKeys = (
+  { presets, params, acts, probes }: AnyLab,
+  { exporters, maps = [], importers = [] }: LabTools,
+): string =>
   [
     section(
       'Presets (--preset)',

@@ -128,7 +128,7 @@ export async function reportSweepMap(
   { map: name = '', format }: CliArguments,
   execution: Execution,
 ): Promise<CliReport> {
-  const maps = (lab.maps ?? []) as readonly AnySweepMap[]
+  const maps = ((await lab.loadTools()).maps ?? []) as readonly AnySweepMap[]
   const keys = maps.map(({ key }) => key)
   const map = maps[keys.indexOf(name)]
   if (!map) throw new UsageError(`${lab.id} has no map ${quoteUntrusted(name)}${suggestionSuffix(name, keys)}`)

@@ -5,6 +5,7 @@ import type { RunResult } from '../api/types.ts'
 import { sum } from '../base/math.ts'
 import { capitalize, formatCount, formatNumber, formatPercent, formatQuantity, formatTimestamp } from '../base/units.ts'
 import { type Harm, lostShare, readHarm } from '../contract/system/harm.ts'
+import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
 import { formatTable } from './sim-report.ts'
 
@@ -92,7 +93,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
   const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants, story } = result
   const { lab } = request
   const { params, world } = outcome.simulation
-  const status = lab.status?.(world)
+  const status = asSystem(lab)?.status(world)
   const guesses = describeGuesses(lab, request.shared.scenario.params)
   const overdueLabel = lab.overdue?.label ?? 'Overdue requests'
   const state = (holds: boolean | null): string => (holds === null ? 'not checked' : holds ? 'holds' : 'broken')
@@ -101,7 +102,8 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
     if (!unfinished.includes(name)) return text
     return lab.overdue?.worstCases[name] && overdue > 0 ? `${text}, excluding overdue` : 'unfinished'
   }
-  const harm = story && readHarm(lab.faultResponse!(params as never).workloads, (probe) => probes[probe] ?? 0)
+  const harm =
+    story && readHarm(requireSystem(lab).faultResponse(params as never).workloads, (probe) => probes[probe] ?? 0)
   const history = harm ? describeStory(request, story, harm, isShort ? MAX_SHOWN.periods : Infinity) : ''
   const title = `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ${formatCount(position.event, 'events')}`
   const ending = [

@@ -8,6 +8,7 @@ import { loadSandboxFor } from '../contract/design/code-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { asCode, MAX_CODE_LENGTH, MAX_DESIGN_LENGTH, type Params, type ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import { isSystem, requireSystem } from '../contract/system/lab.ts'
 import { type Resumable, runWithinBudget } from '../experiment/resumable.ts'
 import { parseActs } from '../scenario/act-text.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
@@ -99,7 +100,7 @@ function loadScenario(args: CliArguments, labs: readonly AnyLab[]): LoadedScenar
   }
   if (system !== undefined) {
     if (preset !== undefined) throw new UsageError('--system cannot be combined with --preset.')
-    const id = lab ?? labs.find(({ derive }) => derive)?.id ?? 'system'
+    const id = lab ?? labs.find(isSystem)?.id ?? 'system'
     return fromSystem(readSystemFile(system, requireLab(id, labs)))
   }
   if (lab === undefined) throw new UsageError('Specify a link, a file, --lab or --system; see --help.')
@@ -119,7 +120,7 @@ function replaceSystem({ shared, notices }: LoadedScenario, lab: AnyLab, path: s
 
 /** Runs an imported system, with the acts and goals of a saved scenario if there is one. */
 function withImportedSystem({ source }: CliArguments, given: LoadedScenario, text: string): LoadedScenario {
-  const lab = given.lab.derive!(text).lab!
+  const lab = requireSystem(given.lab).derive(text).lab!
   return source === undefined ? fromSystem(lab) : replaceSystem(given, lab, 'the imported system')
 }
 

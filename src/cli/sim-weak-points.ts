@@ -2,6 +2,7 @@ import type { Execution } from '../api/execution.ts'
 import type { RunRequest } from '../api/request.ts'
 import { type Findings, linkOf, searchWeakPoints, toWeakPointsJson } from '../api/weak-points.ts'
 import { formatCount } from '../base/units.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import { describeFailedRuns } from '../scenario/sweep/sweep-analysis.ts'
 import { isLoad } from '../system/analysis/weak-points/breaking-point.ts'
@@ -33,7 +34,7 @@ export async function reportWeakPoints(
   args: CliArguments,
   execution: Execution,
 ): Promise<CliReport> {
-  if (!lab.derive) throw new UsageError(`--weak-points needs a system, not the lab ${lab.id}: use --system file.`)
+  if (!isSystem(lab)) throw new UsageError(`--weak-points needs a system, not the lab ${lab.id}: use --system file.`)
   const trial = {
     seeds: args.seeds === undefined ? DEFAULT_WEAK_POINT_TRIAL.seeds : shared.trial.seeds,
     duration: args['fault-duration'],

@@ -1,7 +1,9 @@
 import { withLazy } from '../base/lazy.ts'
 import { DESIGN, designOf } from './design/design-slot.ts'
-import type { AnyLab, Derivation, SpecDiagnostic } from './lab.ts'
+import type { AnyLab } from './lab.ts'
 import { defaults, isCode, MAX_SPEC_LENGTH, type ParamValues, type SpecParam } from './param.ts'
+import type { Derivation, SpecDiagnostic, SystemLab } from './system/lab.ts'
+import { isSystem } from './system/lab.ts'
 
 /** The name of the parameter that holds the text from which a lab is derived. */
 export const SPEC = 'spec'
@@ -13,15 +15,13 @@ export const POSITIONS_BLOCK = /^positions:.*(?:(?:\r?\n(?:#.*)?)*\r?\n[ \t].*)*
 const CACHE_SIZE = 32
 
 type Identity = 'id' | 'number' | 'title' | 'question' | 'semantics'
-type Teaching = 'presets' | 'challenges' | 'exporters' | 'omissions'
+type Shared = 'presets' | 'challenges' | 'omissions' | 'corrections' | 'importSpec'
 
-/** What a compiler generates from one specification: the simulation, with optional teaching content. */
-export type CompiledLab = Omit<AnyLab, Identity | Teaching> & Partial<Pick<AnyLab, Teaching>>
+/** What a compiler generates from one specification: the simulation and its exporters. */
+export type CompiledLab = Omit<SystemLab, Identity | Shared | 'derive' | 'loadTools' | 'loadChallenges'>
 
 /** What all labs derived by one compiler share. A preset or challenge selects its specification by setting `spec`. */
-export interface LabFamily
-  extends Pick<AnyLab, Identity | 'presets'>,
-    Partial<Pick<AnyLab, Exclude<Teaching, 'presets'> | 'corrections' | 'importers' | 'importSpec'>> {
+export interface LabFamily extends Pick<SystemLab, Identity | Shared> {
   /** The specification that runs when a scenario has none. */
   readonly example: string
   /** Compiles untrusted text. Never throws. */
@@ -42,9 +42,10 @@ const specParam = (text: string): SpecParam => ({
  * Returns the lab derived from the family's example. Every derived lab has a memoised `derive` and a `spec` parameter
  * whose default is its own text. Presets also get the acts that their text schedules. An invalid text throws.
  */
-export function defineDerivedLab({ example, compile, ...shared }: LabFamily): AnyLab {
+export function defineDerivedLab({ example, compile, ...shared }: LabFamily): SystemLab {
   const cache = new Map<string, Derivation>()
   const presets: AnyLab['presets'][number][] = []
+  const loadChallenges = () => Promise.resolve(shared.challenges)
 
   function build(text: string): Derivation {
     if (text.length > MAX_SPEC_LENGTH) {
@@ -54,9 +55,9 @@ export function defineDerivedLab({ example, compile, ...shared }: LabFamily): An
     }
     const { lab, diagnostics } = compile(text)
     if (!lab) return { diagnostics }
-    const teaching = { challenges: [], exporters: [], omissions: [] }
+    const loadTools = () => Promise.resolve({ exporters: lab.exporters })
     const params = { ...lab.params, [SPEC]: specParam(text) }
-    return { lab: { ...teaching, ...lab, ...shared, presets, params, derive }, diagnostics }
+    return { lab: { ...lab, ...shared, presets, params, derive, loadTools, loadChallenges }, diagnostics }
   }
 
   function derive(text: string): Derivation {
@@ -68,7 +69,7 @@ export function defineDerivedLab({ example, compile, ...shared }: LabFamily): An
     return derivation
   }
 
-  function deriveOrThrow(text: string, what: string): AnyLab {
+  function deriveOrThrow(text: string, what: string): SystemLab {
     const { lab, diagnostics } = derive(text)
     if (!lab) throw new Error(`The ${what} is invalid: ${diagnostics.map(describeDiagnostic).join(' ')}`)
     return lab
@@ -77,10 +78,10 @@ export function defineDerivedLab({ example, compile, ...shared }: LabFamily): An
   // Compiling every preset takes longer than most runs, so each waits until its acts or its baseline are read.
   for (const preset of shared.presets) {
     const params = { [SPEC]: example, ...preset.params }
-    const compiled = (): AnyLab => deriveOrThrow(specOf(params), `preset ${preset.key}`)
+    const compiled = (): SystemLab => deriveOrThrow(specOf(params), `preset ${preset.key}`)
     const { baseline } = preset
     const lazy = {
-      acts: () => [...(compiled().plannedActs ?? []), ...preset.acts].sort((a, b) => a.at - b.at),
+      acts: () => [...compiled().plannedActs, ...preset.acts].sort((a, b) => a.at - b.at),
       ...(baseline && { baseline: () => ({ ...baseline, set: withSpecDefaults(compiled(), baseline.set as never) }) }),
     }
     presets.push(withLazy({ ...preset, params }, lazy) as never)
@@ -99,7 +100,7 @@ export const specOfLab = (lab: AnyLab): string => lab.params[SPEC]?.default ?? '
 
 /** If the settings select a specification, adds its values for all parameters that they omit. */
 export const withSpecDefaults = (lab: AnyLab, settings: ParamValues = {}): ParamValues =>
-  lab.derive && SPEC in settings ? { ...defaults(labOf(lab, settings).params), ...settings } : settings
+  isSystem(lab) && SPEC in settings ? { ...defaults(labOf(lab, settings).params), ...settings } : settings
 
 /** Returns the parameters of `second` whose defaults differ from those of `first`: `spec` itself, and the settings in it. */
 export const specDifferences = (first: AnyLab, second: AnyLab): ParamValues =>
@@ -112,7 +113,7 @@ export const specDifferences = (first: AnyLab, second: AnyLab): ParamValues =>
 /** Returns a value for exactly the parameters that the scenario's lab declares, using its defaults for missing ones. */
 export function completeParams(lab: AnyLab, params: ParamValues): ParamValues {
   const declared = defaults(labOf(lab, params).params) as ParamValues
-  const known = Object.entries(params).filter(([name]) => !lab.derive || Object.hasOwn(declared, name))
+  const known = Object.entries(params).filter(([name]) => !isSystem(lab) || Object.hasOwn(declared, name))
   return { ...declared, ...Object.fromEntries(known) }
 }
 
@@ -130,7 +131,12 @@ export const needsOf = (lab: AnyLab, design: string): ParamValues =>
 export function labOf(lab: AnyLab, params: ParamValues): AnyLab {
   const design = designOf(params)
   if (lab.project && isCode(design)) return lab.project.install(design)
-  if (!lab.derive) return lab.designSlot?.install(design) ?? lab.project?.install('') ?? lab
+  return lab.designSlot?.install(design) ?? lab.project?.install('') ?? specLabOf(lab, params)
+}
+
+/** Returns the system that these parameters specify. Any other lab, or one without a valid specification, stays as it is. */
+export function specLabOf(lab: AnyLab, params: ParamValues): AnyLab {
   const text = params[SPEC]
-  return typeof text !== 'string' || text === specOfLab(lab) ? lab : (lab.derive(text).lab ?? lab)
+  if (!isSystem(lab) || typeof text !== 'string' || text === specOfLab(lab)) return lab
+  return lab.derive(text).lab ?? lab
 }

@@ -6,19 +6,12 @@ import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
 import type { ProjectSlot } from './design/code-slot.ts'
 import type { DesignSlot } from './design/design-slot.ts'
-import type { OutcomeCurve, SweepMap } from './map.ts'
 import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Playground } from './play.ts'
-import type { Exporter, Importer, Invariant, PlannedAct, Preset, Search, Warning } from './preset.ts'
+import type { Condition, PlannedAct, Preset } from './preset.ts'
 import type { Solution } from './solution.ts'
-import type { Diagnostics } from './system/diagnosis.ts'
-import type { FaultResponse } from './system/fault-response.ts'
-import type { RemedyRules } from './system/remedies.ts'
-import type { SpecImporter } from './system/spec-import.ts'
-import type { Tracer } from './system/tracing.ts'
-import type { WeaknessRules } from './system/weakness.ts'
-import type { Theory } from './theory.ts'
+import type { LabTools } from './tools.ts'
 
 /** A user action, such as injecting a fault. The scenario records it with its virtual time. */
 export interface Act<P extends Params, Event> extends Scoped {
@@ -130,6 +123,8 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly isScene?: true
   /** State machines that only report a status. They can colour the timeline but get no tab. */
   readonly statusOnly?: readonly DiagramKey[]
+  /** The tabs of the maps and curves in the lab's tools, which load when one is opened. */
+  readonly sweepTabs?: readonly { readonly key: string; readonly label: string; readonly kind: 'map' | 'curve' }[]
   /** Tabs that run only under some settings, by diagram or view key. */
   readonly inactive?: Readonly<Record<string, InactiveRule<P>>>
 }
@@ -168,20 +163,39 @@ export interface DecisionEvidence {
   }[]
 }
 
-/** An error or warning in a specification. Lines and columns start at 1. */
-export interface SpecDiagnostic {
-  readonly line: number
-  readonly column: number
+/** A correctness property that is checked after every event. */
+export interface Invariant<P extends Params, World> {
+  readonly key: string
+  readonly label: string
+  /** Returns undefined if the invariant does not apply to these settings. Keep it cheap: it runs after every event. */
+  readonly holds: (world: World, params: Values<P>, now: Millis) => boolean | undefined
+  /** Explains why the invariant does not apply when `holds` returns undefined. */
+  readonly unchecked?: string
+}
+
+/** A misconfiguration warning, with a run that demonstrates the consequence. */
+export interface Warning<P extends Params> {
+  /**
+   * The parameter whose control shows the warning. It has at most one warning and is not a main load or fault slider.
+   */
+  readonly param: keyof P & string
+  /** Evaluated only while the control is visible. */
+  readonly when: (params: Values<P>) => boolean
+  /** Describes the problem. `{name}` is replaced by a parameter value. */
+  readonly text: string
+  /** Acts of the demonstration run. */
+  readonly acts: readonly PlannedAct[]
+  /** The failure that the demonstration run reaches by `until`. `message` describes it. */
+  readonly failure: Condition
+  readonly until: Millis
   readonly message: string
+  /** Overrides of the defaults that cause the failure. Used when the user's own settings do not reproduce it. */
+  readonly example: Partial<Values<P>>
+  /** Overrides of `example` that remove both the warning and the failure. */
+  readonly fix: Partial<Values<P>>
 }
 
-/** The lab that a specification describes, or at least one diagnostic that explains why there is none. */
-export interface Derivation<Result = AnyLab> {
-  readonly lab?: Result | undefined
-  readonly diagnostics: readonly SpecDiagnostic[]
-}
-
-/** The interface that every lab implements. Code outside a lab's folder uses only this. */
+/** What Play needs from a lab, and the loaders of the rest. Code outside a lab's folder uses only this. */
 export interface Lab<
   P extends Params = Params,
   World = unknown,
@@ -231,48 +245,13 @@ export interface Lab<
   readonly evidence?: (part: number, run: RunState<P, World>) => DecisionEvidence | undefined
   /** Returns label and value pairs for the Why panel that summarise the run since the transition `part` fired. */
   readonly followUpStats?: (part: number, run: RunState<P, World>) => readonly (readonly [string, string])[]
-  /** Opens requests as traces, and lets the Why panel follow their failures. */
-  readonly tracer?: Tracer<Values<P>, World, Event>
   readonly presets: readonly Preset<P>[]
-  readonly challenges: readonly Challenge<P>[]
   readonly invariants: readonly Invariant<P, World>[]
-  /** Randomised searches for safety violations. */
-  readonly searches?: readonly Search<P>[]
   readonly warnings?: readonly Warning<P>[]
-  /** For a derived lab: the settings of its specification that cannot have an effect with these values. */
-  readonly specWarnings?: (params: Values<P>) => readonly SpecDiagnostic[]
-  /** For a derived lab: the parameters that still have the value that an import guessed. */
-  readonly guesses?: (params: Values<P>) => readonly string[]
-  /** The overall health, which the CLI and the API report. */
-  status?(world: World): { readonly key: string; readonly label: string }
-  /** For a derived lab: the titles of the entry operations that did not match their traces when imported. */
-  readonly mismatches?: readonly string[]
-  /** For a derived lab: builds its specification from files. */
-  readonly importSpec?: SpecImporter
-  readonly importers?: readonly Importer<NoInfer<P>>[]
-  /** Two-parameter sweeps. A view with the same key embeds the map. */
-  readonly maps?: readonly SweepMap<P>[]
-  /** Outcome probabilities as a function of one parameter. Each curve gets a tab. */
-  readonly curves?: readonly OutcomeCurve<P>[]
   /** Lets a user's state machine replace the lab's mechanism. */
   readonly designSlot?: DesignSlot<AnyLab>
   /** Lets a user's class make the lab's decisions. */
   readonly project?: ProjectSlot<AnyLab>
-  /** Returns the lab that a specification describes. Never throws. `defineDerivedLab` provides it. */
-  readonly derive?: (text: string) => Derivation
-  /** Derived labs only: the acts that the specification schedules, sorted by time. */
-  readonly plannedActs?: readonly PlannedAct[]
-  /** Derived labs only: what a search for weak points needs to know about the system with these settings. */
-  readonly faultResponse?: (params: Values<P>) => FaultResponse
-  /** Derived labs only: reads the diagnosis behind the caption. */
-  readonly diagnostics?: Diagnostics<RunState<P, World>, World>
-  /** Derived labs only: loads the rules for suggested fixes. */
-  readonly loadRemedies?: () => Promise<RemedyRules>
-  /** Derived labs only: loads the rules that explain the results of a search for weak points. */
-  readonly loadWeaknessRules?: (params: Values<P>) => Promise<WeaknessRules>
-  /** Loads the published results that the simulation is compared with. */
-  readonly loadTheory?: () => Promise<readonly Theory[]>
-  readonly exporters: readonly Exporter<P>[]
   /** Short implementations of the mechanism. A lab that has any gets a Code tab. */
   readonly solutions?: readonly Solution<NoInfer<P>, World>[]
   /** What the model omits, one sentence per item. */
@@ -281,6 +260,10 @@ export interface Lab<
   readonly partMessages?: Readonly<Record<string, (params: Values<P>) => string | undefined>>
   /** Describes an event for the log and the causal chain: "Request 12 was sent". */
   readonly describeEvent: (event: Event) => string | undefined
+  /** Loads `tools.ts`. */
+  readonly loadTools: () => Promise<LabTools<NoInfer<P>>>
+  /** Loads `course/challenges.ts`. The catalog finds the rest of the course by name. */
+  readonly loadChallenges: () => Promise<readonly Challenge<NoInfer<P>>[]>
 }
 
 /** A lab with its type parameters erased, as used by the catalog, worker and page. */

@@ -1,39 +1,29 @@
-import type { Millis, Unit } from '../base/units.ts'
+import { LateBinding } from '../base/lazy.ts'
+import type { Unit } from '../base/units.ts'
 import type { DesignCause, Disagreement } from '../contract/design/design-slot.ts'
-import { isCode, type Params } from '../contract/param.ts'
+import type { Params } from '../contract/param.ts'
 import type { SimContext } from '../sim/model.ts'
-import { type Blame, describeLoop } from './causes.ts'
+import type { Blame } from './causes.ts'
 import type { CodeBinding, EventDetail } from './code/binding.ts'
-import { readCode } from './code/diagram.ts'
-import { type CodeRunState, createCodeRun } from './code/instance.ts'
-import { CodeDispatch } from './code/run.ts'
+import type { CodeRunState } from './code/instance.ts'
 import {
   DECISION_EVENT,
-  DESIGN_LIMITS,
   type Design,
   type DesignInstance,
-  type DesignRule,
   type DesignState,
   type DesignVocabulary,
   type EvalContext,
 } from './design.ts'
 import type { ValueScope } from './expression.ts'
-import {
-  createInstance,
-  dispatchDesignEvent,
-  type Execution,
-  fireEventlessTransitions,
-  fireTimeouts,
-  getNextTimeout,
-  startInstance,
-} from './interpreter.ts'
 import { memoizeByText } from './memoize.ts'
-import { type ParsedDesign, parseDesign } from './parser.ts'
-import { createScope } from './scope.ts'
+import type { ParsedDesign } from './parser.ts'
+import type { createScope } from './scope.ts'
 
 /** Simulation state of a running design. */
 export interface DesignRunState {
   readonly text: string
+  /** What the design replaces, for a lab with several slots. */
+  readonly component: string
   /** Index of the `DIFFERS` part. The design's transitions are numbered after it. */
   readonly firstPart: number
   readonly instances: DesignInstance[]
@@ -63,7 +53,7 @@ export interface DesignTimer {
   readonly member: number
 }
 
-type AnyContext<Values> = SimContext<Values, unknown, never>
+export type AnyContext<Values> = SimContext<Values, unknown, never>
 
 /** Connects a lab to the design interpreter. */
 export interface DesignAdapter<World, Values> extends DesignVocabulary<World, Values> {
@@ -91,89 +81,65 @@ export const getDesignCounter = ({ designSlot }: HasDesignSlot, name: string): n
 export const createDesignCounterProbe = (name: string, label: string, unit: Unit = '') =>
   ({ label, unit, kind: 'count', read: (world: HasDesignSlot) => getDesignCounter(world, name) }) as const
 
-/** An execution that records transitions for the diagram and notifies the lab's adapter. */
-class LabExecution<World extends HasDesignSlot, Values> implements Execution {
-  readonly design: Design
-  readonly instance: DesignInstance
-  readonly member: number
-  readonly world: World
-  readonly params: Values
-  readonly now: Millis
+/** What one event made an instance do. */
+export interface Dispatched {
+  readonly answer: string | undefined
+  readonly amount: number
+  readonly branch: number
+  readonly decidedIn: number
+  /** True for the instance that the diagram shows. */
   readonly drawn: boolean
-  answer: string | undefined = undefined
-  amount = 0
-  decidedIn = 0
-  steps = 0
-  /** Index of the arrow out of a flowchart's last question before the decision, or -1. */
-  branch = -1
-  /** The transitions after the first, which is all that most events fire. */
-  #chain: number[] | undefined
-  readonly #adapter: DesignAdapter<World, Values>
-  readonly #ctx: AnyContext<Values>
-
-  constructor(driver: DesignDriver<World, Values>, world: World, ctx: AnyContext<Values>, member: number) {
-    this.design = driver.getDesign(world)
-    this.instance = world.designSlot!.instances[member]!
-    this.member = member
-    this.world = world
-    this.params = ctx.params
-    this.now = ctx.now
-    this.drawn = member === (driver.adapter.drawn?.member ?? 0)
-    this.#adapter = driver.adapter
-    this.#ctx = ctx
-  }
-
-  onTransition({ compared: [a, b, c, d], from, index }: DesignRule): void {
-    if (this.steps === 1) this.world.designSlot!.latest.arrow = index
-    else if (this.#chain) this.#chain.push(index)
-    else this.#chain = [index]
-    if (this.answer === undefined && this.design.states[from]!.shape === 'question') this.branch = index
-    if (!this.drawn) return
-    const { enteredBy, firstPart } = this.world.designSlot!
-    const part = firstPart + 1 + index
-    if (this.design.flowchart) {
-      this.#ctx.recordPart(part, this.instance.counts[DECISION_EVENT], a?.read(this), b?.read(this), c?.read(this))
-      return
-    }
-    this.#ctx.recordPart(part, a?.read(this), b?.read(this), c?.read(this), d?.read(this))
-    if (enteredBy > 0 && enteredBy < this.#ctx.number) this.#ctx.because(enteredBy)
-  }
-
-  entered(): void {
-    if (this.drawn) this.world.designSlot!.enteredBy = this.#ctx.number
-    this.#adapter.entered?.(this, this.design.states[this.instance.state]!)
-  }
-
-  /** Schedules the next timer unless one is already due at or before that time. */
-  finish(next = getNextTimeout(this)): void {
-    if (this.steps > DESIGN_LIMITS.steps)
-      this.world.designSlot!.loop ??= {
-        text: describeLoop(this.design, this.#chain ?? [], this),
-        position: { time: this.now, event: this.#ctx.number },
-      }
-    const time = Math.max(next, this.now)
-    if (time >= this.instance.timer) return
-    this.instance.timer = time
-    this.#ctx.at(time, { type: 'designTimer', member: this.member } satisfies DesignTimer)
-  }
 }
+
+/** The parser and the interpreter, which load on demand. `enableDesigns` in `install.ts` provides them. */
+export interface DesignRunner {
+  readonly createScope: typeof createScope
+  read<World extends HasDesignSlot, Values>(driver: DesignDriver<World, Values>, text: string): ParsedDesign
+  start<World extends HasDesignSlot, Values>(
+    driver: DesignDriver<World, Values>,
+    world: World,
+    ctx: AnyContext<Values>,
+  ): void
+  wake<World extends HasDesignSlot, Values>(
+    driver: DesignDriver<World, Values>,
+    world: World,
+    ctx: AnyContext<Values>,
+    member: number,
+  ): boolean
+  dispatch<World extends HasDesignSlot, Values>(
+    driver: DesignDriver<World, Values>,
+    world: World,
+    ctx: AnyContext<Values>,
+    event: number,
+    member: number,
+    detail?: EventDetail,
+  ): Dispatched
+}
+
+export const runner = new LateBinding<DesignRunner>('The interpreter of designs')
 
 /** Runs designs for one lab. Call `decide`, `notify` and `compare` only while `world.designSlot` is set. */
 export class DesignDriver<World extends HasDesignSlot, Values> {
   readonly adapter: DesignAdapter<World, Values>
-  readonly scope: ValueScope
   readonly read: (text: string) => ParsedDesign
-  readonly #events: readonly string[]
+  /** The names of the adapter's events, by index. */
+  readonly events: readonly string[]
+  readonly #params: Params
+  #scope: ValueScope | undefined
   readonly #defaultDecision: string
 
   constructor(params: Params, adapter: DesignAdapter<World, Values>) {
     this.adapter = adapter
-    this.scope = createScope(adapter, params)
-    this.read = memoizeByText((text) =>
-      isCode(text) ? readCode(text, adapter.code?.diagram, adapter) : parseDesign(text, adapter, this.scope),
-    )
-    this.#events = Object.keys(adapter.events)
+    this.#params = params
+    this.read = memoizeByText((text) => runner.value.read(this, text))
+    this.events = Object.keys(adapter.events)
     this.#defaultDecision = Object.keys(adapter.answers)[0]!
+  }
+
+  /** The readings and settings that a design can name. */
+  get scope(): ValueScope {
+    this.#scope ??= runner.value.createScope(this.adapter, this.#params)
+    return this.#scope
   }
 
   getDesign(world: World): Design {
@@ -198,7 +164,7 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       branch,
       decidedIn,
       drawn,
-    } = this.#dispatch(world, ctx, DECISION_EVENT, member, detail)
+    } = runner.value.dispatch(this, world, ctx, DECISION_EVENT, member, detail)
     world.designSlot!.latest.member = member
     world.designSlot!.latest.decision = answer
     world.designSlot!.latest.state = decidedIn
@@ -209,7 +175,7 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
 
   /** Dispatches an event that needs no decision. */
   notify(world: World, ctx: AnyContext<Values>, event: string, member = 0, detail?: EventDetail): void {
-    this.#dispatch(world, ctx, this.#events.indexOf(event), member, detail)
+    runner.value.dispatch(this, world, ctx, this.events.indexOf(event), member, detail)
   }
 
   /** Compares a decision with the reference implementation's and records the first mismatch. */
@@ -257,61 +223,24 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
 
   /** Starts all instances. Eventless transitions fire in a separate event so that they are logged. */
   start(world: World, ctx: AnyContext<Values>, text: string, firstPart: number): void {
+    const state = this.read(text).design!.initial
+    const latest = { member: 0, decision: this.#defaultDecision, state, arrow: -1, branch: -1 }
     world.designSlot = {
       text,
+      component: this.adapter.component,
       firstPart,
       instances: [],
       tally: {},
       enteredBy: 0,
       answer: '',
-      latest: {
-        member: 0,
-        decision: this.#defaultDecision,
-        state: this.read(text).design!.initial,
-        arrow: -1,
-        branch: -1,
-      },
+      latest,
       blamed: [],
     }
-    if (isCode(text)) world.designSlot.code = createCodeRun(text, ctx)
-    for (let member = 0; member < (this.adapter.members?.(ctx.params) ?? 1); member += 1) {
-      world.designSlot.instances.push(createInstance(this.getDesign(world), ctx.now))
-      const execution = new LabExecution(this, world, ctx, member)
-      startInstance(execution)
-      execution.finish(ctx.now)
-    }
+    runner.value.start(this, world, ctx)
   }
 
   /** Fires the transitions enabled by an expired timer or a changed setting. Returns true if any fired. */
   wake(world: World, ctx: AnyContext<Values>, member: number): boolean {
-    const execution = new LabExecution(this, world, ctx, member)
-    if (execution.instance.timer <= ctx.now) execution.instance.timer = Infinity
-    const { code } = world.designSlot!
-    const binding = this.adapter.code
-    if (code && binding) new CodeDispatch(binding, code, execution, ctx).handle(binding.wake, execution.drawn)
-    else {
-      fireTimeouts(execution)
-      fireEventlessTransitions(execution)
-    }
-    execution.finish()
-    return execution.steps > 0
-  }
-
-  #dispatch(
-    world: World,
-    ctx: AnyContext<Values>,
-    event: number,
-    member: number,
-    detail?: EventDetail,
-  ): LabExecution<World, Values> {
-    const execution = new LabExecution(this, world, ctx, member)
-    if (execution.instance.timer <= ctx.now) this.wake(world, ctx, member)
-    const { code } = world.designSlot!
-    const binding = this.adapter.code
-    if (code && binding)
-      new CodeDispatch(binding, code, execution, ctx, detail).handle(binding.on[this.#events[event]!])
-    else dispatchDesignEvent(execution, event)
-    execution.finish()
-    return execution
+    return runner.value.wake(this, world, ctx, member)
   }
 }

@@ -5,6 +5,7 @@ import { DESIGN, type DesignReport, DIFFERS, designOf } from '../contract/design
 import { isTabInactive } from '../contract/display/layout.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import { type Scenario, withSettings } from '../scenario/scenario.ts'
 import { visibleMetrics } from '../scenario/sweep/trial.ts'
 import { readProbe, startRun } from './condition.ts'
@@ -187,7 +188,7 @@ export function* findDifferencesResumably(
   until: Millis,
   expired: () => boolean,
 ): Resumable<RunDifferences> {
-  const lab = named.derive ? labOf(named, pair.scenario.params) : named
+  const lab = isSystem(named) ? labOf(named, pair.scenario.params) : named
   const effect = yield* firstEffect(lab, pair, until, expired)
   // Two systems number their parts differently, so only their outcomes can be compared.
   if (SPEC in pair.versus) return { decision: effect, effect: undefined }

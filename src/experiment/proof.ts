@@ -1,7 +1,6 @@
 import type { Millis } from '../base/units.ts'
-import type { AnyLab } from '../contract/lab.ts'
+import type { AnyLab, Warning } from '../contract/lab.ts'
 import { applyDependentBounds, defaults, type Params } from '../contract/param.ts'
-import type { Warning } from '../contract/preset.ts'
 import { type Scenario, withSettings } from '../scenario/scenario.ts'
 import { avoidsCondition, runToCondition } from './condition.ts'
 import type { RunPair } from './difference.ts'

@@ -1,4 +1,4 @@
-import type { ExportEvidence } from '../contract/preset.ts'
+import type { ExportEvidence } from '../contract/tools.ts'
 
 /** The real program ran the export, and its results were compared with the simulation. */
 export const compared = (tool: string, note?: string): ExportEvidence => ({ level: 'compared', tool, note })

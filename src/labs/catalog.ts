@@ -1,4 +1,5 @@
 import type { AnyLab } from '../contract/lab.ts'
+import type { SystemLab } from '../contract/system/lab.ts'
 
 /** All labs in the catalog's order, each loaded when it is first asked for. */
 const loaders = {
@@ -24,7 +25,7 @@ const loaders = {
 } as const satisfies Readonly<Record<string, () => Promise<AnyLab>>>
 
 /** The system builder is a lab, but not one of the course's numbered labs. */
-export const loadSystemLab = async (): Promise<AnyLab> => (await import('../system/lab.ts')).system
+export const loadSystemLab = async (): Promise<SystemLab> => (await import('../system/lab.ts')).system
 
 /** The names of the course's labs, in order. */
 export const labIds: readonly string[] = Object.keys(loaders)
@@ -32,14 +33,24 @@ export const labIds: readonly string[] = Object.keys(loaders)
 /** The folder of a lab's source within `src/`, for files that are found by name. */
 export const labFolder = (id: string): string => (id === 'system' ? id : `labs/${id}`)
 
-/** Loads a lab by its name; undefined when there is none of that name. */
-export function loadLab(id: string): Promise<AnyLab | undefined> {
+/** Loads the interpreter of users' diagrams and classes. It must have finished before a design is read or run. */
+export const loadInterpreter = async (): Promise<void> => (await import('../design/install.ts')).enableDesigns()
+
+/** Loads what a lab needs to run without a design; undefined when there is none of that name. */
+export function loadLabCore(id: string): Promise<AnyLab | undefined> {
   if (id === 'system') return loadSystemLab()
   return Object.hasOwn(loaders, id) ? loaders[id as keyof typeof loaders]() : Promise.resolve(undefined)
 }
 
+/** Loads a lab so that it can run any scenario; undefined when there is none of that name. */
+export async function loadLab(id: string): Promise<AnyLab | undefined> {
+  const lab = await loadLabCore(id)
+  if (lab?.designSlot) await loadInterpreter()
+  return lab
+}
+
 /** Loads the course's labs, in the catalog's order. */
-export const loadLabs = (): Promise<readonly AnyLab[]> => Promise.all(Object.values(loaders).map((load) => load()))
+export const loadLabs = (): Promise<readonly AnyLab[]> => Promise.all(labIds.map(async (id) => (await loadLab(id))!))
 
 /** Loads the course's labs and the system builder. */
 export const loadAllLabs = async (): Promise<readonly AnyLab[]> => [...(await loadLabs()), await loadSystemLab()]

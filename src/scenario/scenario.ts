@@ -4,6 +4,7 @@ import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { defaults, type ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import type { Position } from '../sim/model.ts'
 import { serializeActs } from './act-text.ts'
 
@@ -66,7 +67,7 @@ export const specScenario = (lab: AnyLab): Scenario => ({
   semantics: lab.semantics,
   seed: 1,
   params: defaults(lab.params) as Scenario['params'],
-  acts: lab.plannedActs ?? [],
+  acts: asSystem(lab)?.plannedActs ?? [],
 })
 
 /** Applies settings from time 0 and removes any later changes to them. */

@@ -2,6 +2,7 @@ import { labOf, SPEC } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, defaults, type Params, type ParamValue } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import { validateActs } from './acts.ts'
 import { isSameAct, type Scenario, sortActs } from './scenario.ts'
 import { declaredParam, toExactParamValue } from './valid-values.ts'
@@ -35,8 +36,8 @@ export function changeSpec(scenario: Scenario, next: AnyLab): SpecChange {
     .filter(([name]) => next.params[name].default === before[name]?.default)
   const params = applyDependentBounds(next.params, { ...defaults(next.params), ...Object.fromEntries(overrides) })
 
-  const plannedBefore = previous.plannedActs ?? []
-  const planned = next.plannedActs ?? []
+  const plannedBefore = asSystem(previous)?.plannedActs ?? []
+  const planned = asSystem(next)?.plannedActs ?? []
   const kept = without(scenario.acts, without(plannedBefore, planned)).map((act) =>
     act.set ? { ...act, set: Object.fromEntries(Object.entries(act.set).filter(isSupported)) } : act,
   )

@@ -1,10 +1,11 @@
 import { parseCondition, parseGoal } from '../contract/condition.ts'
-import { labOf, runsDesign, SPEC, specDifferences, specOf, specOfLab } from '../contract/derive.ts'
+import { labOf, runsDesign, SPEC, specDifferences, specLabOf, specOf, specOfLab } from '../contract/derive.ts'
 import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { defaults, type ParamValue } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import { similarNames } from '../contract/similar-names.ts'
+import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { Position } from '../sim/model.ts'
 import { validateActs } from './acts.ts'
 import { correctionsSince, formerlyClamped } from './corrections.ts'
@@ -55,7 +56,7 @@ const isHandWritten = (raw: RawScenario): boolean => raw.semantics === undefined
 export function validateScenario(raw: RawScenario, named: AnyLab): ValidationResult {
   const { errors, problems, report } = collectErrors()
   const preset = baseOf(raw, named, report)
-  const lab = derivedLab(raw.params, named, report) ?? (named.derive ? labOf(named, preset.params) : named)
+  const lab = derivedLab(raw.params, named, report) ?? specLabOf(named, preset.params)
   const base = specOfLab(lab) === specOf(preset.params) ? preset : specBase(raw, lab)
   const explicit = validSettings(raw.params, lab, base.params, report)
   const settings = isHandWritten(raw) ? withImpliedSettings(lab, explicit, base.params) : explicit
@@ -90,7 +91,7 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
         ({ name, from, to }) => `Changed ${name} from ${from} to ${to}, which code needs.`,
       ),
     ],
-    formerlyClamped: raw.semantics === lab.semantics || lab.derive ? [] : formerlyClamped(lab, explicit),
+    formerlyClamped: raw.semantics === lab.semantics || isSystem(lab) ? [] : formerlyClamped(lab, explicit),
     corrections: correctionsSince(savedSemantics(raw.semantics, lab, report), lab, shared),
     newer: isNewer(raw.format, report),
   }
@@ -116,7 +117,8 @@ function baseOf(raw: RawScenario, lab: AnyLab, report: ErrorReporter): Scenario 
 }
 
 /** Returns the lab that the specification among `params` describes. Reports an invalid specification. */
-function derivedLab(params: unknown, { derive }: AnyLab, report: ErrorReporter): AnyLab | undefined {
+function derivedLab(params: unknown, named: AnyLab, report: ErrorReporter): AnyLab | undefined {
+  const derive = asSystem(named)?.derive
   const text = (params as Readonly<Record<string, unknown>> | null | undefined)?.[SPEC]
   if (!derive || text === undefined) return undefined
   if (typeof text !== 'string') {

@@ -2,16 +2,18 @@ import { formatCount } from '../base/units.ts'
 import { fillTemplate, formatParams } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params, ParamValues } from '../contract/param.ts'
+import { asSystem } from '../contract/system/lab.ts'
 
 const NAMED_MISMATCHES = 2
 
 function describeGuessedValues(lab: AnyLab, values: ParamValues): string | undefined {
-  const count = lab.guesses?.(values as never).length ?? 0
+  const count = asSystem(lab)?.guesses(values as never).length ?? 0
   if (count === 0) return undefined
   return `These results rest on ${formatCount(count, 'guessed values')}, so they may not describe your system.`
 }
 
-function describeMismatches({ mismatches = [] }: AnyLab): string | undefined {
+function describeMismatches(lab: AnyLab): string | undefined {
+  const mismatches = asSystem(lab)?.mismatches ?? []
   if (mismatches.length === 0) return undefined
   const subject =
     mismatches.length > NAMED_MISMATCHES ? `${mismatches.length} entry operations` : mismatches.join(' and ')
@@ -38,6 +40,8 @@ export const formatActiveWarnings = (lab: AnyLab, values: ParamValues): readonly
     if (shownWhen?.(values) === false || !when(values as never)) return []
     return [`Warning for “${label}”: ${fillTemplate(text, formatParams(lab.params, values))}`]
   }),
-  ...(lab.specWarnings?.(values as never) ?? []).map(({ line, message }) => `Warning on line ${line}: ${message}`),
+  ...(asSystem(lab)?.specWarnings?.(values as never) ?? []).map(
+    ({ line, message }) => `Warning on line ${line}: ${message}`,
+  ),
   ...formatGuessWarning(lab, values),
 ]

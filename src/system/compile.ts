@@ -1,6 +1,6 @@
 import type { CompiledLab } from '../contract/derive.ts'
-import type { Derivation } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import type { Derivation } from '../contract/system/lab.ts'
 import { createDiagnostics } from './analysis/captions/diagnostics.ts'
 import { withGuessNote } from './analysis/captions/guess-note.ts'
 import { createCaption, describeEvent } from './analysis/captions/index.ts'

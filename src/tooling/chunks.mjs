@@ -28,6 +28,7 @@ const LATER_TIERS = [
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
   { name: 'diagram', roots: DIAGRAM_ROOT },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },
+  { name: 'interpreter', roots: /\/src\/design\/install\.ts$/ },
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
   {
     name: 'workbench',
@@ -49,6 +50,8 @@ const MIN_KIT_LABS = 10
 const MIN_CHUNK_LENGTH = 2200
 /** Each picture uses a different selection of these small modules, which would make a chunk of almost every one. */
 const SHAPES = /[\\/]src[\\/]view[\\/](scene|system|touch)[\\/]/
+/** A lab's lesson gets a chunk of its own, which Play does not need. */
+const COURSE = /[\\/]src[\\/]labs[\\/][^\\/]+[\\/]course[\\/]/
 /** The index of Recharts imports every kind of chart, so only the bundler can tell which of its modules a tier uses. */
 const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
@@ -136,6 +139,7 @@ function groupByLabs(graph, roots, taken, inBuilder) {
   const nameOf = (/** @type {string} */ id) => {
     const labs = labsOf(id)
     if ([...reachable(graph, [id], false)].every(suitsEveryLab)) return 'kits'
+    if (labs.length === 1 && COURSE.test(id)) return `lesson-${labs[0]}`
     if (labs.length === 1 && /[\\/]src[\\/]labs[\\/]/.test(id)) return `lab-${labs[0]}`
     return `kit-${[...lengths.keys()].indexOf(labs.join())}`
   }

@@ -16,6 +16,7 @@ import { listSharedDrawings, type SharedDrawing, toSampleSystem } from '../app/d
 import { listDiagramVariants } from '../app/diagram/prerender/variants.ts'
 import { diagramSource, getDiagramDefinition, getDrawingName, variantKey } from '../app/diagram/source.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import { labIds as courseLabIds, loadLab } from '../labs/catalog.ts'
 import { type DiagramRenderer, startRenderer } from './diagram-renderer.ts'
 import { sampleTexts, type TextSample } from './diagram-samples.ts'
@@ -108,9 +109,9 @@ for (const id of requested.length > 0 ? requested : labIds) {
   try {
     const loaded = await loadLab(id)
     if (!loaded) throw new Error(`Unknown lab. Choose from: ${labIds.join(', ')}.`)
-    const lab = loaded.derive ? toSampleSystem(loaded) : loaded
+    const lab = isSystem(loaded) ? toSampleSystem(loaded) : loaded
     const samples = sampleTexts(lab)
-    const drawings: readonly SharedDrawing[] = lab.derive
+    const drawings: readonly SharedDrawing[] = isSystem(lab)
       ? listSharedDrawings(lab)
       : lab.diagrams.map((diagram) => ({ diagrams: [diagram], variants: listDiagramVariants(lab, diagram) }))
     for (const drawing of drawings) await updateDiagram(lab, drawing, samples)

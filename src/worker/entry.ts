@@ -1,6 +1,8 @@
+import { labOf } from '../contract/derive.ts'
 import { loadSandboxFor, SandboxBlockedError } from '../contract/design/code-slot.ts'
+import { containsDesign } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { loadLab } from '../labs/catalog.ts'
+import { loadInterpreter, loadLabCore } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
 import type { TraceEvidence } from '../system/import/trace-evidence.ts'
@@ -40,7 +42,7 @@ let newest: Frame | undefined
 async function respond(request: Request): Promise<void> {
   try {
     if (request.kind === 'open') await fetchLab(request.scenario.lab)
-    if (request.kind === 'open' || request.kind === 'act') await fetchSandbox(request)
+    if (request.kind === 'open' || request.kind === 'act') await fetchRunners(request)
     if (request.kind === 'open') answer({ id: request.id, begun: true })
     const frame = session.handle(request)
     answer(omitUnchangedSettings(frame, newest))
@@ -64,12 +66,14 @@ const isDrillJob = (job: Job): job is DrillJob => 'exercise' in job || job.kind 
 async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
   const [[{ executeCheck, executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
-  await fetchSandbox(job)
+  await fetchRunners(job)
   const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
   if (job.kind === 'check') return answer(await executeCheck(labs, job, tasks))
   const lab = labs.find(({ id }) => id === job.lab)
-  const theories = job.kind === 'theory' ? await lab?.loadTheory?.().catch(failToLoad) : []
-  for (const progress of executeJob(labs, job, tasks, theories)) answer(progress satisfies JobProgress)
+  const toolsOf = (params = {}) => lab && labOf(lab, params).loadTools().catch(failToLoad)
+  const theories = job.kind === 'theory' ? await (await toolsOf())?.loadTheory?.().catch(failToLoad) : []
+  const searches = job.kind === 'search' ? (await toolsOf(job.params))?.searches : []
+  for (const progress of executeJob(labs, job, tasks, theories, searches)) answer(progress satisfies JobProgress)
 }
 
 async function runDrillJob(job: DrillJob): Promise<void> {
@@ -90,14 +94,18 @@ async function checkImported(text: string, evidence: TraceEvidence): Promise<voi
   answer((await import('../system/import-check.ts')).checkImport(text, evidence))
 }
 
-const fetchSandbox = (input: Request | Job): Promise<void> =>
-  loadSandboxFor(labs, input).catch((error: unknown) => {
+/** Loads what runs a diagram or a class, if the input has one. A check may run its task's own. */
+async function fetchRunners(input: Request | Job): Promise<void> {
+  const mayRunDesign = input.kind === 'check' || containsDesign(input)
+  if (mayRunDesign && labs.some(({ designSlot }) => designSlot)) await loadInterpreter().catch(failToLoad)
+  await loadSandboxFor(labs, input).catch((error: unknown) => {
     throw error instanceof SandboxBlockedError ? error : new Error('The sandbox for your code could not be loaded.')
   })
+}
 
 async function fetchLab(id: string): Promise<void> {
   if (labs.some((lab) => lab.id === id)) return
-  const lab = await loadLab(id).catch(() => {
+  const lab = await loadLabCore(id).catch(() => {
     throw new Error('The script of the lab could not be loaded.')
   })
   if (lab && !labs.includes(lab)) labs.push(lab)

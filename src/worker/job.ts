@@ -1,7 +1,6 @@
 import { labOf } from '../contract/derive.ts'
-import type { AnyLab } from '../contract/lab.ts'
+import type { AnyLab, Warning } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
-import type { Warning } from '../contract/preset.ts'
 import type { Theory } from '../contract/theory.ts'
 import { checkAnswer } from '../course/check/answer-check.ts'
 import { runDemonstration } from '../course/check/demonstration.ts'
@@ -36,16 +35,18 @@ export async function executeCheck(
   tasks: readonly CourseTask[],
 ): Promise<JobProgress> {
   const lab = findLab(labs, job.lab)
-  const task = findChallengeTask(lab, job.task) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
+  const task =
+    (await findChallengeTask(lab, job.task)) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
   return completed({ kind: 'check', verdict: await checkAnswer(lab, await withFurtherRuns(lab.id, task), job.answer) })
 }
 
-/** Executes a job and yields progress with partial results. `tasks` and `theories` are those of its lab, if it names one. */
+/** Executes a job and yields progress with partial results. The last three arguments are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
   job: Exclude<Job, DrillJob | CheckJob>,
   tasks: readonly CourseTask[] = [],
   theories: readonly Theory[] = [],
+  searches: readonly AnyViolationSearch[] = [],
 ): Generator<JobProgress> {
   const lab = findLab(labs, job.lab)
   switch (job.kind) {
@@ -74,7 +75,7 @@ export function* executeJob(
     case 'sweep':
       return yield* runSweepJob(lab, job)
     case 'search':
-      return yield* runSearchJob(labOf(lab, job.params), job)
+      return yield* runSearchJob(labOf(lab, job.params), findByKey(lab, 'search', searches, job.search), job)
   }
 }
 
@@ -100,8 +101,11 @@ function* runSweepJob(lab: AnyLab, { runs, sweep }: Extract<Job, { kind: 'sweep'
   }
 }
 
-function* runSearchJob(lab: AnyLab, job: Extract<Job, { kind: 'search' }>): Generator<JobProgress> {
-  const target = findByKey(lab, 'search', (lab.searches ?? []) as readonly AnyViolationSearch[], job.search)
+function* runSearchJob(
+  lab: AnyLab,
+  target: AnyViolationSearch,
+  job: Extract<Job, { kind: 'search' }>,
+): Generator<JobProgress> {
   for (const result of searchForViolation(lab, target, job.params, job.seed, job.runs)) {
     const last = result.found !== undefined || result.runs === job.runs
     if (!last && result.runs % PROGRESS_INTERVAL !== 0) continue

@@ -1,7 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
-import type { AnyLab } from '../contract/lab.ts'
-import type { Invariant } from '../contract/preset.ts'
+import type { AnyLab, Invariant } from '../contract/lab.ts'
 import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'

@@ -4,6 +4,7 @@ import { listVisibleParts, type VisibleDiagram } from '../contract/display/visib
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
 import { stepsToPosition } from '../scenario/position.ts'
@@ -297,19 +298,24 @@ export class Session {
     const { lab, run, recorder } = this.#current
     const answer = explainPart(lab, run, this.#acts, recorder.actEvents, question, this.#budget)
     const why = yield* mapProgress(answer, tracingCauses)
-    if (!lab.tracer || !why.taken) return { digest: false, why }
+    if (!isSystem(lab) || !why.taken) return { digest: false, why }
     const history = createRunHistory(this.#current, this.#acts, this.#budget)
     const traced = yield* mapProgress(lab.tracer.explain(history, why.part, why.taken.position.event), tracingCauses)
     return { digest: false, why: traced ? { ...why, taken: { ...why.taken, traced } } : why }
   }
 
   *#listRequests(): Work {
-    const work = this.#current.lab.tracer?.listRequests(createRunHistory(this.#current, this.#acts, this.#budget))
+    const work = asSystem(this.#current.lab)?.tracer.listRequests(
+      createRunHistory(this.#current, this.#acts, this.#budget),
+    )
     return work ? { digest: false, requests: yield* mapProgress(work, replayingRequests) } : { digest: false }
   }
 
   *#trace(query: TraceQuery): Work {
-    const work = this.#current.lab.tracer?.trace(createRunHistory(this.#current, this.#acts, this.#budget), query)
+    const work = asSystem(this.#current.lab)?.tracer.trace(
+      createRunHistory(this.#current, this.#acts, this.#budget),
+      query,
+    )
     return work
       ? { digest: false, trace: { ...(yield* mapProgress(work, replayingRequests)), query } }
       : { digest: false }

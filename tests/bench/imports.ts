@@ -1,7 +1,7 @@
 import { GCProfiler, getHeapStatistics } from 'node:v8'
 import { sum } from '../../src/base/math.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
 import { importersOf, importText } from '../../src/scenario/config/import.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
 import { importSamples } from './import-samples.ts'
 import { median, plain, printTable } from './table.ts'
 
@@ -33,14 +33,14 @@ async function allocatedMemory(work: () => Promise<unknown>): Promise<number> {
 
 /** Reports how import time and memory grow with the input. Sets a failing exit status if a format is rejected or not linear. */
 export async function reportImports(rounds: number, formats: readonly string[]): Promise<void> {
-  const labs = await loadLabs()
+  const labs = await loadLabsWithTools()
   const rows: string[][] = []
   for (const { format, labs: ids, usual, text } of importSamples) {
     if (formats.length > 0 && !formats.includes(format)) continue
     const small = text(usual)
     const large = text(10 * usual)
     for (const lab of labs.filter(({ id }) => ids.includes(id))) {
-      const read = (input: string) => importText(importersOf(lab), input)
+      const read = (input: string) => importText(importersOf(lab, lab), input)
       // Also loads and warms up the importer.
       const result = await read(large)
       const times: (readonly [small: number, large: number])[] = []

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
 import { importersOf } from '../../src/scenario/config/import.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
 
-const labs = await loadLabs()
+const labs = await loadLabsWithTools()
 const folder = mkdtempSync(join(tmpdir(), 'import-errors-'))
 const path = join(folder, 'input')
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -68,7 +68,7 @@ describe('an error gives one cause', () => {
 })
 
 describe('another lab', () => {
-  const importers = labs.flatMap((lab) => importersOf(lab).map((importer) => ({ lab: lab.id, ...importer })))
+  const importers = labs.flatMap((lab) => importersOf(lab, lab).map((importer) => ({ lab: lab.id, ...importer })))
 
   test('is suggested if no importer of this lab recognises the text', async () => {
     expect(await importInto('deployment-controller', zoneOnly)).toEqual(

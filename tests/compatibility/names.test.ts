@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { type LabWithTools, withTools } from '../labs/with-tools.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { deriveSystem, readInput, SYSTEM_FILES, system } from './system-files.ts'
 
@@ -17,10 +18,12 @@ const paramNames = (params: Params = {}): object =>
     ]),
   )
 
-function publicNames(lab: AnyLab): object {
+async function publicNames(lab: LabWithTools): Promise<object> {
   const slots = lab.designSlot?.all() ?? []
-  const variants = [lab, ...slots.map((slot) => slot.install(slot.reference))]
-  const collect = (names: (variant: AnyLab) => readonly string[]): string[] => [...new Set(variants.flatMap(names))]
+  const variants = [lab, ...(await Promise.all(slots.map((slot) => withTools(slot.install(slot.reference)))))]
+  const collect = (names: (variant: LabWithTools) => readonly string[]): string[] => [
+    ...new Set(variants.flatMap(names)),
+  ]
   return {
     params: paramNames(lab.params),
     acts: Object.keys(lab.acts),
@@ -51,14 +54,16 @@ function publicNames(lab: AnyLab): object {
 
 const ASSIGNMENT = /\.designWords\.(.+)\[\]=(\w+ [+-]?= .+)$/
 
-const allNames = (): object =>
-  Object.fromEntries([
-    ...[...labs, system].map((lab) => [lab.id, publicNames(lab)]),
-    ...SYSTEM_FILES.map((name) => [name, publicNames(deriveSystem(readInput(name)))]),
-  ])
+const namesOf = async (name: string, lab: AnyLab) => [name, await publicNames(await withTools(lab))]
+const current: object = Object.fromEntries(
+  await Promise.all([
+    ...[...labs, system].map((lab) => namesOf(lab.id, lab)),
+    ...SYSTEM_FILES.map((name) => namesOf(name, deriveSystem(readInput(name)))),
+  ]),
+)
 
-test.each(await loadFixtures('names', allNames))('every public name of %s still exists', (_, names) => {
-  const missing = missingLeaves(names, allNames())
+test.each(await loadFixtures('names', () => current))('every public name of %s still exists', (_, names) => {
+  const missing = missingLeaves(names, current)
   expect(missing.filter((name) => !ASSIGNMENT.test(name))).toEqual([])
   // Release 0.4.0 listed example assignments among a lab's words. They are statements, which must still compile.
   const assignments = missing.map((name) => ASSIGNMENT.exec(name))

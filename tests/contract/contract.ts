@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, inject, test } from 'vitest'
 import { loadLab } from '../../src/labs/catalog.ts'
+import { withTools } from '../labs/with-tools.ts'
 import { behaviourRules } from './behaviour.ts'
 import { presetCaptionRules } from './captions/claims.ts'
 import { randomCaptionRules } from './captions/random-settings.ts'
@@ -79,5 +80,8 @@ export async function testLabContract(id: string): Promise<void> {
   const lab = await loadLab(id)
   if (!lab) throw new Error(`The catalog has no lab called ${id}.`)
   const path = `src/labs/${id}/about.md`
-  testContract({ lab, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
+  testContract(
+    { lab: await withTools(lab), lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' },
+    listTierRules(),
+  )
 }

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params, ParamValue, ParamValues } from '../../src/contract/param.ts'
-import type { Importer, Search } from '../../src/contract/preset.ts'
+import type { Importer, Search } from '../../src/contract/tools.ts'
 import { searchForViolation } from '../../src/experiment/search.ts'
 import { findDuplicates, findInvalidValues } from './declarations.ts'
 import type { ContractRule } from './rule.ts'

@@ -137,6 +137,13 @@ const charts: readonly Chart<typeof params>[] = [
   }),
 ]
 
+const tools = {
+  searches,
+  maps: [map],
+  importers: imports,
+  exporters: [{ key: 'yaml', label: 'YAML', language: 'yaml', text: ({ slots }) => `slots: ${slots}\n` }],
+}
+
 /** A minimal lab that uses every feature of the contract. */
 export const toyLab = defineLab({
   id: 'toy-gate',
@@ -166,12 +173,17 @@ export const toyLab = defineLab({
     metric('Recovery', 'calls', 'with {slots} slots'),
     metric('Cost', 'calls', 'calls'),
   ],
-  layout: { mainSettings: ['strict'], overviewDiagram: () => 'gate' },
+  layout: {
+    mainSettings: ['strict'],
+    overviewDiagram: () => 'gate',
+    sweepTabs: [{ key: map.key, label: map.title, kind: 'map' }],
+  },
   dials: ['rate', 'breaks'],
   sampleInterval: 100,
   caption: ({ world }) => ({ tone: world.refused > 0 ? 'caution' : 'fine', text: refusals(world.refused) }),
   presets,
   challenges,
+  loadChallenges: () => Promise.resolve(challenges),
   invariants: [
     {
       key: 'fits',
@@ -181,11 +193,9 @@ export const toyLab = defineLab({
     },
     { key: 'counts', label: 'Every refused call is a call', holds: (world) => world.refused <= world.calls },
   ],
-  searches,
-  maps: [map],
   warnings: [warning],
-  importers: imports,
-  exporters: [{ key: 'yaml', label: 'YAML', language: 'yaml', text: ({ slots }) => `slots: ${slots}\n` }],
+  ...tools,
+  loadTools: () => Promise.resolve(tools),
   omissions: ['Calls do not wait.'],
   describeEvent: (event) => (event.type === 'call' ? 'A call arrives' : undefined),
 })

@@ -1,6 +1,8 @@
 import type { Challenge } from '../../src/contract/challenge.ts'
+import type { Warning } from '../../src/contract/lab.ts'
 import type { SweepMap } from '../../src/contract/map.ts'
-import type { Importer, Preset, Search, Warning } from '../../src/contract/preset.ts'
+import type { Preset } from '../../src/contract/preset.ts'
+import type { Importer, Search } from '../../src/contract/tools.ts'
 import type { params } from './toy-diagrams.ts'
 
 export const presets: readonly Preset<typeof params>[] = [

@@ -8,7 +8,7 @@ import {
   type View,
 } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
-import type { Exporter } from '../../src/contract/preset.ts'
+import type { Exporter } from '../../src/contract/tools.ts'
 import type { Flow } from '../../src/machine/flow.ts'
 import { leafStates, type Machine } from '../../src/machine/machine.ts'
 import type { PartText } from '../../src/machine/part.ts'

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { type DesignTask, withVersionMarker } from '../../src/contract/design/design-slot.ts'
 import { startPhrase } from '../../src/contract/design/design-wording.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
@@ -7,6 +7,7 @@ import { runDesignTask } from '../../src/course/check/task.ts'
 import { TASK_SCENARIO_COUNT } from '../../src/course/model/design-challenge.ts'
 import { readProbe } from '../../src/experiment/condition.ts'
 import { runDigest } from '../../src/experiment/run-digest.ts'
+import type { AnyViolationSearch } from '../../src/experiment/search.ts'
 import { searchForViolation } from '../../src/experiment/search.ts'
 import { withDesign } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
@@ -16,8 +17,12 @@ import { applyAllQuickFixes, designed, play } from './running.ts'
 /** Tests that every design slot must pass. Each solution runs in `draws` scenarios. */
 export function designSlotContract(lab: AnyLab, draws = 30, designSlot = lab.designSlot!): void {
   const { empty, exercise, install: labWith, question, reference, review, tasks, words } = designSlot
-  const sought = labWith(reference).searches![0]!
-  const { until } = sought
+  let sought: AnyViolationSearch
+  let until: number
+  beforeAll(async () => {
+    sought = (await labWith(reference).loadTools()).searches![0]!
+    until = sought.until
+  })
   const found = (design: string) =>
     [...searchForViolation(lab, sought, { ...tasks[0]!.fixed, design }, 1, 20)].at(-1)?.found
   const worlds = (count: number) => Array.from({ length: count }, (_, world) => world)

@@ -1,16 +1,17 @@
 // @vitest-environment happy-dom
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import mermaid from 'mermaid'
 import { expect, onTestFinished, test } from 'vitest'
 import { simulate } from '../../src/cli/sim-run.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
 import { toMermaid } from '../../src/machine/mermaid.ts'
 import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
 import { designed, exerciseOf } from './running.ts'
 
-const labs = (await loadLabs()).filter(({ designSlot }) => designSlot)
+const labs = (await loadLabsWithTools()).filter(({ designSlot }) => designSlot)
 const breaker = labs[0]!
 const { solution } = breaker.designSlot!.tasks[0]!
 
@@ -20,7 +21,8 @@ test.each(designSlots)(
   'the examples of $title are valid Mermaid as written, as exported and as drawn',
   async (designSlot) => {
     for (const text of [designSlot.empty, designSlot.reference, ...designSlot.tasks.map((task) => task.solution)]) {
-      const { partRegistry, exporters } = designSlot.install(text)
+      const { partRegistry, loadTools } = designSlot.install(text)
+      const { exporters } = await loadTools()
       for (const source of [text, exporters[0]!.text({}), toMermaid(partRegistry.diagrams.design).text]) {
         await expect(mermaid.parse(source), source).resolves.toBeTruthy()
       }
@@ -39,8 +41,8 @@ test('the sample flowcharts render as valid Mermaid', async () => {
   for (const flow of flows) await expect(mermaid.parse(toMermaid(flow).text)).resolves.toBeTruthy()
 })
 
-test('the export keeps the name of a state that has rules', () => {
-  expect(breaker.designSlot!.install(solution).exporters[0]!.text({})).toContain(
+test('the export keeps the name of a state that has rules', async () => {
+  expect((await breaker.designSlot!.install(solution).loadTools()).exporters[0]!.text({})).toContain(
     'stateDiagram-v2\n  state "Open" as Open\n',
   )
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import type { Warning } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
-import type { Warning } from '../../src/contract/preset.ts'
 import { demonstrateWarning } from '../../src/experiment/proof.ts'
 import { crowdingLab, doorLab } from '../worker/door.ts'
 

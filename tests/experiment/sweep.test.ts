@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { measureRun } from '../../src/experiment/sweep.ts'
 import { gainLimit } from '../../src/kits/control/delay-theory.ts'
-import { oscillation } from '../../src/labs/oscillation/lab.ts'
+import { oscillation as coreOscillation } from '../../src/labs/oscillation/lab.ts'
 import { formatCsv } from '../../src/scenario/csv.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import {
@@ -17,7 +17,10 @@ import { getSweepRunScenario, listRunIndexes } from '../../src/scenario/sweep/sw
 import { validateScenario } from '../../src/scenario/validate.ts'
 import { toyLab } from '../contract/toy-lab.ts'
 import { map as toyMap } from '../contract/toy-lesson.ts'
+import { withTools } from '../labs/with-tools.ts'
 import { mapCoordinates, measureMapCell } from './map-cells.ts'
+
+const oscillation = await withTools(coreOscillation)
 
 const lab: AnyLab = oscillation
 const [map] = oscillation.maps as unknown as readonly [AnySweepMap]

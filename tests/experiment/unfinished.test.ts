@@ -3,13 +3,15 @@ import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { formatMetrics } from '../../src/contract/display/text.ts'
 import { challengeScenario } from '../../src/course/answers/challenge-answer.ts'
 import { isProbeUnfinished, readAllProbes, readProbe, startRun } from '../../src/experiment/condition.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
-import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { circuitBreaker as coreCircuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
 import { isSignificantAdvantage } from '../../src/scenario/sweep/seed-noise.ts'
 import { summarizeCells } from '../../src/scenario/sweep/sweep-analysis.ts'
+import { loadLabsWithTools, withTools } from '../labs/with-tools.ts'
 
-const labs = await loadLabs()
+const circuitBreaker = await withTools(coreCircuitBreaker)
+
+const labs = await loadLabsWithTools()
 const run = (command: string) => runSimCommand(command.split(' '), labs)
 const BREAKER = '--lab circuit-breaker --until 50s --seeds 3'
 

@@ -2,11 +2,12 @@ import { expect, test } from 'vitest'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { exporterOf } from './exporting.ts'
+import { withTools } from './with-tools.ts'
 
 /** Returns an export, identified as "lab/format", without the line breaks of its comments. */
 async function textOf(target: string, set: ParamValues): Promise<string> {
   const [lab, format] = target.split('/')
-  return exporterOf((await loadLab(lab!))!)(format!, set).text.replace(/\n(#|\/\/) /g, ' ')
+  return exporterOf(await withTools((await loadLab(lab!))!))(format!, set).text.replace(/\n(#|\/\/) /g, ' ')
 }
 
 const slowStart = { startTime: 60_000, starting: 'silent' }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { defaults, type ParamValues } from '../../src/contract/param.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
 import { renderExport } from '../../src/scenario/config/export.ts'
+import { loadLabsWithTools } from './with-tools.ts'
 
-const labs = await loadLabs()
+const labs = await loadLabsWithTools()
 const labOf = (target: string) => labs.find(({ id }) => target.startsWith(`${id}/`))!
 
 /** Renders an export, identified as "lab/format", with the lab's defaults and these overrides. */

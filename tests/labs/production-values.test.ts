@@ -2,24 +2,30 @@ import { expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { defaults, type ParamValues } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { apiGateway } from '../../src/labs/api-gateway/lab.ts'
+import { apiGateway as coreApiGateway } from '../../src/labs/api-gateway/lab.ts'
 import type { GatewayWorld } from '../../src/labs/api-gateway/model/world.ts'
 import { readRequestPath } from '../../src/labs/api-gateway/view/data.ts'
-import { cascadingTimeouts } from '../../src/labs/cascading-timeouts/lab.ts'
-import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
+import { cascadingTimeouts as coreCascadingTimeouts } from '../../src/labs/cascading-timeouts/lab.ts'
+import { rateLimiting as coreRateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { limiterIndex } from '../../src/labs/rate-limiting/model/lanes.ts'
 import type { LimiterWorld } from '../../src/labs/rate-limiting/model/world.ts'
-import { thunderingHerd } from '../../src/labs/thundering-herd/lab.ts'
+import { thunderingHerd as coreThunderingHerd } from '../../src/labs/thundering-herd/lab.ts'
 import { importersOf } from '../../src/scenario/config/import.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { startRun, violatedInvariant } from '../contract/running.ts'
+import { withTools } from './with-tools.ts'
+
+const apiGateway = await withTools(coreApiGateway)
+const cascadingTimeouts = await withTools(coreCascadingTimeouts)
+const rateLimiting = await withTools(coreRateLimiting)
+const thunderingHerd = await withTools(coreThunderingHerd)
 
 // Proxy, cache and quota settings far beyond the sliders are imported and simulated as given.
 
 const HOUR = 3_600_000
 
 async function runImported(lab: AnyLab, text: string, set: ParamValues, acts: readonly PlannedAct[] = []) {
-  const imported = await importersOf(lab)[0]!.read(text)
+  const imported = await importersOf(lab, lab)[0]!.read(text)
   if ('failed' in imported) throw new Error(imported.failed)
   const params = { ...defaults(lab.params), ...imported.set, ...set } as ParamValues
   const run = startRun(lab, { ...presetScenario(lab), acts, params })

@@ -6,7 +6,7 @@ import { formatSetting } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { type Grid, validRange } from '../../src/contract/range.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
+import { loadLabsWithTools } from './with-tools.ts'
 
 const GENERATED =
   "This page is generated from the labs' declarations. Update it with `npx vitest run tests/labs/reference-page --update`."
@@ -70,13 +70,13 @@ async function section(lab: AnyLab): Promise<string> {
 }
 
 test('docs/reference/labs.md matches the declarations of all labs', async () => {
-  const labs = await loadLabs()
+  const labs = await loadLabsWithTools()
   await expect(`${INTRODUCTION}\n${(await Promise.all(labs.map(section))).join('\n\n')}\n`).toMatchFileSnapshot(
     '../../docs/reference/labs.md',
   )
 })
 
 test('docs/reference/lab-ranges.md matches the parameters of all labs', async () => {
-  const tables = (await loadLabs()).map(ranges).join('\n\n')
+  const tables = (await loadLabsWithTools()).map(ranges).join('\n\n')
   await expect(`${RANGES_INTRODUCTION}\n${tables}\n`).toMatchFileSnapshot('../../docs/reference/lab-ranges.md')
 })

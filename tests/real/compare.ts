@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Millis } from '../../src/base/units.ts'
 import { labOf } from '../../src/contract/derive.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
+import { withTools } from '../labs/with-tools.ts'
 import type { Case, Counts, Program } from './case.ts'
 import { Sandbox } from './sandbox.ts'
 import { simulate } from './simulate.ts'
@@ -35,7 +36,7 @@ function verdictOf(spec: Case, text: string, isClose: boolean, isInBound: boolea
 
 /** Starts one program per seed and returns the measurement. A control uses only the first seed and first probe. */
 async function prepare(spec: Case, control?: Case['control']): Promise<() => Promise<Row[]>> {
-  const lab = labOf((await loadLab(spec.lab))!, spec.set)
+  const lab = await withTools(labOf((await loadLab(spec.lab))!, spec.set))
   const runs = await Promise.all(
     SEEDS.slice(0, control && 1).map(async (seed) => {
       const { read, run } = simulate(lab, spec, seed)

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import type { Exporter } from '../../src/contract/preset.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
+import type { Exporter } from '../../src/contract/tools.ts'
 import { LIMITATIONS_WARNING, renderExport } from '../../src/scenario/config/export.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
 
-const labs = await loadLabs()
+const labs = await loadLabsWithTools()
 const run = (command: string) => runSimCommand(command.split(' '), labs)
 const parseYaml = (text: string) => parseAllDocuments(text).map((document) => [document.toJS(), document.errors.length])
 

@@ -1,8 +1,8 @@
 import type { Theory, TheoryRow, TheoryVerdict } from '../../src/contract/theory.ts'
 import { measureTheoryRow } from '../../src/experiment/theory-check.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
 
-const catalog = await loadLabs()
+const catalog = await loadLabsWithTools()
 
 const usage = `Usage: npm run theory -- [word]
   Measures every theory row with three seeds, or only those whose lab id or key contains the word.

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { exactEstimate } from '../../src/contract/theory.ts'
 import { checkTheoryRow, hasPassCriterion, measureTheoryRow } from '../../src/experiment/theory-check.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
 
 // Results that several labs share are measured once.
-const byLab = await Promise.all((await loadLabs()).map(async (lab) => lab.loadTheory?.() ?? []))
+const byLab = await Promise.all((await loadLabsWithTools()).map(async (lab) => lab.loadTheory?.() ?? []))
 const theories = [...new Set(byLab.flat())]
 
 test('the theory checks of a lab have unique keys', () => {

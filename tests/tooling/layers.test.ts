@@ -36,6 +36,7 @@ test.each([
   ['design', 'engines', 'layer-design'],
   ['experiment', 'course/model', 'layer-experiment'],
   ['labs/gossip/model', 'labs/gossip/course', 'lab-course-on-demand'],
+  ['labs/gossip/model', 'labs/gossip/exporters', 'lab-tools-on-demand'],
   ['cli', 'tooling', 'layer-cli'],
   ['app/ui', 'app/state', 'app-ui'],
   ['app/state', 'app/charts', 'app-state'],

@@ -6,9 +6,10 @@ import { EMBED_PREFIX } from '../../src/app/state/session/embedded.ts'
 import { pages } from '../../src/scenario/sharing/codec.ts'
 import { labFiles } from '../../src/tooling/new-lab.mjs'
 import { testContract } from '../contract/contract.ts'
+import { withTools } from '../labs/with-tools.ts'
 import { templateLab } from './lab-template/lab.ts'
 
-testContract({ lab: templateLab, lesson: readFileSync('tests/tooling/lab-template/about.md', 'utf8') })
+testContract({ lab: await withTools(templateLab), lesson: readFileSync('tests/tooling/lab-template/about.md', 'utf8') })
 
 test('a new lab is registered in the catalog, its imports resolve and no placeholder remains', () => {
   const files = labFiles('made-up')

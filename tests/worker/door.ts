@@ -174,12 +174,12 @@ export const doorLab = defineLab({
       shows: { by: 9000, parts: {} },
     },
   ],
-  challenges: [],
+  loadChallenges: () => Promise.resolve([]),
   invariants: [
     { key: 'jam', label: 'Nobody passes a jammed door', holds: (world) => world.insideWhileJammed === 0 },
     { key: 'off', label: 'Never asked', holds: () => undefined, unchecked: 'on purpose' },
   ],
-  exporters: [],
+  loadTools: () => Promise.resolve({ exporters: [] }),
   omissions: [],
   describeEvent: (event) => (event.type === 'visit' ? 'a visitor came' : undefined),
 })

@@ -36,16 +36,20 @@ export function selectTasks(course: Course, name: string): Course {
 /** Returns the one challenge that `key` or `lab/key` names. Throws `SetpointError` if there is none, or several. */
 export async function requireChallenge(id: string | undefined, name: string): Promise<LabTask> {
   const labs = await loadAllLabs()
-  const all = (id === undefined ? labs : [requireLab(id, labs)]).flatMap((lab) =>
-    lab.challenges.map(({ key }) => ({ lab, key, written: name.includes('/') ? `${lab.id}/${key}` : key })),
-  )
+  const listChallenges = async (lab: AnyLab) =>
+    (await lab.loadChallenges()).map(({ key }) => ({
+      lab,
+      key,
+      written: name.includes('/') ? `${lab.id}/${key}` : key,
+    }))
+  const all = (await Promise.all((id === undefined ? labs : [requireLab(id, labs)]).map(listChallenges))).flat()
   const found = all.filter(({ written }) => written === name)
   if (found.length > 1) {
     const names = found.map(({ lab, key }) => `${lab.id}/${key}`).join(', ')
     throw new SetpointError(`Several labs have the challenge ${quoteUntrusted(name)}, so name one of these: ${names}.`)
   }
   const [first] = found
-  if (first) return { lab: first.lab, task: findChallengeTask(first.lab, challengeTaskKey(first.key))! }
+  if (first) return { lab: first.lab, task: (await findChallengeTask(first.lab, challengeTaskKey(first.key)))! }
   const suffix = suggestionSuffix(name, [...new Set(all.map(({ written }) => written))])
   throw new SetpointError(`There is no challenge ${quoteUntrusted(name)}${id ? ` in the lab ${id}` : ''}${suffix}`)
 }

@@ -74,7 +74,7 @@ export async function executeCheck({ checks }: SharedChecks, run: number): Promi
   if ('drill' in check) return { ...(await judgeDrill(check.drill)), run, answer: 0 }
   const { task: key, answers } = check
   const lab = (await loadLab(check.lab))!
-  const challenge = findChallengeTask(lab, key)
+  const challenge = await findChallengeTask(lab, key)
   const about = challenge ? { lab, task: challenge } : (await loadLabTasks(lab)).find(({ task }) => task.key === key)!
   for (let answer = 0; ; answer += 1) {
     const outcome = await judge(about, answers[answer]!)

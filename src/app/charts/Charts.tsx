@@ -1,4 +1,5 @@
 import { parseGoals } from '../../scenario/sweep/trial.ts'
+import { workbenchOf } from '../state/session/workbench.ts'
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis, nodeLetter } from '../../base/units.ts'
@@ -126,7 +127,7 @@ function stripOf({ lab, detail, end, followed = -1, reference }: ChartsProps): S
   const spans = detail?.nodeSpans?.[followed]
   if (!spans || !lab.perNode)
     return {
-      title: reference ? 'Yours' : lab.derive ? 'System' : 'State',
+      title: reference ? 'Yours' : workbenchOf(lab).stripTitle,
       machine: getMainStateMachine(lab),
       spans: detail?.spans ?? [],
       end,

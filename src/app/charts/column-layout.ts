@@ -1,6 +1,7 @@
 import type { Chart, Series } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { getMainStateMachine } from './tones.ts'
 
 /** The vertical position of a plot or state strip, in CSS pixels. */
@@ -95,6 +96,6 @@ export function layoutChartColumn(
     bottom = row.top + row.height + AXIS_HEIGHT
     return row
   })
-  const left = reference ? 78 : lab.perNode || lab.derive ? 60 : 48
+  const left = reference ? 78 : lab.perNode || isSystem(lab) ? 60 : 48
   return { left, right: 22, strip, reference, rows, axis: bottom - AXIS_HEIGHT, total: bottom }
 }

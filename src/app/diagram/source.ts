@@ -2,6 +2,7 @@ import { formatQuantity } from '../../base/units.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Param, ParamValues } from '../../contract/param.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { type DiagramDefinition, type MermaidOptions, type MermaidSource, toMermaid } from '../../machine/mermaid.ts'
 import { fingerprint, MERMAID_VERSION, RENDERER_REVISION } from './drawing-options.ts'
 
@@ -19,7 +20,7 @@ export const getDiagramDefinition = (lab: AnyLab, diagram: LabDiagram): DiagramD
  * `web-orders-breaker`, and they share the drawing of their kind.
  */
 export const getDrawingName = (lab: AnyLab, { key }: LabDiagram): string =>
-  `${lab.id}.${lab.derive ? key.split('-').at(-1) : key}`
+  `${lab.id}.${isSystem(lab) ? key.split('-').at(-1) : key}`
 
 /** The Mermaid source, with the lab's default parameter values in its labels. */
 export const diagramSource = (

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
+import { isSystem } from '../../contract/system/lab.ts'
 import { HatchPatterns } from '../charts/Hatches.tsx'
 import { PageBar } from '../features/site/navigation/PageBar.tsx'
 import { closeDialog, useDialogs } from '../state/page/dialogs.ts'
@@ -158,12 +159,12 @@ function CurrentDialog() {
           onClose={closeDialog}
         />
       )}
-      {dialog.shown === 'system-import' && lab?.derive && (
+      {dialog.shown === 'system-import' && isSystem(lab) && (
         <SystemImportDialog lab={lab} initialText={dialog.text} initialFiles={dialog.files} onClose={closeDialog} />
       )}
       {dialog.shown === 'plan' && lab && <PlanDialog key={lab.id} lab={lab} act={dialog.act} onClose={closeDialog} />}
       {dialog.shown === 'sweep' && lab && <SweepDialog key={lab.id} lab={lab} onClose={closeDialog} />}
-      {dialog.shown === 'weak-points' && lab?.derive && <WeakPointsDialog lab={lab} onClose={closeDialog} />}
+      {dialog.shown === 'weak-points' && isSystem(lab) && <WeakPointsDialog lab={lab} onClose={closeDialog} />}
       {dialog.shown === 'theory' && lab && <TheoryDialog lab={lab} law={dialog.law} onClose={closeDialog} />}
     </>
   )

@@ -1,3 +1,4 @@
+import { isSystem } from '../../contract/system/lab.ts'
 import { useDialogs } from '../state/page/dialogs.ts'
 import { createRetryActions } from '../state/page/history.ts'
 import { openFile, usePage } from '../state/routing/navigation.ts'
@@ -36,7 +37,7 @@ export async function openDroppedFile(file: File, all: readonly File[] = [file])
     const text = all.includes(file) ? await readFileText(file) : ''
     if (looksLikeSystem(text))
       return void (await (await loadModule(() => import('../features/builder/system/files.ts'))).openSystem(text))
-    const isBuilding = usePage.getState().page.kind === 'lab' && useSession.getState().lab?.derive
+    const isBuilding = usePage.getState().page.kind === 'lab' && isSystem(useSession.getState().lab)
     // A damaged scenario file keeps its own error.
     if (isBuilding && !text.includes('"lab":'))
       return (await loadModule(() => import('../features/builder/system/files.ts'))).importFiles(all)

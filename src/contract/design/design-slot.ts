@@ -172,6 +172,11 @@ export interface DesignSlot<Lab> extends DesignExercises {
 /** Returns a scenario's design source, or an empty string if it has none. */
 export const designOf = (params: ParamValues | undefined): string => String(params?.[DESIGN] ?? '')
 
+/** Whether a value, such as a scenario or a job, has a design among its settings. */
+export const containsDesign = (value: unknown): boolean =>
+  typeof value === 'object' &&
+  Object.entries(value ?? {}).some(([key, field]) => (key === DESIGN && field !== '') || containsDesign(field))
+
 /** Returns the parameters whose user-chosen values apply when a task is checked. */
 export const tunableParamsOf = (
   { words }: Pick<DesignSlot<unknown>, 'words'>,

@@ -14,19 +14,14 @@ export interface ViewTab {
 }
 
 /**
- * Lists a lab's view tabs in display order. Skips scoped and `statusOnly` diagrams, and heat maps that are part of another
- * view.
+ * Lists a lab's view tabs in display order. Skips scoped and `statusOnly` diagrams.
  */
 export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
-  const { views = [], maps = [], curves = [], designSlot, layout } = lab
+  const { views = [], designSlot, layout } = lab
   const [system, ...leading] = views.filter(({ first }) => first)
   const toTab =
     (kind: ViewTab['kind']) =>
-    (item: { key: string } & ({ tab: string } | { title: string })): ViewTab => ({
-      key: item.key,
-      label: 'tab' in item ? item.tab : item.title,
-      kind,
-    })
+    ({ key, tab }: { key: string; tab: string }): ViewTab => ({ key, label: tab, kind })
   const overview: ViewTab = { key: system?.key ?? 'overview', label: 'Overview', kind: 'overview' }
   const code: readonly ViewTab[] = lab.solutions || lab.project ? [{ key: CODE, label: 'Code', kind: 'code' }] : []
   const rest = [
@@ -36,8 +31,7 @@ export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
       .filter(({ key, scope }) => scope === undefined && !layout.statusOnly?.includes(key))
       .map(toTab('diagram')),
     ...views.filter(({ first }) => !first).map(toTab('custom')),
-    ...maps.filter((map) => !views.some(({ key }) => key === map.key)).map(toTab('map')),
-    ...curves.map(toTab('curve')),
+    ...(layout.sweepTabs ?? []),
   ].filter(({ key }) => key !== DESIGN)
   if (!designSlot || lab.project?.isRunning) return [overview, ...rest]
   const design: ViewTab = { key: DESIGN, label: 'Your design', kind: 'design' }

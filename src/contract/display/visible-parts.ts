@@ -3,6 +3,7 @@ import type { Drawable } from '../../machine/part.ts'
 import { DESIGN } from '../design/design-slot.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
+import { isSystem } from '../system/lab.ts'
 
 /** The diagram on screen. A compact one omits nested states and the transitions between them. */
 export interface VisibleDiagram {
@@ -20,7 +21,7 @@ export function listVisibleParts(
   visible: VisibleDiagram | undefined,
 ): readonly string[] {
   const { names, texts } = lab.partRegistry
-  if (!visible && lab.derive) return names.filter((_, index) => !texts[index]?.quiet)
+  if (!visible && isSystem(lab)) return names.filter((_, index) => !texts[index]?.quiet)
   const { key, compact } = visible ?? {
     key: lab.main === DESIGN ? DESIGN : lab.layout.overviewDiagram(params as never),
     compact: true,

@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/units.ts'
-import type { ImportFailure } from '../preset.ts'
+import type { ImportFailure } from '../tools.ts'
 
 /** Characters in all files of one import. Parsed traces take about three times as many bytes. */
 export const MAX_SOURCE_LENGTH = 100_000_000

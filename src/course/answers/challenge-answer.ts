@@ -2,6 +2,7 @@ import type { Challenge } from '../../contract/challenge.ts'
 import { labOf, SPEC, specOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { type ParamValues, validValue } from '../../contract/param.ts'
+import { asSystem } from '../../contract/system/lab.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { canGrade, challengeParams, factsOf } from '../model/challenge-params.ts'
 import type { ChallengeTask } from '../model/challenge-task.ts'
@@ -26,7 +27,7 @@ export function acceptsValue(
   name: string,
 ): boolean {
   const value = answer[name]
-  const edited = typeof answer[SPEC] === 'string' ? base.derive?.(answer[SPEC]).lab : undefined
+  const edited = typeof answer[SPEC] === 'string' ? asSystem(base)?.derive(answer[SPEC]).lab : undefined
   const isGraded = edited !== undefined && canGrade(edited, challenge)
   if (name === SPEC) return isGraded
   if (Object.hasOwn(starter, name) && value === starter[name]) return true

@@ -2,6 +2,7 @@ import { specOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { challengeScenario } from '../answers/challenge-answer.ts'
 import type { ChallengeTask } from '../model/challenge-task.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
@@ -68,7 +69,7 @@ async function checkSystem(
 export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
   const verdict = checkTask(lab, task, answer)
   if (task.kind === 'code' && !verdict.passed && verdict.run) return await leadWithUnknownSetting(verdict, task, answer)
-  return task.kind === 'challenge' && lab.derive && verdict.passed
+  return task.kind === 'challenge' && isSystem(lab) && verdict.passed
     ? await checkSystem(lab, task, answer, verdict)
     : verdict
 }

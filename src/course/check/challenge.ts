@@ -5,6 +5,7 @@ import { labOf, needsOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { type AnyRun, startRun, watchGoals } from '../../experiment/condition.ts'
 import { advanceOrThrow } from '../../experiment/limit-diagnosis.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
@@ -65,7 +66,7 @@ export function runChallenge(
   if (held && designOf(params) !== '')
     throw new Error(`A design cannot run with this challenge’s “${lab.params[held].label}”.`)
   const measured = watchGoals(labOf(lab, scenario.params), run, challenge.goals)
-  const event = lab.derive ? MAX_SYSTEM_EVENTS : Infinity
+  const event = isSystem(lab) ? MAX_SYSTEM_EVENTS : Infinity
   advanceOrThrow(lab, scenario, run, { time: challenge.until, event })
   const goals = measured()
   if (run.number >= event) return { seed, scenario, passed: false, goals, stoppedAt: run.now }

@@ -1,6 +1,7 @@
 import { completeParams, labOf, SPEC } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { defaults, type Params, type ParamValues } from '../../contract/param.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 
 interface HasFixed {
   readonly fixed: object
@@ -27,7 +28,7 @@ const scopesOf = ({ params }: AnyLab): string =>
  * mechanisms, as long as they keep its services, calls and fixed settings.
  */
 export function canGrade(lab: AnyLab, { fixed }: HasFixed): boolean {
-  if (!lab.derive || !(SPEC in fixed)) return true
+  if (!isSystem(lab) || !(SPEC in fixed)) return true
   const original = labOf(lab, fixed as ParamValues)
   return scopesOf(lab) === scopesOf(original) && Object.keys(fixed).every((name) => Object.hasOwn(lab.params, name))
 }

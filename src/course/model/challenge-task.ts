@@ -6,6 +6,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { StepControl } from '../../contract/lesson-step.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Speed } from '../../contract/preset.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { challengeTaskKey } from './challenge-key.ts'
 import type { TaskBase } from './course-task.ts'
 import type { FurtherRun } from './further-run.ts'
@@ -56,7 +57,7 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
           goal.for === until ? ' throughout' : goal.for ? ` from ${formatDuration(until - goal.for)} on` : ''
         return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period }
       }),
-      ...(lab.derive ? [BEYOND_INCIDENT] : []),
+      ...(isSystem(lab) ? [BEYOND_INCIDENT] : []),
     ],
     hints: [challenge.hint],
     reference: { ...defaults, ...(solution as ParamValues) },
@@ -64,7 +65,7 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
     screen: {
       metrics,
       chart: lab.charts[0]?.key ?? '',
-      ...(lab.derive && { diagram: false, pictureHeight: 340 }),
+      ...(isSystem(lab) && { diagram: false, pictureHeight: 340 }),
       ...challenge.screen,
     },
     speed: SPEEDS.find((speed) => until / speed <= MAX_PLAYBACK) ?? 3600,
@@ -72,7 +73,7 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
 }
 
 /** Returns the challenge that has this key as a task. */
-export function findChallengeTask(lab: AnyLab, taskKey: string): ChallengeTask | undefined {
-  const challenge = lab.challenges.find(({ key }) => challengeTaskKey(key) === taskKey)
+export async function findChallengeTask(lab: AnyLab, taskKey: string): Promise<ChallengeTask | undefined> {
+  const challenge = (await lab.loadChallenges()).find(({ key }) => challengeTaskKey(key) === taskKey)
   return challenge && toChallengeTask(lab, challenge as Challenge<never>)
 }

@@ -146,17 +146,22 @@ function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): A
   return {
     ...lab,
     params: withoutControls(lab.params, [...Object.keys(needs), ...replacedSettings]),
-    layout: { ...lab.layout, mainSettings: options.mainSettings ?? lab.layout.mainSettings },
+    layout: {
+      ...lab.layout,
+      mainSettings: options.mainSettings ?? lab.layout.mainSettings,
+      sweepTabs: lab.layout.sweepTabs?.filter(isShown) ?? [],
+    },
     partRegistry,
     diagrams: diagrams.filter(isShown),
     views: lab.views?.filter(isShown) ?? [],
-    maps: lab.maps?.filter(isShown) ?? [],
-    curves: lab.curves?.filter(isShown) ?? [],
     charts: lab.charts.filter(isShown),
     invariants: lab.invariants.map((each) => (unchecked.includes(each.key) ? { ...each, ...off } : each)),
     ...(lab.play && { play: { ...lab.play, off: () => undefined } }),
     warnings: [],
-    loadTheory: () => Promise.resolve([]),
+    async loadTools() {
+      const { maps = [], curves = [], loadTheory: _, ...tools } = await lab.loadTools()
+      return { ...tools, maps: maps.filter(isShown), curves: curves.filter(isShown) }
+    },
     ...changes,
   }
 }

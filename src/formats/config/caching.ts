@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { describeIgnored } from '../syntax/accounting.ts'
 import { findDirectiveOwner, type NginxBlock, NginxScope, parseNginxDuration } from '../syntax/nginx.ts'
 import { noticeTexts } from '../syntax/notice.ts'

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { isFields } from '../syntax/fields.ts'
 import { readHcl, withVariables } from '../syntax/hcl.ts'
 import type { Construction } from '../syntax/javascript.ts'

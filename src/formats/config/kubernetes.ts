@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { readYaml } from '../syntax/yaml.ts'
 

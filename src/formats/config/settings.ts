@@ -1,7 +1,7 @@
 import { formatSetting } from '../../base/units.ts'
 import { type Param, type Params, type Values, validValue } from '../../contract/param.ts'
-import type { ImportFailure, ImportResult } from '../../contract/preset.ts'
 import { outOfRange } from '../../contract/range.ts'
+import type { ImportFailure, ImportResult } from '../../contract/tools.ts'
 import { type Notice, noticeText, noticeTexts } from '../syntax/notice.ts'
 import { type Config, type ConfigEntry, type ReadFailure, readFirst } from './config.ts'
 

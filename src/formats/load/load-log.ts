@@ -1,5 +1,5 @@
 import { formatNumber } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { MAX_TRACE_LENGTH } from '../../contract/trace.ts'
 import { isFields } from '../syntax/fields.ts'
 import { parseTimeColumn } from '../syntax/times.ts'

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
 import type { Row } from '../syntax/table.ts'
 import { parseTimeColumn, type TimeColumn } from '../syntax/times.ts'

@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, type Millis } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { MAX_TRACE_LENGTH, MAX_TRACE_RATE, type Trace } from '../../contract/trace.ts'
 import { isFields } from '../syntax/fields.ts'
 import { describeJsonError } from '../syntax/json-error.ts'

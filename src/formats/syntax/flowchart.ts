@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { FLOWCHART_HEADER } from './flowchart-header.ts'
 import { lineAt } from './json-error.ts'
 import { findDiagram, toPlainLines } from './mermaid-text.ts'

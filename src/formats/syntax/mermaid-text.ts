@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { lineAt } from './json-error.ts'
 
 /** One Mermaid diagram of a text. */

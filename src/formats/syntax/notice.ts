@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 
 /**
  * What an import tells the user about its input. A plain sentence describes an assumption or an approximation. A notice

@@ -1,5 +1,5 @@
 import type * as Yaml from 'yaml'
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { lineAt } from './json-error.ts'
 import { cleanPastedText } from './pasted.ts'
 

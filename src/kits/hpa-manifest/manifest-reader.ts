@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import type { Notice } from '../../formats/syntax/notice.ts'
 import { FieldReader } from '../../formats/syntax/source.ts'
 

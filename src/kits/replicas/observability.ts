@@ -1,6 +1,6 @@
 import { counter, gauge } from '../../contract/declare.ts'
+import type { Invariant } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
-import type { Invariant } from '../../contract/preset.ts'
 import type { ReplicaEvent } from './hooks.ts'
 import type { Replicas } from './nodes.ts'
 

@@ -1,4 +1,4 @@
-import type { Importer, ImportResult } from '../../contract/preset.ts'
+import type { Importer, ImportResult } from '../../contract/tools.ts'
 import { filterOrders, type LimitScope } from '../../engines/gateway/limits.ts'
 import { selectEntry } from '../../formats/config/choose.ts'
 import { type Config, noticeIf, type ReadFailure } from '../../formats/config/config.ts'

@@ -3,20 +3,17 @@ import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
 import { diagrams, overviewDiagram } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters/index.ts'
-import { importers } from './importers.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
 import { play } from './play.ts'
-import { presets, violationSearches } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -58,12 +55,9 @@ const lab = defineLab({
   evidence,
   presets,
   warnings,
-  challenges,
-  searches: violationSearches,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
-  importers,
   omissions: [
     'TLS, HTTP/2 stream limits, connection pools, session affinity, body buffering and caches.',
     'Opening a connection takes no time. A retry uses a separate connection to another backend.',

@@ -1,5 +1,5 @@
 import { PLAY } from '../../contract/play.ts'
-import type { Preset, Search } from '../../contract/preset.ts'
+import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
 const unguarded = { guard: 'none', tries: 1 } as const
@@ -206,21 +206,5 @@ export const presets: readonly Preset<typeof params>[] = [
     from: 2000,
     fault: ['break', 'heal'],
     shows: { by: 10_000, parts: { 'tries.succeeds': 70 } },
-  },
-]
-
-export const violationSearches: readonly Search<typeof params>[] = [
-  {
-    key: 'poison',
-    title: 'Find a request that takes the backends down',
-    text: 'Poison requests and failures come at any time. Can one request crash three backends or more?',
-    part: 'tries.spreads',
-    acts: ['poison', 'break'],
-    maxActs: 3,
-    varies: { flaky: [0, 0.05, 0.2] },
-    until: 2000,
-    runs: 40,
-    finds: { tries: 3 },
-    findsNone: { tries: 6, retryOn: 'connect' },
   },
 ]

@@ -4,19 +4,16 @@ import { acts } from './acts.ts'
 import { caption, describeEvent, evidence, followUpStats } from './captions/index.ts'
 import { partMessages } from './captions/messages.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { scalingExporters } from './exporters/index.ts'
-import { importers } from './importers/index.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
 import { play } from './play.ts'
-import { presets, sweepMaps } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
 import { views } from './view/data/index.ts'
@@ -46,7 +43,6 @@ const lab = defineLab({
   partRegistry,
   diagrams,
   views,
-  maps: sweepMaps,
   main: 'machine',
   probes,
   overdue,
@@ -73,6 +69,7 @@ const lab = defineLab({
       matrix: { when: ({ policy }) => policy !== 'matrix', preset: 'morning', set: { policy: 'matrix' } },
       hpa: { when: ({ policy }) => policy !== 'hpa', preset: 'hpa' },
     },
+    sweepTabs: [{ key: 'cooldowns', label: 'Startup time and cooldown', kind: 'map' }],
   },
   play,
   dials: ['rate', 'crashRate'],
@@ -82,11 +79,9 @@ const lab = defineLab({
   followUpStats,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  importers,
-  loadTheory: async () => (await import('./theory/index.ts')).scalingTheory,
-  exporters: scalingExporters,
   solutions,
   omissions: [
     'Requests are simulated in 250 ms batches, in arrival order, rather than individually.',

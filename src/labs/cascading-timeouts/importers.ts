@@ -1,5 +1,5 @@
 import { formatDuration } from '../../base/units.ts'
-import type { Importer } from '../../contract/preset.ts'
+import type { Importer } from '../../contract/tools.ts'
 import { hasUnreadableValue } from '../../formats/config/config.ts'
 import { ImportedSettings } from '../../formats/config/settings.ts'
 import type { CallPolicy } from '../../formats/config/timeouts/policy.ts'

@@ -3,13 +3,10 @@ import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { callPolicyExporters } from './exporters/index.ts'
-import { importers } from './importers.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -54,11 +51,9 @@ const lab = defineLab({
   evidence,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters: callPolicyExporters,
-  importers,
   omissions: [
     'Each service calls one other service. There is no fan-out.',
     'Connection setup takes no extra time. It can be refused, but it never hangs.',

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { breakerExporters } from '../../kits/exporters/breaker/index.ts'
 import type { params } from './params/index.ts'
 

@@ -4,12 +4,9 @@ import { acts } from './acts.ts'
 import { caption, describeEvent, evidence, followUpStats } from './captions/index.ts'
 import { partMessages } from './captions/messages.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
-import { importers } from './importers/index.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -54,11 +51,9 @@ const lab = defineLab({
   followUpStats,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).breakerTheory,
-  importers,
-  exporters,
   solutions,
   omissions: [
     'There is no network latency: a call’s latency is its queueing time plus its service time.',

@@ -1,5 +1,5 @@
 import { defaults } from '../../contract/param.ts'
-import type { Importer } from '../../contract/preset.ts'
+import type { Importer } from '../../contract/tools.ts'
 import { readRelease } from '../../formats/config/rollout/read.ts'
 import { toImportResult } from '../../formats/config/settings.ts'
 import { exportFlagger } from './exporters/flagger.ts'

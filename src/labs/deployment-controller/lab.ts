@@ -4,21 +4,18 @@ import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { project } from './design/code.ts'
 import { designSlot } from './design/index.ts'
 import { projectOptions } from './design/project.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters/index.ts'
-import { importers } from './importers.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { TICK_INTERVAL } from './model/world.ts'
 import { hasCanaryAnalysis, params } from './params/index.ts'
 import { play } from './play.ts'
-import { presets, rollbackProbabilityCurve } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -54,6 +51,7 @@ const lab = defineLab({
     systemHeight: 205,
     isScene: true,
     inactive: { judge: { when: (values) => !hasCanaryAnalysis(values), preset: 'caught' } },
+    sweepTabs: [{ key: 'verdicts', label: 'Verdicts', kind: 'curve' }],
   },
   play,
   dials: ['arrivalRate', 'newErrors'],
@@ -62,12 +60,9 @@ const lab = defineLab({
   evidence,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  importers,
-  curves: [rollbackProbabilityCurve],
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'Every release is reversible: there are no schema changes, sticky sessions or additional clusters. ' +
       'With repeated releases, a promoted version keeps its error rate as version 1, but none of its other faults.',

@@ -1,8 +1,6 @@
-import type { OutcomeCurve } from '../../contract/map.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
-import { getRolloutSteps } from '../../engines/rollout/rollout.ts'
-import { type params, toRolloutConfig } from './params/index.ts'
+import type { params } from './params/index.ts'
 
 export const releaseAction = { at: 10_000, do: 'release' }
 const again = (at: number, set: Preset<typeof params>['params']) => [
@@ -197,23 +195,3 @@ export const presets: readonly Preset<typeof params>[] = [
     shows: { by: 300_000, parts: { 'machine.completes': 2 } },
   },
 ]
-
-/** The operating characteristic: how often a good release is rolled back, and how often a bad one passes. */
-export const rollbackProbabilityCurve: OutcomeCurve<typeof params> = {
-  key: 'verdicts',
-  title: 'Verdicts',
-  message:
-    'Your settings roll back {rolledBack} of good releases (far left). ' +
-    'All other points are bad releases that should not pass.',
-  param: 'newErrors',
-  values: ({ oldErrors }) => [0, 0.01, 0.02, 0.03, 0.04, 0.05, 0.07, 0.1].map((extra) => oldErrors + extra),
-  set: { leakAfter: 0, surprise: false, neverReady: false, crashAfter: 0, slowdown: 1 },
-  acts: [{ ...releaseAction, at: 0 }],
-  seeds: 200,
-  until(set) {
-    const wave = 2 * set.startUp + set.minReady
-    const slack = 4 * wave + (set.failureLimit + 3) * set.interval
-    return getRolloutSteps(toRolloutConfig(set)).reduce((sum, { pause }) => sum + wave + pause, slack)
-  },
-  outcomes: ['rolledBack', 'promoted'],
-}

@@ -1,4 +1,4 @@
-import type { Warning } from '../../contract/preset.ts'
+import type { Warning } from '../../contract/lab.ts'
 import type { params } from './params/index.ts'
 
 /** Settings that cannot work together. */

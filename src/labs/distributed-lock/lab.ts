@@ -4,20 +4,17 @@ import { acts } from './acts.ts'
 import { caption, describeEvent, evidence, followUpStats } from './captions/index.ts'
 import { partMessages } from './captions/messages.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { clientDesignSlot } from './design/client.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { lockExporters } from './exporters/index.ts'
-import { importers } from './importers/index.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
 import { play } from './play.ts'
-import { presets, violationSearches } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
 import { views } from './view/data/index.ts'
@@ -61,12 +58,9 @@ const lab = defineLab({
   followUpStats,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  searches: violationSearches,
-  loadTheory: async () => (await import('./theory/index.ts')).lockTheory,
-  importers,
-  exporters: lockExporters,
   solutions,
   omissions: [
     'Leader election starts with a released Lease. Its requests appear in the Messages view, not in the ' +

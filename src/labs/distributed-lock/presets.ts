@@ -1,5 +1,5 @@
 import { PLAY } from '../../contract/play.ts'
-import type { Preset, Search } from '../../contract/preset.ts'
+import type { Preset } from '../../contract/preset.ts'
 import type { LockParams, params } from './params/index.ts'
 
 /** Constant work time and a FIFO queue make a pause hit the same point of the work on every run. */
@@ -240,30 +240,5 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 5,
     fault: ['pause'],
     shows: { by: 20_000, parts: { 'life.acquires': 10, 'life.extends': 10, 'life.releases': 10 } },
-  },
-]
-
-/** A randomized search for a run in which the storage accepts a stale write. */
-export const violationSearches: readonly Search<typeof params>[] = [
-  {
-    key: 'conflict',
-    title: 'Find a violation',
-    text:
-      'Searches 12 s runs for an accepted stale write by injecting pauses, crashes, partitions, clock jumps, ' +
-      'and lost or delayed messages.',
-    part: 'storage.conflicts',
-    acts: ['pause', 'crash', 'cut', 'heal', 'delayWrite', 'delayRenewal', 'loseRelease', 'step', 'restart'],
-    maxActs: 4,
-    varies: {
-      latency: [5, 12, 60],
-      latencyDistribution: ['constant', 'exponential', 'lognormal'],
-      workTime: [100, 400, 900],
-      loss: [0, 0.02],
-      duplication: [0, 0.05],
-    },
-    until: 12_000,
-    runs: 400,
-    finds: { fencing: 'none' },
-    findsNone: { fencing: 'published' },
   },
 ]

@@ -1,5 +1,5 @@
 import { formatRoundedDuration } from '../../base/units.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { applicable, fileText, formatComments, formatSeconds, grpcTimeout } from '../../formats/export.ts'
 import { apiServer, envoySchema, TESTED_NGINX, validated } from '../../formats/export-evidence.ts'
 import { envoyClusterFields } from '../../kits/exporters/cluster.ts'

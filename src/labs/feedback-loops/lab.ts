@@ -2,16 +2,14 @@ import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params.ts'
 import { play } from './play.ts'
-import { presets, recoverySweepMap } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -29,7 +27,6 @@ export const feedbackLoops = defineLab({
   partRegistry,
   diagrams,
   views,
-  maps: [recoverySweepMap],
   main: 'condition',
   probes,
   overdue,
@@ -40,6 +37,7 @@ export const feedbackLoops = defineLab({
     overviewDiagram: () => 'call',
     isScene: true,
     systemHeight: 200,
+    sweepTabs: [{ key: 'map', label: 'Load and retries', kind: 'map' }],
   },
   play,
   dials: ['arrivalRate', 'errors'],
@@ -47,10 +45,9 @@ export const feedbackLoops = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'There is one service with one queue. It also processes requests whose clients have timed out.',
     'All clients use the same fixed timeout.',

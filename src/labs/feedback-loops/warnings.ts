@@ -1,4 +1,4 @@
-import type { Warning } from '../../contract/preset.ts'
+import type { Warning } from '../../contract/lab.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 

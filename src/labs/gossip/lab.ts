@@ -3,12 +3,9 @@ import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence, followUpStats } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { gossipExporters } from './exporters/index.ts'
-import { importers } from './importers/index.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -55,11 +52,9 @@ const lab = defineLab({
   followUpStats,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory/index.ts')).gossipTheory,
-  importers,
-  exporters: gossipExporters,
   solutions,
   omissions: [
     'Only one rumor spreads at a time. A new rumor replaces the previous one.',

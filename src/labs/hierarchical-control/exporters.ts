@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { applicable, fileText, formatComments, formatSeconds } from '../../formats/export.ts'
 import { apiServer, envoySchema } from '../../formats/export-evidence.ts'
 import { CELL_COUNT } from './model/index.ts'

@@ -2,15 +2,13 @@ import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { type BudgetParams, params } from './params.ts'
 import { play } from './play.ts'
-import { presets, rebalancingSweepMap } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -30,7 +28,6 @@ export const hierarchicalControl = defineLab({
   partRegistry,
   diagrams,
   views,
-  maps: [rebalancingSweepMap],
   main: 'budget',
   probes,
   charts,
@@ -42,6 +39,7 @@ export const hierarchicalControl = defineLab({
     isScene: true,
     statusOnly: ['budget'],
     inactive: { budget: leasedOnly, lease: leasedOnly, report: leasedOnly },
+    sweepTabs: [{ key: 'map', label: 'Break-even map', kind: 'map' }],
   },
   play,
   dials: ['crowd', 'loss'],
@@ -49,10 +47,9 @@ export const hierarchicalControl = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'Messages have no latency. In practice, centralized limiting adds a round trip to every request.',
     'Only messages to the parent are lost, never its responses. A lost message is not sent again.',

@@ -1,5 +1,5 @@
 import { percent } from '../../base/math.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import {
   applicable,
   cloudWatchAlarmLines,

@@ -3,10 +3,8 @@ import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -45,10 +43,9 @@ export const hysteresis = defineLab({
   evidence,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory/index.ts')).theory,
-  exporters,
   omissions: [
     'The spare pool does not affect the measured utilization. If it did, delay would matter more than noise.',
     'Switching is instant and has no cost.',

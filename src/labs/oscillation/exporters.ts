@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import {
   applicable,
   cloudWatchAlarmLines,

@@ -3,15 +3,13 @@ import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
 import { caption, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
 import { play } from './play.ts'
-import { presets, stabilityMap } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -29,7 +27,6 @@ export const oscillation = defineLab({
   partRegistry,
   diagrams,
   views,
-  maps: [stabilityMap],
   main: 'balance',
   probes,
   charts,
@@ -48,10 +45,9 @@ export const oscillation = defineLab({
   evidence,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'The instance count is continuous: half an instance has half the capacity. Launches never fail.',
     'All delay comes from the metrics. Instance startup time would add directly to it.',

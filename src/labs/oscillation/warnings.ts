@@ -1,4 +1,4 @@
-import type { Warning } from '../../contract/preset.ts'
+import type { Warning } from '../../contract/lab.ts'
 import { gainLimit } from '../../kits/control/delay-theory.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import type { params } from './params.ts'

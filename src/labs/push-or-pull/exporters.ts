@@ -1,5 +1,5 @@
 import { formatDuration } from '../../base/units.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { applicable, fileText, formatComments, formatSeconds } from '../../formats/export.ts'
 import { customResource } from '../../formats/export-evidence.ts'
 import type { FleetParams, params } from './params.ts'

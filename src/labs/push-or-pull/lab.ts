@@ -2,10 +2,8 @@ import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -52,10 +50,9 @@ export const pushOrPull = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'The only state that an agent manages is its worker count.',
     'Repairs are instant and always succeed.',

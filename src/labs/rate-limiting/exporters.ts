@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { applicable } from '../../formats/export.ts'
 import { combineLimits } from '../../kits/exporters/limiter/combine.ts'
 import { type LimiterExporter, limiterExporters } from '../../kits/exporters/limiter/index.ts'

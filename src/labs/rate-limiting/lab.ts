@@ -3,20 +3,17 @@ import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence, followUpStats } from './captions/index.ts'
 import { charts, isWindowLimiter, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { designSlot } from './design/index.ts'
 import { selectedBranch } from './diagrams/algorithm-flow.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
-import { importers } from './importers/index.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { limitNumbers } from './params/custom-limits.ts'
 import { params } from './params/index.ts'
 import { play } from './play.ts'
-import { presets, sweepMaps } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
 import { views } from './view/data.ts'
@@ -55,6 +52,7 @@ const lab = defineLab({
       gates: { when: ({ focus, showGates }) => !showGates && focus !== 'gates', preset: 'noisy' },
       algorithm: { when: (values) => !selectedBranch(values), preset: 'boundary' },
     },
+    sweepTabs: [{ key: 'sizes', label: 'Refill and capacity', kind: 'map' }],
   },
   play,
   dials: ['background', 'patternCalls'],
@@ -64,12 +62,9 @@ const lab = defineLab({
   followUpStats,
   presets,
   warnings,
-  challenges,
-  maps: sweepMaps,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory/index.ts')).limiterTheory,
-  importers,
-  exporters,
   solutions,
   omissions: [
     'Rejected clients do not retry, so every limiter sees identical traffic.',

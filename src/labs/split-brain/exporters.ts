@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/units.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { majority } from '../../engines/raft/node.ts'
 import { hasElectionOverlap, hasWriteOverlap } from '../../engines/raft/quorums.ts'
 import { applicable, fileText } from '../../formats/export.ts'

@@ -1,4 +1,4 @@
-import type { Importer } from '../../contract/preset.ts'
+import type { Importer } from '../../contract/tools.ts'
 import { majority } from '../../engines/raft/node.ts'
 import { describeTimingDifference, raftProfiles } from '../../engines/raft/profiles.ts'
 import { noticeIf, type ReadFailure } from '../../formats/config/config.ts'

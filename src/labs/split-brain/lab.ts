@@ -3,20 +3,17 @@ import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
-import { importers } from './importers.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params.ts'
 import { play } from './play.ts'
-import { presets, sweepMaps, violationSearches } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -46,6 +43,7 @@ const lab = defineLab({
     systemHeight: 212,
     isScene: true,
     statusOnly: ['leaders'],
+    sweepTabs: [{ key: 'safety', label: 'Safety map', kind: 'map' }],
   },
   play,
   dials: ['writeRate', 'loss'],
@@ -53,13 +51,9 @@ const lab = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  searches: violationSearches,
-  importers,
-  maps: sweepMaps,
-  loadTheory: async () => (await import('./theory/index.ts')).theory,
-  exporters,
   omissions: [
     'Membership is fixed. Learners, leadership transfer and Byzantine faults are not modelled.',
     'Disks take no time unless they are stalled. A stall blocks the whole node, including its heartbeats. ' +

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { applicable, fileText, formatSeconds } from '../../formats/export.ts'
 import { compared, TESTED_NGINX, validated } from '../../formats/export-evidence.ts'
 import { type params, resolveCacheSettings } from './params.ts'

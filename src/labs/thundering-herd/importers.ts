@@ -1,4 +1,4 @@
-import type { Importer } from '../../contract/preset.ts'
+import type { Importer } from '../../contract/tools.ts'
 import { readCaching } from '../../formats/config/caching.ts'
 import { ImportedSettings } from '../../formats/config/settings.ts'
 import { params } from './params.ts'

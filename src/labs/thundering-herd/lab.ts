@@ -3,20 +3,17 @@ import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
-import { importers } from './importers.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params.ts'
 import { play } from './play.ts'
-import { presets, violationSearches } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -51,12 +48,9 @@ const lab = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
-  searches: violationSearches,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
-  importers,
   omissions: [
     'Each key has its own lock, and early refreshers never wait for it. Symfony pools its locks and makes them wait.',
     'A failed refresh releases its lease. In memcached, the client must delete the key to do so.',

@@ -1,5 +1,5 @@
 import { PLAY } from '../../contract/play.ts'
-import type { Preset, Search } from '../../contract/preset.ts'
+import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params.ts'
 
 export const manyKeysParams = { keys: 500, clients: 20_000, cores: 20, recomputeTime: 100, scope: 'shared' } as const
@@ -162,22 +162,5 @@ export const presets: readonly Preset<typeof params>[] = [
     speed: 0.5,
     fault: ['expire'],
     shows: { by: 10_000, parts: { 'entry.renews': 5 } },
-  },
-]
-
-/** Searches for a race that locks allow and leases prevent. */
-export const violationSearches: readonly Search<typeof params>[] = [
-  {
-    key: 'outdated',
-    title: 'Find a race that caches an outdated value',
-    text: 'Writes, purges and kills happen at random times, until a value from before a write is stored.',
-    part: 'read.storesOutdated',
-    acts: ['write', 'purge', 'kill'],
-    maxActs: 5,
-    varies: { clients: [200, 1000], recomputeTime: [200, 500] },
-    until: 6000,
-    runs: 200,
-    finds: { scope: 'shared' },
-    findsNone: { scope: 'lease' },
   },
 ]

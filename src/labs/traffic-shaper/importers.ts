@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Importer, ImportResult } from '../../contract/preset.ts'
+import type { Importer, ImportResult } from '../../contract/tools.ts'
 import { selectByName } from '../../formats/config/choose.ts'
 import { ImportedSettings } from '../../formats/config/settings.ts'
 import { dsFieldOf, minorOf, TcConfig, type TcNode, tcNumber } from '../../formats/config/tc.ts'

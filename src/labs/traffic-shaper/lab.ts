@@ -3,13 +3,10 @@ import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
-import { importers } from './importers.ts'
 import { corrections } from './model/corrections.ts'
 import { model, SAMPLE_INTERVAL } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -62,11 +59,9 @@ const lab = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  importers,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'Only one direction is a bottleneck, and its rate does not fluctuate like a wireless link’s.',
     'Senders halve their window on loss. ' +

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { remainingQuota } from '../../engines/crdt/bounded-counter.ts'
 import { applicable, fileText, formatComments } from '../../formats/export.ts'
 import { validated } from '../../formats/export-evidence.ts'

@@ -2,16 +2,14 @@ import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams, overviewDiagram } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { selectedStrategy } from './model/world.ts'
 import { params } from './params.ts'
 import { play } from './play.ts'
-import { presets, violationSearches } from './presets.ts'
+import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
@@ -57,11 +55,9 @@ export const withoutConsensus = defineLab({
   caption,
   presets,
   warnings,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  searches: violationSearches,
-  loadTheory: async () => (await import('./theory.ts')).theory,
-  exporters,
   omissions: [
     'The majority strategy reaches consensus instantly. The split brain lab models the protocol.',
     'Metadata about removed items and departed replicas is never compacted, as it would be in real systems.',

@@ -1,5 +1,5 @@
 import { PLAY } from '../../contract/play.ts'
-import type { PlannedAct, Preset, Search } from '../../contract/preset.ts'
+import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { params, ShopParams } from './params.ts'
 
 export const partitionBetween = (from: number, until: number): readonly PlannedAct[] => [
@@ -103,22 +103,5 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     fault: ['cut', 'heal'],
     shows: { by: 20_000, parts: { 'replica.accepts': 25, 'replica.merges': 100 } },
-  },
-]
-
-/** A randomized search for a run that oversells. */
-export const violationSearches: readonly Search<typeof params>[] = [
-  {
-    key: 'oversold',
-    title: 'Find an oversold ticket',
-    text: 'Injects partitions and shop outages until the selected strategy sells more than the stock.',
-    part: 'buyer.oversells',
-    acts: ['cut', 'heal', 'crash', 'restart'],
-    maxActs: 4,
-    varies: { rate: [5, 10, 20], gossipEvery: [100, 1000, 5000], asksBelow: [0, 3, 10] },
-    until: 20_000,
-    runs: 100,
-    finds: { way: 'merge' },
-    findsNone: { way: 'rights' },
   },
 ]

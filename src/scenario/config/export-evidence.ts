@@ -1,4 +1,4 @@
-import type { ExportEvidence } from '../../contract/preset.ts'
+import type { ExportEvidence } from '../../contract/tools.ts'
 
 /** Describes how an export format was tested. */
 export function describeEvidence(evidence: ExportEvidence | undefined): string {

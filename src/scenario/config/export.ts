@@ -1,7 +1,7 @@
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { describeEvidence } from './export-evidence.ts'
 
 interface ExportOptions {

@@ -1,5 +1,5 @@
 import type { Params } from '../../contract/param.ts'
-import type { ImportResult } from '../../contract/preset.ts'
+import type { ImportResult } from '../../contract/tools.ts'
 
 /** Bounds the total length of the texts that are imported again, so that the search stays linear. */
 const MAX_REREAD_LENGTH = 2_000_000

@@ -1,7 +1,7 @@
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
-import type { Importer, ImportFailure, ImportResult } from '../../contract/preset.ts'
 import { outOfRange, roundToValid } from '../../contract/range.ts'
+import type { Importer, ImportFailure, ImportResult, LabTools } from '../../contract/tools.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
 import { sizeLimitNotice } from '../notice.ts'
@@ -42,19 +42,16 @@ export interface ImporterMatch {
   readonly what: string
 }
 
-const checkedImporters = new WeakMap<AnyLab, readonly AnyImporter[]>()
+/** Returns the importers among a lab's tools. They fail on a number outside its valid range, however they produced it. */
+export const importersOf = (lab: AnyLab, { importers = [] }: LabTools): readonly AnyImporter[] =>
+  importers.map((importer) => ({
+    ...importer,
+    read: async (text: string, wanted?: string) => withinLimits(lab.params, await importer.read(text, wanted)),
+  }))
 
-/** Returns a lab's importers, if it has any. They fail on a number outside its valid range, however they produced it. */
-export function importersOf(lab: AnyLab): readonly AnyImporter[] {
-  const importers =
-    checkedImporters.get(lab) ??
-    ((lab.importers ?? []) as readonly AnyImporter[]).map((importer) => ({
-      ...importer,
-      read: async (text: string, wanted?: string) => withinLimits(lab.params, await importer.read(text, wanted)),
-    }))
-  checkedImporters.set(lab, importers)
-  return importers
-}
+/** Loads a lab's importers, if it has any. */
+export const loadImporters = async (lab: AnyLab): Promise<readonly AnyImporter[]> =>
+  importersOf(lab, await lab.loadTools())
 
 function withinLimits(params: Params, result: ImportResult<Params>): ImportResult<Params> {
   for (const [name, value] of Object.entries('set' in result ? result.set : {})) {
@@ -118,15 +115,14 @@ async function readAndLocate({ read }: AnyImporter, text: string, wanted?: strin
 
 /** Tries every importer whose size limit the text meets and returns those that extract settings, in lab order. */
 export async function findImporters(text: string, labs: readonly AnyLab[]): Promise<readonly ImporterMatch[]> {
-  const tried = labs.flatMap((lab) =>
-    importersOf(lab)
-      .filter((importer) => text.length <= limitOf(importer))
-      .map(async (importer) => {
-        const result = await importer.read(text)
-        return 'set' in result && Object.keys(result.set).length > 0
-          ? [{ lab, source: importer.key, what: contentOf(importer) }]
-          : []
-      }),
+  const importers = await Promise.all(labs.map(loadImporters))
+  const tried = labs.flatMap((lab, index) =>
+    importers[index]!.filter((importer) => text.length <= limitOf(importer)).map(async (importer) => {
+      const result = await importer.read(text)
+      return 'set' in result && Object.keys(result.set).length > 0
+        ? [{ lab, source: importer.key, what: contentOf(importer) }]
+        : []
+    }),
   )
   return (await Promise.all(tried)).flat()
 }

@@ -1,5 +1,6 @@
 import { labOf, SPEC, specOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import type { Position } from '../../sim/model.ts'
 import { serializeActs } from '../act-text.ts'
 import { FORMAT_VERSION, type Migration, migrations } from '../migration.ts'
@@ -40,7 +41,7 @@ export function encodeLink(shared: SharedScenario, named?: AnyLab): string {
 }
 
 function withoutSpecValues(lab: AnyLab, params: Scenario['params']): Scenario['params'] {
-  if (!lab.derive) return params
+  if (!isSystem(lab)) return params
   const declared = labOf(lab, params).params
   return Object.fromEntries(
     Object.entries(params).filter(([name, value]) => name === SPEC || value !== declared[name]?.default),

@@ -3,6 +3,7 @@ import { settableParamsOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { MAX_SPEC_LENGTH, type Setting } from '../../contract/param.ts'
 import { validRange } from '../../contract/range.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { MAX_ACTS } from '../acts.ts'
 import { FORMAT_VERSION } from '../migration.ts'
 import { MAX_RUN_DURATION, MAX_SEEDS } from '../valid-values.ts'
@@ -99,10 +100,11 @@ const derivedParamsSchema = ({ params }: AnyLab): Schema => ({
 
 const BOUNDS = '(:at(Least|Most):[-.e0-9]+){1,2}(:for:[-.e0-9]+)?'
 
-function labSchema({ id, acts, presets, probes, designSlot, derive }: AnyLab): Schema {
+function labSchema(lab: AnyLab): Schema {
+  const { id, acts, presets, probes, designSlot } = lab
   const params = { $ref: `#/definitions/${id}` }
   const common = { preset: { enum: presets.map(({ key }) => key) }, params, versus: params }
-  if (derive) return where('lab', id, { ...common, goals: { items: { pattern: `^[^:]+${BOUNDS}$` } } })
+  if (isSystem(lab)) return where('lab', id, { ...common, goals: { items: { pattern: `^[^:]+${BOUNDS}$` } } })
   const names = Object.keys(designSlot?.install(designSlot.empty).probes ?? probes)
   return where('lab', id, {
     ...common,
@@ -131,6 +133,6 @@ export const scenarioSchema = (labs: readonly AnyLab[]): Schema => ({
   ...closed({ lab: { enum: labs.map(({ id }) => id) }, ...fields }, 'lab'),
   allOf: labs.map(labSchema),
   definitions: Object.fromEntries(
-    labs.map((lab) => [lab.id, lab.derive ? derivedParamsSchema(lab) : paramsSchema(settableParamsOf(lab))]),
+    labs.map((lab) => [lab.id, isSystem(lab) ? derivedParamsSchema(lab) : paramsSchema(settableParamsOf(lab))]),
   ),
 })

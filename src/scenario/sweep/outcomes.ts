@@ -1,10 +1,11 @@
 import type { AnyLab } from '../../contract/lab.ts'
 import { roundToGrid } from '../../contract/param.ts'
+import type { LabTools } from '../../contract/tools.ts'
 import type { Scenario } from '../scenario.ts'
 import { cartesianCells, groupByCell, type Sweep, type SweepRunResult } from './sweep.ts'
 
 /** An outcome curve with its parameter types erased. */
-export type AnyOutcomeCurve = NonNullable<AnyLab['curves']>[number]
+export type AnyOutcomeCurve = NonNullable<LabTools['curves']>[number]
 
 /** Builds a curve's sweep. It does not depend on the user's value for the swept parameter. */
 export function createOutcomeSweep(lab: AnyLab, curve: AnyOutcomeCurve, settings: Scenario['params']): Sweep {

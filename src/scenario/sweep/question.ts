@@ -3,6 +3,7 @@ import { qualifiedLabel } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { type NumberParam, type Param, type Params, roundToGrid, withDependentBounds } from '../../contract/param.ts'
 import { clampToValid } from '../../contract/range.ts'
+import type { LabTools } from '../../contract/tools.ts'
 import { withImpliedSettings } from '../implied-settings.ts'
 import type { Scenario } from '../scenario.ts'
 import { cartesianCells, type Sweep, type SweepAxis } from './sweep.ts'
@@ -116,8 +117,13 @@ export function createParameterSweep(lab: AnyLab, trial: Sweep, { axes, probe }:
  * Returns the theoretical limits on a parameter from the lab's maps. `at` evaluates one with extra settings, and
  * returns NaN if they break the map's assumptions.
  */
-export const listTheoryBoundaries = (lab: AnyLab, param: string, params: Scenario['params']) =>
-  (lab.maps ?? [])
+export const listTheoryBoundaries = (
+  lab: AnyLab,
+  tools: LabTools | undefined,
+  param: string,
+  params: Scenario['params'],
+) =>
+  (tools?.maps ?? [])
     .filter(({ x }) => x.param === param)
     .flatMap(({ laws, set = {}, y }) =>
       laws.map(({ label, x }) => ({

@@ -2,6 +2,7 @@ import { formatCount, formatDuration, type Millis } from '../../base/units.ts'
 import { parseGoal } from '../../contract/condition.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Goal, PlannedAct } from '../../contract/preset.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import { serializeActs } from '../act-text.ts'
 import { paramsAt } from '../run.ts'
 import { neededRunLength } from '../run-length.ts'
@@ -57,7 +58,7 @@ export function defaultTrial(
 ): TrialConfig {
   const by = (lab.presets.find(({ key }) => key === preset) ?? lab.presets[0])?.shows.by ?? 0
   const last = trialScenario(lab, scenario, { fromStart }).acts.at(-1)?.at ?? 0
-  const tail = Math.max(by * MIN_TAIL_RATIO, lab.derive ? SYSTEM_TAIL : 0)
+  const tail = Math.max(by * MIN_TAIL_RATIO, isSystem(lab) ? SYSTEM_TAIL : 0)
   const until = Math.ceil(Math.max(by, needed, last + tail) / 1000) * 1000
   return { seeds: DEFAULT_SEEDS, until: Math.min(until, MAX_RUN_DURATION), fromStart }
 }

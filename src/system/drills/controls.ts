@@ -4,6 +4,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import { defaults, type ParamValues } from '../../contract/param.ts'
 import type { FaultResponse } from '../../contract/system/fault-response.ts'
 import { HARMED_FROM, type Harm, MIN_OUTCOMES, readHarm } from '../../contract/system/harm.ts'
+import { requireSystem } from '../../contract/system/lab.ts'
 import { simulationSetup, toInterventions } from '../../scenario/run.ts'
 import { specScenario } from '../../scenario/scenario.ts'
 import { Simulation } from '../../sim/simulation.ts'
@@ -36,7 +37,8 @@ export const isRelieved = (before: Harm, after: Harm): boolean =>
 const responses = new WeakMap<AnyLab, FaultResponse>()
 
 export function responseOf(system: AnyLab): FaultResponse {
-  if (!responses.has(system)) responses.set(system, system.faultResponse!(defaults(system.params) as never))
+  if (!responses.has(system))
+    responses.set(system, requireSystem(system).faultResponse(defaults(system.params) as never))
   return responses.get(system)!
 }
 
@@ -132,7 +134,7 @@ export async function confirmIncident(
   { solution, spec, until }: Pick<Exercise, 'spec' | 'solution' | 'until'>,
   calm?: string,
 ) {
-  const compile = (text: string): AnyLab => search.lab.derive!(text).lab!
+  const compile = (text: string): AnyLab => requireSystem(search.lab).derive(text).lab!
   const system = compile(spec)
   const solved = compile(solution)
   const shares: { triggerAlone: number; both: number }[] = []

@@ -1,4 +1,5 @@
 import type { AnyLab } from '../../contract/lab.ts'
+import { requireSystem } from '../../contract/system/lab.ts'
 import { parseSystem } from '../format/parse.ts'
 import { findAlert, isTriggerVisible, type Key, writeHints } from './briefing.ts'
 import { writeChain } from './chain.ts'
@@ -19,7 +20,7 @@ const HALFWAY = 200_000
 async function complete({ controls, dice, lab }: Search, level: DrillLevel, planted: Planted) {
   const { effects, hints, incident, outage, topic } = planted
   const { solution, trigger, until } = incident
-  const observed = await observe(controls, lab.derive!(incident.spec).lab!, until)
+  const observed = await observe(controls, requireSystem(lab).derive(incident.spec).lab!, until)
   if (!observed) return undefined
   const spec = parseSystem(incident.spec).spec!
   const run = { ...observed, spec, until }

@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatPercent, type Millis } from '../../b
 import { describeDiagnostic, specOfLab } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Harm } from '../../contract/system/harm.ts'
+import { requireSystem } from '../../contract/system/lab.ts'
 import { operationsOf } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
 import type { SystemSpec } from '../format/types.ts'
@@ -90,7 +91,7 @@ export const kindOf = ({ strengths }: TriggerSeries): string => strengths[0]!.ki
 export async function findSurvived(search: Search, base: string, pace: Millis, { strengths }: TriggerSeries) {
   for (const trigger of strengths) {
     const solution = withTrigger(base, trigger)
-    const system = search.lab.derive!(solution).lab
+    const system = requireSystem(search.lab).derive(solution).lab
     if (!system) continue
     const until = lengthOf(system, pace)
     const harmBy = trigger.kind === 'deploy' ? until : (PACES.at + PACES.duration) * pace
@@ -108,7 +109,7 @@ async function* screenWeaknesses(search: Search, survived: Survived, choice: Cho
   for (const series of dice.interleave(possible, ([first]) => first!.kind).slice(0, limit))
     for (const { loosens: _, params, ...weakness } of series) {
       if (controls.used === 1) return
-      const system = params ? survived.system : lab.derive!(writeValues(solution, weakness.set)).lab
+      const system = params ? survived.system : requireSystem(lab).derive(writeValues(solution, weakness.set)).lab
       if (!system) continue
       const run = { system, params, seed: CONTROL_SEEDS[0]!, until }
       // If this form does no harm, a milder one does none either.
@@ -122,7 +123,9 @@ async function* screenWeaknesses(search: Search, survived: Survived, choice: Cho
 /** Returns the drill if the three control runs of the whole system agree on every seed. */
 async function confirm(search: Search, base: string, pace: Millis, trigger: Trigger, weakness: Weakness) {
   const solution = withTrigger(base, trigger)
-  const [solved, system] = [solution, writeValues(solution, weakness.set)].map((text) => search.lab.derive!(text).lab)
+  const [solved, system] = [solution, writeValues(solution, weakness.set)].map(
+    (text) => requireSystem(search.lab).derive(text).lab,
+  )
   if (!(solved && system)) return undefined
   const until = lengthOf(solved, pace)
   let controls: Drill['controls'] | undefined
@@ -152,7 +155,7 @@ export async function examineOwn(
   { controls, lab }: Search,
   base: string,
 ): Promise<{ pace: Millis } | { reason: string }> {
-  const { diagnostics, lab: system } = lab.derive!(base)
+  const { diagnostics, lab: system } = requireSystem(lab).derive(base)
   if (!system) throw new Error(`The base of a drill is invalid: ${diagnostics.map(describeDiagnostic).join(' ')}`)
   const spec = parseSystem(base).spec!
   const rate = responseOf(system).workloads.reduce((sum, workload) => sum + workload.rate, 0)

@@ -1,5 +1,6 @@
 import { formatCount, formatDuration, formatPercent, type Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { requireSystem } from '../../contract/system/lab.ts'
 import { callsOf, queueNames } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
 import type { SystemSpec } from '../format/types.ts'
@@ -30,7 +31,7 @@ async function endsOutage(
   { harm }: Incident,
   { values }: UsualChange,
 ): Promise<boolean> {
-  const system = lab.derive!(writeValues(spec, values)).lab
+  const system = requireSystem(lab).derive(writeValues(spec, values)).lab
   const after = system && (await new Controls(BUDGETS.own).run({ system, seed: CONTROL_SEEDS[0]!, until }))
   return after !== undefined && isRelieved(harm, after)
 }
@@ -146,7 +147,7 @@ export async function judgePlace(
   const { until } = exercise
   const spec = parseSystem(exercise.spec).spec!
   if (!listScopes(spec).includes(scope)) return wrong(`The system has no part named ${quote(scope)}.`)
-  const system = lab.derive!(exercise.spec).lab!
+  const system = requireSystem(lab).derive(exercise.spec).lab!
   if (observations.get(system)?.until !== until)
     observations.set(system, { until, run: observe(new Controls(BUDGETS.own), system, until) })
   const observed = await observations.get(system)!.run

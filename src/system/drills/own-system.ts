@@ -1,4 +1,5 @@
 import { formatCount, type Millis } from '../../base/units.ts'
+import { requireSystem } from '../../contract/system/lab.ts'
 import { specScenario } from '../../scenario/scenario.ts'
 import type { Fix } from '../analysis/fixes/report.ts'
 import { searchFixes } from '../analysis/fixes/search.ts'
@@ -32,7 +33,7 @@ interface Own {
 }
 
 async function suggestFixes({ controls, lab }: Search, spec: string, until: Millis): Promise<readonly Fix[]> {
-  const system = lab.derive!(spec).lab!
+  const system = requireSystem(lab).derive(spec).lab!
   const fixed = Object.keys(system.params).filter((key) => !isFixable(key))
   const runSweep = runInThisThread(lab, () => controls.report())
   return (await searchFixes(lab, specScenario(system), runSweep, { fixed, screen: true, seeds: 1, until })).fixes
@@ -54,7 +55,7 @@ async function* findExisting(
   for (const trigger of triggers.slice(0, TRIED.faults)) {
     if (search.controls.used === 1 || unfixed.length === limit) return
     const spec = normalizeSystem(withTrigger(text, trigger))
-    const system = search.lab.derive!(spec).lab
+    const system = requireSystem(search.lab).derive(spec).lab
     if (!system) continue
     const parsed = parseSystem(spec).spec!
     const { at, for: duration = 0 } = parsed.faults[0]!
@@ -95,7 +96,7 @@ async function* plantWeakness({ pace, search, text }: Own, topic: WeaknessTopic)
         for (const { kind, scopes, set } of forms) {
           const spec = normalizeSystem(writeValues(solution, set))
           if (controls.used === 1 || !isAllowed(spec, solution)) continue
-          const run = { system: search.lab.derive!(spec).lab!, seed: CONTROL_SEEDS[0]!, until }
+          const run = { system: requireSystem(search.lab).derive(spec).lab!, seed: CONTROL_SEEDS[0]!, until }
           if (!(await expect(search, isOutage, run))) break
           const weakness = { kind, scopes, set, description: describeChanges(solution, spec) }
           mildest = { spec, solution, trigger, weakness, until }

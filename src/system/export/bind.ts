@@ -1,5 +1,5 @@
 import type { Params, ParamValues } from '../../contract/param.ts'
-import type { Exporter } from '../../contract/preset.ts'
+import type { Exporter } from '../../contract/tools.ts'
 import { applicable, kubernetesName } from '../../formats/export.ts'
 import type { SharedExporter } from '../../kits/exporters/exporter.ts'
 import { filterGuessed } from '../format/guesses.ts'

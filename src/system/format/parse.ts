@@ -1,6 +1,6 @@
 import { dropControlCharacters } from '../../base/text.ts'
-import type { SpecDiagnostic } from '../../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../../contract/param.ts'
+import type { SpecDiagnostic } from '../../contract/system/lab.ts'
 import { isComposeFile } from '../../formats/syntax/compose.ts'
 import { implyDeadlines, noteWithheldTimeout } from '../mechanisms/deadline/format.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'

@@ -1,4 +1,4 @@
-import type { SpecDiagnostic } from '../../contract/lab.ts'
+import type { SpecDiagnostic } from '../../contract/system/lab.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 
 /** What copying from a chat or a web page leaves behind. Each pattern ends just before the offending character. */

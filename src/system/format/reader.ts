@@ -1,7 +1,7 @@
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml'
 import { formatNumber } from '../../base/units.ts'
-import type { SpecDiagnostic } from '../../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../../contract/param.ts'
+import type { SpecDiagnostic } from '../../contract/system/lab.ts'
 import { describeYamlError, nestsTooDeep } from '../../formats/syntax/yaml.ts'
 import { visitAliases } from './aliases.ts'
 import { conditionOf, formOf, keysOf, type Section } from './field.ts'

@@ -1,4 +1,3 @@
-import type { ImportFailure } from '../../contract/preset.ts'
 import {
   type CheckedImport,
   describeCheck,
@@ -8,6 +7,7 @@ import {
   type SpecImportOptions,
   summarizeChecks,
 } from '../../contract/system/spec-import.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { diagnoseText } from '../../formats/syntax/diagnosis.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, isIgnoredKeys, noticeTexts } from '../../formats/syntax/notice.ts'

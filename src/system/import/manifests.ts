@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { noticeIf } from '../../formats/config/config.ts'
 import { podSpecOf, readObjects } from '../../formats/config/kubernetes.ts'
 import { getObjectName } from '../../formats/config/rollout/plan.ts'

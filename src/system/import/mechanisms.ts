@@ -1,5 +1,5 @@
 import { formatDuration } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { findBreakers } from '../../formats/config/breakers.ts'
 import { selectByName } from '../../formats/config/choose.ts'
 import { mapClusters } from '../../formats/config/cluster.ts'

@@ -1,6 +1,6 @@
 import { formatNumber } from '../../base/units.ts'
-import type { ImportFailure } from '../../contract/preset.ts'
 import { isEnvFile, MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { noticeIf } from '../../formats/config/config.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
 import { hasServices } from './compose/files.ts'

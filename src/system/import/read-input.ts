@@ -1,5 +1,5 @@
-import type { ImportFailure } from '../../contract/preset.ts'
 import { MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { nameAfterFiles } from './file-names.ts'
 import { describeTooLong, type ReadFiles, readSourceFiles } from './read-files.ts'
 import type { SourceFile } from './reader.ts'

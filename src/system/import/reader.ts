@@ -1,5 +1,5 @@
-import type { ImportFailure } from '../../contract/preset.ts'
 import type { SpecFile, SpecImportOptions } from '../../contract/system/spec-import.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import type { ImportedGraph } from './graph.ts'
 
 export interface SourceFile extends Pick<SpecFile, 'isInFolder'> {

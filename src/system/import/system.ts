@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../contract/preset.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { noticeIf } from '../../formats/config/config.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
 import { callsOf } from '../format/operations.ts'

@@ -1,5 +1,5 @@
+import type { Invariant } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
-import type { Invariant } from '../../contract/preset.ts'
 import type { SystemWorld } from './world.ts'
 
 /** Invariants are checked after every event. To stay cheap, they read counters instead of scanning the state. */

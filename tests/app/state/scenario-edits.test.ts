@@ -7,8 +7,11 @@ import {
   pickDifferentSeed,
 } from '../../../src/app/state/session/scenario-edits.ts'
 import { challengeScenario } from '../../../src/course/answers/challenge-answer.ts'
-import { circuitBreaker as lab } from '../../../src/labs/circuit-breaker/lab.ts'
+import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import { findMatchingPreset, presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
+import { withTools } from '../../labs/with-tools.ts'
+
+const lab = await withTools(circuitBreaker)
 
 const outage = presetScenario(lab, 'outage')
 const touched = {

@@ -3,7 +3,6 @@ import { salvage } from '../../../src/base/salvage.ts'
 import { formatQuantity } from '../../../src/base/units.ts'
 import { formatResultRange } from '../../../src/contract/condition.ts'
 import { labOf, specOf } from '../../../src/contract/derive.ts'
-import type { AnyLab } from '../../../src/contract/lab.ts'
 import { defaults, type ParamValues } from '../../../src/contract/param.ts'
 import { toChallengeAnswer } from '../../../src/course/answers/challenge-answer.ts'
 import { readOwnAnswer } from '../../../src/course/answers/saved-answer.ts'
@@ -11,16 +10,16 @@ import { progressSchema } from '../../../src/course/answers/stored-progress.ts'
 import { validateAnswer } from '../../../src/course/answers/task-link.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
-import { findChallengeTask, toChallengeTask } from '../../../src/course/model/challenge-task.ts'
+import { toChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import { findStepChart } from '../../../src/course/model/step-screen.ts'
 import { readProbe, runToCondition } from '../../../src/experiment/condition.ts'
-import { loadAllLabs } from '../../../src/labs/catalog.ts'
+import { loadAllLabsWithTools } from '../../labs/with-tools.ts'
 
-const labs = await loadAllLabs()
+const labs = await loadAllLabsWithTools()
 
 function open(id: string, key: string) {
-  const lab = labs.find((each) => each.id === id) as AnyLab
-  const task = findChallengeTask(lab, `challenge-${key}`)!
+  const lab = labs.find((each) => each.id === id)!
+  const task = toChallengeTask(lab, lab.challenges.find((each) => each.key === key) as never)
   return { lab, task, check: (changes: ParamValues) => checkTask(lab, task, { ...task.reference, ...changes }) }
 }
 

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
-import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
+import { distributedLock as coreDistributedLock } from '../../../src/labs/distributed-lock/lab.ts'
 import { importText as importInto } from '../../../src/scenario/config/import.ts'
+import { withTools } from '../../labs/with-tools.ts'
 import { importText } from './import.ts'
+
+const distributedLock = await withTools(coreDistributedLock)
 
 const notice = (words: string) => expect.arrayContaining([expect.stringContaining(words)])
 

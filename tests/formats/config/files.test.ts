@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { loadLabs } from '../../../src/labs/catalog.ts'
 import { findImporters } from '../../../src/scenario/config/import.ts'
+import { loadLabsWithTools } from '../../labs/with-tools.ts'
 import { casesOf } from './cases.ts'
 
-const labs = await loadLabs()
+const labs = await loadLabsWithTools()
 
 function importOf(id: string | undefined, source: string | undefined) {
   const found = labs.find((lab) => lab.id === id)?.importers?.find(({ key }) => key === source)

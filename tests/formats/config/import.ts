@@ -1,5 +1,5 @@
 import type { Params } from '../../../src/contract/param.ts'
-import type { Importer } from '../../../src/contract/preset.ts'
+import type { Importer } from '../../../src/contract/tools.ts'
 import { importers as gateway } from '../../../src/labs/api-gateway/importers.ts'
 import { importers as scaling } from '../../../src/labs/autoscaling/importers/index.ts'
 import { importers as queue } from '../../../src/labs/backpressure/importers/index.ts'

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
-import type { AnyLab } from '../../../src/contract/lab.ts'
-import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
+import { rateLimiting as coreRateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { importersOf, importText as importForLab } from '../../../src/scenario/config/import.ts'
+import { withTools } from '../../labs/with-tools.ts'
 import { importText } from './import.ts'
+
+const rateLimiting = await withTools(coreRateLimiting)
 
 type Target = Parameters<typeof importText>[0]
 
@@ -67,7 +69,7 @@ test.each([
   [3, 'disabled', 'plugins:\n  - name: rate-limiting\n    enabled: false\n    config: { minute: 5 }'],
   [2, 'tokensPerFill', 'stat_prefix: a\ntoken_bucket: { max_tokens: 5, tokens_per_fill: many, fill_interval: 1s }'],
 ])('the error in line %d says “%s”', async (line, words, text) => {
-  expect(await importForLab(importersOf(rateLimiting as AnyLab), text)).toMatchObject({
+  expect(await importForLab(importersOf(rateLimiting, rateLimiting), text)).toMatchObject({
     failed: expect.stringMatching(new RegExp(`^Line ${line}: .*${words}`)),
   })
 })

@@ -7,9 +7,9 @@ import {
   type ParamValues,
   roundToGrid,
 } from '../../../src/contract/param.ts'
-import { loadLabs } from '../../../src/labs/catalog.ts'
+import { loadLabsWithTools } from '../../labs/with-tools.ts'
 
-const labs = (await loadLabs()).filter(({ number }) => number <= 7)
+const labs = (await loadLabsWithTools()).filter(({ number }) => number <= 7)
 
 /** Exported lines that cannot be imported again, with the required notice. */
 const losses: Readonly<Record<string, readonly [lines: RegExp, notice: RegExp]>> = {

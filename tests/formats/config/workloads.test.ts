@@ -1,9 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the fixtures contain placeholders
+
 import { expect, test } from 'vitest'
-import { autoscaling } from '../../../src/labs/autoscaling/lab.ts'
-import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
+import { autoscaling as coreAutoscaling } from '../../../src/labs/autoscaling/lab.ts'
+import { deploymentController as coreDeploymentController } from '../../../src/labs/deployment-controller/lab.ts'
 import { importersOf, importText as importWithLine } from '../../../src/scenario/config/import.ts'
+import { withTools } from '../../labs/with-tools.ts'
 import { type ImporterName, importText } from './import.ts'
+
+const autoscaling = await withTools(coreAutoscaling)
+const deploymentController = await withTools(coreDeploymentController)
 
 async function imported(importer: Parameters<typeof importText>[0], text: string) {
   const result = await importText(importer, text)
@@ -69,7 +74,7 @@ test.each([
   [3, autoscaling, 'TargetValue: 5\nPredefinedMetricSpecification:\n  PredefinedMetricType: Memory', undefined],
   [4, autoscaling, 'kind: HorizontalPodAutoscaler\nspec:\n  maxReplicas: 2\n  minReplicas: 3', undefined],
 ])('an error names line %i (%#)', async (line, lab, text, wanted) => {
-  expect(await importWithLine(importersOf(lab as never), text, wanted)).toMatchObject({
+  expect(await importWithLine(importersOf(lab, lab), text, wanted)).toMatchObject({
     failed: expect.stringMatching(new RegExp(`^Line ${line}: `)),
   })
 })

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
+import { apiGateway } from '../../../src/labs/api-gateway/lab.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(apiGateway)
 
 const exported = exporterOf(lab)
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { createLimitChain } from '../../../src/engines/gateway/limits.ts'
-import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
+import { apiGateway } from '../../../src/labs/api-gateway/lab.ts'
 import {
   auditAttempt,
   auditEnvoyRetryBudget,
@@ -19,6 +19,9 @@ import { formatTrace } from '../../../src/labs/api-gateway/view/path.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { type AnyRun, startRun, violatedInvariant } from '../../contract/running.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(apiGateway)
 
 type Settings = Partial<GatewayParams>
 const usual = defaults(lab.params)

@@ -4,9 +4,12 @@ import type { QueueConfig } from '../../../src/engines/backpressure/queue.ts'
 import { defaultWatermarks } from '../../../src/engines/backpressure/watermarks.ts'
 import { pressureExporters } from '../../../src/labs/backpressure/exporters/index.ts'
 import type { QueueExportSettings } from '../../../src/labs/backpressure/exporters/settings.ts'
-import { backpressure } from '../../../src/labs/backpressure/lab.ts'
+import { backpressure as coreBackpressure } from '../../../src/labs/backpressure/lab.ts'
 import { defaultBands } from '../../engines/backpressure/readings.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const backpressure = await withTools(coreBackpressure)
 
 const queue: QueueConfig = { ...defaultWatermarks(100), overflow: 'reject', target: 5, interval: 100, holdBack: 0 }
 

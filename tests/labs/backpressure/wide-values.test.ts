@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { readProbe, startRun } from '../../../src/experiment/condition.ts'
-import { loadLabs } from '../../../src/labs/catalog.ts'
 import { importersOf, importText } from '../../../src/scenario/config/import.ts'
 import { neededRunLength } from '../../../src/scenario/run-length.ts'
 import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import { defaultTrial } from '../../../src/scenario/sweep/trial.ts'
+import { loadLabsWithTools } from '../with-tools.ts'
 
-const lab = (await loadLabs()).find(({ id }) => id === 'backpressure') as AnyLab
+const lab = (await loadLabsWithTools()).find(({ id }) => id === 'backpressure') as AnyLab
 
 function open(query: string) {
   const link = readLink(`#/backpressure?${query}`, [lab])
@@ -49,8 +49,8 @@ test('a trial is long enough for a duration beyond its slider', () => {
 test('an import uses a large value as given, and fails past the limit with the setting and line', async () => {
   const reactor = (capacity: number): string =>
     `// 3 stages\nflux\n  .onBackpressureBuffer(${capacity})\n  .subscribe();`
-  expect(await importText(importersOf(lab), reactor(50_000))).toMatchObject([{ set: { capacity: 50_000 } }])
-  expect(await importText(importersOf(lab), reactor(5_000_000))).toEqual({
+  expect(await importText(importersOf(lab, lab), reactor(50_000))).toMatchObject([{ set: { capacity: 50_000 } }])
+  expect(await importText(importersOf(lab, lab), reactor(5_000_000))).toEqual({
     cause: 'content',
     failed: 'Line 3: Capacity is 5,000,000, but the maximum is 1,000,000.',
   })

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { cascadingTimeouts as lab } from '../../../src/labs/cascading-timeouts/lab.ts'
+import { cascadingTimeouts } from '../../../src/labs/cascading-timeouts/lab.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(cascadingTimeouts)
 
 const exported = exporterOf(lab)
 

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { acquireRetry, createRetryBudget, retryBudgetPolicies } from '../../../src/engines/retry-budget.ts'
-import { cascadingTimeouts as lab } from '../../../src/labs/cascading-timeouts/lab.ts'
+import { cascadingTimeouts } from '../../../src/labs/cascading-timeouts/lab.ts'
 import type { ChainWorld } from '../../../src/labs/cascading-timeouts/model/world.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(cascadingTimeouts)
 
 function simulate(preset: string, set: ParamValues, until: number) {
   const scenario = presetScenario(lab, preset)

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
 import { resolvePodLimits } from '../../../src/engines/rollout/deployment.ts'
-import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
+import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
+import { withTools } from '../with-tools.ts'
 import { startRelease } from './run.ts'
+
+const lab = await withTools(deploymentController)
 
 const importDeployment = (replicas: number, maxSurge: number, maxUnavailable: number) =>
   lab.importers![0]!.read(

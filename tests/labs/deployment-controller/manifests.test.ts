@@ -4,11 +4,14 @@ import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
 import { resolvePodLimits } from '../../../src/engines/rollout/deployment.ts'
 import { readObjects } from '../../../src/formats/config/kubernetes.ts'
-import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
+import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'
 import { findInvalidValues } from '../../contract/declarations.ts'
 import { record } from '../../scenario/arbitrary.ts'
+import { withTools } from '../with-tools.ts'
 import { startRelease } from './run.ts'
+
+const lab = await withTools(deploymentController)
 
 const { read } = lab.importers![0]!
 const baseConfig = defaults(lab.params)

@@ -4,14 +4,17 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { countActive, countByPhase } from '../../../src/engines/autoscaling/fleet.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
-import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
+import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseWorld } from '../../../src/labs/deployment-controller/model/world.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { createOutcomeSweep, outcomeRatios } from '../../../src/scenario/sweep/outcomes.ts'
 import { listRunIndexes } from '../../../src/scenario/sweep/sweep.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
+import { withTools } from '../with-tools.ts'
 import { startRelease } from './run.ts'
+
+const lab = await withTools(deploymentController)
 
 const paramsOf = (key: string) => lab.presets.find((preset) => preset.key === key)!.params
 const actsAmong = (...names: string[]) =>

@@ -3,10 +3,13 @@ import { sum } from '../../../src/base/math.ts'
 import { UNFINISHED } from '../../../src/contract/chart.ts'
 import { formatMetrics } from '../../../src/contract/display/text.ts'
 import { defaults } from '../../../src/contract/param.ts'
-import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
+import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'
 import { readSystemView } from '../../../src/labs/deployment-controller/view/data.ts'
+import { withTools } from '../with-tools.ts'
 import { startRelease } from './run.ts'
+
+const lab = await withTools(deploymentController)
 
 /** Pods start 40 s apart, so their error windows do not overlap. */
 const rollout = { strategy: 'rolling', replicas: 3, capacity: 100, startUp: 40_000, startUpSpread: 0 } as const

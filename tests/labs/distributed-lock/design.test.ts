@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { searchForViolation } from '../../../src/experiment/search.ts'
-import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
+import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
 import { withSettings } from '../../../src/scenario/scenario.ts'
 import { designSlotContract } from '../../design/design-slot-contract.ts'
 import { applyAllQuickFixes, designed, passesTask, play } from '../../design/running.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(distributedLock)
 
 designSlotContract(lab)
 
@@ -37,12 +40,14 @@ test.each([
   expect(play(lab, designed(lab, `[*] --> X\n${line}`), 3000).designSlot.answer).toBe(answer)
 })
 
+const { searches } = await lab.designSlot!.install(lab.designSlot!.all()[1]!.empty).loadTools()
+
 describe('client 1', () => {
   const designSlot = lab.designSlot!.all()[1]!
   const client = (...rules: readonly string[]) =>
     [designSlot.empty, ...rules.map((rule) => `Idle : ${rule}`)].join('\n')
   const violation = (design: string, fencing: string, runs: number) =>
-    [...searchForViolation(lab, designSlot.install(design).searches![1]!, { design, fencing }, 1, runs)].at(-1)?.found
+    [...searchForViolation(lab, searches![1]!, { design, fencing }, 1, runs)].at(-1)?.found
 
   designSlotContract(lab, 30, designSlot)
 

@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
 import { type SearchProgress, searchForViolation } from '../../../src/experiment/search.ts'
-import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
+import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(distributedLock)
 
 const [sought] = lab.searches ?? []
 

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { feedbackLoops as lab } from '../../../src/labs/feedback-loops/lab.ts'
+import { feedbackLoops } from '../../../src/labs/feedback-loops/lab.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(feedbackLoops)
 
 const exported = exporterOf(lab)
 

@@ -6,7 +6,7 @@ import { partRegistry } from '../../../src/labs/feedback-loops/diagrams/parts.ts
 import { feedbackLoops as lab } from '../../../src/labs/feedback-loops/lab.ts'
 import { type FeedbackEvent, model } from '../../../src/labs/feedback-loops/model/index.ts'
 import { type FeedbackParams, params } from '../../../src/labs/feedback-loops/params.ts'
-import { recoverySweepMap } from '../../../src/labs/feedback-loops/presets.ts'
+import { recoverySweepMap } from '../../../src/labs/feedback-loops/tools.ts'
 import type { AnySweepMap } from '../../../src/scenario/sweep/cell.ts'
 import type { Intervention } from '../../../src/sim/model.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'

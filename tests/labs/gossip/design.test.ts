@@ -2,11 +2,14 @@ import { expect, test } from 'vitest'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { ALIVE } from '../../../src/engines/gossip/member.ts'
 import { viewOf } from '../../../src/engines/gossip/swim.ts'
-import { gossip as lab } from '../../../src/labs/gossip/lab.ts'
+import { gossip } from '../../../src/labs/gossip/lab.ts'
 import type { GossipWorld } from '../../../src/labs/gossip/model/world.ts'
 import { type Scenario, withSettings } from '../../../src/scenario/scenario.ts'
 import { designSlotContract } from '../../design/design-slot-contract.ts'
 import { designed, passesTask, play } from '../../design/running.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(gossip)
 
 designSlotContract(lab)
 

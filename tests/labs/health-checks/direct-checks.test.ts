@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
-import { healthChecks } from '../../../src/labs/health-checks/lab.ts'
+import { healthChecks as coreHealthChecks } from '../../../src/labs/health-checks/lab.ts'
 import type { HealthParams } from '../../../src/labs/health-checks/params/index.ts'
+import { withTools } from '../with-tools.ts'
 import { play, read } from './run.ts'
+
+const healthChecks = await withTools(coreHealthChecks)
 
 const slow = { liveReads: 'critical', readyReads: 'own', db: 'slow', slowLatency: 3000 } as const
 

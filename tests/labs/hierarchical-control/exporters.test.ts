@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { hierarchicalControl as lab } from '../../../src/labs/hierarchical-control/lab.ts'
+import { hierarchicalControl } from '../../../src/labs/hierarchical-control/lab.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(hierarchicalControl)
 
 const exported = exporterOf(lab)
 

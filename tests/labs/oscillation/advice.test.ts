@@ -3,7 +3,7 @@ import { checkTask } from '../../../src/course/check/task-check.ts'
 import { findChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import { oscillation } from '../../../src/labs/oscillation/lab.ts'
 
-const task = findChallengeTask(oscillation, 'challenge-quick')
+const task = await findChallengeTask(oscillation, 'challenge-quick')
 
 /** Makes the change that the advice asks for, by a modest amount. */
 function follow(advice, { gain, integralTime, derivativeTime }) {

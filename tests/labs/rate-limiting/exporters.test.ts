@@ -4,8 +4,11 @@ import { limiterExporters } from '../../../src/kits/exporters/limiter/index.ts'
 import { limiterLimitations } from '../../../src/kits/exporters/limiter/limitations.ts'
 import { type LimiterSettings, toUnitLimit } from '../../../src/kits/exporters/limiter/settings.ts'
 import { limiterSettingsOf } from '../../../src/labs/rate-limiting/exporters.ts'
-import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
+import { rateLimiting as coreRateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const rateLimiting = await withTools(coreRateLimiting)
 
 const base: LimiterSettings = {
   algorithm: 'tokenBucket',

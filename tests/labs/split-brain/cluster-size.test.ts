@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
 import { majority } from '../../../src/engines/raft/node.ts'
-import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
+import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
 import { runnerOf } from '../runner.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(splitBrain)
 
 const { play, taken } = runnerOf(lab, model)
 const cluster = (nodes: number) => ({ nodes, votesNeeded: majority(nodes), copiesNeeded: majority(nodes) })

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { defaults, paramsImpliedBy, withImpliedChanges } from '../../../src/contract/param.ts'
-import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
+import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(splitBrain)
 
 const { read } = lab.importers![0]!
 const exported = (key: string, set: Partial<ClusterParams>): string =>

@@ -7,7 +7,7 @@ import { runPreset } from '../../../src/course/check/preset-result.ts'
 import { hasSafeQuorums } from '../../../src/engines/raft/quorums.ts'
 import { readProbe } from '../../../src/experiment/condition.ts'
 import { type AnyViolationSearch, searchForViolation } from '../../../src/experiment/search.ts'
-import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
+import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
 import type { ClusterWorld } from '../../../src/labs/split-brain/model/world.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
 import { readClusterView } from '../../../src/labs/split-brain/view/data.ts'
@@ -16,6 +16,9 @@ import type { Command } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { startRun } from '../../contract/running.ts'
 import { runnerOf } from '../runner.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(splitBrain)
 
 /** Starts a preset with overrides. `at` advances to a time and reads a probe. */
 function play(key: string, seed: number, set: Partial<ClusterParams> = {}, acts?: readonly PlannedAct[]) {

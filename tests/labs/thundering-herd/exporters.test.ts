@@ -1,7 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
+import { thunderingHerd } from '../../../src/labs/thundering-herd/lab.ts'
 import { exporterOf } from '../exporting.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(thunderingHerd)
 
 const exported = exporterOf(lab)
 

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
-import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
+import { thunderingHerd } from '../../../src/labs/thundering-herd/lab.ts'
 import { type HerdParams, params, resolveCacheSettings } from '../../../src/labs/thundering-herd/params.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(thunderingHerd)
 
 const read = (text: string) => lab.importers![0]!.read(text)
 const exported = (key: string, set: Partial<HerdParams>): string =>

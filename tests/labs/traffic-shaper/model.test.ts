@@ -4,12 +4,15 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { queuedPackets } from '../../../src/engines/scheduling/router.ts'
 import { inFlight } from '../../../src/kits/flows/kit.ts'
-import { trafficShaper } from '../../../src/labs/traffic-shaper/lab.ts'
+import { trafficShaper as coreTrafficShaper } from '../../../src/labs/traffic-shaper/lab.ts'
 import { getTrafficType, type ShaperWorld } from '../../../src/labs/traffic-shaper/model/world.ts'
 import type { ShaperParams } from '../../../src/labs/traffic-shaper/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
+import { withTools } from '../with-tools.ts'
+
+const trafficShaper = await withTools(coreTrafficShaper)
 
 const lab: AnyLab = trafficShaper
 

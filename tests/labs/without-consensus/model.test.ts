@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
 import type { XYPlot } from '../../../src/contract/chart.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
-import { withoutConsensus as lab } from '../../../src/labs/without-consensus/lab.ts'
+import { withoutConsensus } from '../../../src/labs/without-consensus/lab.ts'
 import {
   evaluateStrategy,
   type ReplicationStrategy,
@@ -11,6 +11,9 @@ import {
 import type { ShopParams } from '../../../src/labs/without-consensus/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
+import { withTools } from '../with-tools.ts'
+
+const lab = await withTools(withoutConsensus)
 
 const seeds = [1, 2, 3, 4, 5]
 

@@ -3,9 +3,9 @@ import { type ChallengeTask, toChallengeTask } from '../../../src/course/model/c
 import type { DiagramTask } from '../../../src/course/model/course-task.ts'
 import { withDesignChallenges } from '../../../src/course/model/design-challenge.ts'
 import type { CourseTask } from '../../../src/course/model/task-kinds.ts'
-import { loadLabs } from '../../../src/labs/catalog.ts'
 import { loadTasks, withFurtherRuns } from '../../../src/labs/task-catalog.ts'
 import { system } from '../../../src/system/lab.ts'
+import { loadLabsWithTools } from '../../labs/with-tools.ts'
 
 /** A challenge with its further runs. Its name is `lab/key`. */
 export interface Subject<Task> {
@@ -21,7 +21,7 @@ async function toSubject<Task extends CourseTask>(lab: AnyLab, key: string, task
 export const challenges: Subject<ChallengeTask>[] = []
 export const designChallenges: Subject<DiagramTask>[] = []
 
-for (const lab of await loadLabs()) {
+for (const lab of await loadLabsWithTools()) {
   for (const each of lab.challenges)
     challenges.push(await toSubject(lab, each.key, toChallengeTask(lab, each as never)))
   for (const task of withDesignChallenges(lab, await loadTasks(lab.id)))

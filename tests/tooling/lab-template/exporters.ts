@@ -1,4 +1,4 @@
-import type { Exporter } from '../../../src/contract/preset.ts'
+import type { Exporter } from '../../../src/contract/tools.ts'
 import type { params } from './params.ts'
 
 /** Exports the current parameters as configuration for real systems. */

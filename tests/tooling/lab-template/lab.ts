@@ -2,10 +2,8 @@ import { defineLab } from '../../../src/contract/lab.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
-import { challenges } from './course/challenges.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { exporters } from './exporters.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -37,9 +35,9 @@ export const templateLab = defineLab({
   sampleInterval: 100,
   caption,
   presets,
-  challenges,
+  loadTools: async () => (await import('./tools.ts')).tools,
+  loadChallenges: async () => (await import('./course/challenges.ts')).challenges,
   invariants,
-  exporters,
   omissions: ['Requests are never queued or retried.'],
   describeEvent,
 })

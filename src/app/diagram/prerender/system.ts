@@ -1,5 +1,6 @@
 import { SPEC } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { asSystem } from '../../../contract/system/lab.ts'
 import { listHiddenEdges } from '../hidden-edges.ts'
 import { type DiagramVariant, getDefaultParams, getDrawingName, type LabDiagram } from '../source.ts'
 
@@ -45,7 +46,7 @@ faults:
 
 /** Returns the lab of the sample system, with one preset that runs it. */
 export function toSampleSystem(lab: AnyLab): AnyLab {
-  const derived = lab.derive?.(SAMPLE).lab
+  const derived = asSystem(lab)?.derive(SAMPLE).lab
   if (!derived) throw new Error('The sample system is invalid.')
   const preset = { ...lab.presets[0]!, params: { [SPEC]: SAMPLE }, acts: derived.plannedActs ?? [] }
   return { ...derived, presets: [{ ...preset, shows: { by: 30_000, parts: {} } }] } as AnyLab

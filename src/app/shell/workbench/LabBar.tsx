@@ -8,6 +8,7 @@ import { switchTheme, ThemeButton } from '../../features/site/navigation/ThemeBu
 import { openDialog } from '../../state/page/dialogs.ts'
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
 import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
+import { workbenchOf } from '../../state/session/workbench.ts'
 import { isDarkTheme, usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -48,7 +49,7 @@ const shareRun = (): void => openDialog({ shown: 'share' })
 /** The tool that takes a lesson step's or an answer's run into Play. */
 export const openInPlayItem = (lab: AnyLab, onSelect: () => void): MenuItem => ({
   key: 'play',
-  label: lab.derive ? 'Open in the builder' : 'Open in Play',
+  label: `Open in ${workbenchOf(lab).name}`,
   onSelect,
 })
 
@@ -82,12 +83,12 @@ export function LabBar({
             {compact ? <ChevronLeft size={20} strokeWidth={1.75} aria-hidden /> : 'Course'}
           </a>
         )}
-        <SwitcherButton number={lab.derive ? undefined : lab.number} title={lab.title} />
+        <SwitcherButton number={workbenchOf(lab).isCourseLab ? lab.number : undefined} title={lab.title} />
         {!compact && beside}
       </div>
       <nav className="lab-tabs" aria-label="Lab">
         <RunTab lab={lab} tab="play" current={tab} href={playLink(lab.id)}>
-          {lab.derive ? 'Build' : 'Play'}
+          {workbenchOf(lab).tab}
         </RunTab>
         <RunTab lab={lab} tab="lesson" current={tab} href={lessonLink(lab.id)}>
           Lesson

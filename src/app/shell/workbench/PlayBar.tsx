@@ -1,12 +1,16 @@
 import { Redo2, Undo2 } from 'lucide-react'
+import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { presentRun } from '../../features/sharing/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showSideTool } from '../../state/page/panels.ts'
 import { startComparison, stopComparing, useComparison } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
+import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
+import { workbenchOf } from '../../state/session/workbench.ts'
 import { pickFile } from '../../ui/file-text.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
@@ -21,6 +25,7 @@ const SystemMenu = lazyComponent('The examples', () => afterFirstPicture(() => i
 export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
   const tools = useTools(lab)
   const history = useHistoryItems()
+  const imports = useImports(lab)
   const undoButtons =
     !compact &&
     history.some(({ disabled }) => !disabled) &&
@@ -38,10 +43,10 @@ export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compa
       lab={lab}
       tab="play"
       compact={compact}
-      beside={lab.derive && <SystemMenu lab={lab} />}
+      beside={isSystem(lab) && <SystemMenu lab={lab} />}
       history={undoButtons}
       buttons={tools.filter(({ checked }) => checked)}
-      tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked), ...listImports(lab)]}
+      tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked), ...imports]}
     />
   )
 }
@@ -53,9 +58,12 @@ const systemImport: MenuItem = {
   onSelect: () => openDialog({ shown: 'system-import' }),
 }
 
-function listImports({ derive, importers = [] }: AnyLab): readonly MenuItem[] {
+function useImports(lab: AnyLab): readonly MenuItem[] {
+  const importers = useLoadedLabs(({ tools }) => tools[lab.id])?.importers ?? []
+  // Without them the menu still has "Open a file", which loads them again and reports a failure.
+  useEffect(() => void afterFirstPicture(() => fetchTools(lab.id)).catch(() => undefined), [lab.id])
   return [
-    ...(derive ? [systemImport] : []),
+    ...(isSystem(lab) ? [systemImport] : []),
     ...importers.map(({ key, label }) => ({
       key: `import-${key}`,
       label,
@@ -77,7 +85,9 @@ function useTools(lab: AnyLab): readonly MenuItem[] {
     { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
     { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
     { key: 'notes', label: 'Notes', onSelect: () => showSideTool('notes') },
-    ...(lab.derive ? [] : [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]),
+    ...(workbenchOf(lab).isCourseLab
+      ? [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]
+      : []),
     { key: 'present', label: 'Present', onSelect: present },
     { key: 'export', label: 'Export', onSelect: () => openDialog({ shown: 'export' }) },
   ]

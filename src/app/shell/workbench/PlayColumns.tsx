@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { Stage } from '../../features/play/stage/Stage.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -34,7 +35,7 @@ export function PlayColumns({ lab, stacked }: { readonly lab: AnyLab; readonly s
   ) : (
     <Columns left={left} centre={centre} right={right} />
   )
-  if (!lab.derive) return columns
+  if (!isSystem(lab)) return columns
   return (
     <div className="builder-columns">
       <div className="journey-row">

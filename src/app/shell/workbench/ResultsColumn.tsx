@@ -1,5 +1,6 @@
 import { formatScope } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
 import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
@@ -24,7 +25,7 @@ const EventLog = lazyComponent('The log', () => import('../../features/play/insp
 export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
   const tab = usePreferences(selectResultsTab)
   const comparing = useComparison((state) => state.on)
-  const scope = useSelectedScope()
+  const Results = isSystem(lab) ? SystemResults : PlayResults
   const violated = useSession(
     ({ detail }) => detail?.invariantStatuses.filter(({ state }) => state === 'broken').length,
   )
@@ -43,19 +44,23 @@ export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
       <div key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
-        {tab === 'charts' && !comparing && !lab.derive && <PlayResults lab={lab} />}
-        {tab === 'charts' && !comparing && lab.derive && (
-          <>
-            <Metrics lab={lab} />
-            <ServiceTable />
-            {scope !== undefined && <h3 className="run-label">{formatScope(lab, scope)}</h3>}
-            <ChartArea lab={lab} />
-          </>
-        )}
+        {tab === 'charts' && !comparing && <Results lab={lab} />}
         {tab === 'why' && <WhyPanel lab={lab} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
       </div>
     </section>
+  )
+}
+
+function SystemResults({ lab }: { readonly lab: AnyLab }) {
+  const scope = useSelectedScope()
+  return (
+    <>
+      <Metrics lab={lab} />
+      <ServiceTable />
+      {scope !== undefined && <h3 className="run-label">{formatScope(lab, scope)}</h3>}
+      <ChartArea lab={lab} />
+    </>
   )
 }

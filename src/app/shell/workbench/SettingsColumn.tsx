@@ -1,17 +1,22 @@
 import { X } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { useTaskControls } from '../../features/course/practice/store.ts'
 import { EditedRunSelector } from '../../features/play/compare/Comparison.tsx'
 import { Settings } from '../../features/play/parameters/Settings.tsx'
 import { ScenarioSummary } from '../../features/play/summary/ScenarioSummary.tsx'
 import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
+import { withInterpreter } from '../../state/session/loaded-labs.ts'
+import { workbenchOf } from '../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
 const Challenges = lazyComponent('The goals', () => import('../../features/play/challenges/Challenges.tsx'))
-const CourseCard = lazyComponent('This task', () => import('../../features/course/practice/CourseCard.tsx'))
+const CourseCard = lazyComponent('This task', () =>
+  withInterpreter(import('../../features/course/practice/CourseCard.tsx')),
+)
 const ReadMore = lazyComponent('The text', () => import('../../features/course/learn/ReadMore.tsx'))
 const Notes = lazyComponent('The notebook', () => import('../../features/course/notebook/Notes.tsx'))
 const Introduction = lazyComponent('The example', () =>
@@ -34,7 +39,6 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const tool = usePanels((state) => state.tool)
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
-  const shared = lab.derive ? 'Faults, services and calls' : 'Action buttons'
   useSettingFocus()
   return (
     <section id="learning-column" className="column" aria-label="Controls">
@@ -43,7 +47,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
         <div id="learning" className="learning-panel" data-tool={tool}>
           {tool ? (
             <Tool key={tool} lab={lab} tool={tool} />
-          ) : lab.derive ? (
+          ) : isSystem(lab) ? (
             <Introduction lab={lab} />
           ) : item ? (
             <CourseCard lab={lab} item={item} />
@@ -53,9 +57,9 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
         </div>
         <EditedRunSelector
           label="Editing"
-          note={tool === 'goals' ? 'Goals check run A.' : `${shared} apply to both runs.`}
+          note={tool === 'goals' ? 'Goals check run A.' : `${workbenchOf(lab).sharedByRuns} apply to both runs.`}
         />
-        {lab.derive ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
+        {isSystem(lab) ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
       </div>
     </section>
   )

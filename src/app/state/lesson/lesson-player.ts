@@ -1,6 +1,7 @@
-import { labOf } from '../../../contract/derive.ts'
+import { specLabOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Lesson, StepMove } from '../../../contract/lesson-step.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
 import { findMove, isSameScenario, recipeAfterMove } from '../../../course/model/step-move.ts'
 import { hasMoved } from '../../../course/model/step-text.ts'
@@ -36,7 +37,7 @@ export function fetchLesson(id: string): Promise<Lesson | undefined> {
 function labOfStep({ scenario }: ActiveStep): AnyLab {
   const lab = getLoadedLab(scenario.lab)
   if (!lab) throw new Error(`The lab ${scenario.lab} is not loaded`)
-  return lab.derive ? labOf(lab, scenario.params) : lab
+  return specLabOf(lab, scenario.params)
 }
 
 function updateStep(change: Partial<ActiveStep>): void {
@@ -85,7 +86,7 @@ function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun
     lab,
     scenario: active.scenario,
     ...restored?.shared,
-    preset: step.scenario.preset ?? (lab.derive ? undefined : lab.presets[0]?.key),
+    preset: step.scenario.preset ?? (isSystem(lab) ? undefined : lab.presets[0]?.key),
     position: position ?? { time: step.from ?? 0, event: LAST_EVENT },
     play: false,
   })

@@ -3,7 +3,7 @@ import type { LinkTarget } from '../../../scenario/sharing/codec.ts'
 import type { FileReadResult } from '../../../scenario/sharing/file.ts'
 import { getUndoHistory, type SavedRun } from '../page/history.ts'
 import { setSpeed } from '../run/playback.ts'
-import { fetchLab } from '../session/loaded-labs.ts'
+import { fetchLabCore } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { fetchLesson, startLesson } from './lesson-player.ts'
 
@@ -32,7 +32,7 @@ function readStepIndex(link: string, count: number): number | undefined {
 
 /** Loads a lab and its lesson. Resolves to undefined for an unknown lab. */
 export async function loadLessonOpener(id: string): Promise<LessonOpener | undefined> {
-  const [lab, lesson] = await Promise.all([fetchLab(id), fetchLesson(id)])
+  const [lab, lesson] = await Promise.all([fetchLabCore(id), fetchLesson(id)])
   if (!lab || !lesson) return undefined
   return ({ link, saved, opened }) => {
     const index = saved?.lessonStep ?? readStepIndex(link, lesson.steps.length)

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { isSystem } from '../../../contract/system/lab.ts'
 import type { TraceQuery } from '../../../contract/system/tracing.ts'
 import { useSession } from '../session/session.ts'
 import { selectView } from '../storage/preferences.ts'
@@ -13,7 +14,7 @@ export const useTraceQuery = create<{ readonly query: TraceQuery | undefined }>(
 /** Shows the trace of a request in the Traces tab. */
 export function openTrace(query: TraceQuery): void {
   const { drill, lab } = useSession.getState()
-  if (!lab?.tracer) return
+  if (!isSystem(lab)) return
   useTraceQuery.setState({ query })
   // A drill has its own tabs.
   if (!drill) selectView(lab.id, TRACES_VIEW)

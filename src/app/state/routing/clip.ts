@@ -6,7 +6,7 @@ import { applyExperimentConfig } from '../run/compare.ts'
 import { PLAYBACK_SPEEDS, seek, setSpeed, zoomTo } from '../run/playback.ts'
 import { openSharedScenario } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
-import { fetchLab } from '../session/loaded-labs.ts'
+import { fetchLabFor } from '../session/loaded-labs.ts'
 import { showTextNotice, useSession } from '../session/session.ts'
 import { applyDisplayOptions } from './navigation.ts'
 
@@ -33,7 +33,7 @@ export async function openClip(clip: RunClip, signal: AbortSignal): Promise<void
   const { link, speed, until, paused = false, left } = clip
   const name = labIdInLink(link) ?? ''
   preloadLab(name)
-  const lab = await fetchLab(name)
+  const lab = await fetchLabFor(name, link + (left?.run ?? ''))
   if (signal.aborted) return
   const run = left ?? { run: link, speed, playing: !paused }
   const read = lab && parseSavedRun(run, [lab])

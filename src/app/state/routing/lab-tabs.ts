@@ -1,7 +1,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { findMatchingPreset } from '../../../scenario/scenario.ts'
 import { createRunLink } from '../page/bookmark.ts'
-import { listSavedRuns, parseSavedRun } from '../page/history.ts'
+import { listSavedRuns, parseSavedRun, type SavedRun } from '../page/history.ts'
 import { currentScenario } from '../run/simulation-connection.ts'
 import { leaveLesson, useLesson } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'
@@ -17,9 +17,12 @@ export const rememberPlayView = (lab: string, view: string): void => void playVi
 
 /** Returns to the run that the user left in Play or in the lesson. Returns false if there is none. */
 export function resumeTab(lab: AnyLab, tab: 'play' | 'lesson'): boolean {
-  const saved = listSavedRuns().findLast(
-    (run) => (run.lessonStep === undefined) === (tab === 'play') && parseSavedRun(run, [lab]).kind === 'lab',
-  )
+  const isOfLab = (run: SavedRun): boolean => {
+    // Without labs, only the name is read. The run's design, if any, needs an interpreter that may not be loaded yet.
+    const read = parseSavedRun(run, [])
+    return read.kind === 'unknown' && read.name === lab.id
+  }
+  const saved = listSavedRuns().findLast((run) => (run.lessonStep === undefined) === (tab === 'play') && isOfLab(run))
   if (tab === 'play') selectView(lab.id, playViews.get(lab.id) ?? '')
   if (saved) resumeRun(lab.id, saved)
   return saved !== undefined

@@ -32,7 +32,7 @@ import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
 import { openSharedScenario } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
 import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
-import { fetchLab, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
+import { fetchLabCore, fetchLabFor, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { SYSTEM } from '../session/system.ts'
 import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
@@ -118,7 +118,10 @@ export async function showCurrentRoute(): Promise<void> {
   let openLesson: LessonOpener | undefined
   try {
     if (name !== undefined) {
-      const [lab, opener] = await Promise.all([fetchLab(name), wantsLesson ? loadLessonOpener(name) : undefined])
+      const [lab, opener] = await Promise.all([
+        fetchLabFor(name, link + (saved?.run ?? '')),
+        wantsLesson ? loadLessonOpener(name) : undefined,
+      ])
       openLesson = opener
       if (!lab) await fetchLabs()
     }
@@ -199,7 +202,7 @@ async function showHome(): Promise<void> {
   try {
     const [id = ''] = labIds
     preloadLab(id)
-    const first = await fetchLab(id)
+    const first = await fetchLabCore(id)
     if (!first || usePage.getState().page.kind !== 'home') return
     // The visitor causes the outage, so the preset's own is left out.
     const scenario = { ...presetScenario(first, undefined), acts: [] }
@@ -234,7 +237,7 @@ export async function openFile(file: Blob): Promise<string | undefined> {
   if (named.kind === 'unreadable') return named.notice
   const { name } = named as Extract<ScenarioReadResult, { kind: 'unknown' }>
   try {
-    await fetchLab(name)
+    await fetchLabFor(name, text)
   } catch {
     return 'The lab for this file could not be loaded. Nothing was changed.'
   }

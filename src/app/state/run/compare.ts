@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
 import { SPEC } from '../../../contract/derive.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { type ExperimentConfig, type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { RunPair } from '../../../worker/protocol.ts'
@@ -32,7 +33,7 @@ let secondaryRun: SecondaryRun | undefined
 // When the system changes, the second run keeps the settings that still exist. A second system is no longer comparable.
 useSession.subscribe(({ lab }, before) => {
   const { on, overrides } = useComparison.getState()
-  if (!on || !lab?.derive || lab === before.lab || lab.id !== before.lab?.id) return
+  if (!on || !isSystem(lab) || lab === before.lab || lab.id !== before.lab?.id) return
   if (SPEC in overrides) return stopComparing()
   const versus = Object.fromEntries(Object.entries(overrides).filter(([name]) => Object.hasOwn(lab.params, name)))
   useComparison.setState({ overrides: versus })

@@ -12,6 +12,7 @@ import {
   withImpliedChanges,
 } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
+import { asSystem, isSystem } from '../../../contract/system/lab.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
 import {
   type ExperimentConfig,
@@ -75,7 +76,7 @@ export function openSession({
 }: OpenOptions): Promise<Frame> {
   const before = useSession.getState()
   const lab = labOf(named, requested.params)
-  const scenario = lab.derive ? { ...requested, params: completeParams(lab, requested.params) } : requested
+  const scenario = isSystem(lab) ? { ...requested, params: completeParams(lab, requested.params) } : requested
   const design = designOf(scenario.params)
   const same = before.lab?.id === lab.id
   if (useLesson.getState().active?.scenario.lab !== lab.id) leaveLesson()
@@ -107,7 +108,7 @@ export function openSession({
 
 /** Removes the goals on probes that a derived lab no longer has. */
 const withSupportedGoals = (lab: AnyLab, study: ExperimentConfig): ExperimentConfig =>
-  lab.derive && study.goals?.some((goal) => !parseGoal(lab, goal))
+  isSystem(lab) && study.goals?.some((goal) => !parseGoal(lab, goal))
     ? { ...study, goals: study.goals.filter((goal) => parseGoal(lab, goal)) }
     : study
 
@@ -181,7 +182,7 @@ export function pushUndoStep(change: string, { lab = useSession.getState().lab, 
  */
 function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
   const { lab, pauseAt, frame, breakpoints } = useSession.getState()
-  if (pauseAt && frame && !lab?.derive && !useLesson.getState().active) {
+  if (pauseAt && frame && !isSystem(lab) && !useLesson.getState().active) {
     const { scenario, position } = frame
     const acts = scenario.acts.filter(({ at }) => at <= position.time)
     useSession.setState({ pauseAt: undefined })
@@ -252,7 +253,7 @@ export function setParams(values: ParamValues): Promise<Frame> {
 const getRestartScenario = (lab: AnyLab, { scenario, end }: Frame, preset: string | undefined): Scenario =>
   createRestartScenario(
     scenario,
-    useLesson.getState().active?.scenario.acts ?? findPreset(lab, preset)?.acts ?? lab.plannedActs ?? [],
+    useLesson.getState().active?.scenario.acts ?? findPreset(lab, preset)?.acts ?? asSystem(lab)?.plannedActs ?? [],
     end.time,
   )
 
@@ -305,7 +306,7 @@ export function openScenario(
 /** Gives the running system a text that differs only in its positions. The run is neither replayed nor paused. */
 export function replacePositions(text: string, undone = false): void {
   const { lab: before, frame, system } = useSession.getState()
-  const lab = before?.derive?.(text).lab
+  const lab = asSystem(before)?.derive(text).lab
   if (!lab) return
   const pending = pendingOpen.current
   if (pending) pending.command = { ...pending.command, scenario: withSpec(pending.command.scenario, text) }

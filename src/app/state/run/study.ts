@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { presetScenario, type Scenario, specScenario, type TrialConfig } from '../../../scenario/scenario.ts'
 import { getSweepRunScenario, type Sweep } from '../../../scenario/sweep/sweep.ts'
 import { defaultTrial } from '../../../scenario/sweep/trial.ts'
@@ -19,7 +20,7 @@ export function useExperimentConfig(lab: AnyLab): ResolvedExperimentConfig {
   const preset = useSession((state) => state.preset)
   const { goals, trial } = useSession((state) => state.study)
   return useMemo(() => {
-    const scenario = shown ?? (lab.derive ? specScenario(lab) : presetScenario(lab, preset))
+    const scenario = shown ?? (isSystem(lab) ? specScenario(lab) : presetScenario(lab, preset))
     return { scenario, goals: goals ?? [], trial: trial ?? defaultTrial(lab, scenario, preset) }
   }, [lab, shown, preset, goals, trial])
 }

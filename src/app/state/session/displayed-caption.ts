@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab, Caption } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 
 /** A caption and the instant that it describes. */
@@ -44,7 +45,7 @@ export function readCaption(lab: AnyLab | undefined, { caption, position, highli
     text: caption.unqualified ?? caption.text,
     time: position.time,
     state: position.event === 0 ? undefined : states.join(),
-    ...(lab?.derive && { isLive: true }),
+    ...(isSystem(lab) && { isLive: true }),
   }
 }
 

@@ -2,6 +2,7 @@ import { DESIGN } from '../../../contract/design/design-slot.ts'
 import type { Act, AnyLab } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import type { PlannedAct, Preset } from '../../../contract/preset.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
 import { isSameAct, presetScenario, type Scenario, specScenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
@@ -42,7 +43,7 @@ export function pickDifferentSeed(seed: number, random: number): number {
 
 /** Returns the preset's settings merged over the lab's defaults. A user's own system has no preset. */
 export const getPresetParams = (lab: AnyLab, preset: string | undefined): Scenario['params'] =>
-  (lab.derive && preset === undefined ? specScenario(lab) : presetScenario(lab, preset)).params
+  (isSystem(lab) && preset === undefined ? specScenario(lab) : presetScenario(lab, preset)).params
 
 /** Returns the names of the parameters that differ from their initial values. */
 export function findChangedParams(params: Scenario['params'], first: Scenario['params']): readonly string[] {
@@ -50,10 +51,11 @@ export function findChangedParams(params: Scenario['params'], first: Scenario['p
 }
 
 /** The user's settings without injected faults. A setting that challenges tune counts even if an action also sets it. */
-export function getUserSettings(lab: AnyLab, params: Scenario['params']): Scenario['params'] {
+export async function loadUserSettings(lab: AnyLab, params: Scenario['params']): Promise<Scenario['params']> {
+  const challenges = await lab.loadChallenges()
   const acts: readonly Act<Params, unknown>[] = Object.values(lab.acts)
   const injected = new Set(acts.flatMap(({ sets }) => Object.keys(sets ?? {})))
-  const tuned = new Set(lab.challenges.flatMap(({ controls, solution }) => controls ?? Object.keys(solution)))
+  const tuned = new Set(challenges.flatMap(({ controls, solution }) => controls ?? Object.keys(solution)))
   return Object.fromEntries(Object.entries(params).filter(([name]) => tuned.has(name) || !injected.has(name)))
 }
 

@@ -1,5 +1,5 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { recordUsage } from '../../syntax/accounting.ts'
 import { isFields } from '../../syntax/fields.ts'
 import type { Notice } from '../../syntax/notice.ts'

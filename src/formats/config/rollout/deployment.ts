@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { recordUsage } from '../../syntax/accounting.ts'
 import type { Notice } from '../../syntax/notice.ts'
 import { type FieldReader, fieldOf, scalarText } from '../../syntax/source.ts'

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { isFields } from '../../syntax/fields.ts'
 import type { Notice } from '../../syntax/notice.ts'
 import { FieldReader, fieldOf, itemsOf, scalarText } from '../../syntax/source.ts'

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { FieldReader, fieldOf, scalarText } from '../../syntax/source.ts'
 
 interface Settings {

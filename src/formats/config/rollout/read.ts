@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { trackReads } from '../../syntax/accounting.ts'
 import { isFields } from '../../syntax/fields.ts'
 import { capNotices, describeFailures, type Notice } from '../../syntax/notice.ts'

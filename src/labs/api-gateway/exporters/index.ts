@@ -1,5 +1,5 @@
 import { percent } from '../../../base/math.ts'
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { type LimitScope, limitsInPhase } from '../../../engines/gateway/limits.ts'
 import { applicable, fileText, formatComments, formatSeconds, goDuration } from '../../../formats/export.ts'
 import { compared, envoySchema, TESTED_NGINX } from '../../../formats/export-evidence.ts'

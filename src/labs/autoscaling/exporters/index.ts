@@ -1,4 +1,4 @@
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { kubernetesSchema, validated } from '../../../formats/export-evidence.ts'
 import type { params } from '../params/index.ts'
 import { exportStepScaling, exportTargetTracking, stepLimitations, trackingLimitations } from './aws.ts'

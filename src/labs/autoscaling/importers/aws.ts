@@ -1,4 +1,4 @@
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import {
   type AwsScaling,
   findAwsScaling,

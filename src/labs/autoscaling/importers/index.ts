@@ -1,4 +1,4 @@
-import type { Importer, ImportResult } from '../../../contract/preset.ts'
+import type { Importer, ImportResult } from '../../../contract/tools.ts'
 import { serializeTrace } from '../../../contract/trace.ts'
 import type { params } from '../params/index.ts'
 

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import type { HpaSpec, MetricSpec } from '../../../engines/autoscaling/hpa/spec.ts'
 import { recordUsage, trackReads } from '../../../formats/syntax/accounting.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'

@@ -1,4 +1,4 @@
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { type Named, selectEntry } from '../../../formats/config/choose.ts'
 import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'

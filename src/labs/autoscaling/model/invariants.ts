@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { isFleetConsistent } from '../../../engines/autoscaling/fleet.ts'
 import type { params } from '../params/index.ts'
 import type { ScalingWorld } from './world.ts'

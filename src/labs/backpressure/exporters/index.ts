@@ -1,13 +1,13 @@
 import type { Params } from '../../../contract/param.ts'
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { envoySchema, validated } from '../../../formats/export-evidence.ts'
-import { exportSettingsOf } from '../model/config.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { exportEnvoyAdaptive, exportEnvoyOverload } from './envoy.ts'
 import { exportNetty, exportReactiveStreams } from './java.ts'
 import { type PressureTarget, pressureLimitations } from './limitations.ts'
 import { exportNodeStream } from './node.ts'
 import type { QueueExportSettings } from './settings.ts'
+import { exportSettingsOf } from './settings.ts'
 import { exportTrafficControl } from './traffic-control.ts'
 
 /** An exporter that takes engine settings instead of lab parameters. */

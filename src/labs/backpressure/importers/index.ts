@@ -1,4 +1,4 @@
-import type { Importer } from '../../../contract/preset.ts'
+import type { Importer } from '../../../contract/tools.ts'
 import type { params } from '../params/index.ts'
 
 export const importers: readonly Importer<typeof params>[] = [

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { findQueues, type ImportedQueue } from '../../../formats/config/queues.ts'
 import { importFirst, type MappedEntry, mapEntries } from '../../../formats/config/settings.ts'

@@ -9,7 +9,6 @@ import { type LimitConfig, netflixDefaults } from '../../../engines/backpressure
 import type { ProducerConfig } from '../../../engines/backpressure/producer.ts'
 import type { QueueConfig } from '../../../engines/backpressure/queue.ts'
 import { watermarksFromRatios } from '../../../engines/backpressure/watermarks.ts'
-import type { QueueExportSettings } from '../exporters/settings.ts'
 import type { PressureParams } from '../params/index.ts'
 import { MEMORY_LIMIT } from '../params/queue.ts'
 
@@ -99,12 +98,3 @@ export const isCompliant = ({ disobedient, producers }: PressureParams, index: n
 /** Whether a producer reacts to the green, yellow and red signals. */
 export const isSignalDriven = (params: PressureParams, index: number): boolean =>
   params.reaction !== 'ignore' && params.reaction !== 'credit' && isCompliant(params, index)
-
-/** Collects the settings that exporters need. */
-export const exportSettingsOf = (params: PressureParams): QueueExportSettings => ({
-  queue: queueConfigOf(params),
-  credit: creditConfigOf(params),
-  limit: limitConfigOf(params),
-  consumers: params.consumers,
-  serviceTime: params.serviceTime,
-})

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { totalBuffered } from '../../../engines/backpressure/chain/chain.ts'
 import type { QueueEdge } from '../../../engines/backpressure/machine.ts'
 import type { Watermarks } from '../../../engines/backpressure/watermarks.ts'

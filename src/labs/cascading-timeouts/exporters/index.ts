@@ -1,4 +1,4 @@
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { callPolicyFormats } from '../../../kits/exporters/call-policy.ts'
 import type { params } from '../params/index.ts'
 import { createLimitationLister } from './limitations.ts'

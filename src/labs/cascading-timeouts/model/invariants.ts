@@ -1,5 +1,5 @@
+import type { Invariant } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
-import type { Invariant } from '../../../contract/preset.ts'
 import { requestInvariants } from '../../../kits/requests/probes.ts'
 import type { params } from '../params/index.ts'
 import type { CallersWorld } from './callers.ts'

@@ -1,6 +1,6 @@
 import { formatSetting } from '../../../base/units.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { findBreakers, type ImportedBreaker } from '../../../formats/config/breakers.ts'
 import { type Cluster, mapClusters, readEjection } from '../../../formats/config/cluster.ts'
 import { hasUnreadableValue, noticeIf, type ReadFailure } from '../../../formats/config/config.ts'

@@ -38,7 +38,7 @@ export const projectOptions: ProjectOptions<ReleaseParams> = {
     'slowdown',
   ],
   mainSettings: ['surge', 'unavailable', 'limit', 'deadline'],
-  hides: ['judge'],
+  hides: ['judge', 'verdicts'],
   unchecked: ['replicas'],
   parts: {
     'machine.fails': {
@@ -57,7 +57,6 @@ export const projectOptions: ProjectOptions<ReleaseParams> = {
     charts: charts
       .filter(({ key }) => key !== 'checks')
       .map((chart) => (chart.key === 'errors' ? { ...chart, title: `Error rate, last ${CHARTED_SECONDS} s` } : chart)),
-    curves: [],
     evidence: () => undefined,
   },
 }

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { isDeployment } from '../../../engines/rollout/rollout.ts'
 import { applicable, kubernetesName } from '../../../formats/export.ts'
 import { COMPARED_ONCE, compared, customResource, goCompiler, validated } from '../../../formats/export-evidence.ts'

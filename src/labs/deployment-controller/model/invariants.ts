@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { isFleetConsistent } from '../../../engines/autoscaling/fleet.ts'
 import { resolvePodLimits } from '../../../engines/rollout/deployment.ts'
 import { isReleasing } from '../../../engines/rollout/rollout.ts'

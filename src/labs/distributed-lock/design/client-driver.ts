@@ -1,7 +1,5 @@
 import type { EvalContext } from '../../../design/design.ts'
 import { DesignDriver } from '../../../design/driver.ts'
-import { memoizeByText } from '../../../design/memoize.ts'
-import { findSlotDirective } from '../../../design/outline.ts'
 import { isHolding, type LockClient } from '../../../engines/lock/client.ts'
 import { clientTime } from '../model/network.ts'
 import { actorOf, type LockContext, type LockWorld } from '../model/world.ts'
@@ -58,11 +56,9 @@ export const clientDriver = new DesignDriver<LockWorld, LockParams>(params, {
   conventions: clientConventions,
 })
 
-const isClient = memoizeByText((text) => findSlotDirective(text)?.text === clientDriver.adapter.component)
-
 /** Whether the user's design controls this client. */
 export const isDesignedClient = ({ designSlot }: LockWorld, client = DESIGNED_CLIENT): boolean =>
-  designSlot !== undefined && client === DESIGNED_CLIENT && isClient(designSlot.text)
+  designSlot !== undefined && client === DESIGNED_CLIENT && designSlot.component === clientDriver.adapter.component
 
 /** Forwards an event to the user's design if it controls this client. */
 export function notifyClientDesign(

@@ -1,4 +1,4 @@
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { validated } from '../../../formats/export-evidence.ts'
 import type { params } from '../params/index.ts'
 import { exportEtcd } from './etcd.ts'

@@ -1,4 +1,4 @@
-import type { Importer } from '../../../contract/preset.ts'
+import type { Importer } from '../../../contract/tools.ts'
 import type { params } from '../params/index.ts'
 
 /** Imports existing lock configuration. The parser loads on first use. */

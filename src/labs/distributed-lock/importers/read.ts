@@ -1,4 +1,4 @@
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { findLocks, type ImportedLock } from '../../../formats/config/locks.ts'
 import { importFirst, mapEntries } from '../../../formats/config/settings.ts'

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { readGrant } from '../design/code.ts'
 import type { params } from '../params/index.ts'
 import { hasTokenRegistration, hasTokens } from './config.ts'

@@ -1,4 +1,4 @@
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { findMembershipConfigs, type ImportedMembership } from '../../../formats/config/membership.ts'
 import { importFirst, type MappedEntry } from '../../../formats/config/settings.ts'
 import { params } from '../params/index.ts'

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { informedRatio } from '../../../engines/gossip/swim.ts'
 import { scalePushPullInterval } from '../../../engines/gossip/swim-config.ts'
 import { isRunning } from '../../../kits/replicas/nodes.ts'

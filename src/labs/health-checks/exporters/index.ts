@@ -1,5 +1,5 @@
 import type { Params } from '../../../contract/param.ts'
-import type { Exporter } from '../../../contract/preset.ts'
+import type { Exporter } from '../../../contract/tools.ts'
 import { applicable } from '../../../formats/export.ts'
 import { envoySchema, kubernetesSchema } from '../../../formats/export-evidence.ts'
 import { buildHealthConfig, getEnabledProbes } from '../model/config.ts'

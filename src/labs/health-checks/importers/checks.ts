@@ -1,4 +1,4 @@
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { type Cluster, mapClusters, readEjection } from '../../../formats/config/cluster.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { activeCheckOf, findHealthGroups, type HealthGroup, type HealthGroups } from '../../../formats/config/health.ts'

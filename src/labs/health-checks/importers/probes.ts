@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { type ProbeConfig, type ProbeKind, probeDefaults, probeKinds } from '../../../engines/health/container.ts'
 import { selectEntry } from '../../../formats/config/choose.ts'
 import type { Optional } from '../../../formats/config/config.ts'

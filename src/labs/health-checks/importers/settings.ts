@@ -1,4 +1,4 @@
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import type { ProbeConfig, ProbeKind } from '../../../engines/health/container.ts'
 import { ImportedSettings } from '../../../formats/config/settings.ts'
 import { noticeTexts } from '../../../formats/syntax/notice.ts'

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import type { params } from '../params.ts'
 import type { LoopWorld } from './index.ts'
 

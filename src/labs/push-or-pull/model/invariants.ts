@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import type { FleetParams, params } from '../params.ts'
 import { MIN_RECONNECT_DELAY } from './index.ts'
 import { type FleetWorld, PULL, WATCH } from './world.ts'

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../base/units.ts'
-import type { ImportResult } from '../../../contract/preset.ts'
+import type { ImportResult } from '../../../contract/tools.ts'
 import { noticeIf, readFirst } from '../../../formats/config/config.ts'
 import type { RateLimit } from '../../../formats/config/limits/limit.ts'
 import { readRateLimits } from '../../../formats/config/limits/read.ts'

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { nominalLimit } from './bounds.ts'
 import { FIRST_NAIVE_LIMITER, limiterIndex } from './lanes.ts'

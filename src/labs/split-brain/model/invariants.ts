@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { hasElectionOverlap, hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { replicaInvariants } from '../../../kits/replicas/observability.ts'
 import type { params } from '../params.ts'

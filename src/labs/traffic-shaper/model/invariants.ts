@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { timeUntilRouterReady } from '../../../engines/scheduling/router.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import type { params } from '../params.ts'

@@ -1,5 +1,5 @@
 import { sum } from '../../../base/math.ts'
-import type { Invariant } from '../../../contract/preset.ts'
+import type { Invariant } from '../../../contract/lab.ts'
 import { remainingQuota } from '../../../engines/crdt/bounded-counter.ts'
 import { replicaInvariants } from '../../../kits/replicas/observability.ts'
 import type { params } from '../params.ts'

@@ -3,6 +3,7 @@ import { labOf, specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { defaults, type Params } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
+import { requireSystem } from '../../../contract/system/lab.ts'
 import type { RemedyRules } from '../../../contract/system/remedies.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { trialScenario } from '../../../scenario/sweep/trial.ts'
@@ -33,17 +34,17 @@ export async function describeIncident(
   scenario: Scenario,
   wanted: Millis | undefined,
 ): Promise<Incident> {
-  const current = labOf(named, scenario.params)
-  const rules = await current.loadRemedies!()
+  const current = requireSystem(labOf(named, scenario.params))
+  const rules = await current.loadRemedies()
   const { acts, params } = trialScenario(current, scenario, { fromStart: true })
   const declared = current.params as Params
   const changes = Object.entries(params).filter(([key, value]) => declared[key]?.default !== value)
   const isUsed = (key: string): boolean => declared[key]?.shownWhen?.(params) !== false
   const { notices, spec } = rules.write(specOfLab(current), Object.fromEntries(changes), isUsed, acts)
-  const { diagnostics, lab } = current.derive!(spec)
+  const { diagnostics, lab } = current.derive(spec)
   if (!lab) throw new Error(`The settings and faults cannot be written as YAML: ${diagnostics[0]?.message}`)
   const values = defaults(lab.params)
-  const response = lab.faultResponse!(values as never)
+  const response = lab.faultResponse(values as never)
   const inspection = rules.inspect(spec)
   const watch = Math.min(MAX_WATCH, Math.max(MIN_WATCH, response.reactionTime))
   const lastAct = inspection.acts.at(-1)?.at ?? 0

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { requireSystem } from '../../../contract/system/lab.ts'
 import type { Change, Growth } from '../../../contract/system/remedies.ts'
 import { measureRun } from '../../../experiment/sweep.ts'
 import { specScenario } from '../../../scenario/scenario.ts'
@@ -66,7 +67,7 @@ async function createJudge(
   { reference, seeds, spec, until }: Submission,
   afterRun: () => void | Promise<void>,
 ) {
-  const system = lab.derive!(spec).lab!
+  const system = requireSystem(lab).derive(spec).lab!
   const incident = { ...(await describeIncident(system, specScenario(system), until)), spec }
   const cache: RunCache = new Map([spec, reference].map((text) => [text, caches.get(system)?.get(text) ?? new Map()]))
   caches.set(system, cache)
@@ -80,7 +81,7 @@ async function createJudge(
 
 /** Leaves out the arguments that the answer's system lacks, such as a failed readiness probe if it has none. */
 function toFailure({ incident, seeds }: Judge, answer: string, testCase: TestCase, text: string): Failure {
-  const declared = incident.lab.derive!(answer).lab!.acts
+  const declared = requireSystem(incident.lab).derive(answer).lab!.acts
   const acts = testCase.acts.map((act) => {
     const known = Object.entries(act.with ?? {}).filter(([name]) => declared[act.do!]?.args?.[name])
     return { ...act, with: Object.fromEntries(known) }

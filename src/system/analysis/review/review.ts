@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { asSystem, requireSystem } from '../../../contract/system/lab.ts'
 import { type Scenario, specScenario } from '../../../scenario/scenario.ts'
 import { encodeShortLink } from '../../../scenario/sharing/codec.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
@@ -50,7 +51,7 @@ interface ReviewOptions extends Pick<FixOptions, 'pause'> {
 }
 
 function linkTo(site: string, named: AnyLab, spec: string, seed: number, time: Millis): string | undefined {
-  const lab = named.derive!(spec).lab!
+  const lab = requireSystem(named).derive(spec).lab!
   const shared = { scenario: { ...specScenario(lab), seed }, position: { time, event: LAST_EVENT }, breakpoints: [] }
   const fragment = encodeShortLink(shared, lab)
   return fragment.length > MAX_LINK_LENGTH ? undefined : `${site}#${fragment}`
@@ -116,5 +117,5 @@ export async function reviewSystem(
     risks.push({ weakness, point, report: found, links: { before: link(found.spec), after: fix && link(fix.spec) } })
   }
   begin('The review is ready.', 0)
-  return { ...conclusion, search, report, risks, mismatches: lab.mismatches ?? [] }
+  return { ...conclusion, search, report, risks, mismatches: asSystem(lab)?.mismatches ?? [] }
 }

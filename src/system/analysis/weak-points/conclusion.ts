@@ -1,5 +1,6 @@
 import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { requireSystem } from '../../../contract/system/lab.ts'
 import type { Finding, Outline, Weakness } from '../../../contract/system/weakness.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { MIN_LOSS } from '../judge/measure.ts'
@@ -42,7 +43,7 @@ export async function concludeSearch(
 ): Promise<Conclusion> {
   const { params } = search.sweep.scenarios[0]!
   const lab = labOf(named, params)
-  const rules = await lab.loadWeaknessRules!(params as never)
+  const rules = await requireSystem(lab).loadWeaknessRules(params as never)
   const { outline } = rules
   if (isBaselineUnhealthy(baseline) || !(baseline.requests > 0)) return { outline, breakingPoints: [], weaknesses: [] }
   const breakingPoints = runAll ? await findBreakingPoints(lab, search, listLoads(search, points), rules, runAll) : []

@@ -5,6 +5,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { FaultResponse } from '../../../contract/system/fault-response.ts'
 import { harmProbes } from '../../../contract/system/harm.ts'
+import { requireSystem } from '../../../contract/system/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Sweep } from '../../../scenario/sweep/sweep.ts'
 import { createTrialSweep, trialScenario } from '../../../scenario/sweep/trial.ts'
@@ -98,7 +99,7 @@ function chooseTimes(response: FaultResponse, { duration: wanted, screen, until 
 /** Plans the search with the scenario's current settings. Its own faults are removed, so that each run has one. */
 export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: WeakPointTrial): WeakPointSearch {
   const lab = labOf(named, scenario.params)
-  const response = lab.faultResponse!(trialScenario(lab, scenario, { fromStart: true }).params as never)
+  const response = requireSystem(lab).faultResponse(trialScenario(lab, scenario, { fromStart: true }).params as never)
   const { at, duration, until } = chooseTimes(response, trial)
   const endings = new Set(Object.values(lab.acts).map(({ endedBy }) => endedBy))
   const releases = trial.screen ? response.riskyReleases : []

@@ -1,8 +1,9 @@
 import type { AnyLab } from '../../../contract/lab.ts'
+import type { SystemLab } from '../../../contract/system/lab.ts'
 
 // A system's parameters depend on its specification, so their names have no static type.
 export type SystemPreset = AnyLab['presets'][number]
-export type SystemChallenge = AnyLab['challenges'][number]
+export type SystemChallenge = SystemLab['challenges'][number]
 
 /** An example outage: a system with its faults, an explanation, and a challenge to prevent it. */
 export interface Incident {

@@ -1,5 +1,5 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
-import type { SpecDiagnostic } from '../../../contract/lab.ts'
+import type { SpecDiagnostic } from '../../../contract/system/lab.ts'
 import { checkClosedLoop } from '../../mechanisms/closed-loop/format.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { describeIgnored } from '../../../formats/syntax/accounting.ts'
 import { noticeTexts } from '../../../formats/syntax/notice.ts'

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { MAX_EDGES, MAX_LABEL_LENGTH, MAX_SERVICES } from '../../format/limits.ts'
 import { quote } from '../../format/values.ts'

@@ -1,4 +1,4 @@
-import type { ImportFailure } from '../../../contract/preset.ts'
+import type { ImportFailure } from '../../../contract/tools.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { parseFlowchart } from '../../../formats/syntax/flowchart.ts'
 import { FLOWCHART_HEADER } from '../../../formats/syntax/flowchart-header.ts'

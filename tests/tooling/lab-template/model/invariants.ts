@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../../src/contract/preset.ts'
+import type { Invariant } from '../../../../src/contract/lab.ts'
 import type { params } from '../params.ts'
 import type { BulkheadWorld } from './world.ts'
 

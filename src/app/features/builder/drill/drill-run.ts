@@ -1,5 +1,6 @@
 import type { Millis } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { requireSystem } from '../../../../contract/system/lab.ts'
 import { specScenario } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import type { Exercise, OtherRun } from '../../../../system/drills/exercise.ts'
@@ -43,7 +44,7 @@ export function showDrillRun(
   exercise: Exercise,
   { text, seed, isRevealed, isWhole, other }: DrillRun,
 ): void {
-  const { lab } = builder.derive!(text)
+  const { lab } = requireSystem(builder).derive(text)
   if (!lab) throw new Error('the system of the drill is invalid')
   const filter = (frame: Frame): Frame =>
     other ? frame : withAlert(exercise, isRevealed ? frame : concealFrame(exercise, frame))

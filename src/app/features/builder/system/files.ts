@@ -1,5 +1,6 @@
 import { describeDiagnostic } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { asSystem } from '../../../../contract/system/lab.ts'
 import { specScenario } from '../../../../scenario/scenario.ts'
 import { serializeScenarioFile } from '../../../../scenario/sharing/file.ts'
 import { detectTopology } from '../../../../system/import/detect.ts'
@@ -34,7 +35,7 @@ export function showSystem(lab: AnyLab, id: string): void {
 
 /** Runs a file or an import, and adds it to My systems unless it is there. Returns its ID, or reports an invalid text. */
 export async function openSystem(text: string): Promise<string | undefined> {
-  const { lab, diagnostics = [] } = (await fetchLab(SYSTEM))?.derive?.(text) ?? {}
+  const { lab, diagnostics = [] } = asSystem(await fetchLab(SYSTEM))?.derive(text) ?? {}
   if (!lab) {
     const problems = diagnostics.slice(0, 3).map((diagnostic) => `On ${describeDiagnostic(diagnostic)}`)
     showNotice('This is not a valid system. Nothing was changed.', problems)

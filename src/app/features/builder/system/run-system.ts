@@ -3,6 +3,7 @@ import { parseCondition, parseGoal } from '../../../../contract/condition.ts'
 import { labOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { PlannedAct } from '../../../../contract/preset.ts'
+import { isSystem, requireSystem } from '../../../../contract/system/lab.ts'
 import { findMatchingPreset, isSameAct, specScenario } from '../../../../scenario/scenario.ts'
 import { changeSpec } from '../../../../scenario/spec-change.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
@@ -25,7 +26,8 @@ const NOT_STARTED = 'The system has not started yet.'
 type KeyMap = (key: string) => string
 
 /** The actions to replay, under their new keys. Past changes to settings are left out: they are now in the text. */
-function listActsToReplay({ plannedActs = [] }: AnyLab, { scenario, time }: CurrentRun, rename: KeyMap): PlannedAct[] {
+function listActsToReplay(lab: AnyLab, { scenario, time }: CurrentRun, rename: KeyMap): PlannedAct[] {
+  const { plannedActs } = requireSystem(lab)
   return scenario.acts.flatMap((act) => {
     if (plannedActs.some((planned) => isSameAct(act, planned))) return act
     if (act.do === undefined && act.at <= time) return []
@@ -41,7 +43,7 @@ function listActsToReplay({ plannedActs = [] }: AnyLab, { scenario, time }: Curr
 export function runSystem(text: string, change: string, rename: KeyMap = (key) => key): string | undefined {
   const { lab: before, breakpoints, playing, speed, study, system } = useSession.getState()
   const run = getCurrentRun(useSession.getState())
-  if (!before?.derive || !run) return NOT_STARTED
+  if (!isSystem(before) || !run) return NOT_STARTED
   const { lab, diagnostics } = before.derive(text)
   if (!lab) return diagnostics[0]?.message
   const acts = listActsToReplay(before, run, rename)
@@ -76,7 +78,7 @@ export function tryEdit(change: string, edit: (text: string) => string, rename?:
  */
 export function savePositions(change: string, positions: Positions, separate = true): string | undefined {
   const { lab } = useSession.getState()
-  if (!lab?.derive) return NOT_STARTED
+  if (!isSystem(lab)) return NOT_STARTED
   const text = setPositions(specOfLab(lab), positions)
   const [problem] = lab.derive(text).diagnostics
   if (problem || text === specOfLab(lab)) return problem?.message
@@ -89,7 +91,7 @@ export function savePositions(change: string, positions: Positions, separate = t
 function editSecondRun(edit: (text: string) => string): string | undefined {
   const { lab: first, frame } = useSession.getState()
   const { overrides } = useComparison.getState()
-  if (!first?.derive || !frame) return NOT_STARTED
+  if (!isSystem(first) || !frame) return NOT_STARTED
   const text = edit(withChanges(labOf(first, overrides), { ...frame.params, ...overrides }))
   const { lab, diagnostics } = first.derive(text)
   if (!lab) return diagnostics[0]?.message

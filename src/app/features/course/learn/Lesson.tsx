@@ -1,5 +1,6 @@
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import './lesson-step.css'
-import { labOf } from '../../../../contract/derive.ts'
+import { specLabOf } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useBaselineRun } from '../../../state/lesson/baseline-run.ts'
 import { usePanels } from '../../../state/page/panels.ts'
@@ -31,9 +32,9 @@ export function Lesson({ lab }: { readonly lab: AnyLab }) {
     <>
       {active && (
         <StepCard
-          lab={lab.derive ? labOf(lab, active.scenario.params) : lab}
+          lab={specLabOf(lab, active.scenario.params)}
           active={active}
-          tool={!lab.derive && readMore}
+          tool={workbenchOf(lab).isCourseLab && readMore}
         />
       )}
       {expanded && <ReadMore lab={lab} />}

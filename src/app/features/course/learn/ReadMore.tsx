@@ -1,6 +1,7 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { Exporter } from '../../../../contract/preset.ts'
+import type { Exporter, LabTools } from '../../../../contract/tools.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useLoaded } from '../../../ui/use-loaded.ts'
 import { LessonText } from './LessonText.tsx'
 
@@ -9,18 +10,19 @@ const lessons = import.meta.glob<string>('../../../../labs/*/about.md', { import
 /** Production notes, theory and model limits. */
 export default function ReadMore({ lab }: { readonly lab: AnyLab }) {
   const html = useLoaded(lessons[`../../../../labs/${lab.id}/about.md`])
+  const tools = useLabTools(lab)
   return (
     <>
       <section className="panel-section">{html && <LessonText html={html} />}</section>
-      <TheoryLinks lab={lab} />
+      <TheoryLinks tools={tools} />
       <ModelLimits sentences={lab.omissions} />
-      <ExportLinks targets={lab.exporters} />
+      <ExportLinks targets={tools?.exporters ?? []} />
     </>
   )
 }
 
-function TheoryLinks({ lab }: { readonly lab: AnyLab }) {
-  const results = useLoaded(lab.loadTheory) ?? []
+function TheoryLinks({ tools }: { readonly tools: LabTools | undefined }) {
+  const results = useLoaded(tools?.loadTheory) ?? []
   if (results.length === 0) return null
   return (
     <section className="panel-section">

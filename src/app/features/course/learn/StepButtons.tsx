@@ -1,5 +1,6 @@
 import { ChevronLeft, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
 import { reportStep } from '../../../../course/model/step-text.ts'
 import {
   answerPrediction,
@@ -29,7 +30,7 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
 
 /** Returns the action that follows the lesson: the first open task or challenge, or the builder's own tools. */
 function getFollowUp(lab: AnyLab): { label: string; run: () => void } {
-  if (lab.derive) return { label: 'Open in the builder', run: continueInPlay }
+  if (isSystem(lab)) return { label: 'Open in the builder', run: continueInPlay }
   const { label, link } = findNextStep(lab.id, useProgress.getState(), LESSON)
   return { label, run: () => location.assign(link) }
 }
@@ -47,7 +48,7 @@ function getMainAction(props: StepProps): { label: string; run: () => void; prim
   if (!isLastStep(active)) return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
   const { label, run } = getFollowUp(lab)
   // On a phone, the next task's long title would cover the controls of an open goal.
-  return { label: primary || lab.derive ? label : 'Next', run, primary }
+  return { label: primary || isSystem(lab) ? label : 'Next', run, primary }
 }
 
 const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1

@@ -25,7 +25,7 @@ export default function Challenges({ lab }: { readonly lab: AnyLab }) {
 async function submit(lab: AnyLab, challenge: Challenge<never>): Promise<void> {
   const task = toChallengeTask(lab, challenge)
   // The worker may still be applying a change.
-  replaceAnswer(lab, task, readWorkbenchAnswer(lab, task, await sendCommand({ kind: 'inspect' })))
+  replaceAnswer(lab, task, await readWorkbenchAnswer(lab, task, await sendCommand({ kind: 'inspect' })))
   location.assign(`${taskLink(lab.id, task.key)}&check`)
 }
 

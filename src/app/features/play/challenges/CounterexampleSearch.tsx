@@ -1,13 +1,14 @@
 import { useId, useState } from 'react'
 import { formatNumber, formatTimestamp } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { Search } from '../../../../contract/preset.ts'
+import type { Search } from '../../../../contract/tools.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { JobResult } from '../../../../worker/protocol.ts'
 import { formatJobProgress, useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
 import { openScenario } from '../../../state/run/run.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 
@@ -19,7 +20,7 @@ const MAX_RUNS = 100_000
 
 /** Randomised searches for safety violations under the user's settings. */
 export function CounterexampleSearches({ lab }: { readonly lab: AnyLab }) {
-  const searches: readonly AnySearch[] = lab.searches ?? []
+  const searches: readonly AnySearch[] = useLabTools(lab)?.searches ?? []
   return searches.map((search) => <SearchCard key={search.key} lab={lab} search={search} />)
 }
 

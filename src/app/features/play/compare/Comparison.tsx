@@ -5,6 +5,7 @@ import { formatParamValue, qualifiedLabel } from '../../../../contract/display/t
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValue } from '../../../../contract/param.ts'
 import { listStructureChanges } from '../../../../contract/structure-changes.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
 import {
   promoteSecondRun,
   selectEditedRun,
@@ -96,7 +97,7 @@ export function ComparedRuns({ lab, children }: ComparedRunsProps) {
 function Differences({ lab }: { readonly lab: AnyLab }) {
   const other = useComparison((state) => state.overrides)
   const first = useSession((state) => state.frame?.params)
-  const isShared = (name: string): boolean => !lab.derive || (name !== SPEC && Object.hasOwn(lab.params, name))
+  const isShared = (name: string): boolean => !isSystem(lab) || (name !== SPEC && Object.hasOwn(lab.params, name))
   const names = Object.keys(other).filter((name) => isShared(name) && other[name] !== first?.[name])
   const structure = SPEC in other ? listStructureChanges(lab, labOf(lab, other)).join(', ') || 'edited system' : ''
   if (names.length === 0 && structure === '') return <p>Same as A. Change a setting.</p>

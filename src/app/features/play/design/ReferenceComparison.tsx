@@ -1,3 +1,4 @@
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import './design.css'
 import { useEffect } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
@@ -19,9 +20,9 @@ export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
   const known = useSession((state) => selectDesignReport(state) !== undefined)
   useEffect(startReferenceRun, [])
   const job = useBackgroundJob()
+  const runs = useLabTools(lab)?.searches?.find(({ key }) => key === DESIGN)?.runs
   const search = (): void => {
     const { design, frame } = useSession.getState()
-    const runs = lab.searches?.find(({ key }) => key === DESIGN)?.runs
     if (!frame || !runs) return
     const { params, seed } = frame.scenario
     job.start({ kind: 'search', lab: lab.id, search: DESIGN, params, seed, runs }, (result) => {

@@ -2,6 +2,7 @@ import { Search } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { asSystem } from '../../../../contract/system/lab.ts'
 import type { Tone } from '../../../../machine/part.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { LogEntry } from '../../../../worker/protocol.ts'
@@ -85,7 +86,7 @@ function useLog(): readonly LogEntry[] {
 
 function Rows({ entries, empty }: { readonly entries: readonly LogEntry[]; readonly empty: string | undefined }) {
   const pinned = useSession((state) => state.pinned)
-  const tracer = useSession((state) => state.lab?.tracer)
+  const tracer = useSession((state) => asSystem(state.lab)?.tracer)
   const list = useRef<HTMLOListElement>(null)
   const following = useRef(true)
   const newest = entries.at(-1)

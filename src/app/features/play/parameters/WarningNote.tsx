@@ -6,7 +6,7 @@ import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { JobResult } from '../../../../worker/protocol.ts'
 import { useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { openComparison } from '../../../state/run/compare.ts'
-import { getUserSettings } from '../../../state/session/scenario-edits.ts'
+import { loadUserSettings } from '../../../state/session/scenario-edits.ts'
 import { showNotice } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 
@@ -28,7 +28,11 @@ export function WarningNote({ lab, warning: { param, text, message }, values }: 
       : 'Run A uses example settings, because yours did not reproduce the failure in this test.'
     showNotice(message, [`${whose} Run B applies a fix. Undo restores your run.`])
   }
-  const prove = (): void => job.start({ kind: 'proof', lab: lab.id, param, params: getUserSettings(lab, values) }, open)
+  const prove = (): void =>
+    void loadUserSettings(lab, values).then(
+      (params) => job.start({ kind: 'proof', lab: lab.id, param, params }, open),
+      () => showNotice('The demonstration could not be loaded.', ['Check your connection and try again.']),
+    )
   return (
     <div className="control-warning">
       <p id={id} role="status">

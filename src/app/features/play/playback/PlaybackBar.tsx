@@ -5,6 +5,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { restartRun } from '../../../state/run/run.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { lazyComponent } from '../../../ui/lazy.tsx'
@@ -31,8 +32,8 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   const [isUnfolded, setUnfolded] = useState(false)
   const isFull = !simple && isUnfolded
-  const hasSteps = simple ? hasDiagram && steps : isFull || !lab.derive
-  const hasFault = !simple && compact && lab.derive !== undefined
+  const hasSteps = simple ? hasDiagram && steps : isFull || workbenchOf(lab).explainsSteps
+  const hasFault = !simple && compact && workbenchOf(lab).hasFaultInBar
   return (
     <section
       className="playback"

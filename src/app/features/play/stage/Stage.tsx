@@ -7,6 +7,7 @@ import { rememberPlayView } from '../../../state/routing/lab-tabs.ts'
 import { useComparison } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
@@ -40,6 +41,7 @@ interface StageProps {
 
 /** The centre column: view tabs, the selected view and the caption. */
 export function Stage({ lab, stacked, children }: StageProps) {
+  const { explainsSteps, hasGraph, listsAllViews } = workbenchOf(lab)
   const tab = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const comparing = useComparison((state) => state.on)
@@ -48,22 +50,22 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && !stacked
   const root = useRef<HTMLElement>(null)
   const isOverview = tab.kind === 'overview' && !showAll && !comparing
-  const pinned = usePinned(root, stacked && isOverview && !lab.derive ? MAX_PINNED_SHARE : 0)
+  const pinned = usePinned(root, stacked && isOverview && !hasGraph ? MAX_PINNED_SHARE : 0)
   const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px), (max-height: 479px)`)
   const [chosen, setFigure] = useState<(typeof FIGURES)[number]['key']>('picture')
-  const figure = isPhone && isOverview && !lab.derive ? chosen : undefined
+  const figure = isPhone && isOverview && !hasGraph ? chosen : undefined
   const [chart] = figure === 'chart' && params ? listFirstCharts(lab, params) : []
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
   const shown = tabs.filter(
-    ({ key, kind }, index) => lab.derive || index === 0 || kind === 'overview' || key === tab.key,
+    ({ key, kind }, index) => listsAllViews || index === 0 || kind === 'overview' || key === tab.key,
   )
   const caption = (
     <CaptionBar tab={tab} withSummary={!hasSummary}>
-      {!lab.derive && <WhyButton lab={lab} />}
+      {explainsSteps && <WhyButton lab={lab} />}
     </CaptionBar>
   )
   // In the single-column layout, put the caption right under the graph so that it stays on screen.
-  const inlineCaption = stacked && isOverview && lab.derive !== undefined
+  const inlineCaption = stacked && isOverview && hasGraph
   useViewData(lab, tab)
   useEffect(() => rememberPlayView(lab.id, tab.key), [lab.id, tab.key])
   return (
@@ -88,7 +90,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
             onSelect={(key) => selectView(lab.id, key)}
           />
         )}
-        {!lab.derive && <AllViewsMenu lab={lab} labelled />}
+        {!listsAllViews && <AllViewsMenu lab={lab} labelled />}
         <ViewOptionsMenu />
       </header>
       <SharedCaption />

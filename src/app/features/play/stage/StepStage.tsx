@@ -1,3 +1,4 @@
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import './step-stage.css'
 import { useContext, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
@@ -89,7 +90,7 @@ function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
       {isBehind && <p className="catching-up">Catching up…</p>}
       {/* The baseline's picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
-      {lab.derive ? (
+      {workbenchOf(lab).hasGraph ? (
         <StepGraph view={tab.key} />
       ) : tab.kind === 'overview' || tab.kind === 'custom' ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard

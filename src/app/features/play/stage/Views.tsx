@@ -9,17 +9,19 @@ import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { TRACES_VIEW } from '../../../state/page/traces.ts'
 import { openPreset, openScenario } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { withInterpreter } from '../../../state/session/loaded-labs.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { YAML_VIEW } from '../../../state/session/system.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
 import { Overview } from './Overview.tsx'
 import { OverviewDiagram } from './OverviewDiagram.tsx'
 
-const CodePanel = lazyComponent('The code', () => import('../code/CodePanel.tsx'))
+const CodePanel = lazyComponent('The code', () => withInterpreter(import('../code/CodePanel.tsx')))
 const DiagramChooser = lazyComponent('The selector', () => import('./DiagramChooser.tsx'))
-const DesignPanel = lazyComponent('The editor', () => import('../design/DesignPanel.tsx'))
+const DesignPanel = lazyComponent('The editor', () => withInterpreter(import('../design/DesignPanel.tsx')))
 const SystemOverview = lazyComponent('The graph', () => import('../../builder/system/SystemOverview.tsx'), {
   fallback: <div className="diagram-wait picture-wait" />,
 })
@@ -50,7 +52,7 @@ export function TabView(props: TabViewProps) {
   return (
     <div ref={root} className={width > 0 && width < PHONE_WIDTH ? 'tab-view phone' : 'tab-view'} data-natural={natural}>
       {inactive && <InactiveNotice lab={lab} tab={tab} />}
-      {lab.derive && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
+      {workbenchOf(lab).hasGraph && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
         <SystemOverview caption={props.caption} lab={lab} view={tab.key} natural={natural} />
       ) : tab.kind === 'overview' ? (
         <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} maps={!compact} />
@@ -67,8 +69,8 @@ function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false
   const readOnly = useContext(ReadOnlyContext)
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const runsCode = useSession(({ design }) => isCode(design))
-  if (lab.derive && key === YAML_VIEW) return <YamlPanel lab={lab} view={key} />
-  if (lab.tracer && key === TRACES_VIEW) return <TracesPanel />
+  if (key === YAML_VIEW) return <YamlPanel lab={lab} view={key} />
+  if (key === TRACES_VIEW) return <TracesPanel />
   if (kind === 'custom') return <LabView lab={lab} view={key} maps={!compact} />
   if (kind === 'code' && lab.project && (compact || readOnly || isRunB))
     return <OverviewDiagram lab={lab} compact={compact} natural={natural} idle={isRunB} />

@@ -6,6 +6,7 @@ import { isAtPausePoint, usePresetPlayback } from '../../../state/run/preset-pla
 import { selectStepResult, useLesson, useRunningStep } from '../../../state/session/lesson.ts'
 import { findPreset } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
 
 /** Returns the result of the lesson step or preset, with measured values, while the run is at its pause point. */
 export function useScenarioSummary(): readonly [headline: string, result: string] | undefined {
@@ -33,7 +34,7 @@ export function useHeadline(): string {
       sentence ||
       (lab && runsDesign(lab)
         ? `${lab.main === DESIGN ? lab.designSlot?.title : 'Your code'} is running.`
-        : (findPreset(lab, preset)?.[lab?.derive ? 'title' : 'watch'] ?? lab?.question)),
+        : (findPreset(lab, preset)?.[workbenchOf(lab).presetText] ?? lab?.question)),
   )
   return summary?.[0] ?? stepTitle ?? watch ?? ''
 }

@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { formatCount } from '../../../../base/units.ts'
 import { describeGoal, serializeCondition } from '../../../../contract/condition.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { asSystem } from '../../../../contract/system/lab.ts'
 import { getSweepRunScenario, groupByCell, isSameSweep } from '../../../../scenario/sweep/sweep.ts'
 import { meetsGoals } from '../../../../scenario/sweep/sweep-analysis.ts'
 import { createTrialSweep, parseGoals, shortRunWarnings } from '../../../../scenario/sweep/trial.ts'
@@ -65,8 +66,8 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
   const current = isSameSweep(sweeping.sweep, sweep)
   const [results = []] = current ? groupByCell(sweep, sweeping.results) : []
   const missed = results.find((result) => !meetsGoals(result))
-  const hasGuesses = (lab.guesses?.(scenario.params as never).length ?? 0) > 0
-  const tone = missed ? 'failed' : hasGuesses || lab.mismatches?.length ? 'caution' : 'fine'
+  const hasGuesses = (asSystem(lab)?.guesses(scenario.params as never).length ?? 0) > 0
+  const tone = missed ? 'failed' : hasGuesses || asSystem(lab)?.mismatches?.length ? 'caution' : 'fine'
   const seedResults = (goal: number) =>
     results.map((result) => ({
       seed: getSweepRunScenario(sweep, result.run).seed,

@@ -7,12 +7,13 @@ import { type AnyOutcomeCurve, createOutcomeSweep, outcomeRatios } from '../../.
 import { OutcomeChart } from '../../../charts/OutcomeChart.tsx'
 import { useAutoSweep } from '../../../state/jobs/sweep.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { SweepProgress } from './SweepProgress.tsx'
 import './map.css'
 
 /** Charts how often each outcome occurs across a parameter's range. Reruns when any other setting changes. */
 export default function OutcomeCurve({ lab, name }: { readonly lab: AnyLab; readonly name: string }) {
-  const curve = lab.curves?.find(({ key }) => key === name)
+  const curve = useLabTools(lab)?.curves?.find(({ key }) => key === name)
   const params = useDisplayedRun((state) => state.frame?.params)
   return curve && params ? <SweepOutput lab={lab} curve={curve} params={params} /> : null
 }

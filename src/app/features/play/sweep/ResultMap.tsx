@@ -9,6 +9,7 @@ import {
   type SweepCellSummary,
 } from '../../../../scenario/sweep/sweep-analysis.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import type { HeatMapCell, HeatMapData, TheoryLine } from './grid.ts'
 import { HeatMapGrid } from './MapGrid.tsx'
 
@@ -63,6 +64,7 @@ export function ResultMap(props: SweepViewProps) {
   const numbers = sweepableParams(lab, scenario)
   const probe = lab.probes[question.probe]!
   const text = (value: number): string => formatTemplateValue(value, probe.unit)
+  const tools = useLabTools(lab)
   const hasGoals = sweep.goals.length > 0
   const classes = hasGoals
     ? byGoals
@@ -72,7 +74,7 @@ export function ResultMap(props: SweepViewProps) {
     return { label, unit, current, values }
   }
   const theoryLinesAlong = (along: SweepAxis, other: SweepAxis): readonly TheoryLine[] =>
-    listTheoryBoundaries(lab, along.param, scenario.params).map(({ label, at }) => ({
+    listTheoryBoundaries(lab, tools, along.param, scenario.params).map(({ label, at }) => ({
       label,
       points: other.values.map((value) =>
         along === x ? [at({ [other.param]: value }), value] : [value, at({ [other.param]: value })],

@@ -8,6 +8,7 @@ import { createTrialSweep, trialScenario } from '../../../../scenario/sweep/tria
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { useExperimentConfig } from '../../../state/run/study.ts'
+import { useChallenges } from '../../../state/session/lab-tools.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { GoalList } from './CustomGoals.tsx'
 import { GuessNote } from './GuessNote.tsx'
@@ -26,13 +27,15 @@ export default function SweepDialog({ lab, onClose }: { readonly lab: AnyLab; re
   const drafts = useSweepForm((state) => state.drafts)
   const measuredScenario = trialScenario(lab, scenario, trial)
   const numbers = sweepableParams(lab, measuredScenario)
-  const draft = resolveSweepDraft(lab, measuredScenario, drafts[lab.id], useSelectedScope())
+  const challenges = useChallenges(lab)
+  const draft = resolveSweepDraft(lab, measuredScenario, challenges ?? [], drafts[lab.id], useSelectedScope())
   const save = (edited = draft): void => useSweepForm.setState({ drafts: { ...drafts, [lab.id]: edited } })
   const question = draftToSweepSpec(draft, numbers)
   useEffect(() => {
     pause()
     return () => useCustomSweep.getState().cancel()
   }, [])
+  if (!challenges) return null
   return (
     <Dialog onClose={onClose} title="Which value should I set?" shape="wide">
       <div className="sweep-form">

@@ -14,6 +14,7 @@ import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { useAutoSweep } from '../../../state/jobs/sweep.ts'
 import { openScenario } from '../../../state/run/run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import type { HeatMapCell, HeatMapData } from './grid.ts'
 import { HeatMapGrid, HeatMapTable } from './MapGrid.tsx'
 import { CopyButton, SweepProgress } from './SweepProgress.tsx'
@@ -25,7 +26,7 @@ interface SweepMapProps {
 
 /** A lab's predefined two-parameter sweep. It reruns when any other setting changes, and each cell opens its run. */
 export default function SweepMap({ lab, name }: SweepMapProps) {
-  const map = (lab.maps as readonly AnySweepMap[] | undefined)?.find(({ key }) => key === name)
+  const map = (useLabTools(lab)?.maps as readonly AnySweepMap[] | undefined)?.find(({ key }) => key === name)
   const params = useDisplayedRun((state) => state.frame?.params)
   if (!map || !params) return null
   const declared = lab.params as Params

@@ -16,6 +16,7 @@ import { BandChart } from '../../../charts/BandChart.tsx'
 import { goalThresholds } from '../../../charts/thresholds.ts'
 import { closeDialog } from '../../../state/page/dialogs.ts'
 import { openSweepRun } from '../../../state/run/study.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { ResultMap, type SweepViewProps } from './ResultMap.tsx'
 import { CopyButton } from './SweepProgress.tsx'
 
@@ -74,7 +75,7 @@ function ResultChart({ lab, question, sweep, results, analysis, onOpen }: SweepV
   const scenario = sweep.scenarios[0]!
   const theory = theorySeriesFor(lab, question.probe)
   const expected = summarizeCells(sweep, results, 1).map(({ median }) => median)
-  const limits = listTheoryBoundaries(lab, axis.param, scenario.params).map(({ label, at }) => ({
+  const limits = listTheoryBoundaries(lab, useLabTools(lab), axis.param, scenario.params).map(({ label, at }) => ({
     text: label,
     value: at({}),
   }))

@@ -1,5 +1,7 @@
 import { create } from 'zustand'
+import type { Challenge } from '../../../../contract/challenge.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Params } from '../../../../contract/param.ts'
 import { type NumberParam, roundToGrid } from '../../../../contract/param.ts'
 import { clampToValid } from '../../../../contract/range.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
@@ -66,6 +68,7 @@ export function defaultSweepRange(name: string, param: NumberParam): SweepRange 
 export function resolveSweepDraft(
   lab: AnyLab,
   scenario: Scenario,
+  challenges: readonly Challenge<Params>[],
   edited: SweepDraft | undefined,
   scope?: string,
 ): SweepDraft {
@@ -76,7 +79,7 @@ export function resolveSweepDraft(
     const param = numbers.get(range.param)
     return param ? [{ ...range, from: clampToValid(param, range.from), to: clampToValid(param, range.to) }] : []
   })
-  const names = [...lab.challenges.flatMap(({ solution }) => Object.keys(solution)), ...numbers.keys()]
+  const names = [...challenges.flatMap(({ solution }) => Object.keys(solution)), ...numbers.keys()]
   const declared = [...numbers.keys()].find((item) => item === lab.firstSweep?.param)
   const selected = scope && [...numbers].find(([, param]) => param.scope === scope)?.[0]
   const name =

@@ -1,3 +1,4 @@
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import './theory.css'
 import { useId } from 'react'
 import { formatNumber, formatSignificant } from '../../../../base/units.ts'
@@ -20,7 +21,7 @@ interface TheoryDialogProps {
 
 /** Compares a lab's theoretical results with simulated measurements. */
 export default function TheoryDialog({ lab, law, onClose }: TheoryDialogProps) {
-  const theories = useLoaded(lab.loadTheory) ?? []
+  const theories = useLoaded(useLabTools(lab)?.loadTheory) ?? []
   const theory = theories.find(({ key }) => key === law) ?? theories[0]
   return (
     <Dialog onClose={onClose} title="Theory" shape="wide">

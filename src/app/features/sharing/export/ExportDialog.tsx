@@ -2,13 +2,15 @@ import { Check, Copy, Download } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatScope } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { Exporter } from '../../../../contract/preset.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
+import type { Exporter } from '../../../../contract/tools.ts'
 import { LIMITATIONS_WARNING, renderExport } from '../../../../scenario/config/export.ts'
 import { useImportedNames } from '../../../state/page/imported-names.ts'
 import { finishStep } from '../../../state/page/journey.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { useComparison } from '../../../state/run/compare.ts'
 import { pause } from '../../../state/run/playback.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { copyText, downloadText } from '../../../ui/clipboard.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -47,21 +49,26 @@ interface ExportDialogProps {
 export default function ExportDialog({ lab, target, onClose }: ExportDialogProps) {
   const frame = useSession((state) => state.frame)
   const sentence = useSession((state) => state.sentence)
+  const exporters = useLabTools(lab)?.exporters
   useEffect(pause, [])
+  if (!exporters) return null
   return (
     <Dialog title="Export" shape="wide" onClose={onClose}>
-      {(lab.derive || lab.exporters.length > 0) && <ConfigurationExport lab={lab} target={target} />}
+      {(isSystem(lab) || exporters.length > 0) && <ConfigurationExport lab={lab} all={exporters} target={target} />}
       {frame && <FormatList lab={lab} frame={frame} address={currentRunUrl(true, sentence)} />}
     </Dialog>
   )
 }
 
+interface ConfigurationExportProps extends Omit<ExportDialogProps, 'onClose'> {
+  readonly all: readonly Exporter<never>[]
+}
+
 /** A system offers its YAML first, and the formats of one service or call at a time. */
-function ConfigurationExport({ lab, target: wanted }: Omit<ExportDialogProps, 'onClose'>) {
-  const all: readonly Exporter<never>[] = lab.exporters
+function ConfigurationExport({ lab, all, target: wanted }: ConfigurationExportProps) {
   const scopes = [...new Set(all.flatMap(({ scope }) => scope ?? []))]
   const selected = useSelectedScope()
-  const [key, setKey] = useState(wanted ?? (lab.derive ? undefined : all[0]?.key))
+  const [key, setKey] = useState(wanted ?? (isSystem(lab) ? undefined : all[0]?.key))
   const target = all.find((candidate) => candidate.key === key)
   const [scope, setScope] = useState(target?.scope ?? scopes.find((candidate) => candidate === selected) ?? scopes[0])
   const chooseScope = (chosen: string): void => {
@@ -84,7 +91,7 @@ function ConfigurationExport({ lab, target: wanted }: Omit<ExportDialogProps, 'o
       <EditedRunSelector label="Settings of" />
       <fieldset className="chips export-targets">
         <legend className="unseen">System</legend>
-        {lab.derive && chip(undefined, 'System as YAML')}
+        {isSystem(lab) && chip(undefined, 'System as YAML')}
         {scopes.length > 1 && (
           <select
             className="menu"
@@ -146,7 +153,9 @@ interface FileTextProps {
 
 function FileText({ file, lab, label, text }: FileTextProps) {
   const [copied, setCopied] = useState<string>()
-  const finish = (): void => lab.derive && finishStep('export')
+  const finish = (): void => {
+    if (isSystem(lab)) finishStep('export')
+  }
   const copy = async (): Promise<void> => {
     const isCopied = await copyText(text)
     setCopied(isCopied ? text : undefined)

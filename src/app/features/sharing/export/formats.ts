@@ -1,5 +1,6 @@
 import { formatNumber } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
 import { labelLines } from '../../../../machine/mermaid-text.ts'
 import type { Frame, FrameDetail } from '../../../../worker/protocol.ts'
 import { listVisibleCharts } from '../../../charts/column-layout.ts'
@@ -45,7 +46,7 @@ export function listExportedDiagrams(lab: AnyLab, frame: Frame): readonly Export
     mermaid: () => frameToMermaid(lab, diagram, frame),
   }))
   const visible = all.filter(({ key }) => findVisibleDrawing(key))
-  if (!lab.derive) return visible.length > 0 ? visible : all
+  if (!isSystem(lab)) return visible.length > 0 ? visible : all
   const mermaid = (): string => graphToMermaid(required(frame.view, 'open the “Overview” view first').data)
   return [{ key: 'graph', tab: 'Overview', legend: () => [], mermaid }, ...visible]
 }

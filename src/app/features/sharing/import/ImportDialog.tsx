@@ -1,5 +1,5 @@
 import { FileUp } from 'lucide-react'
-import { useEffect, useId, useRef, useState } from 'react'
+import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import {
@@ -9,7 +9,7 @@ import {
   type ParamValue,
   type ParamValues,
 } from '../../../../contract/param.ts'
-import type { Importer } from '../../../../contract/preset.ts'
+import type { Importer } from '../../../../contract/tools.ts'
 import {
   type ImportError,
   type ImportSuccess,
@@ -25,6 +25,7 @@ import { formatActiveWarnings } from '../../../../scenario/warnings.ts'
 import { useImportedNames } from '../../../state/page/imported-names.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../../../state/run/playback.ts'
 import { restartWithSettings } from '../../../state/run/run.ts'
+import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { readFileText } from '../../../ui/file-text.ts'
@@ -45,7 +46,8 @@ interface ImportDialogProps {
 
 /** Imports a pasted or uploaded file, with a preview of the resulting settings. */
 export default function ImportDialog({ lab, source, initialText = '', onClose }: ImportDialogProps) {
-  const found = importersOf(lab).find(({ key }) => key === source)
+  const tools = useLabTools(lab)
+  const found = useMemo(() => tools && importersOf(lab, tools).find(({ key }) => key === source), [lab, tools, source])
   const dialog = `${lab.id} ${source}`
   const [text, setText] = useState(() => initialText || (listTypedTexts(dialog)[0] ?? ''))
   useEffect(() => saveTypedText(dialog, initialText), [dialog, initialText])

@@ -1,4 +1,4 @@
-import { findImporters, type ImporterMatch, importersOf, importText } from '../../../../scenario/config/import.ts'
+import { findImporters, type ImporterMatch, importText, loadImporters } from '../../../../scenario/config/import.ts'
 import { presetLink } from '../../../../scenario/sharing/codec.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
@@ -30,13 +30,13 @@ export async function importFile(file: Blob, scenarioError: string): Promise<str
   const text = await readFileText(file)
   if (text.length > MAX_FILE_LENGTH || text.trim() === '') return scenarioError
   const { lab } = useSession.getState()
-  const here = await importText(lab ? importersOf(lab) : [], text)
+  const here = await importText(lab ? await loadImporters(lab) : [], text)
   if ('failed' in here && here.cause === 'content') return `${here.failed} Nothing was changed.`
   const [importer] = await findMatchingImporters(text)
   if (importer) {
     openImport(importer, text)
     return undefined
   }
-  const read = await importText((await fetchLabs()).flatMap(importersOf), text)
+  const read = await importText((await Promise.all((await fetchLabs()).map(loadImporters))).flat(), text)
   return 'failed' in read && read.cause !== 'format' ? `${read.failed} Nothing was changed.` : scenarioError
 }

@@ -6,6 +6,7 @@ import { closeDialog } from '../../../state/page/dialogs.ts'
 import { setPageShortcuts } from '../../../state/page/shortcuts.ts'
 import { continueInPlay } from '../../../state/routing/lab-tabs.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
+import { useLoadedLabs } from '../../../state/session/loaded-labs.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { listLabs } from '../catalog/lab-list.ts'
 import { useAllLabs } from '../catalog/use-all-labs.ts'
@@ -28,19 +29,23 @@ function choose({ lab, setting, target }: SearchEntry): void {
 const INDEX_DEBOUNCE: Millis = 150
 
 function useSearchResults(typed: string, palette: boolean): SearchResults {
-  const loaded = useAllLabs()
-  const [labs, setLabs] = useState(loaded)
+  useAllLabs()
+  const loaded = useLoadedLabs()
+  const [{ labs, tools }, setLabs] = useState(loaded)
   useEffect(() => {
     const settled = setTimeout(() => setLabs(loaded), INDEX_DEBOUNCE)
     return () => clearTimeout(settled)
   }, [loaded])
   const search = useMemo(() => {
     const lab = openLab()
-    return createSearch([...buildSearchEntries(listLabs(labs)), ...(palette ? listCommands(lab) : [])], {
-      presetsFirst: palette,
-      lab: lab?.id,
-    })
-  }, [labs, palette])
+    return createSearch(
+      [...buildSearchEntries(listLabs(labs), tools), ...(palette ? listCommands(lab, lab && tools[lab.id]) : [])],
+      {
+        presetsFirst: palette,
+        lab: lab?.id,
+      },
+    )
+  }, [labs, tools, palette])
   return useMemo(() => search(typed), [search, typed])
 }
 

@@ -1,4 +1,6 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
+import type { LabTools } from '../../../../contract/tools.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { togglePanels } from '../../../state/page/panels.ts'
 import { startComparison, stopComparing, useComparison } from '../../../state/run/compare.ts'
@@ -28,7 +30,7 @@ const globalCommands = [
 ]
 
 /** Returns the global commands, plus those of the open lab. */
-export function listCommands(lab: AnyLab | undefined): readonly SearchEntry[] {
+export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonly SearchEntry[] {
   if (!lab) return globalCommands
   return [
     useComparison.getState().on
@@ -52,10 +54,10 @@ export function listCommands(lab: AnyLab | undefined): readonly SearchEntry[] {
     command('Undo', '', undo),
     command('Redo', '', redo),
     command('Collapse or expand the side columns', 'panels, controls', togglePanels),
-    ...(lab.importers ?? []).map(({ key, label }) =>
+    ...(tools?.importers ?? []).map(({ key, label }) =>
       command(label, 'import', () => openDialog({ shown: 'import', source: key })),
     ),
-    ...(lab.derive
+    ...(isSystem(lab)
       ? [
           command('Import into the system', 'traces, compose, mermaid, flowchart, kubernetes', () =>
             openDialog({ shown: 'system-import' }),

@@ -1,6 +1,7 @@
 import { CODE } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { defaults, type Params } from '../../../../contract/param.ts'
+import type { LabTools } from '../../../../contract/tools.ts'
 import { presetLink } from '../../../../scenario/sharing/codec.ts'
 import { playLink } from '../../../state/page/lab-links.ts'
 import { symptomKeys, symptomTitles } from '../../../state/routing/symptom-routes.ts'
@@ -97,20 +98,20 @@ function codeEntries(lab: AnyLab): readonly SearchEntry[] {
 }
 
 /** Lists the keys in a lab's exports. */
-function keysOf({ params, exporters }: AnyLab): string {
+function keysOf({ params }: AnyLab, { exporters }: LabTools): string {
   const files = exporters.map(({ text }) => text(defaults(params as Params) as never)).join('\n')
   return [...new Set(extractKeys(files))].join()
 }
 
-function labEntry({ id, number, title, question, lab }: ListedLab): SearchEntry {
-  const exports = lab?.exporters.map(({ label }) => `${label} configuration`) ?? []
+function labEntry({ id, number, title, question, lab }: ListedLab, tools: LabTools | undefined): SearchEntry {
+  const exports = tools?.exporters.map(({ label }) => `${label} configuration`) ?? []
   return {
     kind: 'Lab',
     title,
     note: question,
     words: [number, labKeywords[id], ...exports].join(),
     topic: id,
-    keys: () => (lab ? keysOf(lab) : ''),
+    keys: () => (lab && tools ? keysOf(lab, tools) : ''),
     target: playLink(id),
   }
 }
@@ -158,8 +159,11 @@ const courseEntries: readonly SearchEntry[] = [
 ]
 
 /** Builds entries for labs, the course, symptoms and glossary terms, and for the presets and settings of loaded labs. */
-export const buildSearchEntries = (listed: readonly ListedLab[]): readonly SearchEntry[] => [
-  ...listed.map(labEntry),
+export const buildSearchEntries = (
+  listed: readonly ListedLab[],
+  tools: Readonly<Record<string, LabTools>>,
+): readonly SearchEntry[] => [
+  ...listed.map((item) => labEntry(item, tools[item.id])),
   ...courseEntries,
   ...symptomKeys.map(
     (key): SearchEntry => ({

@@ -13,8 +13,8 @@ export interface FixOption extends SymptomFix {
 
 /** Separates the fixes that a system can express from those whose export has limitations. */
 export function listFixes(symptomCase: SymptomCase): Readonly<Record<'offered' | 'unsupported', readonly FixOption[]>> {
-  const { lab, symptom, inputs } = symptomCase
-  const findExporter = (name: string | false) => lab.exporters.find(({ key }) => key === name)
+  const { lab, exporters, symptom, inputs } = symptomCase
+  const findExporter = (name: string | false) => exporters.find(({ key }) => key === name)
   const before = buildScenario(symptomCase).params
   const options = Object.entries(symptom.fixes(inputs)).map(([key, fix]): FixOption => {
     const exporter = findExporter(key)

@@ -8,6 +8,7 @@ import {
   validValue,
 } from '../../../../contract/param.ts'
 import { describeLimit } from '../../../../contract/range.ts'
+import type { LabTools } from '../../../../contract/tools.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
 import type { Symptom, SymptomInputs } from './symptom.ts'
@@ -18,6 +19,7 @@ const GRID_TOLERANCE = 1e-6
 /** A symptom with the user's inputs. */
 export interface SymptomCase {
   readonly lab: AnyLab
+  readonly exporters: LabTools['exporters']
   readonly symptom: Symptom
   readonly inputs: SymptomInputs
 }

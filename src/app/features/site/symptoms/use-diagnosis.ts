@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { keepIdleWorkersAlive } from '../../../../worker/client.ts'
 import { runSweepInWorkers, SWEEP_DEBOUNCE } from '../../../state/jobs/sweep.ts'
-import { fetchLab } from '../../../state/session/loaded-labs.ts'
+import { fetchLabCore } from '../../../state/session/loaded-labs.ts'
 import { type Diagnosis, type MeasuredCase, measureFix, measureVariant, type SweepRunner } from './diagnosis.ts'
 import type { Symptom, SymptomInputs } from './symptom.ts'
 import { findThreshold, type SymptomThreshold } from './threshold.ts'
@@ -36,9 +36,9 @@ export function useDiagnosis(
       setProgress(latest.current)
     }
     const measure = async (): Promise<void> => {
-      const lab = await fetchLab(symptom.lab)
+      const lab = await fetchLabCore(symptom.lab)
       if (!lab) throw new Error(`Unknown lab: ${symptom.lab}`)
-      const symptomCase = { lab, symptom, inputs }
+      const symptomCase = { lab, exporters: (await lab.loadTools()).exporters, symptom, inputs }
       const measured = reusable.measured ?? { ...symptomCase, current: await measureVariant(symptomCase, runSweep) }
       publish({ measured, threshold: reusable.threshold })
       publish({ diagnosis: await measureFix(measured, runSweep, fixKey) })

@@ -5,11 +5,14 @@ import { designOf } from '../../../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../../src/course/check/task-check.ts'
 import { withDesignChallenges } from '../../../../../src/course/model/design-challenge.ts'
-import { loadAllLabs } from '../../../../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../../../../src/labs/task-catalog.ts'
+import { loadAllLabsWithTools } from '../../../../labs/with-tools.ts'
 
 const labs = await Promise.all(
-  (await loadAllLabs()).map(async (lab) => ({ lab, tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)) })),
+  (await loadAllLabsWithTools()).map(async (lab) => ({
+    lab,
+    tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)),
+  })),
 )
 
 const slotTasksOf = (lab: AnyLab) => (lab.designSlot?.all() ?? []).flatMap(({ tasks }) => tasks)

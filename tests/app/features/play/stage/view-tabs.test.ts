@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { findViewTab, listViewTabs } from '../../../../../src/contract/display/layout.ts'
-import { loadLabs } from '../../../../../src/labs/catalog.ts'
+import { loadLabsWithTools } from '../../../../labs/with-tools.ts'
 
-const labs = await loadLabs()
+const labs = await loadLabsWithTools()
 
 test.each(labs)('$id opens every declared view key, and the Overview for status-only or unknown keys', (lab) => {
   const { statusOnly = [] } = lab.layout

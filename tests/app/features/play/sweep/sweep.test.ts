@@ -69,10 +69,14 @@ test('worker count, completion order and cancellation neither change the result 
   )
 })
 
-test.each(await loadLabs())('$id offers a sweep of valid runs in every preset', (lab) => {
+test.each(await loadLabs())('$id offers a sweep of valid runs in every preset', async (lab) => {
+  const challenges = await lab.loadChallenges()
   for (const { key } of lab.presets) {
     const scenario = presetScenario(lab, key)
-    const question = draftToSweepSpec(resolveSweepDraft(lab, scenario, undefined), sweepableParams(lab, scenario))
+    const question = draftToSweepSpec(
+      resolveSweepDraft(lab, scenario, challenges, undefined),
+      sweepableParams(lab, scenario),
+    )
     const sweep = createParameterSweep(
       lab,
       createTrialSweep(lab, scenario, defaultTrial(lab, scenario, key), []),

@@ -27,7 +27,7 @@ test('an additional lab is listed and searchable', () => {
   const own = { ...toyLab, id: 'made-up' }
   const listed = listLabs([own], [...catalog.map(({ id }) => id), own.id])
   expect(listed.at(-1)).toMatchObject({ id: own.id, number: total + 1, title: own.title, group: 'more' })
-  expect(createSearch(buildSearchEntries(listed))('toy gate').entries[0]?.target).toBe('#/made-up')
+  expect(createSearch(buildSearchEntries(listed, {}))('toy gate').entries[0]?.target).toBe('#/made-up')
 })
 
 test('every group has a lab', () => {

@@ -1,17 +1,22 @@
 // @vitest-environment happy-dom
+
 import { expect, test } from 'vitest'
 import { listLabs } from '../../../../../src/app/features/site/catalog/lab-list.ts'
 import { listCommands } from '../../../../../src/app/features/site/search/commands.ts'
 import { buildSearchEntries } from '../../../../../src/app/features/site/search/entries.ts'
 import { createSearch } from '../../../../../src/app/features/site/search/search.ts'
 import { loadLabs } from '../../../../../src/labs/catalog.ts'
+import { loadToolsById } from '../../../../labs/with-tools.ts'
 
 /** The queries describe the course's labs. A lab from `npm run new-lab` would rightly come first for its own name. */
 const listed = listLabs(await loadLabs()).filter(({ group }) => group !== 'more')
 const labs = listed.flatMap(({ lab }) => lab ?? [])
-const entries = buildSearchEntries(listed)
+const entries = buildSearchEntries(listed, await loadToolsById())
 const search = createSearch(entries)
-const palette = createSearch([...entries, ...listCommands(labs[0])], { presetsFirst: true, lab: labs[0]?.id })
+const palette = createSearch([...entries, ...listCommands(labs[0], await labs[0]?.loadTools())], {
+  presetsFirst: true,
+  lab: labs[0]?.id,
+})
 
 /** Queries, keyed by the route of their expected first result. */
 const queries: Readonly<Record<string, readonly string[]>> = {

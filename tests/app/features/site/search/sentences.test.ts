@@ -10,8 +10,9 @@ import { systems } from '../../../../../src/app/features/site/search/vocabulary/
 import { splitList } from '../../../../../src/app/features/site/search/words.ts'
 import { loadLabs } from '../../../../../src/labs/catalog.ts'
 import { system } from '../../../../../src/system/lab.ts'
+import { loadToolsById } from '../../../../labs/with-tools.ts'
 
-const entries = buildSearchEntries(listLabs(await loadLabs()))
+const entries = buildSearchEntries(listLabs(await loadLabs()), await loadToolsById())
 const search = createSearch(entries)
 
 /** Names the first hit as a route, or as `lab/parameter` for a setting. */

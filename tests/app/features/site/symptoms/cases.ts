@@ -8,13 +8,12 @@ import { parseInputs, readFieldTexts } from '../../../../../src/app/features/sit
 import type { SymptomCase } from '../../../../../src/app/features/site/symptoms/scenarios.ts'
 import type { SymptomInputs } from '../../../../../src/app/features/site/symptoms/symptom.ts'
 import type { SymptomKey } from '../../../../../src/app/state/routing/symptom-routes.ts'
-import type { AnyLab } from '../../../../../src/contract/lab.ts'
 import { measureRun } from '../../../../../src/experiment/sweep.ts'
-import { loadLabs } from '../../../../../src/labs/catalog.ts'
 import { listRunIndexes } from '../../../../../src/scenario/sweep/sweep.ts'
+import { loadLabsWithTools } from '../../../../labs/with-tools.ts'
 
-export const labs = await loadLabs()
-const findLab = (name: string | undefined) => labs.find(({ id }) => id === name) as AnyLab
+export const labs = await loadLabsWithTools()
+const findLab = (name: string | undefined) => labs.find(({ id }) => id === name)!
 
 export const runAllSeeds: SweepRunner = (sweep) =>
   Promise.resolve(listRunIndexes(sweep).map((run) => measureRun(findLab(sweep.scenarios[0]?.lab), sweep, run)))
@@ -22,8 +21,9 @@ export const runOneSeed: SweepRunner = (sweep) => runAllSeeds({ ...sweep, scenar
 
 export function createCase(key: SymptomKey, overrides: SymptomInputs = {}): SymptomCase {
   const symptom = symptoms[key]
+  const lab = findLab(symptom.lab)
   const { inputs } = parseInputs(symptom, readFieldTexts(symptom, ''))
-  return { lab: findLab(symptom.lab), symptom, inputs: { ...inputs, ...overrides } }
+  return { lab, exporters: lab.exporters, symptom, inputs: { ...inputs, ...overrides } }
 }
 
 /** Measures a case with and without its recommended fix. */

@@ -92,7 +92,7 @@ describe.each(symptomKeys)('%s', (key) => {
     const files = listFixes(createCase(key)).offered.filter((fix) => fix.key !== 'capacity')
     for (const fix of files) {
       expect(fix.diff).not.toEqual([])
-      const { evidence } = createCase(key).lab.exporters.find((exporter) => exporter.key === fix.key)!
+      const { evidence } = createCase(key).exporters.find((exporter) => exporter.key === fix.key)!
       expect(fix.file).toMatchObject({ limitations: [], evidence: describeEvidence(evidence) })
       expect(fix.file?.text).toContain('Exported from Setpoint')
     }

@@ -1,3 +1,4 @@
+import { requireSystem } from '../../../../../contract/system/lab.ts'
 import '../system.css'
 import { Plus } from 'lucide-react'
 import { Fragment, useMemo, useState } from 'react'
@@ -234,7 +235,7 @@ function Sources({ lab, spec }: SystemProps) {
 }
 
 function Exports({ lab, scope }: { readonly lab: AnyLab; readonly scope: string }) {
-  const [first] = lab.exporters.filter((exporter) => exporter.scope === scope)
+  const [first] = requireSystem(lab).exporters.filter((exporter) => exporter.scope === scope)
   if (!first) return null
   return (
     <div className="builder-tools">

@@ -1,3 +1,4 @@
+import { requireSystem } from '../../../../../contract/system/lab.ts'
 import '../system.css'
 import { ChevronDown } from 'lucide-react'
 import { useMemo } from 'react'
@@ -23,11 +24,11 @@ const titleOf = (text: string): string | undefined => parseSystem(text).spec?.ti
 
 /** An incident is a preset with a challenge of the same key. */
 const isIncident = (lab: AnyLab, preset: string | undefined): boolean =>
-  lab.challenges.some(({ key }) => key === preset)
+  requireSystem(lab).challenges.some(({ key }) => key === preset)
 
 /** Returns the incident that a system was edited from. It must still have the incident's title, services and calls. */
 function findIncident(lab: AnyLab, title: string | undefined): AnyLab['presets'][number] | undefined {
-  const origin = lab.challenges.find(
+  const origin = requireSystem(lab).challenges.find(
     (challenge) => titleOf(specOf(challenge.fixed as ParamValues)) === title && canGrade(lab, challenge),
   )
   return origin && findPreset(lab, origin.key)

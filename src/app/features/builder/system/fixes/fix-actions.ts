@@ -1,3 +1,4 @@
+import { isSystem } from '../../../../../contract/system/lab.ts'
 import { specScenario } from '../../../../../scenario/scenario.ts'
 import type { Fix, FixReport } from '../../../../../system/analysis/fixes/report.ts'
 import { writeValues } from '../../../../../system/format/write.ts'
@@ -20,7 +21,7 @@ export function applyFix({ label, set }: Fix): void {
 export function compareFix({ set }: Fix, { seeds, until }: FixReport): void {
   const session = useSession.getState()
   const run = getCurrentRun(session)
-  if (!session.lab?.derive || !run) return
+  if (!isSystem(session.lab) || !run) return
   const text = toSystemText(session.lab, run)
   const { diagnostics, lab } = session.lab.derive(writeValues(text, set))
   if (!lab) {

@@ -1,4 +1,5 @@
 import type { AnyLab } from '../../../../../contract/lab.ts'
+import type { SystemLab } from '../../../../../contract/system/lab.ts'
 import { useFixSearch } from '../../../../state/jobs/fix-search.ts'
 import { showSettings, usePanels } from '../../../../state/page/panels.ts'
 import { pause } from '../../../../state/run/playback.ts'
@@ -6,7 +7,7 @@ import { useSession } from '../../../../state/session/session.ts'
 import { useSelectedChallenge } from '../../../play/challenges/selection.ts'
 import { getCurrentRun } from '../system-text.ts'
 
-type Challenge = AnyLab['challenges'][number]
+type Challenge = SystemLab['challenges'][number]
 
 /** The challenge that the user is working on, if it applies to this system. */
 export function useOpenChallenge(lab: AnyLab): Challenge | undefined {

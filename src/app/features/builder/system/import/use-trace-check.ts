@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { ImportFailure } from '../../../../../contract/preset.ts'
 import type { CheckedImport } from '../../../../../contract/system/spec-import.ts'
+import type { ImportFailure } from '../../../../../contract/tools.ts'
 import type { TraceEvidence } from '../../../../../system/import/trace-evidence.ts'
 import { startWorker } from '../../../../../worker/client.ts'
 import { NOT_LOADED, TYPING_PAUSE } from './use-import.ts'

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { AnyLab } from '../../../../../contract/lab.ts'
+import { requireSystem } from '../../../../../contract/system/lab.ts'
 import { describeGuesses } from '../../../../../scenario/warnings.ts'
 import { useDisplayedRun } from '../../../../state/session/displayed-run.ts'
 
@@ -8,7 +9,7 @@ export function useDoubts(lab: AnyLab): { readonly hasGuesses: boolean; readonly
   const params = useDisplayedRun((state) => state.frame?.params)
   return useMemo(
     () => ({
-      hasGuesses: lab.guesses!((params ?? {}) as never).length > 0,
+      hasGuesses: requireSystem(lab).guesses((params ?? {}) as never).length > 0,
       notice: describeGuesses(lab, params ?? {}),
     }),
     [lab, params],

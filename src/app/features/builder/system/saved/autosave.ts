@@ -1,9 +1,11 @@
 // Importing this module starts saving the open system on every edit. A run that is opened, rather than edited, is
 // another system with its own ID, so it cannot replace a saved one.
+
 import * as v from 'valibot'
 import { specOfLab } from '../../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../../contract/param.ts'
+import { isSystem } from '../../../../../contract/system/lab.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import { getHistoryEntryId } from '../../../../state/page/history.ts'
 import { currentScenario } from '../../../../state/run/simulation-connection.ts'
@@ -141,7 +143,7 @@ function findFinalChanges(lab: AnyLab): ParamValues {
 
 function followRun(): void {
   const { drill, lab, opened } = useSession.getState()
-  if (drill || !lab?.derive || !currentScenario()) {
+  if (drill || !isSystem(lab) || !currentScenario()) {
     seen = undefined
     return
   }

@@ -1,5 +1,6 @@
 import { specOf } from '../../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
+import { requireSystem } from '../../../../../contract/system/lab.ts'
 import { presetScenario } from '../../../../../scenario/scenario.ts'
 import { showNotice } from '../../../../state/session/session.ts'
 import { SYSTEM, YAML_VIEW } from '../../../../state/session/system.ts'
@@ -17,8 +18,8 @@ function toRepairable(lab: AnyLab, { name, text, draft }: SavedSystem): SavedSys
 
 /** Opens one of My systems. One with an unfinished draft opens in the YAML tab. */
 export function openSavedSystem(builder: AnyLab, saved: SavedSystem): void {
-  const { id, text, draft } = builder.derive?.(saved.text).lab ? saved : toRepairable(builder, saved)
-  const { lab } = builder.derive?.(text) ?? {}
+  const { id, text, draft } = requireSystem(builder).derive(saved.text).lab ? saved : toRepairable(builder, saved)
+  const { lab } = requireSystem(builder).derive(text)
   if (draft !== undefined) selectView(SYSTEM, YAML_VIEW)
   if (lab) showSystem(lab, id)
 }

@@ -2,7 +2,7 @@ import type { CompletionContext, CompletionResult } from '@codemirror/autocomple
 import { type Diagnostic, linter } from '@codemirror/lint'
 import type { ChangeSpec, Text } from '@codemirror/state'
 import { Decoration, EditorView, MatchDecorator } from '@codemirror/view'
-import type { SpecDiagnostic } from '../../../../../contract/lab.ts'
+import type { SpecDiagnostic } from '../../../../../contract/system/lab.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import { listWarnings } from '../../../../../system/format/warnings/index.ts'
 import { editorSetup, highlightMatches, onUserUpdate, programmatic } from '../../../../ui/code-mirror.ts'

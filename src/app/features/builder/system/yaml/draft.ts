@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Millis } from '../../../../../base/units.ts'
-import type { AnyLab, SpecDiagnostic } from '../../../../../contract/lab.ts'
+import type { AnyLab } from '../../../../../contract/lab.ts'
+import type { SpecDiagnostic } from '../../../../../contract/system/lab.ts'
+import { asSystem } from '../../../../../contract/system/lab.ts'
 import { useSession } from '../../../../state/session/session.ts'
 import { runSystem } from '../run-system.ts'
 import { saveDraft } from '../saved/autosave.ts'
@@ -24,7 +26,7 @@ function runAfterPause(): void {
   clearTimeout(timer)
   timer = setTimeout(() => {
     const { draft } = useOpenSystem.getState()
-    if (draft === undefined || !useSession.getState().lab?.derive?.(draft).lab) return
+    if (draft === undefined || !asSystem(useSession.getState().lab)?.derive(draft).lab) return
     discardDraft()
     runSystem(draft, 'YAML edit')
   }, TYPING_PAUSE)
@@ -44,7 +46,7 @@ export function useDraft(lab: AnyLab): Draft | undefined {
     if (text === undefined) return setDiagnostics([])
     // A draft that was saved during the pause can be valid when it is opened again.
     runAfterPause()
-    const check = setTimeout(() => setDiagnostics(lab.derive?.(text).diagnostics ?? []), TYPING_PAUSE)
+    const check = setTimeout(() => setDiagnostics(asSystem(lab)?.derive(text).diagnostics ?? []), TYPING_PAUSE)
     return () => clearTimeout(check)
   }, [lab, text])
   return text === undefined ? undefined : { text, diagnostics }

@@ -1,4 +1,4 @@
-import { labOf, SPEC } from '../../../../../contract/derive.ts'
+import { labOf, SPEC, specLabOf } from '../../../../../contract/derive.ts'
 import { DESIGN } from '../../../../../contract/design/design-slot.ts'
 import { formatParamValue, qualifiedLabel } from '../../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
@@ -11,6 +11,7 @@ import type { ChallengeTask } from '../../../../../course/model/challenge-task.t
 import { diagramScenario } from '../../../../../course/model/task-run.ts'
 import type { PictureControls } from '../../../../../view/touch/controls.ts'
 import { createPictureControls } from '../../../../state/page/picture-controls.ts'
+import { workbenchOf } from '../../../../state/session/workbench.ts'
 import { isSettingVisible } from '../../../play/parameters/use-settings.ts'
 import { OfferedSetting } from '../../learn/StepControls.tsx'
 import { findSettingsRun } from './task-run.ts'
@@ -43,7 +44,7 @@ export function createTaskControls(attempt: Attempt): PictureControls {
 export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
   const { task, answer, change } = attempt
   const params = getRunSettings(attempt)
-  const lab = attempt.lab.derive ? labOf(attempt.lab, params) : attempt.lab
+  const lab = specLabOf(attempt.lab, params)
   const controls = listTaskControls(task)
   const hidden = controls.filter(({ param }) => lab.params[param] && !isSettingVisible(lab, param, params))
   return (
@@ -88,7 +89,7 @@ function OtherSettings({ lab, task, attempt: { answer } }: OtherSettingsProps) {
   return (
     changes.length > 0 && (
       <p className="note">
-        From {lab.derive ? 'the builder' : 'Play'}: {changes.join('; ')}.
+        From {workbenchOf(lab).name}: {changes.join('; ')}.
       </p>
     )
   )

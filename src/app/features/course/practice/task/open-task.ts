@@ -33,7 +33,7 @@ export interface OpenedTask {
 
 async function findTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
   const challenge = query.get('challenge')
-  if (challenge !== null) return findChallengeTask(lab, challengeTaskKey(challenge))
+  if (challenge !== null) return loadModule(() => findChallengeTask(lab, challengeTaskKey(challenge)))
   const tasks = withDesignChallenges(lab, await loadModule(() => loadAllTasks(lab.id)))
   const task = tasks.find(({ key }) => key === query.get('task'))
   if (task) recordShownReferences(lab.id, listRevealedTasks(lab, tasks, task))

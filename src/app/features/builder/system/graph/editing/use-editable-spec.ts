@@ -1,5 +1,6 @@
 import { useContext, useMemo } from 'react'
 import { specOfLab } from '../../../../../../contract/derive.ts'
+import { isSystem } from '../../../../../../contract/system/lab.ts'
 import { parseSystem } from '../../../../../../system/format/parse.ts'
 import type { SystemSpec } from '../../../../../../system/format/types.ts'
 import { ReadOnlyContext } from '../../../../../diagram/LiveDiagram.tsx'
@@ -15,5 +16,5 @@ export function useEditableSpec(): SystemSpec | undefined {
   const isMainRun = useContext(DisplayedRunContext) === useSession
   const { isLocked } = useContext(GraphOptionsContext)
   const isEditable = isMainRun && !isReadOnly && !isLocked && !isEmbedded
-  return useMemo(() => (isEditable && lab?.derive ? parseSystem(specOfLab(lab)).spec : undefined), [isEditable, lab])
+  return useMemo(() => (isEditable && isSystem(lab) ? parseSystem(specOfLab(lab)).spec : undefined), [isEditable, lab])
 }

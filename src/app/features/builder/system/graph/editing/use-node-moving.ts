@@ -1,6 +1,7 @@
 import type { Node, ReactFlowProps } from '@xyflow/react'
 import { useMemo, useState } from 'react'
 import { specOfLab } from '../../../../../../contract/derive.ts'
+import { isSystem } from '../../../../../../contract/system/lab.ts'
 import { parseSystem } from '../../../../../../system/format/parse.ts'
 import type { Positions } from '../../../../../../system/format/positions.ts'
 import { useSession } from '../../../../../state/session/session.ts'
@@ -36,7 +37,7 @@ function save(change: string, outcome: string, positions: Positions, separate = 
 /** Moves nodes by dragging and by the arrow keys, and saves their positions with the system. */
 export function useNodeMoving(layout: GraphLayout, isEnabled: boolean): NodeMoving {
   const lab = useSession((state) => state.lab)
-  const hasPositions = useMemo(() => lab?.derive && parseSystem(specOfLab(lab)).positions !== undefined, [lab])
+  const hasPositions = useMemo(() => isSystem(lab) && parseSystem(specOfLab(lab)).positions !== undefined, [lab])
   const [dragged, setDragged] = useState<{ readonly id: string; readonly box: Box }>()
   const moving = useMemo(() => dragged && withNodeAt(layout, dragged.id, dragged.box), [layout, dragged])
   const nameOf = (id: string): string => (id === layout.topology.nodes[0]!.id ? 'the clients' : id)

@@ -1,0 +1,54 @@
+import type { AnyLab } from '../../../contract/lab.ts'
+import { isSystem } from '../../../contract/system/lab.ts'
+
+/** How the screen around a run differs between Play and the builder. */
+interface Workbench {
+  /** The name of its tab, and how a sentence refers to it. */
+  readonly tab: string
+  readonly name: string
+  /** What acts on both runs of a comparison. */
+  readonly sharedByRuns: string
+  /** Title of the state strip. */
+  readonly stripTitle: string
+  /** The field of a preset that introduces its run. */
+  readonly presetText: 'watch' | 'title'
+  /** The lab has a number and production notes. */
+  readonly isCourseLab: boolean
+  /** The Overview is a graph with its caption, instead of a picture and a diagram that can be pinned or shown in turn. */
+  readonly hasGraph: boolean
+  /** Every view has a tab, instead of an entry in More views. */
+  readonly listsAllViews: boolean
+  /** Why and the step buttons are beside the caption and the timeline at every width. */
+  readonly explainsSteps: boolean
+  /** A narrow screen has the fault button in the playback bar, because the settings have none. */
+  readonly hasFaultInBar: boolean
+}
+
+const PLAY: Workbench = {
+  tab: 'Play',
+  name: 'Play',
+  sharedByRuns: 'Action buttons',
+  stripTitle: 'State',
+  presetText: 'watch',
+  isCourseLab: true,
+  hasGraph: false,
+  listsAllViews: false,
+  explainsSteps: true,
+  hasFaultInBar: false,
+}
+
+const BUILDER: Workbench = {
+  tab: 'Build',
+  name: 'the builder',
+  sharedByRuns: 'Faults, services and calls',
+  stripTitle: 'System',
+  presetText: 'title',
+  isCourseLab: false,
+  hasGraph: true,
+  listsAllViews: true,
+  explainsSteps: false,
+  hasFaultInBar: true,
+}
+
+/** Returns the workbench in which a lab runs. */
+export const workbenchOf = (lab: AnyLab | undefined): Workbench => (isSystem(lab) ? BUILDER : PLAY)

@@ -1,0 +1,135 @@
+import type { Millis } from '../base/units.ts'
+import type { OutcomeCurve, SweepMap } from './map.ts'
+import type { Params, Scoped, Values } from './param.ts'
+import type { Theory } from './theory.ts'
+
+/** What a lab offers besides running. Play loads it when the user opens one of these tools. */
+export interface LabTools<P extends Params = Params> {
+  readonly exporters: readonly Exporter<P>[]
+  readonly importers?: readonly Importer<P>[]
+  /** Two-parameter sweeps. A view with the same key embeds the map, and the others are in `layout.sweepTabs`. */
+  readonly maps?: readonly SweepMap<P>[]
+  /** Outcome probabilities as a function of one parameter. Each is in `layout.sweepTabs`. */
+  readonly curves?: readonly OutcomeCurve<P>[]
+  /** Randomised searches for safety violations. */
+  readonly searches?: readonly Search<P>[]
+  /** Loads the published results that the simulation is compared with. */
+  readonly loadTheory?: () => Promise<readonly Theory[]>
+}
+
+/**
+ * A randomised search for a safety violation. Each run draws a seed, faults and settings. A violating run is shrunk to
+ * a minimal scenario that the user can open.
+ */
+export interface Search<P extends Params> {
+  readonly key: string
+  readonly title: string
+  /** Describes the violation and the search space. */
+  readonly text: string
+  /** The part that signals a violation: `storage.conflicts`. */
+  readonly part: string
+  /** Acts that the search may inject at any time, repeatedly. */
+  readonly acts: readonly string[]
+  /** Maximum number of acts per run. */
+  readonly maxActs: number
+  /** Candidate values for randomised parameters. Other parameters keep the user's values. */
+  readonly varies: { readonly [K in keyof P]?: readonly Values<P>[K][] }
+  /** How long each run lasts. */
+  readonly until: Millis
+  /** Default number of runs. */
+  readonly runs: number
+  /**
+   * Test cases: settings for which the search must find a violation within `runs`, and settings for which it must not.
+   */
+  readonly finds: Partial<Values<P>>
+  readonly findsNone: Partial<Values<P>>
+}
+
+/** The result of an import: parameter values and a notice for each setting that could not be mapped, or an error. */
+export type ImportResult<P extends Params> =
+  | {
+      readonly set: Partial<Values<P>>
+      readonly notices: readonly string[]
+      /** Names of the breakers, limits or routes in the file that the user can select. Exports keep the name. */
+      readonly names?: readonly string[]
+    }
+  | ImportFailure
+
+/** The reason why an import failed. */
+export interface ImportFailure {
+  readonly failed: string
+  /** Identifies the failures that callers treat differently. */
+  readonly code?: 'invalidYaml' | 'helmTemplate'
+  /** Set if the text has nothing for this importer, so that another importer's error or another lab takes precedence. */
+  readonly unrecognized?: true
+  /** Strings that occur in the text in this order. The error is reported on the line of the last one. */
+  readonly near?: readonly string[]
+  /** A number that is out of range, in the parameter's unit. The error is reported on the line that it came from. */
+  readonly value?: number
+}
+
+/** Converts a configuration file or recorded load into the lab's settings. */
+export interface Importer<P extends Params> {
+  readonly key: string
+  /** Button label: "Import a HorizontalPodAutoscaler". */
+  readonly label: string
+  /** Describes the supported formats. */
+  readonly help: string
+  /** The settings group that the import affects. */
+  readonly group: 'load' | 'mechanism' | 'faults'
+  /** Accepted file extensions: ".yaml,.yml". */
+  readonly accept: string
+  /** A short valid input, used as the field's placeholder. */
+  readonly example: string
+  /** Maximum input length in characters, checked before `read` is called. Defaults to 2 million. */
+  readonly maxLength?: number
+  /** Never throws. The second argument selects one of the result's `names` and defaults to the first. */
+  readonly read: (text: string, wanted?: string) => Promise<ImportResult<P>>
+}
+
+/**
+ * How an export format was tested. `compared`: the real program ran it, and its results were compared with the
+ * simulation. `validated`: a program or schema accepted it. Parsing the syntax alone does not count as validation.
+ */
+export interface ExportEvidence {
+  readonly level: 'compared' | 'validated'
+  readonly tool: string
+  readonly note?: string | undefined
+}
+
+/** Converts the lab's settings into configuration for a real system. */
+export interface Exporter<P extends Params> extends Scoped {
+  readonly key: string
+  readonly label: string
+  readonly language:
+    | 'yaml'
+    | 'csharp'
+    | 'javascript'
+    | 'json'
+    | 'nginx'
+    | 'shell'
+    | 'go'
+    | 'hcl'
+    | 'vcl'
+    | 'java'
+    | 'scala'
+    | 'conf'
+    | 'mermaid'
+  /** How the format was tested. Without it, the export says that it is unchecked. */
+  readonly evidence?: ExportEvidence | undefined
+  /**
+   * Names the settings in use that do not reach the file. By default, these are the mechanism's changed parameters on
+   * which neither the text nor the limitations depend.
+   */
+  omits?(params: Values<P>): readonly string[]
+  /**
+   * Returns the configuration, with comments on minor approximations. `name` is the name of the imported resource, if
+   * any. It starts with a letter and contains only ASCII letters, digits, `_`, `.` and `-`.
+   */
+  readonly text: (params: Values<P>, name?: string) => string
+  /**
+   * Returns one sentence for each of these settings that affects the result but that the target cannot express. An
+   * export with limitations does not reproduce the run, so it must not be offered as a fix.
+   */
+  readonly limitations?: (params: Values<P>) => readonly string[]
+}

@@ -1,0 +1,240 @@
+import {
+  DESIGN,
+  type DesignCause,
+  type DesignCheck,
+  type DesignTerm,
+  DIFFERS,
+  type Diagnostic,
+  type MissedGoal,
+} from '../contract/design/design-slot.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { isCode, type Params, type ParamValues } from '../contract/param.ts'
+import { createPartRegistry } from '../machine/part.ts'
+import type { SimContext } from '../sim/model.ts'
+import { findMainCause } from './causes.ts'
+import { CODE_STREAM, restoreProgram, saveProgram } from './code/instance.ts'
+import type { ProgramImage } from './code/program.ts'
+import type { Design } from './design.ts'
+import { type AnyDesignSlot, installer } from './design-slot.ts'
+import { DiagnosticCollector } from './diagnostics.ts'
+import {
+  arrowKey,
+  createViolationMachine,
+  designToFlow,
+  designToMachine,
+  referenceComparison,
+  toPortableMermaid,
+} from './drawing.ts'
+import type { DesignTimer, HasDesignSlot } from './driver.ts'
+import { runner } from './driver.ts'
+import { designRunner } from './execution.ts'
+import { withoutControls } from './hidden-controls.ts'
+import { findSlotDirective, splitSourceLines } from './outline.ts'
+import { createPresenters } from './presenters.ts'
+
+type AnyDriver = AnyDesignSlot['driver']
+
+/** Lets every lab's design slots read and run designs. */
+export function enableDesigns(): void {
+  runner.provide(designRunner)
+  installer.provide({ selectSlot, install: installDesign, review, findCause, listTerms })
+}
+
+function selectSlot(slots: readonly AnyDesignSlot[], text: string): number {
+  const component = isCode(text) ? undefined : findSlotDirective(text)?.text
+  const suits = ({ driver: { adapter } }: AnyDesignSlot): boolean =>
+    isCode(text) ? adapter.code !== undefined : adapter.component === component
+  return Math.max(0, slots.findIndex(suits))
+}
+
+function findCause(
+  { causes = {}, driver }: AnyDesignSlot,
+  { designSlot }: HasDesignSlot,
+  missed: MissedGoal,
+): DesignCause | undefined {
+  if (!designSlot) return undefined
+  const { design, diagnostics } = driver.read(designSlot.text)
+  const cause = findMainCause(design!, causes, designSlot.blamed, missed, driver.adapter.wording)
+  const fault = diagnostics.find(({ variable }) => variable)
+  return cause && fault ? { ...cause, text: `${fault.message} ${cause.text}` } : cause
+}
+
+function listTerms({ adapter: { answers, events, phrases }, scope }: AnyDriver): readonly DesignTerm[] {
+  const aliasOf = (rule: string): string | undefined => {
+    const [trigger, action = ''] = rule.split(' / ')
+    const alias = answers[action]?.alias
+    return alias && `${trigger} / ${alias}`
+  }
+  return [
+    ...Object.entries(events).map(([text, { description }]): DesignTerm => ({ kind: 'event', text, description })),
+    ...Object.entries(answers).map(
+      ([text, { alias, description, unit }]): DesignTerm => ({
+        kind: 'answer',
+        text,
+        alias,
+        description,
+        unit,
+      }),
+    ),
+    ...[...new Set(scope.values())].map(
+      ({ kind, name, description, unit }): DesignTerm => ({
+        kind: kind === 'slider' ? kind : 'reading',
+        text: name,
+        description,
+        unit,
+      }),
+    ),
+    ...Object.entries(phrases).map(
+      ([text, [description = '']]): DesignTerm => ({ kind: 'phrase', text, alias: aliasOf(text), description }),
+    ),
+  ]
+}
+
+/** Suggests a `%% seat` directive if another slot parses the source with fewer errors than the default one. */
+function suggestSlotDirective([first, ...others]: readonly AnyDesignSlot[], text: string): readonly Diagnostic[] {
+  const countErrors = ({ driver }: AnyDesignSlot): number =>
+    driver.read(text).diagnostics.filter(({ severity }) => severity !== 'note').length
+  const intended =
+    isCode(text) || findSlotDirective(text)
+      ? undefined
+      : others.find((other) => countErrors(other) < countErrors(first!))?.driver.adapter.component
+  if (intended === undefined) return []
+  const diagnostics = new DiagnosticCollector(text)
+  const message = `This design uses the vocabulary of the ${intended}, but it runs as the ${first!.driver.adapter.component}.`
+  diagnostics.addMissingLine('note', splitSourceLines(text)[0]!.line, message, `%% seat: ${intended}`)
+  return diagnostics.all
+}
+
+function review(slots: readonly AnyDesignSlot[], text: string): DesignCheck {
+  const before = suggestSlotDirective(slots, text)
+  const { design, diagnostics, parts } = slots[selectSlot(slots, text)]!.driver.read(text)
+  const lines = Object.fromEntries(design?.arrows.map((arrow) => [`${DESIGN}.${arrowKey(arrow)}`, arrow.line]) ?? [])
+  return { diagnostics: [...before, ...diagnostics], parts, lines, runs: design !== undefined }
+}
+
+const isTimer = (event: { readonly type?: string }): event is DesignTimer => event.type === 'designTimer'
+
+/** Returns the label of the first mechanism setting that has another value in `after`. */
+const findChangedSetting = (params: Params, before: ParamValues, after: ParamValues): string | undefined =>
+  Object.entries(params).find(([name, { group }]) => group === 'mechanism' && before[name] !== after[name])?.[1].label
+
+function wrapModel({ partRegistry, model, params }: AnyLab, declared: AnyDesignSlot, text: string): AnyLab['model'] {
+  const { driver } = declared
+  const wake = (world: HasDesignSlot, ctx: SimContext<unknown, unknown>, member: number): void => {
+    if (driver.wake(world, ctx, member)) declared.moved?.(world, ctx, member)
+  }
+  const binding = isCode(text) ? driver.adapter.code : undefined
+  return {
+    streams: binding ? [...model.streams, CODE_STREAM] : model.streams,
+    ...(binding && {
+      external: {
+        save: (world: HasDesignSlot) => saveProgram(world.designSlot!.code!),
+        restore: (world: HasDesignSlot, saved: unknown) =>
+          restoreProgram(world.designSlot!.code!, binding.className, saved as ProgramImage | undefined),
+      },
+    }),
+    start(ctx) {
+      const world: HasDesignSlot = model.start(ctx)
+      driver.start(world, ctx, text, partRegistry.names.length)
+      return world
+    },
+    handle(world: HasDesignSlot, event: object, ctx) {
+      if (isTimer(event)) wake(world, ctx, event.member)
+      else model.handle(world, event, ctx)
+    },
+    changed(world: HasDesignSlot, before, ctx) {
+      const { code } = world.designSlot!
+      const label = findChangedSetting(params, before, ctx.params)
+      if (code && label !== undefined) code.change = { label, time: ctx.now }
+      model.changed?.(world, before, ctx)
+      for (const member of world.designSlot!.instances.keys()) wake(world, ctx, member)
+    },
+  }
+}
+
+function invariantsOf({ invariants }: AnyLab, { unchecked }: AnyDesignSlot): AnyLab['invariants'] {
+  const off = { holds: () => undefined, unchecked: 'your design replaces the built-in mechanism' }
+  return [
+    {
+      key: 'settles',
+      label: 'Your design has no infinite loop',
+      holds: ({ designSlot }: HasDesignSlot) => !designSlot?.loop,
+    },
+    ...invariants.map((invariant) => (unchecked.includes(invariant.key) ? { ...invariant, ...off } : invariant)),
+  ]
+}
+
+function labelReference(
+  { keepsReference, replaces }: AnyDesignSlot,
+  registry: AnyLab['partRegistry'],
+): AnyLab['partRegistry'] {
+  if (!keepsReference) return registry
+  const texts = registry.texts.map((part, index) =>
+    part.message && registry.names[index]!.startsWith(`${replaces}.`)
+      ? { ...part, message: `Reference: ${part.message}` }
+      : part,
+  )
+  return { ...registry, texts }
+}
+
+const createExporter = (label: string, text: string, design: Design) =>
+  ({ key: DESIGN, label, language: 'mermaid', text: () => toPortableMermaid(text, design) }) as const
+
+/** Returns the lab with the design as its main diagram. The design's parts are numbered after the lab's. */
+function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, text: string): AnyLab {
+  const { changes, driver, hides, probes, replaces, search, violation } = declared
+  const diagram = design.flowchart
+    ? designToFlow(design, driver.adapter, driver.read(text).parts?.nodes ?? [])
+    : designToMachine(design, driver.adapter)
+  const presenters = createPresenters(driver, design, isCode(text))
+  const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
+  const isOwn = (part: number): boolean => part < lab.partRegistry.names.length
+  const difference = {
+    key: DESIGN,
+    title: 'Find a difference from the reference',
+    text: 'Searches for a short run in which your design and the reference make different decisions.',
+    part: DIFFERS,
+    ...search,
+    maxActs: 4,
+    runs: 100,
+    varies: {},
+    finds: {},
+    findsNone: {},
+  }
+  return {
+    ...lab,
+    model: wrapModel(lab, declared, text),
+    partRegistry: labelReference(
+      declared,
+      createPartRegistry({
+        ...lab.partRegistry.diagrams,
+        beside: referenceComparison,
+        [DESIGN]: diagram,
+        ...(violation && { violation: createViolationMachine(violation) }),
+      }),
+    ),
+    params: withoutControls(lab.params, Object.keys(declared.needs ?? {})),
+    main: DESIGN,
+    diagrams: [{ key: DESIGN, tab: diagram.title, highlight: presenters.highlight }, ...lab.diagrams.filter(shown)],
+    views: [...(lab.views ?? []).filter(shown), { key: DESIGN, tab: diagram.title, read: presenters.read }],
+    layout: { ...lab.layout, sweepTabs: lab.layout.sweepTabs?.filter(shown) ?? [] },
+    charts: lab.charts.filter(shown),
+    probes: { ...lab.probes, ...probes },
+    caption: presenters.caption,
+    evidence: (part, runState) => (isOwn(part) ? lab.evidence?.(part, runState) : undefined),
+    followUpStats: (part, runState) => (isOwn(part) && lab.followUpStats?.(part, runState)) || [],
+    invariants: invariantsOf(lab, declared),
+    warnings: [],
+    async loadTools() {
+      const { exporters, maps = [], searches = [], ...tools } = await lab.loadTools()
+      return {
+        ...tools,
+        exporters: isCode(text) ? exporters : [createExporter(diagram.title, text, design), ...exporters],
+        maps: maps.filter(shown),
+        searches: [difference, ...searches.map((item) => (violation ? { ...item, part: 'violation.caused' } : item))],
+      }
+    },
+    describeEvent: (event: object) => (isTimer(event) ? 'A timer in your design expired' : lab.describeEvent(event)),
+    ...changes,
+  }
+}

@@ -1,0 +1,11 @@
+import type { LabTools } from '../../contract/tools.ts'
+import { exporters } from './exporters/index.ts'
+import { importers } from './importers/index.ts'
+import type { params } from './params/index.ts'
+
+/** The tools that load on demand. */
+export const tools: LabTools<typeof params> = {
+  exporters,
+  importers,
+  loadTheory: async () => (await import('./theory/index.ts')).healthTheory,
+}

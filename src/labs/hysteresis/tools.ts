@@ -1,0 +1,9 @@
+import type { LabTools } from '../../contract/tools.ts'
+import { exporters } from './exporters.ts'
+import type { params } from './params.ts'
+
+/** The tools that load on demand. */
+export const tools: LabTools<typeof params> = {
+  exporters,
+  loadTheory: async () => (await import('./theory/index.ts')).theory,
+}

@@ -1,0 +1,11 @@
+import type { LabTools } from '../../contract/tools.ts'
+import { exporters } from './exporters.ts'
+import { importers } from './importers.ts'
+import type { params } from './params.ts'
+
+/** The tools that load on demand. */
+export const tools: LabTools<typeof params> = {
+  exporters,
+  importers,
+  loadTheory: async () => (await import('./theory.ts')).theory,
+}
