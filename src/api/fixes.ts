@@ -40,5 +40,6 @@ export const toFixesJson = ({ id, semantics }: AnyLab, report: FixReport) => ({
   unservable: report.unservable,
   fixes: report.fixes.map((fix) => withSummary(fix, report)),
   ...(report.fallback && { fallback: withSummary(report.fallback, report) }),
+  ...(report.cache && { cache: withSummary(report.cache, report) }),
   warnings: report.notices,
 })

@@ -357,7 +357,7 @@ export interface Fix {
   readonly worse: readonly string[]
   /** What each changed mechanism trades for what, as sentences. */
   readonly tradeOffs: readonly string[]
-  /** For a fallback, what you must confirm: "web can give a useful response without ads". */
+  /** For a fallback or a cache, what you must confirm: "web can give a useful response without ads". */
   readonly assumes?: string
   /** The number of single faults under which it has been compared with the unchanged system. */
   readonly checkedFaults: number
@@ -386,5 +386,7 @@ export interface FixResult {
   readonly fixes: readonly Fix[]
   /** For a dependency that is wholly down: a change to the application. Confirm its `assumes` before you use it. */
   readonly fallback?: Fix
+  /** For a dependency whose quota is exceeded: a cache of its responses, which needs confirming too. */
+  readonly cache?: Fix
   readonly warnings: readonly string[]
 }

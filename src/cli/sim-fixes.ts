@@ -2,7 +2,7 @@ import type { Execution } from '../api/execution.ts'
 import { findFixes, toFixesJson } from '../api/fixes.ts'
 import type { RunRequest } from '../api/request.ts'
 import { isSystem } from '../contract/system/lab.ts'
-import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
+import { type Fix, type FixReport, listOffered, listToConfirm } from '../system/analysis/fixes/report.ts'
 import {
   describeAssumption,
   describeCosts,
@@ -50,12 +50,14 @@ function describeFix(fix: Fix, marker: string, report: FixReport): string {
 }
 
 function toText(report: FixReport): string {
-  const { fallback, fixes, notices, stage } = report
+  const { fixes, notices, stage } = report
   const paragraphs = [
     [stage === 'done' ? summarizeFixes(report) : 'The search is incomplete.', ...notices].join(' '),
     ...fixes.map((fix, index) => describeFix(fix, `${index + 1}.`, report)),
-    ...(fallback ? [describeFix(fallback, 'To confirm:', report)] : []),
-    ...(fixes.length > 0 || fallback ? [`${describeFixMethod(report)} --json has the complete YAML of each fix.`] : []),
+    ...listToConfirm(report).map((fix) => describeFix(fix, 'To confirm:', report)),
+    ...(listOffered(report).length > 0
+      ? [`${describeFixMethod(report)} --json has the complete YAML of each fix.`]
+      : []),
   ]
   return `${paragraphs.join('\n\n')}\n`
 }

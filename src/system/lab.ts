@@ -12,7 +12,7 @@ export const system = defineDerivedLab({
   number: 20,
   title: 'System builder',
   question: 'How do timeouts, retries, breakers and autoscalers interact in your own architecture?',
-  semantics: 4,
+  semantics: 5,
   corrections,
   example,
   compile: compileText,

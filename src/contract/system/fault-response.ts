@@ -34,6 +34,8 @@ export interface FaultResponse {
   readonly observationTime: Millis
   /** The scopes whose faults cannot matter: nothing reaches them, or their service's own fault is the same. */
   readonly redundantScopes: readonly string[]
+  /** The keys of the faults that need several replicas, in services that run only one. */
+  readonly inapplicableFaults: readonly string[]
   /** The services of which even a healthy release could lose work. */
   readonly riskyReleases: readonly string[]
   /** Mean visits to a service per second without a fault, from which the cost of a run is estimated. */

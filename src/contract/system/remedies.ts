@@ -63,6 +63,8 @@ export interface OppositeFault {
   readonly with?: Readonly<Record<string, number>>
   /** How long the mechanism needs to react to it, if that can be long. */
   readonly lasts?: Millis
+  /** The key of the call that it leaves without a response, if any. */
+  readonly hangs?: string
 }
 
 /** A mechanism at one place whose settings a change touches. */
@@ -100,6 +102,13 @@ export interface Outage {
   readonly condition: string
 }
 
+export interface CacheProposal {
+  /** The name of the service that the cache would relieve. */
+  readonly service: string
+  /** The same cache with fewer and fewer keys, which asks more and more of the application. */
+  readonly remedies: readonly Remedy[]
+}
+
 /** What a search for fixes needs to know about one specification. */
 export interface Inspection {
   readonly acts: readonly PlannedAct[]
@@ -117,6 +126,10 @@ export interface Inspection {
   readonly propose: (observations: Observations) => readonly Remedy[]
   /** Makes the required calls to a dependency that is wholly down optional, if there are any. */
   readonly proposeFallback: (observations: Observations) => Remedy | undefined
+  /** Caches the calls to a dependency that rejects them at its quota, or that is external and overloaded, if there is one. */
+  readonly proposeCache: (observations: Observations) => CacheProposal | undefined
+  /** The titles of the external services on the path to the cause. */
+  readonly listExternal: (observations: Observations) => readonly string[]
 }
 
 /** The rules by which a derived lab proposes fixes. Every text must be a valid specification. */
@@ -131,6 +144,9 @@ export interface RemedyRules {
   readonly inspect: (text: string) => Inspection
   /** Describes how `changed` differs from `text`. Both must have the same services, calls and queues. */
   readonly compare: (text: string, changed: string) => Change
-  /** Returns undefined if the result is invalid, unchanged or not deployable, has a new warning or evades a fault. */
+  /**
+   * Returns undefined if the result is invalid, unchanged or not deployable, has a new warning, evades a fault or
+   * changes an external service.
+   */
   readonly apply: (text: string, set: Remedy['set']) => Edit | undefined
 }

@@ -126,6 +126,9 @@ export function describeFaultResponse(plan: Plan): FaultResponse {
     workloads: listWorkloads(plan),
     observationTime: observationTime(plan),
     redundantScopes: listRedundantScopes(plan),
+    inapplicableFaults: services.flatMap(({ name, spec }) =>
+      Math.max(spec.replicas, spec.autoscaler?.min ?? 0) > 1 ? [] : `${name}.stuck`,
+    ),
     riskyReleases: services.filter((service) => hasRiskyRelease(plan, service)).map(({ name }) => name),
     visitRate: ratesOf(plan).visits,
     queues: services.map(({ name }) => `${name}.queue`),

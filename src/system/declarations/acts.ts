@@ -1,3 +1,4 @@
+import { formatNumber } from '../../base/units.ts'
 import { act, oneOf } from '../../contract/declare.ts'
 import type { Act } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
@@ -78,6 +79,23 @@ function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
     }),
   }
 }
+
+/** A stuck replica is slowed down by the largest factor that `faults` can express. */
+export const STUCK = { factor: (faultSection.fields['slow'] as NumberField).max, replicas: 1 } as const
+
+const stuckAct = (node: ServiceNode): SystemAct =>
+  act(
+    'faults',
+    'Stall one replica',
+    `One replica still accepts requests, but takes ${formatNumber(STUCK.factor)} times as long until the service recovers.`,
+    {
+      icon: 'hourglass',
+      key: '',
+      flag: `one replica of ${plainTitle(node)} stuck`,
+      endedBy: `${node.name}.recover`,
+      event: () => ({ type: 'slow', service: node.index, ...STUCK }),
+    },
+  )
 
 function callActs(system: System, call: Edge): Acts {
   const { spec, topology } = system
@@ -169,6 +187,7 @@ export function createActs(system: System): Acts {
   const replicaActs = (node: ServiceNode): Acts =>
     mergeRecords([
       controllerActs(node, system.spec.services[node.index]!, faultArgument('crash', 1)),
+      { stuck: stuckAct(node) },
       ...serviceMechanismsOf(system.spec, node).map(({ acts }) => acts?.(system, node)),
     ])
   return {

@@ -104,6 +104,7 @@ function edgeProbes(system: System, edge: Edge): Probes {
     timeouts: count('timeouts', ({ timeouts }) => timeouts),
     rejected: count('not sent', ({ rejected }) => rejected),
     retries: count('retries', ({ retries }) => retries),
+    pending: gauge(`${title}: attempts in flight`, 'calls', ({ edges }) => edges[index]!.inFlight),
     responseTime: latency,
     ...mergeRecords(edgeMechanismsOf(system.spec, edge).map(({ probes }) => probes?.(system, edge))),
   }

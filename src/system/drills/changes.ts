@@ -1,6 +1,7 @@
 import { formatSetting } from '../../base/units.ts'
 import { formatKey, parseKey } from '../format/address.ts'
 import { countPoints, listGrowth } from '../format/capacity.ts'
+import { findExternalOwner } from '../format/external.ts'
 import type { Field, Section } from '../format/field.ts'
 import { callSection, serviceSection } from '../format/fields.ts'
 import { callsOf, operationsOf, queueNames, targetKey } from '../format/operations.ts'
@@ -176,7 +177,10 @@ export function findObjection(
     return 'Removing or changing the trigger is not a fix. The system must survive it.'
   if (structureOf(fix) !== structureOf(spec))
     return 'A fix must keep the services, calls, queues and traffic sources as they are. Change their settings instead.'
-  const fixed = findChanges(spec, fix).find(({ key }) => !isFixable(key) && !offered.includes(key))
+  const changes = findChanges(spec, fix)
+  const foreign = changes.find(({ key }) => findExternalOwner(spec, key))
+  if (foreign) return `${foreign.title} cannot be changed: the service is external, so someone else runs it.`
+  const fixed = changes.find(({ key }) => !isFixable(key) && !offered.includes(key))
   if (fixed)
     return fixed.scope === 'traffic'
       ? `${fixed.title} cannot be changed: the clients and their traffic are not under your control.`

@@ -48,7 +48,7 @@ export function listUsualChanges(spec: SystemSpec, scope: string): readonly Usua
         found.set(title, { ...found.get(title), [`${key}.${name}`]: value })
   }
   const queue = spec.queues?.find(({ name }) => name === scope)
-  const service = spec.services.find(({ name }) => name === nodeOf(scope))
+  const service = spec.services.find(({ external, name }) => name === nodeOf(scope) && !external)
   if (queue)
     add(scope, {
       'more time and more deliveries for its messages': {

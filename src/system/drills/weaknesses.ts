@@ -1,6 +1,7 @@
 import type { ParamValues } from '../../contract/param.ts'
 import { parseKey } from '../format/address.ts'
 import type { Value } from '../format/edit.ts'
+import { findExternalOwner } from '../format/external.ts'
 import type { NumberField } from '../format/field.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, outgoingOf, queueNames } from '../format/operations.ts'
@@ -137,7 +138,7 @@ export function listFieldWeaknesses(
     const isPool = address.kind === 'pool'
     const kind = [...(isPool ? ['pools'] : []), ...rest].join('.')
     // The clients' own settings define what counts as harm.
-    if (address.kind === 'traffic' || isFact(kind)) return []
+    if (address.kind === 'traffic' || isFact(kind) || findExternalOwner(spec, key)) return []
     const ends = [
       address.kind === 'queue' ? address.queue : address.service,
       isPool ? address.target : callees.get(scope),
@@ -159,7 +160,7 @@ export function listFieldWeaknesses(
 
 /** Lists the combinations that recur in public incident reports. */
 function listKnownWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
-  const services = spec.services.filter(({ name }) => path.has(name))
+  const services = spec.services.filter(({ external, name }) => path.has(name) && !external)
   const calls = services.flatMap(callsOf).filter(({ call }) => path.has(call.to))
   const timed = calls.filter(({ call }) => call.timeout > 0)
   const scopes = timed.map(({ key }) => key)

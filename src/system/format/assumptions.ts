@@ -17,6 +17,7 @@ const decisive: Readonly<Record<string, { readonly service: readonly string[]; r
   badRelease: { service: RESTART, calls: USE },
   cut: { service: [], calls: ['timeout', ...USE] },
   slow: { service: CAPACITY, calls: ['timeout', ...USE] },
+  stuck: { service: CAPACITY, calls: ['timeout', ...USE] },
 }
 
 /** Every other fault adds load. */

@@ -2,6 +2,7 @@ import { closedLoopFields } from '../mechanisms/closed-loop/format.ts'
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { terminationFields } from '../mechanisms/termination/format.ts'
 import { transactionField } from '../mechanisms/transaction/format.ts'
+import { externalFlag } from './external.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section, type SectionOf } from './field.ts'
 import { GUESSED_HELP } from './import-fields.ts'
 import { MAX_EDGES, MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
@@ -170,6 +171,7 @@ export const serviceSection: Section = {
       '`service`, or for one that holds state `database`, `cache` or `broker`. It decides the shape in the graph and the ' +
       'remedies, and has no effect on a run. Without it, the name decides.',
     hostPort: 'A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run.',
+    external: `\`true\` or \`false\`. ${externalFlag.help} It has no effect on a run.`,
     guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
     patterns:
@@ -273,7 +275,7 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort'>>
+} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external'>>
 
 export const faultSection: Section = {
   label: 'Fault',

@@ -1,5 +1,6 @@
 import { checkMechanisms, serviceFormats } from '../mechanisms/formats.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
+import { externalFlag } from './external.ts'
 import { serviceSection } from './fields.ts'
 import { MAX_PORT } from './limits.ts'
 import { findNameProblem, readLabel, readWord } from './names.ts'
@@ -28,6 +29,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const label = readLabel(reader, mapping.entries.get('label'))
   const kind = readWord(reader, mapping.entries.get('kind'), ['service', 'database', 'cache', 'broker'])
   const hostPort = readPort(reader, mapping.entries.get('hostPort'))
+  const isExternal = readExternal(reader, mapping.entries.get('external'))
   const calls = readCalls(reader, entry, mapping, name, names)
   const publishes = readPublishes(reader, mapping)
   const named = readOperations(reader, name, mapping, names)
@@ -40,6 +42,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     ...(label && { label }),
     ...(kind && { kind }),
     ...(hostPort && { hostPort }),
+    ...(isExternal && { external: true }),
     ...mapping.values,
     ...(pools && { pools: readPools(reader, pools, name, names) }),
     calls: calls.map((call) => call.spec),
@@ -54,6 +57,9 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   checkMechanisms(serviceFormats, reader, mapping, spec)
   return { spec, entry, operations: [{ key: name, entry, calls, publishes }, ...named] }
 }
+
+const readExternal = (reader: SpecReader, entry: Entry | undefined): boolean =>
+  entry !== undefined && reader.value(entry, externalFlag) === true
 
 function readPort(reader: SpecReader, entry: Entry | undefined): number | undefined {
   const text = entry && reader.text(entry)

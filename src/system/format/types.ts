@@ -159,6 +159,8 @@ export interface ServiceSpec extends Guessable {
   readonly kind?: 'service' | StoreKind
   /** A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run. */
   readonly hostPort?: number
+  /** Someone else runs it, so no fix may change it. It has no effect on a run. */
+  readonly external?: true
   readonly replicas: number
   /** Per replica, like `queue`. `UNLIMITED` unless declared. */
   readonly workers: number

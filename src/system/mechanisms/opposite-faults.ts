@@ -108,4 +108,8 @@ export const brokenRelease = (site: Site): OppositeFault => ({
 
 export const hang = ({ edge, plan }: Site): OppositeFault | false =>
   edge !== undefined &&
-  edge.from !== CLIENTS && { condition: `when calls ${linkName(plan, edge)} hang`, act: `${edge.key}.cut` }
+  edge.from !== CLIENTS && {
+    condition: `when calls ${linkName(plan, edge)} hang`,
+    act: `${edge.key}.cut`,
+    hangs: edge.key,
+  }

@@ -143,6 +143,22 @@ export function replicaCapacity(evidence: RemedyEvidence, service: ServicePlan):
   return Math.min(byWorkers, service.cores > 0 ? (1000 * service.cores) / (cpuTime ?? serviceTime) : Infinity)
 }
 
+/** The requests per second that a service's own rate limit, or that of one of its operations, admits. */
+export function quotaOf({ operations, services }: Plan, operation: number): number {
+  const { name, service } = operations[operation]!
+  const { operations: named = [], rateLimit } = services[service]!.spec
+  const own = named.find((other) => other.name === name)?.rateLimit
+  return Math.min(rateLimit?.rate ?? Infinity, own?.rate ?? Infinity)
+}
+
+/** The requests per second that an operation can take, within its rate limits and its service's capacity. */
+export function throughputOf(evidence: RemedyEvidence, operation: number): number {
+  const { plan } = evidence
+  const service = plan.services[plan.operations[operation]!.service]!
+  const replicas = Math.max(1, service.spec.replicas)
+  return Math.min(quotaOf(plan, operation), replicas * replicaCapacity(evidence, service))
+}
+
 /** The most work per second that a service was offered in the incident, without retries. */
 export function peakDemand({ healthy, incident, plan }: RemedyEvidence, service: ServicePlan): number {
   // While no replica is ready, attempts are not sent at all.

@@ -72,4 +72,10 @@ export const corrections: readonly Correction<Params>[] = [
     // Only verdicts on changes differ. Every run replays as before.
     affects: () => false,
   },
+  {
+    semantics: 5,
+    description:
+      'A fix no longer counts if it only postpones the harm or gives up a timeout that a hang needs, and weak points include a stuck replica.',
+    affects: () => false,
+  },
 ]

@@ -59,8 +59,16 @@ test.each<[string, Values, string, RegExp]>([
   ['no outlier detection', { ...retry, 'web.calls.stock.outlierDetection': null }, 'opposite', /one failing replica/],
   ['no rate limit', { ...retry, 'stock.rateLimit': null }, 'opposite', /× traffic/],
   ['no timeout', { ...retry, 'web.calls.ads.timeout': 0 }, 'opposite', /to ads hang/],
+  ['no timeout on a required call', { ...retry, 'web.calls.db.timeout': 0 }, 'opposite', /to db hang: .* pile up/],
+  ['a timeout that no client sees', { ...retry, 'web.calls.stock.timeout': '20s' }, 'opposite', /to stock hang/],
 ])('an answer with %s fails', async (_, answer, kind, text) => {
   expect((await judge(shop, retry, answer)).failure).toMatchObject({ kind, text: expect.stringMatching(text) })
+})
+
+test('a call needs no timeout of its own if its caller’s deadline ends it', async () => {
+  const deadline = { 'web.calls.stock.timeout': 0, 'web.calls.stock.propagateDeadline': true }
+  const spec = shop.replace('timeout: 3s', 'timeout: 1s, propagateDeadline: true')
+  expect((await judge(spec, retry, { ...retry, ...deadline })).failure).toBeUndefined()
 })
 
 test('the failing run can be replayed, and shows the stated loss', async () => {

@@ -3,9 +3,11 @@ import { readProbe, startRun } from '../../../src/experiment/condition.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { listRunIndexes } from '../../../src/scenario/sweep/sweep.ts'
+import { findOneFix } from '../../../src/system/analysis/fixes/search.ts'
 import { rankWeakPoints } from '../../../src/system/analysis/weak-points/report.ts'
 import { createWeakPointSearch } from '../../../src/system/analysis/weak-points/search.ts'
 import { derive, shop, shopText, system } from '../shop.ts'
+import { runSweep } from './first-fix.ts'
 
 function search(text: string, until = 24_000) {
   const plan = createWeakPointSearch(system, specScenario(derive(text)), { seeds: 2, until, duration: 3000 })
@@ -79,4 +81,23 @@ test('a backlog counts as not recovered even if no request fails', () => {
   )
   expect(point('api.slow')).toMatchObject({ additionalFailed: 0, notRecovered: [1, 2] })
   expect(point('api.slow').additionalLatency).toBeGreaterThan(500)
+})
+
+test('a replicated service gets one stuck replica, which least connections avoids', async () => {
+  const text = `traffic: { to: web, rate: 20, timeout: 5s }
+services:
+  web: { workers: 100, calls: { api: { timeout: 60s } } }
+  api: { replicas: 3, serviceTime: 100ms }`
+  const { plan, point } = search(text)
+  const stuck = point('api.stuck')
+  expect(plan.faults.filter(({ fault }) => fault.endsWith('.stuck')).map(({ label }) => label)).toEqual([
+    'one replica of api stuck',
+  ])
+  // A third of the 60 requests that arrive during the fault reach the stuck replica.
+  expect([point('api.slow').additionalLost < 2, Math.round(stuck.additionalLost / 10)]).toEqual([true, 2])
+  const report = await findOneFix(system, stuck.worst.scenario, (sweep) => Promise.resolve(runSweep(sweep)), {
+    settings: ['balancer'],
+  })
+  expect(report).toMatchObject({ notices: [], spec: expect.stringContaining('slow: 1000, replicas: 1') })
+  expect(Object.keys(report.fixes[0]!.set)).toEqual(['web.calls.api.balancer'])
 })

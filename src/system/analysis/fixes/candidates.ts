@@ -3,7 +3,7 @@ import { combineRemedies, type Edit, overlaps, type Remedy } from '../../../cont
 import { type Measured, measure, type Yardstick } from '../judge/measure.ts'
 import { POINTS, type Simulate } from '../judge/runs.ts'
 import { type Comparison, hasRecovered, remainingHarm, verdictOf } from '../judge/verdict.ts'
-import { findHorizon, type Observation } from './observe.ts'
+import { findHorizon, type Observation, toObservations } from './observe.ts'
 import { rankOf, scoreOf } from './rank.ts'
 
 // These limits bound the number of screening runs.
@@ -41,7 +41,7 @@ export interface Screening extends Observation {
   readonly pause: (() => Promise<void>) | undefined
 }
 
-export const touches = ({ set }: Remedy, keys: readonly string[]): boolean =>
+export const touches = ({ set }: Pick<Remedy, 'set'>, keys: readonly string[]): boolean =>
   Object.keys(set).some((key) => keys.some((other) => overlaps(key, other)))
 
 /** Identifies a remedy by the keys that it sets, so remedies that differ only in their values have the same name. */
@@ -190,9 +190,8 @@ function isPadded(candidate: Candidate, others: readonly Candidate[]): boolean {
  * adds capacity, smaller sizes are tried too. Only one will be offered, so those that resolve the incident come first.
  */
 export async function screenBriefly(screening: Screening, settings: readonly string[]): Promise<readonly Candidate[]> {
-  const { healthy, incident, observed } = screening
   const screen = new Screen(screening)
-  const remedies = incident.inspection.propose({ healthy, incident: observed, until: incident.until })
+  const remedies = screening.incident.inspection.propose(toObservations(screening))
   const apt = settings.flatMap((setting) =>
     remedies.filter(({ set }) => Object.keys(set).some((key) => key.endsWith(`.${setting}`))).slice(0, BRIEF_BATCH / 2),
   )
@@ -209,10 +208,9 @@ export async function screenBriefly(screening: Screening, settings: readonly str
 
 /** Tries single remedies, adjusts the best, and tries pairs unless one is enough. Returns those that help, best first. */
 export async function screenRemedies(screening: Screening) {
-  const { healthy, incident, observed } = screening
   const screen = new Screen(screening)
   const { candidates } = screen
-  const remedies = incident.inspection.propose({ healthy, incident: observed, until: incident.until })
+  const remedies = screening.incident.inspection.propose(toObservations(screening))
   for (let batch = 0; batch < BATCHES; batch += 1) {
     await screen.try(remedies, BATCH)
     // After the first batch, stop only for a low-scoring resolution. After the second, stop for any resolution.

@@ -9,6 +9,7 @@ import {
   describeCost,
   describeToll,
   findRegression,
+  holdsCalls,
   isNoticeablyWorse,
   NEGLIGIBLE,
   NOTICEABLE,
@@ -24,8 +25,12 @@ export const MAX_FIXES = 3
 /** The maximum number of candidates to confirm. It exceeds `MAX_FIXES` because some fail on other runs. */
 const MAX_FINALISTS = 6
 
-/** The most runs that confirming the finalists and a fallback needs. */
-export const countConfirmations = (seeds: number): number => 2 * (seeds + 1) + (MAX_FINALISTS + 1) * (seeds + 2)
+/** A fallback and up to three caches are judged besides the finalists. */
+const MAX_TO_CONFIRM = 4
+
+/** The most runs that confirming the finalists and the changes to the application needs. */
+export const countConfirmations = (seeds: number): number =>
+  2 * (seeds + 1) + (MAX_FINALISTS + MAX_TO_CONFIRM) * (seeds + 3)
 
 /** What decides whether a change deserves a place in the list. */
 interface Standing {
@@ -65,7 +70,19 @@ async function describeRelapse(judge: Judge, spec: string): Promise<string | und
   return `${capitalize(testCase.condition)}, the incident returns: ${relapse}.`
 }
 
-/** Judges a change in the incident, on a normal day and in the varied incident. Returns undefined if it does not help. */
+/** Whether a change lets calls hang that the unchanged system ends. */
+async function removesNeededTimeout(judge: Judge, { mechanisms, spec }: Edit): Promise<boolean> {
+  const opposites = await judge.planOpposites(mechanisms, judge.incident.until)
+  for (const testCase of opposites.filter(({ hang }) => hang))
+    if ((await judge.measure(spec, testCase)).heldCalls > 0 && holdsCalls(await judge.compare(spec, testCase)))
+      return true
+  return false
+}
+
+/**
+ * Judges a change in the incident, under a hang, on a normal day and in the varied incident. Returns undefined if it
+ * does not help, or does so by giving up a timeout.
+ */
 export async function confirm(
   judge: Judge,
   { edit: proposed, remedy }: Pick<Candidate, 'edit' | 'remedy'>,
@@ -74,7 +91,7 @@ export async function confirm(
   const { spec } = proposed
   const comparison = await judge.compare(spec, planIncident(incident), seeds)
   const verdict = verdictOf(comparison)
-  if (!verdict) return undefined
+  if (!verdict || (await removesNeededTimeout(judge, proposed))) return undefined
   const normalDay = planNormalDay(incident)
   const normal = await judge.compare(spec, normalDay)
   const losesNormally = findRegression('normal', normal.run, normal.before, isNoticeablyWorse) !== undefined

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
+import type { Observations } from '../../../contract/system/remedies.ts'
 import type { Incident } from '../judge/incident.ts'
 import { countStuck, type Measured, MIN_LOSS, measure, readHarmBetween } from '../judge/measure.ts'
 import { POINTS, type Simulate } from '../judge/runs.ts'
@@ -36,6 +37,12 @@ export interface Observation {
   readonly observed: Curves
   readonly before: Measured
 }
+
+export const toObservations = ({ healthy, incident, observed }: Observation): Observations => ({
+  healthy,
+  incident: observed,
+  until: incident.until,
+})
 
 /**
  * Returns a run length that shows the recovery from a backlog, from how fast it fell in the second half of the time after

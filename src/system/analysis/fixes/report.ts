@@ -60,8 +60,16 @@ export interface FixReport {
   readonly fixes: readonly Fix[]
   /** A change to the application, for a dependency that is wholly down. It is kept apart because it needs confirming. */
   readonly fallback?: Fix | undefined
+  /** Another such change, for a dependency whose quota or capacity is exceeded. */
+  readonly cache?: Fix | undefined
+  /** The titles of the external services on the path to the cause, which no fix changes. */
+  readonly external: readonly string[]
   /** Caveats about the result, such as its dependence on guessed values. */
   readonly notices: readonly string[]
 }
 
-export const listOffered = ({ fallback, fixes }: FixReport): readonly Fix[] => (fallback ? [...fixes, fallback] : fixes)
+/** The changes to the application, which the user must confirm. */
+export const listToConfirm = ({ cache, fallback }: FixReport): readonly Fix[] =>
+  [fallback, cache].filter((fix) => fix !== undefined)
+
+export const listOffered = (report: FixReport): readonly Fix[] => [...report.fixes, ...listToConfirm(report)]

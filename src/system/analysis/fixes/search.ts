@@ -8,10 +8,11 @@ import { toOutcome } from '../judge/measure.ts'
 import { createSimulate, type SweepRunner } from '../judge/runs.ts'
 import { planIncident, type TestCase } from '../judge/test-cases.ts'
 import { verdictOf } from '../judge/verdict.ts'
-import { MAX_CANDIDATES, screenBriefly, screenRemedies, touches } from './candidates.ts'
+import { findCache, findFallback } from './application-changes.ts'
+import { MAX_CANDIDATES, screenBriefly, screenRemedies } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
-import { isProblem, listUnservable, type Observation, observe } from './observe.ts'
-import { type Fix, type FixReport, listOffered } from './report.ts'
+import { isProblem, listUnservable, observe, toObservations } from './observe.ts'
+import { type FixReport, listOffered } from './report.ts'
 import { addSideEffects, joinTestCases, planSingleFaults } from './side-effects.ts'
 
 const DEFAULT_SEEDS = 3
@@ -38,18 +39,16 @@ function createReport({ notices, spec, until, workloads }: Incident, seed: numbe
   const seeds = Array.from({ length: count }, (_, i) => seed + step * (i + 1))
   const sources = workloads.filter(({ key }) => /^traffic(\.\d+)?$/.test(key)).length
   const work = sources === workloads.length ? 'requests' : sources === 0 ? 'messages' : 'both'
-  const findings = { incident: undefined, hasProblem: undefined, unobserved: [], unservable: [], tried: 0, fixes: [] }
+  const findings = {
+    incident: undefined,
+    hasProblem: undefined,
+    unobserved: [],
+    unservable: [],
+    external: [],
+    tried: 0,
+    fixes: [],
+  }
   return { stage: 'observing', completed: 0, total: 0, spec, until, seed, seeds, work, notices, ...findings }
-}
-
-async function findFallback(
-  judge: Judge,
-  { healthy, incident, observed }: Observation,
-  fixed: readonly string[],
-): Promise<Fix | undefined> {
-  const remedy = incident.inspection.proposeFallback({ healthy, incident: observed, until: incident.until })
-  const edit = remedy && !touches(remedy, fixed) && incident.rules.apply(incident.spec, remedy.set)
-  return edit ? (await confirm(judge, { edit, remedy }))?.fix : undefined
 }
 
 /**
@@ -76,7 +75,7 @@ export async function searchFixes(
   const singles = screen ? [] : planSingleFaults(described, until)
   /** Each fix runs every test case. The unchanged system runs each opposite one with and without its fault. */
   const countChecks = (fixes: number, opposite: number): number => 1 + (fixes + 1) * singles.length + 3 * opposite
-  const judging = countConfirmations(count) + countChecks(MAX_FIXES + 1, MAX_FIXES * OPPOSITE_FAULTS)
+  const judging = countConfirmations(count) + countChecks(MAX_FIXES + 2, MAX_FIXES * OPPOSITE_FAULTS)
 
   update({}, 4 + MAX_CANDIDATES + judging)
   const observation = await observe(described, seed, simulateFor, until === undefined)
@@ -85,7 +84,8 @@ export async function searchFixes(
   const seen = { until: incident.until, incident: toOutcome(before), unobserved: before.harm.unobserved }
   if (!isProblem(before))
     return update({ stage: 'done', ...seen, hasProblem: false, neededUntil: incident.longerUntil }, 0)
-  update({ stage: 'trying', ...seen, hasProblem: true })
+  const external = incident.inspection.listExternal(toObservations(observation))
+  update({ stage: 'trying', ...seen, external, hasProblem: true })
   const { candidates, runs, tried } = await screenRemedies({ ...observation, simulate, fixed, pause })
   const unservable = listUnservable(observation, runs)
 
@@ -93,12 +93,9 @@ export async function searchFixes(
   const judge = new Judge(incident, seeds, simulate)
   const measureUnchanged = async () => toOutcome(await judge.measure(incident.spec, planIncident(incident), seeds))
   for await (const fixes of confirmFixes(judge, candidates)) update({ incident: await measureUnchanged(), fixes })
-  // A queue that keeps its messages until the dependency is back needs no fallback either.
-  const isResolved = report.fixes.some(
-    ({ outcome, verdict }) => verdict === 'resolves' || (outcome.lateMessages > 0 && outcome.undoneWork === 0),
-  )
-  const fallback = isResolved ? undefined : await findFallback(judge, observation, fixed)
-  if (fallback) update({ incident: await measureUnchanged(), fallback })
+  const fallback = await findFallback(judge, observation, report.fixes, fixed)
+  const cache = await findCache(judge, observation, report.fixes, fixed)
+  if (fallback || cache) update({ incident: await measureUnchanged(), fallback, cache })
 
   const offered = listOffered(report)
   const opposites: (readonly TestCase[])[] = []
@@ -107,7 +104,8 @@ export async function searchFixes(
   if (offered.length > 0) update({ stage: 'checking' }, countChecks(offered.length, opposites.flat().length))
   for (const [i, fix] of offered.entries()) {
     const checked = await addSideEffects(judge, fix, joinTestCases(incident, opposites[i]!, singles))
-    update(fix === fallback ? { fallback: checked } : { fixes: report.fixes.with(i, checked) })
+    if (fix === fallback) update({ fallback: checked })
+    else update(fix === cache ? { cache: checked } : { fixes: report.fixes.with(i, checked) })
   }
   return update({ stage: 'done' }, 0)
 }

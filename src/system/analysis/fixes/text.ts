@@ -18,12 +18,19 @@ const roughly = (time: Millis): string => formatDuration(Number(time.toPrecision
 
 const words = {
   requests: { noun: 'requests', lost: 'fail or take too long' },
-  messages: { noun: 'deliveries', lost: 'are late, lost or repeated' },
+  messages: { noun: 'deliveries', lost: 'are lost, repeated or left waiting' },
   both: { noun: 'requests and deliveries', lost: 'fail, take too long or are repeated' },
 }
 
-const describeLoss = ({ lostWork, usefulWork }: Outcome, { until, work }: FixReport): string =>
-  `${whole(lostWork)} of ${whole(lostWork + usefulWork)} ${words[work].noun} ${words[work].lost} in ${formatDuration(until)}`
+/** Gives the two counts that each fix is compared with: the work that is never done, and the late messages. */
+function describeLoss({ lateMessages, undoneWork, usefulWork }: Outcome, { until, work }: FixReport): string {
+  const { lost, noun } = words[work]
+  const total = `of ${whole(usefulWork + undoneWork + lateMessages)} ${noun}`
+  const time = `in ${formatDuration(until)}`
+  if (lateMessages < 0.5) return `${whole(undoneWork)} ${total} ${lost} ${time}`
+  if (undoneWork < 0.5) return `${whole(lateMessages)} ${total} are late ${time}`
+  return `${whole(undoneWork)} ${total} ${lost} ${time}, another ${whole(lateMessages)} are late`
+}
 
 function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
   if (harmedAtEnd || Number.isNaN(recoveryTime)) return 'has not recovered when the run ends'
@@ -61,7 +68,8 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
       whole(outcome.hung) !== whole(before.hung) &&
       `Requests that hang: ${whole(outcome.hung)} instead of ${whole(before.hung)}.`,
     describeCount('Of those, messages still waiting at the end', outcome.waitingMessages, before.waitingMessages),
-    describeCount('Messages processed late', outcome.lateMessages, before.lateMessages),
+    describeCount('Messages processed late', outcome.lateMessages, before.lateMessages) ||
+      (before.lateMessages >= 0.5 && 'No message is late.'),
     outcome.lostWork >= 0.5 &&
       2 * outcome.meanLatency < before.meanLatency &&
       `The mean latency falls from ${roughly(before.meanLatency)} to ${roughly(outcome.meanLatency)}.`,
@@ -110,7 +118,7 @@ const activities = {
 
 /** Says what a search is doing, or what it has found. */
 export function summarizeFixes(report: FixReport): string {
-  const { fixes, hasProblem, incident, neededUntil, stage, tried, unobserved, unservable, until } = report
+  const { external, fixes, hasProblem, incident, neededUntil, stage, tried, unobserved, unservable, until } = report
   if (stage !== 'done' || !incident) return activities[stage === 'done' ? 'observing' : stage]
   const tooLittle =
     unobserved.length > 0 &&
@@ -133,14 +141,16 @@ export function summarizeFixes(report: FixReport): string {
   const attempt =
     tried > 0 ? `None of the ${formatCount(tried, 'changes')} tried helps.` : 'No standard remedy applies.'
   return [
-    `Without a change, ${incident.lostWork >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
+    `Without a change, ${incident.undoneWork + incident.lateMessages >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
     tooLittle,
     unservable.length > 0 && `Nothing can serve ${formatList(unservable)}.`,
+    external.length > 0 && `No fix changes ${formatList(external)}, which someone else runs.`,
     fixes.length === 0 && `${attempt} The search never removes a fault or reduces the traffic.`,
     fixes.length > 0 &&
       fixes.every(({ verdict }) => verdict === 'improves') &&
       'No setting that was tried resolves this, but some limit the harm.',
     report.fallback && 'A fallback would help, if the application allows one.',
+    report.cache && 'A cache would help, if the application allows one.',
   ]
     .filter(Boolean)
     .join(' ')

@@ -2,12 +2,12 @@ import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Change, ChangedMechanism, Growth } from '../../../contract/system/remedies.ts'
 import type { Incident } from './incident.ts'
-import { average, countStuck, listNormalProbes, type Measured, measure } from './measure.ts'
+import { average, countStuck, listHangProbes, listNormalProbes, type Measured, measure } from './measure.ts'
 import type { Simulate } from './runs.ts'
 import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type TestCase } from './test-cases.ts'
 import { type Comparison, findRegression, isClearlyWorse } from './verdict.ts'
 
-interface Run extends Pick<TestCase, 'acts' | 'until'> {
+interface Run extends Pick<TestCase, 'acts' | 'until' | 'hang'> {
   readonly spec: string
   readonly seed: number
 }
@@ -15,7 +15,7 @@ interface Run extends Pick<TestCase, 'acts' | 'until'> {
 /** Finished runs, by the text of their system and then by `keyOf`. */
 export type RunCache = Map<string, Map<string, Curves>>
 
-const keyOf = ({ acts, seed, until }: Run): string => JSON.stringify([seed, until, acts])
+const keyOf = ({ acts, hang, seed, until }: Run): string => JSON.stringify([seed, until, acts, hang])
 
 export const listTradeOffs = ({ mechanisms }: Change): readonly string[] => [
   ...new Set(mechanisms.map(({ tradeOff }) => tradeOff)),
@@ -46,7 +46,10 @@ export class Judge {
     ]
     for (const until of new Set(missing.map((run) => run.until))) {
       const batch = missing.filter((run) => run.until === until)
-      const probes = batch.some(({ acts }) => acts.length === 0) ? listNormalProbes(this.incident.inspection) : []
+      const probes = [
+        ...(batch.some(({ acts }) => acts.length === 0) ? listNormalProbes(this.incident.inspection) : []),
+        ...batch.flatMap(({ hang }) => (hang ? listHangProbes(hang) : [])),
+      ]
       const results = await this.#simulate(batch, { until, probes })
       for (const [i, run] of batch.entries())
         this.#cache.set(run.spec, (this.#cache.get(run.spec) ?? new Map()).set(keyOf(run), results[i]!))
@@ -71,11 +74,11 @@ export class Judge {
     // A version can make further calls optional.
     const inspection = { ...incident.inspection, calls: incident.rules.inspect(spec).calls }
     const measureOn = (testCase: TestCase, seed: number): Measured => {
-      const { acts, until } = testCase
+      const { acts, hang, until } = testCase
       const [run, healthy, unchanged] = runsOf(testCase, seed).map((planned) => this.#curves(planned))
       const faultEnd = Math.min(until, acts.at(-1)?.at ?? 0)
       const stuckReplicas = unchanged && countStuck(incident, unchanged)
-      return measure({ ...incident, inspection, faultEnd, until, stuckReplicas }, run!, healthy!)
+      return measure({ ...incident, inspection, faultEnd, until, stuckReplicas, hang }, run!, healthy!)
     }
     return testCases.map((testCase) => average(seeds.map((seed) => measureOn(testCase, seed))))
   }

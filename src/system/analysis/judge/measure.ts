@@ -4,12 +4,22 @@ import { HARMED_FROM, type Harm, harmProbes, readHarm } from '../../../contract/
 import type { Inspection } from '../../../contract/system/remedies.ts'
 import { exceedsNoise, measureRecovery, recoveryProbes } from '../weak-points/recovery.ts'
 import type { Outcome } from './outcome.ts'
-import { readTolls, type Toll, tollProbes } from './toll.ts'
+import { noMessages, readTolls, type Toll, tollProbes } from './toll.ts'
 
 /** The time after the fault is divided into this many equal intervals, and recovery is assessed in the last one. */
 const PARTS = 4
 /** Fewer lost requests than this are treated as random noise. */
 export const MIN_LOSS = 3
+
+/** A call waits too long in a hang if it outlasts this share of it, or this multiple of the longest wait of any client. */
+const HELD = { share: 0.9, bounds: 2 }
+
+/** A time in which the call with this key gets no response. */
+export interface Hang {
+  readonly call: string
+  readonly from: Millis
+  readonly to: Millis
+}
 
 /** The probe keys, workloads and times needed to measure the runs of one system and its variants. */
 export interface Yardstick extends Pick<FaultResponse, 'workloads' | 'queues' | 'addends'> {
@@ -20,6 +30,7 @@ export interface Yardstick extends Pick<FaultResponse, 'workloads' | 'queues' | 
    * The number of outdated replicas left by the incident's stalled rollout. A fix must leave fewer to end the stall.
    */
   readonly stuckReplicas?: number | undefined
+  readonly hang?: Hang | undefined
 }
 
 export interface Measured extends Outcome {
@@ -27,6 +38,10 @@ export interface Measured extends Outcome {
   /** The gradual harm to each workload. Verdicts and the order of fixes rest on it. */
   readonly tolls: readonly Toll[]
   readonly retries: number
+  /** The requests that are still waiting for a worker at the end. */
+  readonly queued: number
+  /** When calls hang: how many of them the caller keeps waiting for, long after any client could use the response. */
+  readonly heldCalls: number
   /** Whether the run exceeded a limit of the simulation. */
   readonly isStopped: boolean
   /** Whether a release has replaced none of a service's replicas. */
@@ -116,13 +131,30 @@ const readCalls = ({ calls }: Inspection, run: Curves): Measured['calls'] =>
     const undone = countFailedCalls(run, call.key)
     return {
       ...call,
-      isQueue: false,
+      ...noMessages,
       total: undone + run(`${call.key}.succeeded`).at(-1)!,
       undone,
       late: 0,
-      waiting: 0,
     }
   })
+
+export const listHangProbes = ({ call }: Hang): readonly string[] => [`${call}.requests`, `${call}.pending`]
+
+/**
+ * Counts the attempts that are in flight as a hang ends, if they wait too long. Their share of the attempts that were
+ * sent during the hang is the share of it for which an attempt waits (Little's law).
+ */
+function countHeldCalls({ hang, until, workloads }: Yardstick, run: Curves): number {
+  if (!hang) return 0
+  const [sent, pending] = listHangProbes(hang).map(run) as [Float64Array, Float64Array]
+  const interval = until / (sent.length - 1)
+  const first = Math.floor(hang.from / interval)
+  const last = Math.ceil(hang.to / interval) - 1
+  const longest = HELD.bounds * Math.max(...workloads.map(({ bound }) => bound))
+  const allowed = Math.min(HELD.share, longest / (hang.to - hang.from))
+  const held = pending[last]!
+  return held >= MIN_LOSS && held > allowed * (sent[last]! - sent[first]!) ? held : 0
+}
 
 /** Measures a run against the unchanged system without a fault. A run that could not finish loses everything. */
 export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Measured {
@@ -141,7 +173,7 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
   // A system that has recovered has no backlog, even if a lasting slowdown keeps more requests in progress.
   const backlog = Number.isNaN(recovery) ? excess(final('inFlight'), usual('inFlight')) : 0
   const stuck = Math.max(final('overdue'), backlog)
-  const tolls = readTolls(harm, inspection.messageQueues, run, healthy)
+  const tolls = readTolls(harm, inspection.messageQueues, run, healthy, until - yardstick.faultEnd)
   const replicasByService = services.map((name) => mean([...run(`${name}.replicas`)]))
   return {
     requests: isStopped ? usual('requests') : final('requests'),
@@ -160,9 +192,12 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
       ? harm.lost
       : sum(openSources.map((key) => Math.max(0, final(`${key}.lostWork`) - countFailedCalls(run, key)))),
     stalledReplicas: harm.stalledReplicas,
-    harmedAtEnd: isStopped || isStillHarmed(yardstick, run, healthy),
+    harmedAtEnd:
+      isStopped || tolls.some(({ circulating }) => circulating > 0) || isStillHarmed(yardstick, run, healthy),
     restarts: sum(services.map((name) => final(`${name}.restarts`) || 0)),
     retries: sum(calls.map(({ key }) => final(`${key}.retries`))) || 0,
+    queued: sum(queues.map(final)) || 0,
+    heldCalls: countHeldCalls(yardstick, run),
     harm,
     tolls,
     isStopped,
@@ -189,6 +224,6 @@ export const average = (runs: readonly Measured[]): Measured => ({
 })
 
 export function toOutcome(run: Measured): Outcome {
-  const { calls, harm, isHeldBack, isStopped, replicasByService, retries, tolls, ...outcome } = run
+  const { calls, harm, heldCalls, isHeldBack, isStopped, queued, replicasByService, retries, tolls, ...outcome } = run
   return outcome
 }

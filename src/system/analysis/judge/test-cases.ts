@@ -3,6 +3,7 @@ import type { PlannedAct } from '../../../contract/preset.ts'
 import type { OppositeFault } from '../../../contract/system/remedies.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
 import type { Incident } from './incident.ts'
+import type { Hang } from './measure.ts'
 
 /** The varied incident lasts this many times as long, and starts this many times as early. */
 export const STRETCH = 3
@@ -14,6 +15,7 @@ export interface TestCase {
   readonly condition: string
   readonly acts: readonly PlannedAct[]
   readonly until: Millis
+  readonly hang?: Hang | undefined
 }
 
 export const wholeSeconds = (time: Millis): Millis => Math.min(MAX_RUN_DURATION, 1000 * Math.ceil(time / 1000))
@@ -57,5 +59,6 @@ export function planOpposite({ lab, observationTime }: Incident, fault: Opposite
     condition: fault.condition,
     acts: [start, ...(endedBy ? [{ at: 3 * at, do: endedBy }] : [])],
     until,
+    ...(fault.hangs && { hang: { call: fault.hangs, from: at, to: 3 * at } }),
   }
 }

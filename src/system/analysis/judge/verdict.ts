@@ -56,12 +56,17 @@ export function describeToll(own: Toll, other: Toll): string {
     : `${name} wait much longer`
 }
 
+/** Under a hang, requests fail with or without a timeout, so the tolls alone do not show that one is missing. */
+export const holdsCalls = ({ before, run }: Comparison): boolean => run.heldCalls > 0 && before.heldCalls === 0
+
 /** Says how a run is worse than another by `test`, as a clause. On a normal day, optional calls count too. */
 export function findRegression(kind: TestCase['kind'], run: Measured, other: Measured, test: Test): string | undefined {
   if (other.isStopped) return undefined
   if (run.isStopped) return 'the load grows beyond the limits of the simulation'
   if (run.stalledReplicas > 0 && other.stalledReplicas === 0) return 'the release stalls'
   if (kind === 'incident' && run.isHeldBack && !other.isHeldBack) return 'the release replaces no replica'
+  if (holdsCalls({ run, before: other }))
+    return `${formatCount(run.heldCalls)} calls pile up and hold their caller’s workers, because no timeout ends them in time`
   const optional = kind === 'normal' ? run.calls.filter(({ isOptional }) => isOptional) : []
   const worse = [
     ...run.tolls.map((toll, i) => [toll, other.tolls[i]!] as const),
@@ -95,6 +100,25 @@ function isDisqualified({ before, run }: Comparison): boolean {
   const blocksRelease = run.isHeldBack && !before.isHeldBack
   return run.isStopped || blocksRelease
 }
+
+/** A message that can never succeed does the same harm at each delivery, however far apart the deliveries are. */
+const delaysRedelivery = ({ before, run }: Comparison): boolean =>
+  before.tolls.some((then, i) => {
+    const now = run.tolls[i]!
+    const keepsMessages =
+      then.circulating > 0 && then.redelivered > 0 && now.circulating >= NOTICEABLE * then.circulating
+    return keepsMessages && now.redelivered <= then.redelivered / 2
+  })
+
+/** Under a lasting overload, a longer queue or more memory only stores the requests that were lost, until it is full too. */
+function storesLostWork({ before, run }: Comparison): boolean {
+  const stored = run.queued - before.queued
+  const saved = before.undoneWork - run.undoneWork
+  return saved > 0 && stored >= Math.max(MIN_LOSS, saved / 2)
+}
+
+/** The run shows less harm only because it ends before the harm is due. */
+const postponesHarm = (comparison: Comparison): boolean => delaysRedelivery(comparison) || storesLostWork(comparison)
 
 /** Ending an outage that would have gone on is worth more than the harm that the run has time to show. */
 function preventsHarm(comparison: Comparison): boolean {
@@ -150,7 +174,7 @@ function failsFast(comparison: Comparison): boolean {
 
 /** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */
 export function verdictOf(comparison: Comparison): Verdict | undefined {
-  if (isDisqualified(comparison)) return undefined
+  if (isDisqualified(comparison) || postponesHarm(comparison)) return undefined
   if (resolves(comparison)) return 'resolves'
   if (lowersHarm(comparison) || endsRestarts(comparison) || failsFast(comparison)) return 'improves'
   return undefined

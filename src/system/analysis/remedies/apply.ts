@@ -1,4 +1,5 @@
 import { type Edit, overlaps, type Remedy } from '../../../contract/system/remedies.ts'
+import { findExternalOwner } from '../../format/external.ts'
 import { parseSystem } from '../../format/parse.ts'
 import { listSettings } from '../../format/settings.ts'
 import type { SystemSpec } from '../../format/types.ts'
@@ -27,6 +28,7 @@ const evadesCrash = (before: SystemSpec, after: SystemSpec): boolean =>
 
 export function applyRemedy(text: string, set: Remedy['set']): Edit | undefined {
   const before = parseSystem(text).spec!
+  if (Object.keys(set).some((key) => findExternalOwner(before, key))) return undefined
   const edited = writeValues(text, set)
   const { spec } = parseSystem(edited)
   if (!spec || JSON.stringify(spec) === JSON.stringify(before) || evadesCrash(before, spec)) return undefined

@@ -1,9 +1,11 @@
 import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/system/remedies.ts'
 import { planFaults } from '../../declarations/acts.ts'
 import { writeParams } from '../../format/write.ts'
+import { proposeCache } from '../../mechanisms/cache/remedies.ts'
 import { linkName } from '../../mechanisms/names.ts'
 import { listCapacityRemedies, listProtections } from '../../mechanisms/remedies.ts'
 import type { Plan } from '../../model/plan.ts'
+import { plainTitle } from '../../model/titles.ts'
 import { CLIENTS } from '../../model/topology.ts'
 import { applyRemedy } from './apply.ts'
 import { compareSystems, planOf } from './change.ts'
@@ -50,6 +52,11 @@ function inspect(text: string): Inspection {
     evidence: listEvidenceProbes(plan),
     propose: (observations) => propose(plan, observations),
     proposeFallback: (observations) => proposeFallback(readEvidence(plan, observations)),
+    proposeCache: (observations) => proposeCache(readEvidence(plan, observations)),
+    listExternal: (observations) =>
+      readEvidence(plan, observations).services.flatMap((service) =>
+        service.spec.external ? plainTitle(service) : [],
+      ),
   }
 }
 

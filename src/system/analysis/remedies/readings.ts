@@ -31,6 +31,8 @@ const edgeProbes = [
 const queueProbes = [
   'published',
   'backlog',
+  'inFlight',
+  'retrying',
   'redelivered',
   'duplicates',
   'deadLettered',

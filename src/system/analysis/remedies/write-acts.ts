@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../base/units.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { argumentNames, createActs, planFaults } from '../../declarations/acts.ts'
+import { argumentNames, createActs, planFaults, STUCK } from '../../declarations/acts.ts'
 import { parseKey } from '../../format/address.ts'
 import { edit, find, itemsOf, mapAt, removeItems, setPair, type Value } from '../../format/edit.ts'
 import { faultSection } from '../../format/fields.ts'
@@ -18,6 +18,10 @@ const endings = ['recover', 'restore', 'endSpike']
 const kindOf = (act: PlannedAct): string => act.do!.slice(act.do!.lastIndexOf('.') + 1)
 const targetOf = (act: PlannedAct): string => act.do!.slice(0, Math.max(0, act.do!.lastIndexOf('.')))
 const written = (key: string, value: number): Value => toYamlValue(faultSection.fields[key]!, value)
+
+/** In `faults`, a stuck replica is an extreme slowdown. */
+const expandStuck = (act: PlannedAct): PlannedAct =>
+  kindOf(act) === 'stuck' ? { at: act.at, do: `${targetOf(act)}.slow`, with: STUCK } : act
 
 /** Whether `other` ends the fault that `start` began, or replaces it. */
 function ends(start: PlannedAct, other: PlannedAct): boolean {
@@ -74,7 +78,10 @@ export function writeActs(text: string, plan: Plan, given: readonly PlannedAct[]
     return { at: act.at, do: act.do!, with: Object.fromEntries(args) }
   }
   const keyOf = (act: PlannedAct): string => JSON.stringify(complete(act))
-  const acts = given.filter((act) => act.do !== undefined).map(complete)
+  const acts = given
+    .filter((act) => act.do !== undefined)
+    .map(expandStuck)
+    .map(complete)
   const present = new Set(acts.map(keyOf))
   const planned = new Set(planFaults(plan.spec.faults).map(keyOf))
   const added = acts.filter((act) => !planned.has(keyOf(act)))

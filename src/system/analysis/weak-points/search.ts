@@ -101,10 +101,10 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
   const lab = labOf(named, scenario.params)
   const response = requireSystem(lab).faultResponse(trialScenario(lab, scenario, { fromStart: true }).params as never)
   const { at, duration, until } = chooseTimes(response, trial)
-  const endings = new Set(Object.values(lab.acts).map(({ endedBy }) => endedBy))
+  const excluded = new Set([...Object.values(lab.acts).map(({ endedBy }) => endedBy), ...response.inapplicableFaults])
   const releases = trial.screen ? response.riskyReleases : []
   const all = Object.entries(lab.acts).filter(([name, { group, scope = '' }]) =>
-    group === 'mechanism' ? name === `${scope}.deploy` && releases.includes(scope) : !endings.has(name),
+    group === 'mechanism' ? name === `${scope}.deploy` && releases.includes(scope) : !excluded.has(name),
   )
   const rollouts = releases.map((service) => `${service}.outdated`)
   const injected = all.filter(([, { scope = '' }]) => !(trial.screen && response.redundantScopes.includes(scope)))

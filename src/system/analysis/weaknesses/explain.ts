@@ -136,7 +136,7 @@ function explainAmplifiers(found: Case): readonly Explanation[] {
     const isFaulty = service === found.service
     if (!isFaulty && service.spec[mechanism]!.checkDependencies) return atService(there, 'deep-probe', [])
     // A liveness probe is meant to restart a replica that is itself broken.
-    const isIntended = isFaulty && hasRecovered && ['crash', 'errors', 'badRelease'].includes(act)
+    const isIntended = isFaulty && hasRecovered && ['crash', 'errors', 'badRelease', 'stuck'].includes(act)
     if (mechanism !== 'livenessProbe' || isIntended) return []
     const shared = service.spec.guessed && !service.spec.livenessProbe!.separatePort && !isFaulty
     const waits = shared ? ['probes wait for the same workers as requests'] : []
@@ -151,11 +151,12 @@ const byAct: Readonly<Record<string, (found: Case) => Explanation>> = {
   cut: explainCut,
   badRelease: (found) => atService(found, 'bad-release'),
   slow: (found) => atService(found, 'slowdown'),
+  stuck: (found) => atService(found, 'stuck-replica'),
   flush: (found) => atService(found, 'cold-cache'),
 }
 
 /** These describe only the trigger, so a mechanism that amplified it is the better explanation. */
-const triggers: readonly KindName[] = ['overload', 'slowdown', 'failover', 'release', 'dependency']
+const triggers: readonly KindName[] = ['overload', 'slowdown', 'stuck-replica', 'failover', 'release', 'dependency']
 
 /** Lists the weaknesses that a finding shows. `guesses` are those behind it. */
 export function explain(plan: Plan, finding: Finding, guesses: readonly Guess[]): readonly Explanation[] {

@@ -93,6 +93,13 @@ const declared = {
     advice: 'Keep spare capacity, and limit how many requests can wait for a slow service.',
     settings: ['replicas', 'workers', 'loadShedding'],
   },
+  'stuck-replica': {
+    title: 'One stuck replica of {parts} loses work',
+    assumedTitle: 'One stuck replica of {parts} may lose work',
+    advice: 'Balance by least connections, or eject a replica that keeps timing out.',
+    prevalence: 'common',
+    settings: ['balancer', 'outlierDetection'],
+  },
   failover: {
     title: 'The crash of one replica of {parts} loses work',
     assumedTitle: 'The crash of one replica of {parts} may lose work',

@@ -186,3 +186,13 @@ export function countStuckDelivered(broker: Broker, time: Millis, deliveries: nu
   })
   return count
 }
+
+/** Counts the stored messages of which a delivery has failed or outlasted the visibility timeout. */
+export function countRetrying(broker: Broker): number {
+  const { deliveries, state } = broker.messages
+  let count = 0
+  forEachDelivered(broker, (row) => {
+    if (state[row] !== DELIVERED || deliveries[row]! > 1) count += 1
+  })
+  return count
+}

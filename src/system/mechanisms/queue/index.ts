@@ -9,7 +9,7 @@ import { countOverdue } from '../../model/overdue.ts'
 import type { System } from '../../model/system.ts'
 import type { QueueNode } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
-import { oldestStored } from './broker.ts'
+import { countRetrying, oldestStored } from './broker.ts'
 import { overdueAge } from './health.ts'
 import { type QueueState, storedIn, sumQueues } from './state.ts'
 
@@ -41,6 +41,7 @@ export function queueProbes({ index, title }: QueueNode): Probes {
     stranded: level('overdue or bound to be', 'messages', ({ stranded }) => stranded),
     backlog: level('backlog', 'messages', ({ broker }) => broker.waiting),
     inFlight: level('in flight', 'messages', (state) => storedIn(state) - state.broker.waiting),
+    retrying: level('being retried', 'messages', ({ broker }) => countRetrying(broker)),
     overdue: level('overdue', 'messages', ({ overdue }) => overdue),
     oldestAge: level('age of the oldest message', 'ms', oldestAge),
     meanLatency: level('mean latency', 'ms', ({ latency, processed }) => latency / processed),

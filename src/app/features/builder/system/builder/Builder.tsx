@@ -6,12 +6,14 @@ import { formatCount, formatDuration } from '../../../../../base/units.ts'
 import { labOf, specOfLab } from '../../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { formatKey, parseKey } from '../../../../../system/format/address.ts'
+import { externalFlag } from '../../../../../system/format/external.ts'
 import { operationsOf, queueNames } from '../../../../../system/format/operations.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import type { SystemSpec } from '../../../../../system/format/types.ts'
 import { openDialog } from '../../../../state/page/dialogs.ts'
 import { selectScope, useSelectedScope } from '../../../../state/page/scope.ts'
 import { useComparison } from '../../../../state/run/compare.ts'
+import { SwitchControl } from '../../../../ui/controls/SwitchControl.tsx'
 import { ActButtons } from '../../../play/parameters/ActButtons.tsx'
 import { Controls } from '../../../play/parameters/Controls.tsx'
 import { SuggestedFixes } from '../fixes/SuggestedFixes.tsx'
@@ -23,7 +25,7 @@ import { planRemoval } from '../graph/editing/remove.ts'
 import { StateDiagramButtons } from '../StateDiagrams.tsx'
 import { SaveStatus } from '../saved/SaveStatus.tsx'
 import { useSystemText, withChanges } from '../system-text.ts'
-import { planOperation } from './edits.ts'
+import { markExternal, planOperation } from './edits.ts'
 import { Field, FormDialog } from './FormDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
 import { Producers } from './Producers.tsx'
@@ -72,6 +74,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       {address?.kind === 'service' && <Operations spec={spec} service={address.service} />}
       {address?.kind === 'queue' && <Producers spec={spec} queue={address.queue} />}
       {part && <PartSettings key={part.key} lab={lab} spec={spec} part={part} title="Settings" />}
+      {address?.kind === 'service' && <Ownership spec={spec} service={address.service} />}
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
       {scope === 'traffic' && <AddTraffic spec={spec} />}
       {scope !== undefined && <Exports lab={first} scope={scope} />}
@@ -186,6 +189,17 @@ function Operations({ spec, service }: { readonly spec: SystemSpec; readonly ser
     </>
   )
 }
+
+const Ownership = ({ spec, service }: { readonly spec: SystemSpec; readonly service: string }) => (
+  <div className="control-group">
+    <SwitchControl
+      label={externalFlag.label}
+      help={externalFlag.help}
+      on={spec.services.some(({ external, name }) => name === service && external)}
+      onChange={(isExternal) => markExternal(service, isExternal)}
+    />
+  </div>
+)
 
 const AddTraffic = ({ spec }: Pick<SystemProps, 'spec'>) => (
   <AddButton label="Add traffic">

@@ -99,6 +99,13 @@ export function chooseCacheServer(cache: string, name: string): void {
   editMechanism('the cache server', (text) => (name === '' ? removeValue(text, path) : setValue(text, path, name)))
 }
 
+export function markExternal(service: string, isExternal: boolean): void {
+  const path = pathOf(`${service}.external`)
+  editMechanism(`marking ${service} as ${isExternal ? 'external' : 'internal'}`, (text) =>
+    isExternal ? setValue(text, path, true) : removeValue(text, path),
+  )
+}
+
 /** Adds an operation that takes as long as its service's default one. */
 export function planOperation(spec: SystemSpec, service: string, name: string): PlannedEdit {
   const problem = findOperationNameProblem(spec, service, name)
