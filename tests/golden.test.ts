@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { loadSandboxFor } from '../src/contract/design/code-slot.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
@@ -13,14 +13,12 @@ import { presetScenario, type Scenario, type SharedScenario, withDesign } from '
 import { encodeLink, encodeShortLink, readLink } from '../src/scenario/sharing/codec.ts'
 import { Simulation } from '../src/sim/simulation.ts'
 import { toyLab } from './contract/toy-lab.ts'
+import { describeStale, isRegenerating, readDerivedFile } from './derived-files.ts'
 import { type Fingerprint, fingerprint } from './fingerprint.ts'
 
 const catalog = await loadLabs()
 
-/**
- * Each preset's link and expected hashes, which refactoring must not change. `UPDATE_GOLDEN=1` rewrites the file, and
- * `UPDATE_GOLDEN=gossip` rewrites one lab's entries.
- */
+/** Each preset's link and expected hashes, which refactoring must not change. */
 type Golden = Readonly<Record<string, Fingerprint & { readonly link: string }>>
 
 const FILE = 'tests/golden.json'
@@ -63,15 +61,40 @@ const presets = labs.flatMap((lab, at) => [
   })),
 ])
 
-function fingerprintOf(link: string): Fingerprint {
+function openLink(link: string): SharedScenario {
   const read = readLink(link, labs)
-  if (read.kind !== 'lab' || read.errors.length > 0 || !read.shared.position) throw new Error(`${link} is not legal`)
-  const { scenario, position } = read.shared
-  return fingerprint(labs.find(({ id }) => id === scenario.lab) as AnyLab, scenario, position)
+  if (read.kind !== 'lab' || read.errors.length > 0) throw new Error(`${link} is not legal`)
+  return read.shared
 }
 
-const recorded = existsSync(FILE) ? (JSON.parse(readFileSync(FILE, 'utf8')) as Golden) : {}
-const update = process.env['UPDATE_GOLDEN']
+function fingerprintOf(link: string): Fingerprint {
+  const { scenario, position } = openLink(link)
+  return fingerprint(labs.find(({ id }) => id === scenario.lab) as AnyLab, scenario, position!)
+}
+
+const fieldsOf = (link: string): Record<string, string> => Object.fromEntries(new URLSearchParams(link.split('?')[1]))
+
+const shorten = (value = 'nothing'): string => (value.length > 60 ? `${value.slice(0, 60)}…` : value)
+
+/**
+ * Lists how a run differs from the one that a recorded link opens. That link lacks the parameters that were added
+ * later, and opens with their defaults, so a new parameter is no difference unless the preset sets it.
+ */
+function listChanges(recordedLink: string, link: string): readonly string[] {
+  const read = readLink(recordedLink, labs)
+  const before = { ...(read.kind === 'lab' && fieldsOf(encodeLink(read.shared))), ...fieldsOf(recordedLink) }
+  const now = fieldsOf(link)
+  return Object.keys({ ...before, ...now })
+    .filter((key) => before[key] !== now[key])
+    .map((key) => `${key} was ${shorten(before[key])}, and is now ${shorten(now[key])}`)
+}
+
+const labIdOf = (name: string): string => name.split('/')[0]!
+
+/** The toy lab is not in the catalog, so it is regenerated only with all labs. */
+const staleMessage = (name: string): string => describeStale(FILE, labIdOf(name) === toyLab.id ? '' : labIdOf(name))
+
+const recorded = JSON.parse(readDerivedFile(FILE) || '{}') as Golden
 
 /** Short links omit preset values, so a recorded preset may change only with its lab's semantics. */
 function checkShortLinks(name: string, link: string): void {
@@ -84,26 +107,41 @@ function checkShortLinks(name: string, link: string): void {
     )
 }
 
+/** A recorded link stays for as long as it opens the same run, so that the file changes only where a run does. */
+function record(name: string, link: string): Golden[string] {
+  checkShortLinks(name, link)
+  const known = recorded[name]?.link
+  const kept = known !== undefined && listChanges(known, link).length === 0 ? known : link
+  return { link: kept, ...fingerprintOf(kept) }
+}
+
 /** The golden entries after any requested update. */
-const golden: Golden = update
+const golden: Golden = isRegenerating()
   ? Object.fromEntries(
       presets.map(({ name, computeLink }) => {
-        const kept = update === '1' || name.startsWith(`${update}/`) ? undefined : recorded[name]
-        if (kept) return [name, kept]
-        const link = computeLink()
-        checkShortLinks(name, link)
-        return [name, { link, ...fingerprintOf(link) }]
+        const kept = isRegenerating(labIdOf(name)) ? undefined : recorded[name]
+        return [name, kept ?? record(name, computeLink())]
       }),
     )
   : recorded
-if (update) writeFileSync(FILE, `${JSON.stringify(golden, undefined, 2)}\n`)
+if (isRegenerating()) writeFileSync(FILE, `${JSON.stringify(golden, undefined, 2)}\n`)
 
-test.each(presets)('the recorded link of $name matches the current preset', ({ name, computeLink }) => {
-  expect(golden[name]?.link).toBe(computeLink())
+test.each(presets)('the recorded link of $name opens the current preset', ({ name, computeLink }) => {
+  const known = golden[name]?.link
+  expect(known ? listChanges(known, computeLink()) : ['it has no record'], staleMessage(name)).toEqual([])
 })
 
-test.each(Object.entries(golden))('%s reproduces its recorded behaviour and digest', (_, known) => {
-  expect({ link: known.link, ...fingerprintOf(known.link) }).toEqual(known)
+test.each(Object.entries(golden))('%s reproduces its recorded behaviour and digest', (name, { link, ...known }) => {
+  expect(readLink(link, labs), staleMessage(name)).toMatchObject({ kind: 'lab', errors: [] })
+  expect(fingerprintOf(link), staleMessage(name)).toEqual(known)
+})
+
+test('a link that was recorded before a parameter existed still matches, unless the preset sets that parameter', () => {
+  const { link } = recorded['toy-gate/loose']!
+  const without = (key: string): string => link.replace(new RegExp(`&${key}=[^&]*`), '')
+  expect(without('hold')).not.toBe(link)
+  expect(listChanges(without('hold'), link)).toEqual([])
+  expect(listChanges(without('breaks'), link)).toEqual(['breaks was 0.1, and is now 0'])
 })
 
 test.each(presets)('the short link of $name opens what its long one opens', ({ name, computeLink }) => {
@@ -111,10 +149,10 @@ test.each(presets)('the short link of $name opens what its long one opens', ({ n
   const read = readLink(link, labs)
   if (read.kind !== 'lab') throw new Error(`${link} is not legal`)
   const short = encodeShortLink(read.shared, labs.find(({ id }) => id === read.shared.scenario.lab)!)
-  expect(readLink(short, labs)).toEqual(read)
-  if (!name.includes('/your-')) expect(short).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
+  expect(readLink(short, labs), staleMessage(name)).toEqual(read)
+  if (!name.includes('/your-')) expect(short, staleMessage(name)).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
 })
 
 test('every recorded preset still exists', () => {
-  expect(Object.keys(golden).sort()).toEqual(presets.map(({ name }) => name).sort())
+  expect(Object.keys(golden).sort(), describeStale(FILE)).toEqual(presets.map(({ name }) => name).sort())
 })

@@ -1,5 +1,3 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
 import { formatTimestamp } from '../src/base/units.ts'
 import { labOf } from '../src/contract/derive.ts'
 import { fillTemplate, formatParams, formatPartValues, partTextFor } from '../src/contract/display/text.ts'
@@ -10,6 +8,7 @@ import { loadLabs, loadSystemLab } from '../src/labs/catalog.ts'
 import { simulationSetup, toInterventions } from '../src/scenario/run.ts'
 import { presetScenario } from '../src/scenario/scenario.ts'
 import { Simulation } from '../src/sim/simulation.ts'
+import { testDerivedFile } from './derived-files.ts'
 
 const catalog: readonly AnyLab[] = [...(await loadLabs()), await loadSystemLab()]
 
@@ -64,10 +63,5 @@ const logged = catalog.flatMap((lab) =>
     .map((preset) => ({ lab, preset, name: lab.derive ? `${lab.id}-${preset.key}` : lab.id })),
 )
 
-// Written by the same flag as the digests, and read as a diff when behaviour changes.
-test.each(logged)('$name matches its recorded log', ({ lab, name, preset }) => {
-  const file = `tests/logs/${name}.txt`
-  const log = logOf(lab, preset)
-  if (['1', lab.id].includes(process.env['UPDATE_GOLDEN'] ?? '')) writeFileSync(file, log)
-  expect(log).toBe(existsSync(file) ? readFileSync(file, 'utf8') : '')
-})
+// A change in behaviour is reviewed as a diff of these files.
+for (const { lab, name, preset } of logged) testDerivedFile(`tests/logs/${name}.txt`, () => logOf(lab, preset), lab.id)

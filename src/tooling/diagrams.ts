@@ -21,8 +21,8 @@ import { labIds as courseLabIds, loadLab } from '../labs/catalog.ts'
 import { type DiagramRenderer, startRenderer } from './diagram-renderer.ts'
 import { sampleTexts, type TextSample } from './diagram-samples.ts'
 
-// Pre-renders diagrams into one file each: `npm run diagrams [lab…]`. Unchanged drawings are reused, and the browser
-// starts only if there is something to render.
+// Pre-renders diagrams into one file each, as the first step of `npm run regenerate [lab…]`. Unchanged drawings are
+// reused, and the browser starts only if there is something to render.
 
 const FOLDER = 'public/drawings'
 /** The diagram area in windows of 1366 x 768, 1366 x 650 and 390 x 844. */

@@ -60,15 +60,10 @@ await testLabContract('${id}')
  * @param {readonly string[]} paths
  */
 async function generateFiles(id, paths) {
-  const golden = ['run', 'tests/golden.test.ts', 'tests/log.test.ts', '-t', id]
-  const listings = ['run', 'tests/labs/reference-page', 'outline/outline.test', '--update']
   const steps = {
     'npm run format': () => runTool('@biomejs/biome biome', ['check', '--write', ...paths]),
-    [`npm run diagrams ${id}`]: () =>
-      run(process.execPath, ['--import', './src/tooling/source-hook.mjs', 'src/tooling/diagrams.ts', id]),
-    [`UPDATE_GOLDEN=${id} npx vitest ${golden.join(' ')}`]: () =>
-      runTool('vitest', golden, { env: { UPDATE_GOLDEN: id } }),
-    [`npx vitest ${listings.join(' ')}`]: () => runTool('vitest', listings),
+    [`npm run regenerate ${id}`]: () =>
+      run(process.execPath, ['--import', './src/tooling/source-hook.mjs', 'src/tooling/regenerate.ts', id]),
   }
   /** @type {string[]} */
   const failed = []

@@ -6,6 +6,7 @@ import { behaviourRules } from './behaviour.ts'
 import { presetCaptionRules } from './captions/claims.ts'
 import { randomCaptionRules } from './captions/random-settings.ts'
 import { declarationRules } from './declarations.ts'
+import { testLabFiles } from './derived-files.ts'
 import { determinismRules } from './determinism.ts'
 import { fuzzRules } from './fuzzing.ts'
 import { layoutRules } from './layout.ts'
@@ -80,8 +81,7 @@ export async function testLabContract(id: string): Promise<void> {
   const lab = await loadLab(id)
   if (!lab) throw new Error(`The catalog has no lab called ${id}.`)
   const path = `src/labs/${id}/about.md`
-  testContract(
-    { lab: await withTools(lab), lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' },
-    listTierRules(),
-  )
+  const complete = await withTools(lab)
+  testContract({ lab: complete, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
+  if (!inject('isSlowTier')) testLabFiles(complete)
 }

@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { formatTimestamp } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { findViolatedInvariant } from '../../src/course/check/challenge.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { testDerivedFile } from '../derived-files.ts'
 import { applyAllQuickFixes, designed, exerciseOf, play } from './running.ts'
 
 const labs = (await loadLabs()).filter(({ number }) => number <= 7)
@@ -31,9 +32,12 @@ function report(lab: AnyLab, text: string): readonly string[] {
   ]
 }
 
-test.each(labs)('the sample diagrams for $id parse, accept quick fixes and run as recorded', async (lab) => {
+/** Describes how the lab's sample diagrams parse, accept quick fixes and run. */
+function reportExercises(lab: AnyLab): string {
   const texts = [1, 2, 3].map((number) => exerciseOf(lab, number))
   if (lab.designSlot!.exercise) expect(texts).toContain(lab.designSlot!.exercise)
   const reports = texts.map((text, index) => [`Diagram ${index + 1}`, ...report(lab, text)].join('\n  '))
-  await expect(`${reports.join('\n')}\n`).toMatchFileSnapshot(`exercises/${lab.id}.txt`)
-})
+  return `${reports.join('\n')}\n`
+}
+
+for (const lab of labs) testDerivedFile(`tests/design/exercises/${lab.id}.txt`, () => reportExercises(lab), lab.id)

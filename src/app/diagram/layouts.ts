@@ -19,7 +19,7 @@ export interface PrerenderedDrawing extends RenderedSvg {
   readonly key: string
   readonly omit: readonly string[]
   readonly layout: LayoutName
-  /** Hash of all rendering inputs, which lets `npm run diagrams` skip unchanged drawings. */
+  /** Hash of all rendering inputs, which lets `npm run regenerate` skip unchanged drawings. */
   readonly inputHash: string
 }
 

@@ -12,6 +12,7 @@ import type { Lesson } from '../../../src/contract/lesson-step.ts'
 import { buildScenario } from '../../../src/course/model/recipe.ts'
 import { findStepDiagram } from '../../../src/course/model/step-screen.ts'
 import { loadLab, loadLabs } from '../../../src/labs/catalog.ts'
+import { describeStale } from '../../derived-files.ts'
 
 const FOLDER = 'public/drawings'
 const diagrams = (await loadLabs()).flatMap((lab) =>
@@ -19,10 +20,8 @@ const diagrams = (await loadLabs()).flatMap((lab) =>
 )
 
 const system = toSampleSystem((await loadLab('system'))!)
-const shared = listSharedDrawings(system).map(({ diagrams: copies, variants }) => ({
-  file: `${getDrawingName(system, copies[0])}.json`,
-  copies,
-  variants,
+const shared = listSharedDrawings(system).map(({ diagrams: [first] }) => ({
+  file: `${getDrawingName(system, first)}.json`,
 }))
 
 function parseSvg(markup: string): SVGElement {
@@ -56,23 +55,13 @@ test.each(diagrams.filter(({ file }) => file !== 'hysteresis.own.json'))(
 )
 
 test('there is exactly one file per diagram', () => {
-  expect(readdirSync(FOLDER).sort()).toEqual([...diagrams, ...shared].map(({ file }) => file).sort())
-})
-
-test.each(shared)('$file is up to date and serves every copy of its machine', ({ file, copies, variants }) => {
-  const drawings: PrerenderedDrawing[] = JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
-  for (const diagram of copies)
-    for (const variant of variants)
-      expect(selectPrerendered(drawings, system, diagram, variant)[0]?.key).toBe(variantKey(system, diagram, variant))
+  expect(readdirSync(FOLDER).sort(), describeStale(FOLDER)).toEqual(
+    [...diagrams, ...shared].map(({ file }) => file).sort(),
+  )
 })
 
 describe.each(diagrams)('$file', { timeout: 300_000 }, ({ file, lab, diagram }) => {
   const read = (): PrerenderedDrawing[] => JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
-
-  test('is up to date (otherwise run `npm run diagrams`)', () => {
-    const expected = listDiagramVariants(lab, diagram).map((variant) => variantKey(lab, diagram, variant))
-    expect([...new Set(read().map(({ key }) => key))]).toEqual(expected)
-  })
 
   test('contains no styles, scripts or ids', () => {
     for (const { svg } of read())
@@ -88,10 +77,10 @@ describe.each(diagrams)('$file', { timeout: 300_000 }, ({ file, lab, diagram }) 
     const variants = [...listDiagramVariants(lab, diagram), ...presets]
     for (const variant of new Map(variants.map((each) => [variantKey(lab, diagram, each), each])).values()) {
       const layouts = selectPrerendered(drawings, lab, diagram, variant)
-      expect(layouts.length).toBeGreaterThan(0)
+      expect(layouts.length, describeStale(file, lab.id)).toBeGreaterThan(0)
       for (const { svg, drawing, visible } of layouts) {
         const { missing, edges, nodes } = removeHiddenParts(findSvgParts(parseSvg(svg), drawing), visible)
-        expect(missing).toEqual([])
+        expect(missing, describeStale(file, lab.id)).toEqual([])
         expect(nodes.map(({ key }) => key)).toEqual(Object.keys(visible.nodes))
         expect(new Set(edges.map(({ line }) => line)).size).toBe(new Set(Object.values(visible.parts).flat()).size)
       }

@@ -14,12 +14,13 @@ import { operationSection, routeSection } from '../../../src/system/format/opera
 import { poolSection } from '../../../src/system/format/pool-fields.ts'
 import { system } from '../../../src/system/lab.ts'
 import { queueSection } from '../../../src/system/mechanisms/queue/format.ts'
+import { testDerivedFile } from '../../derived-files.ts'
 import { start } from '../run.ts'
 
 const INTRODUCTION = `# System reference
 
 Every key of a [system file](system-format.md), and what the model omits. This page is generated from the field table;
-update it with \`npx vitest run tests/system/format/reference --update\`.`
+update it with \`npm run regenerate system\`.`
 
 function describeValues(field: Field): string {
   if (field.kind === 'switch') return '`true`, `false`'
@@ -102,7 +103,7 @@ function describeSection(section: Section, path: string, level: string, seen: Se
   ]
 }
 
-test('docs/reference/system-reference.md matches the field table', async () => {
+function describeFormat(): string {
   const seen = new Set<Section>()
   const sections = [
     [systemSection, ''],
@@ -124,8 +125,10 @@ test('docs/reference/system-reference.md matches the field table', async () => {
     '## Not modelled',
     system.omissions.map((sentence) => `- ${sentence}`).join('\n'),
   ]
-  await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/reference/system-reference.md')
-})
+  return `${blocks.join('\n\n')}\n`
+}
+
+testDerivedFile('docs/reference/system-reference.md', describeFormat, 'system')
 
 test.each([
   'docs/guides/system.md',

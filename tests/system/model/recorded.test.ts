@@ -1,9 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { violatedInvariant } from '../../contract/running.ts'
+import { testDerivedFile } from '../../derived-files.ts'
 import { recordedSystems, runRecorded } from '../recorded-systems.ts'
 
-const FILE = 'tests/logs/system-random.txt'
 const counters = ['requests', 'succeeded', 'failed', 'rejected', 'wasted', 'timeouts', 'retries', 'restarts']
 const gauges = ['meanLatency', 'responseTime', 'cpu', 'replicas']
 
@@ -22,9 +21,5 @@ function describeRun(recorded: (typeof recordedSystems)[number], index: number):
   return [`System ${index + 1}: ${run.number} events, hash ${run.eventHash()}`, ...lines, ''].join('\n')
 }
 
-// The presets never cancel a call or open most kinds of breaker. `UPDATE_GOLDEN=system` rewrites the file.
-test('random systems give their recorded results', () => {
-  const results = recordedSystems.map(describeRun).join('')
-  if (['1', 'system'].includes(process.env['UPDATE_GOLDEN'] ?? '')) writeFileSync(FILE, results)
-  expect(results).toBe(readFileSync(FILE, 'utf8'))
-})
+// The presets never cancel a call or open most kinds of breaker.
+testDerivedFile('tests/logs/system-random.txt', () => recordedSystems.map(describeRun).join(''), 'system')

@@ -6,6 +6,6 @@ import { render } from './elk-layout.ts'
 
 mermaid.registerLayoutLoaders([{ name: 'side-labels', loader: async () => ({ render }) }])
 
-/** Browser entry point of `npm run diagrams`. */
+/** Browser entry point of `npm run regenerate`. */
 export const prerender = (source: string, layout: LayoutName): Promise<RenderedSvg> =>
   renderSvg(source, 'side-labels', layout)

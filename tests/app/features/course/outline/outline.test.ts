@@ -6,6 +6,7 @@ import type { AnyLab } from '../../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../../src/course/check/task-check.ts'
 import { withDesignChallenges } from '../../../../../src/course/model/design-challenge.ts'
 import { loadAllTasks } from '../../../../../src/labs/task-catalog.ts'
+import { testDerivedFile } from '../../../../derived-files.ts'
 import { loadAllLabsWithTools } from '../../../../labs/with-tools.ts'
 
 const labs = await Promise.all(
@@ -42,11 +43,9 @@ function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry
   ]
 }
 
-test('the page lists the current tasks and challenges of every lab (update them with -u)', async () => {
+testDerivedFile('src/app/features/course/outline/outline.json', () => {
   const outline = Object.fromEntries(labs.map((each) => [each.lab.id, outlineOf(each)]))
-  await expect(`${JSON.stringify(outline, undefined, 2)}\n`).toMatchFileSnapshot(
-    '../../../../../src/app/features/course/outline/outline.json',
-  )
+  return `${JSON.stringify(outline, undefined, 2)}\n`
 })
 
 test('each task of the course is declared by its lab', () => {

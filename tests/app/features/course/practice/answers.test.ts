@@ -11,6 +11,7 @@ import type { Scenario } from '../../../../../src/scenario/scenario.ts'
 import { withDisplayOptions } from '../../../../../src/scenario/sharing/bookmark.ts'
 import { encodeShortLink, readLink } from '../../../../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../../../../src/scenario/valid-values.ts'
+import { testDerivedFile } from '../../../../derived-files.ts'
 import { checkResult, checkSetup } from '../../../../lessons/demonstration-rules.ts'
 
 const labs = await loadLabs()
@@ -56,11 +57,9 @@ test.each(measured)('the links of $key open where its numbers were measured', ({
   expect(opened).toEqual([result.here.probes, ...(result.against ? [result.against.probes] : [])])
 })
 
-test('the page shows the results of the current runs (update them with -u)', async () => {
+testDerivedFile('src/app/features/course/practice/answers/results.json', () => {
   const results = Object.fromEntries(measured.map(({ key, recorded }) => [key, recorded]))
-  await expect(`${JSON.stringify(results, undefined, 2)}\n`).toMatchFileSnapshot(
-    '../../../../../src/app/features/course/practice/answers/results.json',
-  )
+  return `${JSON.stringify(results, undefined, 2)}\n`
 })
 
 test('every question of labs 8 to 19 has an answer with its own key', () => {

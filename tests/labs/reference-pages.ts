@@ -1,15 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
 import { escapeText } from '../../src/base/markdown.ts'
 import { formatSetting } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { type Grid, validRange } from '../../src/contract/range.ts'
-import { loadLabsWithTools } from './with-tools.ts'
 
-const GENERATED =
-  "This page is generated from the labs' declarations. Update it with `npx vitest run tests/labs/reference-page --update`."
+const GENERATED = "This page is generated from the labs' declarations. Update it with `npm run regenerate`."
 
 const INTRODUCTION = `# Labs
 
@@ -69,14 +66,8 @@ async function section(lab: AnyLab): Promise<string> {
   ].join('\n\n')
 }
 
-test('docs/reference/labs.md matches the declarations of all labs', async () => {
-  const labs = await loadLabsWithTools()
-  await expect(`${INTRODUCTION}\n${(await Promise.all(labs.map(section))).join('\n\n')}\n`).toMatchFileSnapshot(
-    '../../docs/reference/labs.md',
-  )
-})
-
-test('docs/reference/lab-ranges.md matches the parameters of all labs', async () => {
-  const tables = (await loadLabsWithTools()).map(ranges).join('\n\n')
-  await expect(`${RANGES_INTRODUCTION}\n${tables}\n`).toMatchFileSnapshot('../../docs/reference/lab-ranges.md')
-})
+/** The generated pages that have a section on each lab. */
+export const referencePages = [
+  { path: 'docs/reference/labs.md', introduction: INTRODUCTION, describeLab: section },
+  { path: 'docs/reference/lab-ranges.md', introduction: RANGES_INTRODUCTION, describeLab: ranges },
+] as const

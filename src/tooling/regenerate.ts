@@ -1,0 +1,61 @@
+// `npm run regenerate [lab…]` writes the files that are derived from labs: drawings, golden runs and logs, reference
+// pages, outlines and the results of worked answers. Without a name, it covers all labs.
+
+import { readFileSync } from 'node:fs'
+import { labIds as courseLabIds } from '../labs/catalog.ts'
+import { listFiles } from './fingerprint.mjs'
+import { run, runTool } from './tool.mjs'
+
+type GoldenRuns = Readonly<
+  Record<string, { readonly link: string; readonly behaviour: string; readonly digest: string }>
+>
+
+const readGoldenRuns = (): GoldenRuns => JSON.parse(readFileSync('tests/golden.json', 'utf8'))
+
+const semanticsOf = (link: string): string | null => new URLSearchParams(link.split('?')[1]).get('s')
+
+/** Regenerating for another reason, such as a new label, must not hide that a model has changed. */
+function reportChangedRuns(before: GoldenRuns, after: GoldenRuns): void {
+  const changed = Object.entries(after).flatMap(([name, now]) => {
+    const was = before[name]
+    if (!was || semanticsOf(was.link) !== semanticsOf(now.link)) return []
+    return was.digest === now.digest && was.behaviour === now.behaviour ? [] : [name]
+  })
+  if (changed.length === 0) return
+  console.warn(`These runs have changed, but their lab's semantics has not: ${changed.join(', ')}.`)
+  console.warn('If a released lab now behaves differently, see docs/contributing/compatibility.md.')
+}
+
+/** The tests that compare a derived file also write it. See `tests/derived-files.ts`. */
+const listWritingTests = (): readonly string[] =>
+  listFiles('tests')
+    .filter(
+      (file) => file.endsWith('.test.ts') && /\b(testDerivedFile|isRegenerating)\(/.test(readFileSync(file, 'utf8')),
+    )
+    .map((file) => file.replaceAll('\\', '/'))
+
+/** Returns the exit status. */
+async function regenerate(labs: readonly string[]): Promise<number> {
+  const labIds = [...courseLabIds, 'system']
+  const unknown = labs.find((id) => !labIds.includes(id))
+  if (unknown !== undefined) {
+    console.error(`There is no lab called ${unknown}. Choose from: ${labIds.join(', ')}.`)
+    return 2
+  }
+
+  console.log('\n── Drawings')
+  const drawings = await run(process.execPath, [...process.execArgv, 'src/tooling/diagrams.ts', ...labs])
+
+  console.log('\n── Golden runs, logs, reference pages and outlines')
+  const before = readGoldenRuns()
+  const records = await runTool('vitest', ['run', ...listWritingTests(), '-t', 'is up to date$'], {
+    env: { SETPOINT_REGENERATE: labs.join(',') },
+  })
+  reportChangedRuns(before, readGoldenRuns())
+
+  if (drawings.code === 0 && records.code === 0) return 0
+  console.error('Some files were not regenerated. Fix the errors above, and run the command again.')
+  return 1
+}
+
+process.exitCode = await regenerate(process.argv.slice(2))
