@@ -26,6 +26,9 @@ export function namesOfBlock(block: NginxBlock): readonly string[] {
   return path === undefined ? servers : [block.name, path, ...servers, ...servers.map((server) => server + path)]
 }
 
+export const isInStream = (block: NginxBlock | undefined): boolean =>
+  block !== undefined && (block.name === 'stream' || isInStream(block.parent))
+
 /** Extracts the host of a `proxy_pass` target, following variables that `set` defines. */
 function hostOf(block: NginxBlock, target: string): string {
   const resolved = target.slice(0, 300).replace(/\$\{?(\w+)\}?/g, (variable, name: string) => {

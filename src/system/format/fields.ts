@@ -160,7 +160,9 @@ export const callSection: Section = {
     ),
   },
   sections: sectionsOf(callFormats),
-} satisfies SectionOf<Omit<CallSpec, 'to' | 'sendsTimeout' | 'withholdsTimeout' | 'operation' | 'name' | 'weight'>>
+} satisfies SectionOf<
+  Omit<CallSpec, 'to' | 'sendsTimeout' | 'withholdsTimeout' | 'operation' | 'name' | 'weight' | 'failover'>
+>
 
 export const serviceSection: Section = {
   label: 'Service',

@@ -41,6 +41,12 @@ export const routeSection: Section = {
   ...callSection,
   label: 'Route entry',
   help: 'One destination of a weighted route. It takes every setting of a call, and its retries stay on this destination.',
+  otherKeys: {
+    ...callSection.otherKeys,
+    failover:
+      'The name of a group of entries, like an NGINX `upstream`. After a connection error or timeout, the request tries ' +
+      'the group’s other entries in turn. Those with a weight of 0 are backups, and come last.',
+  },
   fields: {
     weight: decimal('Weight', 'Requests choose this entry in proportion to its weight. 0 means never.', {
       default: 1,

@@ -86,10 +86,13 @@ function readCall(
   const operationEntry = entries.get('operation')
   const operation = operationEntry && reader.text(operationEntry)
   const counts = entries.get('counts')
+  const group = entries.get('failover')
+  const failover = group && reader.text(group)
   const spec = {
     to,
     ...(to !== name && { name }),
     ...(operation !== undefined && { operation }),
+    ...(failover !== undefined && { failover }),
     ...(counts && { counts: readCounts(reader, counts, patterns) }),
     ...values,
   } as CallSpec

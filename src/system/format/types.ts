@@ -80,6 +80,8 @@ export interface CallSpec extends ClientSpec {
   readonly name?: string
   /** Present exactly for the entries of a `route`. */
   readonly weight?: number
+  /** The name of a group of route entries that take over from each other. */
+  readonly failover?: string
   /** The ratio of requests that make the call, and how often each of those makes it. */
   readonly probability: number
   readonly repeat: number

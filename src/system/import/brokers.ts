@@ -23,6 +23,10 @@ const CONSUMER_COMMAND = /(?:^|[ /:-])(?:consumer?|worker)(?:\.\w+)?(?: |$)|--co
 const PUBLISHER_COMMAND = /(?:^|[ /:-])(?:producer|publisher)(?:\.\w+)?(?: |$)/
 const TOPIC_KEY = /(?:TOPIC|QUEUE|SUBJECT)S?(?:.?NAME)?$/i
 const COMMANDS = ['command', 'args', 'entrypoint']
+const MAX_COMMAND_LENGTH = 5000
+
+export const commandLineOf = (configuration: readonly Setting[]): string =>
+  configuration.flatMap(({ key, text }) => (COMMANDS.includes(key) ? text.slice(0, MAX_COMMAND_LENGTH) : [])).join(' ')
 
 /**
  * Whether a setting can indicate a producer or consumer. This excludes other services' addresses, such as

@@ -1,6 +1,6 @@
 import type { ImportedCall } from './graph.ts'
 import { holdsData, type WorkloadRole } from './roles.ts'
-import type { Settings } from './topology.ts'
+import { findReachable, type Settings } from './topology.ts'
 
 /** One of the workloads that share the requests to an address. */
 export interface Share {
@@ -18,6 +18,8 @@ export interface Dependency {
   readonly settings: Settings
   /** Whether the evidence is weak, such as an address in shared configuration. The call is then only suggested. */
   readonly isWeak: boolean
+  /** The address is in configuration that several services share. */
+  readonly isShared?: boolean
   /** The caller is a proxy, which sends each request to only one of its backends. */
   readonly isBackend: boolean
 }
@@ -76,12 +78,13 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
   const backends = certain.filter(({ isBackend }) => isBackend)
   const isProxy = backends.length > 1
   // The format allows only one `route` per operation, so any further traffic splits become call probabilities.
-  const routed = isProxy ? backends : certain.filter(({ shares }) => shares.length > 1).slice(0, 1)
+  const routed = isProxy ? backends : [...backends, ...certain].filter(({ shares }) => shares.length > 1).slice(0, 1)
   return distinct.flatMap((dependency) => {
     const { from, isBackend, isWeak, key, settings, shares } = dependency
     const total = shares.reduce((sum, { weight }) => sum + weight, 0)
     const isRouted = routed.includes(dependency)
-    if (isRouted && !isProxy) notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
+    if (isRouted && !isProxy && !settings['failover'])
+      notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
     else if (!isRouted && shares.length > 1 && !isWeak)
       notices.add(from, `${targetsOf(dependency)} are called with probabilities that give one call on average.`)
     return shares.map(({ to, weight }): ImportedCall => {
@@ -92,13 +95,43 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
         origin: `${key} of ${from}`,
         comment: `assumed from ${key}`,
         settings: isRouted || shares.length === 1 ? settings : { ...settings, probability },
-        ...(isRouted && { weight: isProxy ? 'guessed' : weight }),
+        ...(isRouted && { weight: isProxy && weight > 0 ? 'guessed' : weight }),
+        ...(isRouted && isProxy && { guessedWeight: Number((weight / total).toPrecision(2)) }),
         ...(isWeak && isBackend && shares.length === 1 && backends.length !== 1 && { weight: 'guessed' }),
         ...(isBackend && { isProxied: true }),
         ...(isWeak ? { isOffered: true } : { isAssumed: true }),
       }
     })
   })
+}
+
+/** Lists the services that requests reach from `starts` without the weak dependencies. */
+function findCalled(dependencies: readonly Dependency[], starts: readonly string[]): readonly string[] {
+  const edges = dependencies.flatMap(({ from, isWeak, shares }) =>
+    isWeak ? [] : shares.map(({ to }) => ({ from, to })),
+  )
+  return findReachable(edges, starts)
+}
+
+/**
+ * Assumes the calls that shared configuration suggests, where a service would otherwise get no requests. Of the services
+ * that have its address, those nearest to `starts` call it.
+ */
+export function assumeSharedCalls(
+  dependencies: readonly Dependency[],
+  starts: readonly string[],
+): readonly Dependency[] {
+  const reached = findCalled(dependencies, starts)
+  const needed = dependencies.filter(
+    ({ from, isShared, isWeak, shares }) =>
+      isShared && isWeak && reached.includes(from) && !reached.includes(shares[0]!.to),
+  )
+  if (needed.length === 0) return dependencies
+  const nearest = reached.find((name) => needed.some(({ from }) => from === name))
+  return assumeSharedCalls(
+    dependencies.map((own) => (own.from === nearest && needed.includes(own) ? { ...own, isWeak: false } : own)),
+    starts,
+  )
 }
 
 /** Turns dependencies into assumed calls, routes and offers. */

@@ -34,6 +34,8 @@ const NAMESPACE_PLACEHOLDER = new RegExp(
 
 export interface Environment {
   readonly configuration: readonly Setting[]
+  /** The files of its mounted ConfigMaps. */
+  readonly files: readonly Setting[]
   readonly mentions: readonly Mention[]
   /** The referenced ConfigMaps that are missing from the manifests, and the Secrets referenced by `envFrom`. */
   readonly unread: readonly string[]
@@ -122,13 +124,13 @@ export function readEnvironment(workload: Fields, container: unknown, configMaps
   )
   const ownFirst = [...variables.values()].sort((a, b) => Number(!!a.list) - Number(!!b.list))
   const configuration = [...ownFirst, ...commands].map(inOwnNamespace)
-  const entries = [...configuration, ...listMountedFiles(podSpecOf(workload), container, findMap).map(inOwnNamespace)]
-  const mentions = entries.flatMap(({ key, list, text }) => {
+  const files = listMountedFiles(podSpecOf(workload), container, findMap).map(inOwnNamespace)
+  const mentions = [...configuration, ...files].flatMap(({ key, list, text }) => {
     const found = { key: key.slice(0, 80), list, isProxied: PROXY_CONFIGURATION.test(text) }
     return findHosts(key, text).flatMap((host) => {
       const address = toAddress(host, home)
       return address ? { ...address, ...found } : []
     })
   })
-  return { configuration, mentions, unread: [...unread], assumed }
+  return { configuration, files, mentions, unread: [...unread], assumed }
 }

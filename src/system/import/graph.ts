@@ -47,6 +47,8 @@ export interface ImportedCall extends Caller {
   readonly comment: string
   /** Makes it an entry of the caller's `route`. `guessed` stands for an equal share that the user must confirm. */
   readonly weight?: number | 'guessed'
+  /** The value of a guessed weight, if the entry has only a part of an equal share. */
+  readonly guessedWeight?: number
   /**
    * Marks a call that is inferred instead of declared. If another source already gives the caller's calls, it is only
    * offered in the preview. Otherwise it is added.
@@ -124,6 +126,8 @@ export interface ImportedGraph {
   readonly entryPoints: readonly string[]
   /** Services that clients cannot reach, so that they are not assumed to be entry points. */
   readonly internal?: readonly string[]
+  /** Services that work on jobs. One that no queue feeds gets a queue with a guessed rate. */
+  readonly jobWorkers?: readonly string[]
   readonly traffic?: readonly ImportedTraffic[]
   /** Whether words in the names of operations were replaced, because they could be ids. */
   readonly hidesPaths?: boolean

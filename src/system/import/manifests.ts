@@ -13,13 +13,15 @@ import { serviceSection } from '../format/fields.ts'
 import { MAX_SERVICES } from '../format/limits.ts'
 import { isAt, isInNamespace, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
+import { commandLineOf } from './brokers.ts'
+import { readWorkers } from './concurrency.ts'
 import { ServiceNotices } from './dependencies.ts'
-import { readEnvironment } from './environment.ts'
+import { type Environment, readEnvironment } from './environment.ts'
 import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
 import type { SourceFile } from './reader.ts'
 import { findCopies, findReplaced, kindAndName } from './repeated-objects.ts'
-import { declareKind, isAgentSetting, isSupportSetting, roleNotices, roleOf } from './roles.ts'
+import { declareKind, isAgentSetting, isBackground, isSupportSetting, roleNotices, roleOf } from './roles.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
 import { ROUTE_KINDS, readRoute } from './routes.ts'
 import { createNamer, listNames, type Settings } from './topology.ts'
@@ -82,7 +84,7 @@ class ClusterReader {
         ...noticeTexts(describeIgnored('the manifests', unused.map(kindAndName))),
         ...noticeIf(
           routing[0],
-          'Services, routes, ConfigMaps and environment variables were used only to find calls and traffic.',
+          'Services, routes, ConfigMaps and environment variables were used only for calls, traffic and workers.',
         ),
         ...this.#ignored,
       ],
@@ -91,14 +93,14 @@ class ClusterReader {
 
   #readMember(member: Member): ReadMember {
     const { object, role } = member
+    const environment = readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
     const { result, unread } = trackReads({ [kindAndName(object)]: object['spec'] }, () =>
-      role === 'load' ? undefined : this.#readService(member),
+      role === 'load' ? undefined : this.#readService({ ...member, ...environment }),
     )
     if (result) {
       this.#services.push(result)
       this.#ignored.push(...noticeTexts(unread).map((notice) => notice.replaceAll('template.spec.', '')))
     }
-    const environment = readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
     if (environment.assumed[0])
       this.#notices.add(
         member.name,
@@ -185,7 +187,7 @@ class ClusterReader {
       : others
   }
 
-  #readService({ name, object, role, services }: Member): ImportedService {
+  #readService({ configuration, name, object, role, services }: Member & Environment): ImportedService {
     const ports = services
       .flatMap((service) => itemsOf(fieldOf(service, 'spec', 'ports')))
       .map((port) => fieldOf(port, 'targetPort') ?? fieldOf(port, 'port'))
@@ -209,13 +211,20 @@ class ClusterReader {
         autoscaler,
       }
     }
+    const servesRequests = !isBackground(name, commandLineOf(configuration))
+    const workers =
+      role === 'application' ? readWorkers(configuration, servesRequests, (notice) => notices.push(notice)) : undefined
     for (const notice of noticeTexts(notices)) this.#notices.add(name, notice)
     const original = getObjectName(object)
     return {
       name,
       ...(original !== undefined && original !== name && { label: original }),
       aliases: services.flatMap((service) => getObjectName(service) ?? []),
-      settings: { ...declareKind(name, fieldOf(mainContainerOf(object), 'image'), role), ...settings },
+      settings: {
+        ...declareKind(name, fieldOf(mainContainerOf(object), 'image'), role),
+        ...settings,
+        ...(workers && { workers }),
+      },
       // With an HPA, the replica count follows from its range, so it no longer counts as a default.
       defaulted: workload.defaulted.filter((key) => !(autoscaler && key === 'replicas')),
       placeholders: [

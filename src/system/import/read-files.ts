@@ -59,7 +59,7 @@ const isComposePart = (file: SourceFile, composeFiles: readonly SourceFile[]): b
       (hasServices(file) &&
         !nameUnsupported(file.text) &&
         (!file.isInFolder || /compose/.test(baseNameOf(file.name)))) ||
-      (/[\\/].*\.conf$/.test(file.name) && text.includes(`/${baseNameOf(folderOf(file.name))}`)) ||
+      (/[\\/].*\.conf(?:\.template)?$/.test(file.name) && text.includes(`/${baseNameOf(folderOf(file.name))}`)) ||
       (file.name !== '' && text.includes(baseNameOf(file.name))),
   )
 

@@ -75,6 +75,8 @@ const BACKGROUND_NAME =
 const BACKGROUND_COMMAND =
   /(?:^|[ /:]|\w-)(?:consumer?|(?:rq)?worker|scheduler|sidekiq|celery|crond?|queue:work|horizon)(?:\.\w+)?(?:[ "']|$)/
 
+const SCHEDULER = /scheduler|cron|beat\b|flower/i
+
 /** Returns a workload's name and its image, without the registry and the tag. */
 function namesOf(name: string, image: unknown): readonly string[] {
   const repository =
@@ -108,6 +110,12 @@ export const isJob = (name: string, image: unknown, command: string): boolean =>
 /** Whether a container works on messages or on a schedule. */
 export const isBackground = (name: string, command: string): boolean =>
   BACKGROUND_NAME.test(namesOf(name, '')[0]!) || BACKGROUND_COMMAND.test(lastStepOf(command))
+
+/** Whether a background container takes jobs from a queue, as opposed to running on a schedule. */
+export const takesJobs = (name: string, command: string): boolean =>
+  isBackground(name, command) &&
+  !SCHEDULER.test(name) &&
+  (/worker/.test(command) || !SCHEDULER.test(lastStepOf(command)))
 
 /** Whether a workload is a database, cache or message broker. Clients do not call these, and they call no application. */
 export const holdsData = (role: WorkloadRole): boolean => role === 'store' || role === 'broker'

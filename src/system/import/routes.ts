@@ -1,12 +1,16 @@
 import { noticeIf } from '../../formats/config/config.ts'
+import { findNginxRoutes } from '../../formats/config/nginx-routes.ts'
 import { readCallPolicies } from '../../formats/config/timeouts/formats.ts'
 import type { Fields } from '../../formats/syntax/fields.ts'
+import { NginxScope } from '../../formats/syntax/nginx.ts'
 import { noticeTexts } from '../../formats/syntax/notice.ts'
 import { collectNested, fieldOf, itemsOf, scalarText } from '../../formats/syntax/source.ts'
+import { callSection } from '../format/fields.ts'
+import { MAX_DURATION } from '../format/limits.ts'
 import { type Address, isAt, namespaceOf, toAddress } from './addresses.ts'
 import { mapPolicy } from './mechanisms.ts'
 import type { Settings } from './topology.ts'
-import { SettingError } from './values.ts'
+import { SettingError, toSettings } from './values.ts'
 
 export const ROUTE_KINDS = ['Ingress', 'HTTPRoute', 'GRPCRoute', 'VirtualService']
 
@@ -63,16 +67,27 @@ function readPolicy(route: Fields, list: string, rule: unknown): Pick<Rule, 'set
   }
 }
 
+/** Reads the read timeout from the annotations of ingress-nginx, and names the others. */
+function readAnnotations(ingress: Fields): Pick<Rule, 'settings' | 'notices'> {
+  const [route] = findNginxRoutes({ text: '', documents: [ingress] }).routes
+  if (!route) return { settings: {}, notices: [] }
+  const scope = new NginxScope(route.block)
+  // The controller's ConfigMap may change the default, so only a declared timeout counts.
+  const timeout = scope.duration('proxy_read_timeout', 0)
+  const settings = toSettings(callSection, { timeout: timeout ? Math.min(MAX_DURATION, timeout) : undefined })
+  return { settings, notices: noticeTexts(scope.finish()) }
+}
+
 function readIngress(ingress: Fields): Route {
   const backends = collectNested(ingress['spec'], ({ service, serviceName }) => {
     const found = [...itemsOf(service), ...itemsOf(serviceName).map((name) => ({ name }))]
     return found.length > 0 ? found : undefined
   })
+  const policy = readAnnotations(ingress)
   const rules = backends.map((backend) => ({
     backends: [{ ...referenceOf(backend, ingress), weight: 1 }],
     isConditional: true,
-    settings: {},
-    notices: [],
+    ...policy,
   }))
   return { isPublic: true, hosts: [], rules }
 }

@@ -1,12 +1,20 @@
 import type { Fields } from '../../formats/syntax/fields.ts'
 import { fieldOf, scalarText } from '../../formats/syntax/source.ts'
 import { type Address, hasLabels, isAt, namespaceOf, toAddress } from './addresses.ts'
-import { findBrokers } from './brokers.ts'
-import { type Dependency, groupBy, type ServiceNotices, type Share, toCalls } from './dependencies.ts'
+import { commandLineOf, findBrokers } from './brokers.ts'
+import {
+  assumeSharedCalls,
+  type Dependency,
+  groupBy,
+  type ServiceNotices,
+  type Share,
+  toCalls,
+} from './dependencies.ts'
 import type { Environment } from './environment.ts'
 import { describeUnresolved, listUnresolved, suggestDependencies } from './evidence.ts'
 import type { ImportedGraph, ImportedTraffic } from './graph.ts'
-import { holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE, type WorkloadRole } from './roles.ts'
+import { applyProxyConfiguration } from './proxy.ts'
+import { holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE, takesJobs, type WorkloadRole } from './roles.ts'
 import type { Backend, Route, Rule } from './routes.ts'
 import { listNames } from './topology.ts'
 
@@ -26,6 +34,15 @@ export interface ReadMember extends Member, Environment {
 const isExposed = (service: Fields): boolean =>
   /^(?:LoadBalancer|NodePort)$/.test(scalarText(fieldOf(service, 'spec', 'type')) ?? '')
 
+/** Lists the likely entry points of a cluster that declares none: those with a Service that no other such workload addresses. */
+function findUnaddressed(callers: readonly Member[], dependencies: readonly Dependency[]): readonly string[] {
+  const served = callers.filter(({ services }) => services.length > 0).map(({ name }) => name)
+  const addressed = dependencies.flatMap(({ from, shares }) =>
+    served.includes(from) ? shares.map(({ to }) => to) : [],
+  )
+  return served.filter((name) => !addressed.includes(name))
+}
+
 /** Finds the entry points of a cluster and the calls between its workloads. */
 export class Wiring {
   readonly #members: readonly ReadMember[]
@@ -38,13 +55,25 @@ export class Wiring {
     this.#notices = notices
   }
 
-  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'traffic' | 'internal' | 'missing'> {
+  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'traffic' | 'internal' | 'jobWorkers' | 'missing'> {
     const traffic = this.#findTraffic()
     const entryPoints = traffic.map(({ to }) => to)
     const lists = this.#findSharedLists()
-    const dependencies = this.#members
-      .filter(({ role }) => role !== 'load' && !holdsData(role))
-      .flatMap((member) => this.#findDependencies(member, entryPoints.includes(member.name) ? new Set() : lists))
+    const callers = this.#members.filter(({ role }) => role !== 'load' && !holdsData(role))
+    const jobWorkers = callers
+      .filter(
+        ({ configuration, name, services }) => services.length === 0 && takesJobs(name, commandLineOf(configuration)),
+      )
+      .map(({ name }) => name)
+    const found = callers.flatMap((member) => {
+      const own = this.#findDependencies(
+        member,
+        entryPoints.includes(member.name) ? new Set() : lists,
+        jobWorkers.includes(member.name),
+      )
+      return applyProxyConfiguration(member, own, (host) => this.#shareOf(host, member), this.#notices)
+    })
+    const dependencies = assumeSharedCalls(found, entryPoints[0] ? entryPoints : findUnaddressed(callers, found))
     const hasServices = this.#members.some(({ services }) => services.length > 0)
     const internal = this.#members
       .filter(({ role, services }) => holdsData(role) || (hasServices && services.length === 0))
@@ -59,7 +88,7 @@ export class Wiring {
     }))
     const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices)
     const missing = [...this.#describeNamespaces(), ...this.#describeUnread(), ...describeUnresolved(members)]
-    return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal, missing }
+    return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal, jobWorkers, missing }
   }
 
   /** Reports the addresses that differ in their namespace but lead to one Service, because its manifest has none. */
@@ -112,6 +141,11 @@ export class Wiring {
       to,
       weight: isPlain ? weight : Math.max(1, Math.round((100 * weight) / total)),
     }))
+  }
+
+  #shareOf(host: string, { object }: ReadMember): readonly Share[] {
+    const address = toAddress(host, namespaceOf(object))
+    return address ? this.#share([{ ...address, weight: 1 }]) : []
   }
 
   #findTraffic(): readonly ImportedTraffic[] {
@@ -174,6 +208,7 @@ export class Wiring {
   #findDependencies(
     { mentions, name, role }: ReadMember,
     weakLists: ReadonlySet<Fields | undefined>,
+    isJobWorker: boolean,
   ): readonly Dependency[] {
     return mentions.flatMap((mention) => {
       const selected = this.#resolve(mention)
@@ -185,12 +220,17 @@ export class Wiring {
       const rule = this.#findRule(mention)
       const shares = this.#share(rule?.backends[0] ? rule.backends : [{ ...mention, weight: 1 }])
       if (shares.length === 0 || shares.some(({ to }) => to === name)) return []
+      const isShared = weakLists.has(mention.list)
+      // A worker is assumed to use the stores and backing services of a shared list, but not the list's other users.
+      const isPeer = ({ mentions, role }: ReadMember): boolean =>
+        !holdsData(role) && mentions.some(({ list }) => list === mention.list)
       return {
         from: name,
         shares,
         key: mention.key,
         settings: rule?.settings ?? {},
-        isWeak: weakLists.has(mention.list),
+        isWeak: isShared && (!isJobWorker || selected.some(isPeer)),
+        isShared,
         isBackend: mention.isProxied || (role === 'proxy' && !selected.some((member) => holdsData(member.role))),
       }
     })

@@ -10,7 +10,7 @@ import { breakerAllows, reportToBreaker } from '../mechanisms/breaker/policy.ts'
 import { joinLeader } from '../mechanisms/cache/coalesce.ts'
 import { drawKey, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
 import { inheritedDeadline } from '../mechanisms/deadline/policy.ts'
-import { drawNextCalls } from '../mechanisms/operations/policy.ts'
+import { drawNextCalls, findFailover } from '../mechanisms/operations/policy.ts'
 import { listSelectable, reportToOutliers } from '../mechanisms/outlier-detection/policy.ts'
 import { acquirePermit, connect, filterConnectable, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
 import { publishAll } from '../mechanisms/queue/publish.ts'
@@ -379,6 +379,12 @@ function returnToCaller(
     return
   }
   if (edge.transaction === 'commit') commitTransaction(world, caller, edge, ctx)
+  const next =
+    edge.failsOver && (outcome === CONNECTION_ERROR || outcome === TIMEOUT) && findFailover(world, caller, edge, ctx)
+  if (next) {
+    startCall(world, caller, next, ctx)
+    return
+  }
   if (outcome !== OK && !edge.optional && calls.failedBy[caller] === 0) calls.failedBy[caller] = ctx.number
   calls.callsPending[caller]! -= 1
   if (calls.callsPending[caller] === 0) continueRequest(world, caller, ctx)

@@ -46,6 +46,8 @@ export interface EdgePlan extends Edge {
   readonly failsOnRateLimit: boolean
   readonly latency: Millis
   readonly optional: boolean
+  /** Whether it is a route entry from which others can take over. */
+  readonly failsOver: boolean
   /** Whether an attempt inherits the deadline that its caller received. */
   readonly passesDeadline: boolean
   /** Whether the called service learns an attempt's deadline. */
@@ -169,6 +171,7 @@ function planEdge(
     failsOnRateLimit: spec.rateLimitResponse === 'failure',
     latency: spec.latency,
     optional: spec.optional ?? false,
+    failsOver: spec.failover !== undefined,
     passesDeadline: spec.propagateDeadline,
     sendsDeadline: spec.propagateDeadline || spec.sendsTimeout === true,
     reserve: 0,

@@ -162,3 +162,16 @@ test.each([
 ])('rejects input without an autoscaler and explains why: %j', async (text, sentence) => {
   expect(await failure(text)).toContain(sentence)
 })
+
+test.each(['rpc_rate_per_second', 'rpc_rate', 'http_requests'])(
+  'the pod metric %s is the request rate, not the first',
+  async (name) => {
+    const metric = (own: string, value: number): string =>
+      `{ type: Pods, pods: { metric: { name: ${own} }, target: { type: AverageValue, averageValue: ${value} } } }`
+    const result = await readHpa(`apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+spec: { maxReplicas: 5, metrics: [${metric('tenants', 40)}, ${metric(name, 100)}] }`)
+    expect(result).toMatchObject({ set: { hpaRequests: 100 } })
+    expect(JSON.stringify(result)).toContain('The metric tenants (pods) is not supported')
+  },
+)

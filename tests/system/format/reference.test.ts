@@ -112,7 +112,12 @@ function describeFormat(): string {
     [callSection, 'services.<name>.calls.<name>'],
     [operationSection, 'services.<name>.operations.<name>'],
     [
-      { ...routeSection, otherKeys: {}, fields: { weight: routeSection.fields['weight']! }, sections: {} },
+      {
+        ...routeSection,
+        otherKeys: { failover: routeSection.otherKeys!['failover']! },
+        fields: { weight: routeSection.fields['weight']! },
+        sections: {},
+      },
       'services.<name>.route.<name>',
     ],
     [poolSection, 'services.<name>.pools.<name>'],

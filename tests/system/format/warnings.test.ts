@@ -232,8 +232,31 @@ test('replicas above the autoscaler’s maximum are reported, with the minimum t
   expect(warningsOf(text, { 'b.replicas': 8, 'b.autoscaler.min': 2 })).toEqual([expect.stringMatching(/to 6\. Raise/)])
 })
 
-test('no preset has a warning', () => {
-  expect(system.presets.flatMap(({ params }) => warningsOf(specOf(params as ParamValues)))).toEqual([])
+test('no preset has a setting without effect', () => {
+  const warned = system.presets.flatMap(({ key, params }) => warningsOf(specOf(params)!).map((text) => [key, text]))
+  expect(warned).toEqual([['connection-exhaustion', expect.stringContaining('A startup probe is assumed')]])
+})
+
+test.each([
+  ['rollingUpdate: {}', 'a new replica gets requests'],
+  ['workers: 8, rollingUpdate: {}, readinessProbe: {}, livenessProbe: { period: 1s }', 'the liveness probe can kill'],
+])('a release with %s says that a startup probe is assumed', (settings, outcome) => {
+  const b = `replicas: 2, startupTime: 15s, ${settings}`
+  expect(warningsOf(textOf({ b }))).toEqual([
+    expect.stringContaining(`A startup probe is assumed. Without one, ${outcome}`),
+  ])
+  expect(warningsOf(textOf({ b: `${b}, startupProbe: false` })).join()).not.toContain('is assumed')
+  expect(warningsOf(textOf({ b: 'startupTime: 15s, rollingUpdate: {}, readinessProbe: {}' }))).toEqual([])
+})
+
+test('a service that only a probe calls is reached', () => {
+  const text = (probe: string): string => `traffic: { to: web, operation: page, rate: 10 }
+services:
+  web: { readinessProbe: { ${probe} }, calls: [store], operations: { page: {} } }
+  store: { calls: { disk: { operation: read } } }
+  disk: { operations: { read: {} } }`
+  expect(warningsOf(text('checkDependencies: true'))).toEqual([])
+  expect(warningsOf(text('')).join()).toContain('No traffic reaches store')
 })
 
 test('a Hystrix breaker protects a caller from a cut link only with the timeout that its warning asks for', () => {

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { inferStores } from '../../../src/system/format/kinds.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
+import { importSystem } from '../../../src/system/import/system.ts'
+import { start } from '../run.ts'
 import { imported, importTopology } from './imported.ts'
 
 /** A Deployment, with a Service unless `exposed` is false. `container` adds keys to its container. */
@@ -63,5 +65,203 @@ describe('the platform', () => {
   ])('the published port %s fixes the host port %s', async (port, hostPort) => {
     const { service } = await imported(importTopology(`services:\n  web: { build: ., ports: [${port}] }`))
     expect(service('web').hostPort).toBe(hostPort)
+  })
+})
+
+/** Imports a Compose project whose NGINX mounts `files` in conf.d, in front of the named services. */
+function importProxy(files: Readonly<Record<string, string>>, names: readonly string[], edge = '') {
+  const compose = `services:
+  edge: { image: nginx, ports: ["80:80"], volumes: ["./conf:/etc/nginx/conf.d"], ${edge} }
+${names.map((name) => `  ${name}: { build: . }`).join('\n')}`
+  const mounted = Object.entries(files).map(([name, text]) => ({ name: `shop/conf/${name}`, text, isInFolder: true }))
+  return imported(importSystem([{ name: 'shop/compose.yaml', text: compose, isInFolder: true }, ...mounted]))
+}
+
+/** Returns the ratio of requests that fail while the services are down. */
+function failuresWithout(text: string, ...names: readonly string[]): number {
+  const faults = names.map((name) => `{ at: 0, service: ${name}, crash: 1 }`)
+  const run = start(`${text}faults: [${faults.join(', ')}]`).until(8000)
+  return run.read('failed') / (run.read('failed') + run.read('succeeded'))
+}
+
+describe('an NGINX configuration', () => {
+  const site = (upstream: string, location = ''): Record<string, string> => ({
+    'site.conf': `upstream pool { ${upstream} }\nserver { location / { ${location} proxy_pass http://pool; } }`,
+  })
+
+  test('a backup takes over, and auth_request is required', async () => {
+    const conf = `upstream pool { server app:8080; server standby:8080 backup; }
+server {
+  location / { auth_request /check; proxy_pass http://pool; }
+  location = /check { internal; proxy_pass http://auth:9000; }
+}`
+    const { service, text, traffic } = await importProxy({ 'site.conf': conf }, ['app', 'standby', 'auth'])
+    expect(traffic).toEqual(['edge'])
+    expect(service('edge').calls.map(({ guessed, to, weight }) => [to, weight, guessed])).toEqual([
+      ['auth', undefined, undefined],
+      ['app', 1, undefined],
+      ['standby', 0, undefined],
+    ])
+    expect(failuresWithout(text, 'app')).toBe(0)
+    expect(failuresWithout(text, 'standby')).toBe(0)
+    expect(failuresWithout(text, 'auth')).toBe(1)
+    expect(failuresWithout(text, 'app', 'standby')).toBe(1)
+  })
+
+  test('weights and the timeout are facts, and the servers of an upstream take over from each other', async () => {
+    const files = site('server a weight=9; server b weight=1; server c down;', 'proxy_read_timeout 2s;')
+    const { service, text } = await importProxy(files, ['a', 'b', 'c'])
+    expect(service('edge').calls.map(({ guessed, timeout, to, weight }) => [to, weight, timeout, guessed])).toEqual([
+      ['a', 9, 2000, undefined],
+      ['b', 1, 2000, undefined],
+    ])
+    expect(failuresWithout(text, 'a')).toBe(0)
+    expect(failuresWithout(text, 'b')).toBe(0)
+  })
+
+  test('without further tries or max_fails, a failed server keeps its share', async () => {
+    const files = site('server a max_fails=0; server b max_fails=0;', 'proxy_next_upstream off;')
+    expect(failuresWithout((await importProxy(files, ['a', 'b'])).text, 'a')).toBeCloseTo(0.5, 0)
+  })
+
+  test('includes, templates and inherited directives apply, and the default timeout is 60 s', async () => {
+    const files = {
+      'slow.conf': 'proxy_read_timeout 1d;',
+      'pool.conf': 'upstream pool { server a weight=3; server b; }',
+      'site.conf.template': `server {
+  location /api/ { include /etc/nginx/conf.d/slow.conf; proxy_pass http://pool; }
+  location / { auth_request /auth; proxy_pass http://$WEB:3000; }
+  location /auth { proxy_pass http://sso; }
+}`,
+    }
+    const { service } = await importProxy(files, ['a', 'b', 'web', 'sso'], 'environment: { WEB: web }')
+    expect(service('edge').calls.map(({ guessed, timeout, to, weight }) => [to, weight, timeout, guessed])).toEqual([
+      ['sso', undefined, 60_000, ['probability']],
+      ['a', 0.75, 86_400_000, ['weight']],
+      ['b', 0.25, 86_400_000, ['weight']],
+      ['web', 1, 60_000, ['weight']],
+    ])
+  })
+
+  test('what is skipped is named', async () => {
+    const conf = `upstream pool { least_conn; server app max_conns=5; }
+server {
+  location / { limit_req zone=one; proxy_connect_timeout 1s; proxy_pass http://pool; }
+  location /ws { proxy_read_timeout 1h; proxy_pass http://pool; }
+}`
+    const { report } = await importProxy({ 'site.conf': conf }, ['app'])
+    expect(report).toContain(
+      'Ignored in the NGINX configuration: max_conns, least_conn, limit_req, proxy_connect_timeout.',
+    )
+    expect(report).toContain('Calls to app have the timeout of location /. Not used: location /ws (60 min).')
+    const other = await importProxy({ 'edge.conf': 'backend web\n  server one app:80 check' }, ['app'])
+    expect(other.report).toContain('Only addresses were read from edge.conf.')
+  })
+
+  test('the annotations of an Ingress give the timeout of its traffic', async () => {
+    const { report, spec } = await imported(
+      importTopology(`${workload('app')}---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: site
+  annotations: { nginx.ingress.kubernetes.io/proxy-read-timeout: "5", nginx.ingress.kubernetes.io/limit-rps: "10" }
+spec: { defaultBackend: { service: { name: app } } }`),
+    )
+    expect(spec.traffic).toMatchObject([{ to: 'app', timeout: 5000 }])
+    expect(report).toContain('Ignored in Ingress site: limit_rps.')
+  })
+
+  test('is also read from a build context and from a ConfigMap', async () => {
+    const conf = 'server { location / { proxy_read_timeout 3s; proxy_pass http://app:80; } }'
+    const built = await imported(
+      importSystem([
+        {
+          name: 'shop/compose.yaml',
+          text: 'services:\n  nginx: { build: ./nginx, ports: ["80:80"] }\n  app: { build: . }',
+          isInFolder: true,
+        },
+        { name: 'shop/nginx/default.conf', text: conf, isInFolder: true },
+      ]),
+    )
+    const proxy = workload('nginx', 'image: nginx, volumeMounts: [{ name: conf, mountPath: /etc/nginx/conf.d }]')
+    const manifests = `${proxy.replace('containers:', 'volumes: [{ name: conf, configMap: { name: site } }], containers:')}${workload('app')}---
+{ apiVersion: v1, kind: ConfigMap, metadata: { name: site }, data: { site.conf: "${conf}" } }`
+    for (const { service } of [built, await imported(importTopology(manifests))])
+      expect(service('nginx').calls).toMatchObject([{ to: 'app', timeout: 3000 }])
+  })
+})
+
+describe('the workers of a server', () => {
+  const importApp = (settings: string) =>
+    imported(importTopology(`services:\n  app: { build: ., ports: ["80:80"], ${settings} }`))
+
+  test.each([
+    ['command: gunicorn shop.wsgi --workers 2 --threads 2', 4],
+    ['command: [gunicorn, -w4, -b, ":80", shop.wsgi]', 4],
+    ['command: gunicorn shop.wsgi, environment: { WEB_CONCURRENCY: 3 }', 3],
+    ['command: gunicorn shop.wsgi -w 2, environment: { GUNICORN_CMD_ARGS: "--workers=9 --threads=3" }', 6],
+    ['command: "sh -c \'migrate && gunicorn -w $$N shop.wsgi\'", environment: { N: 5 }', 5],
+    ['environment: { GUNICORN_WORKERS: 3, GUNICORN_THREADS: 2 }', 6],
+    ['command: uwsgi --http :80 --processes 4 --threads 2', 8],
+    ['command: "bundle exec puma -w 2 -t 1:8"', 16],
+    ['environment: { WEB_CONCURRENCY: 2, RAILS_MAX_THREADS: 3 }', 6],
+    ['command: celery -A shop worker -c 3, environment: { GUNICORN_WORKERS: 9 }', 3],
+    ['command: bundle exec sidekiq -c 10', 10],
+    ['environment: { SERVER_TOMCAT_THREADS_MAX: 50 }', 50],
+    ['environment: { JAVA_OPTS: -Dserver.tomcat.threads.max=20 }', 20],
+    ['environment: { PHP_FPM_PM_MAX_CHILDREN: 12 }', 12],
+  ])('%s gives %i', async (settings, workers) => {
+    const app = (await importApp(settings)).service('app')
+    expect([app.workers, app.guessed?.includes('workers')]).toEqual([workers, false])
+  })
+
+  test.each([
+    ['command: gunicorn -k uvicorn.workers.UvicornWorker --workers 2 shop', '--workers'],
+    ['command: uvicorn shop:app --workers 2', '--workers'],
+    ['environment: { WEB_CONCURRENCY: 2 }', 'WEB_CONCURRENCY'],
+    ['command: gunicorn --timeout 30 shop', '--timeout'],
+  ])('%s leaves them guessed, and names %s', async (settings, unused) => {
+    const { report, service } = await importApp(settings)
+    expect(service('app').guessed).toContain('workers')
+    expect(report).toContain(`read but not used: ${unused}.`)
+  })
+
+  test('are read from manifests, and a guessed rate fits them', async () => {
+    const api = workload('api', 'image: shop, args: [gunicorn, --workers=1, shop], env: [{ name: DB_HOST, value: db }]')
+    const { service, spec } = await imported(importTopology(api + workload('db', 'image: postgres')))
+    expect(service('api').workers).toBe(1)
+    // A request holds the worker for 20 ms, and may use a quarter of its time.
+    expect(spec.traffic).toMatchObject([{ rate: 12, guessed: ['rate'] }])
+  })
+})
+
+describe('shared configuration', () => {
+  const shared = 'image: shop, envFrom: [{ configMapRef: { name: shared } }]'
+  const cluster = (data: string): string =>
+    `${workload('api', shared)}${workload('worker', shared, false)}${workload('redis', 'image: redis')}${workload('render')}---
+{ apiVersion: v1, kind: ConfigMap, metadata: { name: shared }, data: { REDIS_URL: "redis://redis:6379", RENDER_URL: "http://render:3000", ${data} } }`
+
+  test.each(['', 'API_URL: "http://api"'])('a ConfigMap gives guessed calls and no entry point (%s)', async (data) => {
+    const { calls, service, spec, traffic } = await imported(importTopology(cluster(data)))
+    expect(traffic).toEqual(['api'])
+    expect(calls).toEqual(['api>redis', 'api>render', 'worker>redis', 'worker>render'])
+    expect(service('api').calls[0]!.guessed).toEqual(['optional', 'probability', 'timeout'])
+    expect(spec.queues).toMatchObject([{ consumer: 'worker', guessed: ['rate'] }])
+  })
+
+  test('behind a proxy, a shared environment reaches the services that it names, and only a worker gets jobs', async () => {
+    const { calls, spec } = await imported(
+      importTopology(`x-env: &env { REDIS_URL: "redis://redis", RENDER_URL: "http://render:3000" }
+services:
+  proxy: { image: nginx, ports: ["80:80"], depends_on: [api] }
+  api: { build: ., environment: *env }
+  render: { build: ., environment: *env }
+  tasks: { build: ., command: celery -A shop worker, environment: *env }
+  clock: { build: ., command: celery -A shop beat, environment: *env }
+  redis: { image: redis }`),
+    )
+    expect(calls).toEqual(expect.arrayContaining(['api>render', 'tasks>redis']))
+    expect(spec.queues?.map(({ consumer }) => consumer)).toEqual(['tasks'])
   })
 })

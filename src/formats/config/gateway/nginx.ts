@@ -3,7 +3,7 @@ import { type NginxBlock, NginxScope, parseDirectiveOptions } from '../../syntax
 import { FieldReader } from '../../syntax/source.ts'
 import { type Config, noticeIf } from '../config.ts'
 import { findZones, readScopeLimits, UNUSED_ZONE, type Zones } from '../limits/nginx.ts'
-import { findNginxRoutes, type NginxRoute, namesOfBlock, readNextUpstream } from '../nginx-routes.ts'
+import { findNginxRoutes, isInStream, type NginxRoute, namesOfBlock, readNextUpstream } from '../nginx-routes.ts'
 import {
   DISCOVERY_NOTICE,
   type GatewayPart,
@@ -122,9 +122,6 @@ function streamServer(scope: NginxScope, servers: number | undefined): GatewayPa
     notices: ['A stream server balances connections and does not see requests, so the timeouts are unchanged.'],
   }
 }
-
-const isInStream = (block: NginxBlock | undefined): boolean =>
-  block !== undefined && (block.name === 'stream' || isInStream(block.parent))
 
 function limitStatus(scope: NginxScope): GatewayPart {
   const status = scope.integer('limit_req_status', 503)

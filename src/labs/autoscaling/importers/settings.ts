@@ -67,12 +67,20 @@ function isRequests(metric: MetricSpec): metric is RequestMetric {
   )
 }
 
+/** Counts the signs of a request rate in a metric's name: an interval or the word "rate", and a word for requests. */
+function rateEvidence({ name }: RequestMetric): number {
+  const { kind } = inferQuantity(name)
+  const isRate =
+    kind === 'rate' || statedInterval(name) !== undefined || /(?:^|[^a-z])(?:rate|[rqt]ps)(?![a-z])/i.test(name)
+  return 2 * Number(isRate) + Number(kind !== 'unknown')
+}
+
 function putMetrics(settings: ScalingSettings, metrics: readonly MetricSpec[], pods: WorkloadInfo): void {
   const resource = (name: 'cpu' | 'memory') =>
     metrics.find((metric): metric is ResourceMetric => metric.kind === 'resource' && metric.name === name)
   const cpu = resource('cpu')
   const memory = resource('memory')
-  const requests = metrics.find(isRequests)
+  const [requests] = metrics.filter(isRequests).sort((a, b) => rateEvidence(b) - rateEvidence(a))
   for (const metric of metrics) {
     if (metric !== requests && metric !== cpu && metric !== memory)
       settings.addNotice(`The metric ${nameOf(metric)} is not supported and was ignored.`)

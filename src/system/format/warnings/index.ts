@@ -1,8 +1,10 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
+import { searchBreadthFirst } from '../../../base/graph.ts'
 import type { SpecDiagnostic } from '../../../contract/system/lab.ts'
 import { checkClosedLoop } from '../../mechanisms/closed-loop/format.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
+import { checkAssumedStartupProbe } from '../../mechanisms/health-probes/format.ts'
 import { checkQueue } from '../../mechanisms/queue/format.ts'
 import { checkTransaction } from '../../mechanisms/transaction/format.ts'
 import type { Path } from '../address.ts'
@@ -10,6 +12,7 @@ import { visitAliases } from '../aliases.ts'
 import {
   callsOfOperation,
   indexOperations,
+  listCheckedCalls,
   type Operation,
   operationsOf,
   queueNames,
@@ -78,6 +81,17 @@ function findInQueuesAndFaults(spec: SystemSpec): Unlocated[] {
 const checksDependencies = ({ livenessProbe, readinessProbe, startupProbe }: ServiceSpec): boolean =>
   [startupProbe || undefined, readinessProbe, livenessProbe].some((probe) => probe?.checkDependencies)
 
+/** Lists the operations that the health probes call, directly or through others, and their services. */
+function listProbed(spec: SystemSpec): readonly string[] {
+  const operations = indexOperations(spec)
+  const checked = spec.services.filter(checksDependencies).flatMap(listCheckedCalls)
+  const keys = searchBreadthFirst(
+    checked.map(({ call }) => targetKey(call)),
+    (key) => operations.get(key)!.calls.map(targetKey),
+  )
+  return [...keys].flatMap((key) => [key, operations.get(key)!.service.name])
+}
+
 /** Lists a system's warnings without their positions in the text. */
 export function findWarnings(spec: SystemSpec): Unlocated[] {
   const inboundOf = createInbound(spec)
@@ -86,6 +100,7 @@ export function findWarnings(spec: SystemSpec): Unlocated[] {
     const operation = operations.get(targetKey(client))!
     return { callee: operation.service, operation }
   }
+  const probed = listProbed(spec)
   const within = toWarnings.bind(undefined, spec)
   const sources = spec.traffic.flatMap((source, index) => {
     const around = { inbound: inboundOfClients(sourceRate(source)), caller: undefined, ...towards(source) }
@@ -101,12 +116,14 @@ export function findWarnings(spec: SystemSpec): Unlocated[] {
     const own = operationsOf(service)
     const inbound = inboundOf(...own.map(({ key }) => key))
     const unreached = (key: string, message: string): Unlocated => ({ path: pathOf(key), scope: key, message })
+    if (!inbound.isReached && probed.includes(name)) return []
     if (!inbound.isReached) return unreached(name, `No traffic reaches ${name}. Add a call or a traffic source to it.`)
     // A probe that checks dependencies makes the same calls, and no client cancels it.
     const probesCall = checksDependencies(service)
     const ofOperation = (operation: Operation): Unlocated[] => {
       const { key } = operation
       const received = inboundOf(key)
+      if (!received.isReached && probed.includes(key)) return []
       if (!received.isReached && operation.name !== undefined)
         return [
           unreached(key, `No traffic reaches ${key}. Set “operation: ${operation.name}” on a call or traffic source.`),
@@ -161,9 +178,12 @@ function createLocator(text: string): (path: Path) => Pick<SpecDiagnostic, 'line
   }
 }
 
-/** Lists the settings of `spec` that cannot have an effect, in the order of their lines in `text`. */
+/** Lists the settings of `spec` that cannot have an effect and the defaults that hide an outage, in the order of their lines in `text`. */
 export function listWarnings(text: string, spec: SystemSpec): readonly SpecWarning[] {
-  const found = findWarnings(spec)
+  const assumptions = spec.services.flatMap((service) =>
+    toWarnings(spec, service.name, service.name, [checkAssumedStartupProbe(service, spec.faults)]),
+  )
+  const found = [...findWarnings(spec), ...assumptions]
   if (found.length === 0) return []
   const locate = createLocator(text)
   return found

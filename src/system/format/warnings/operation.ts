@@ -39,7 +39,7 @@ export function checkOperation(operation: Operation, { getsRequests }: Inbound):
 }
 
 export const checkFrequency = (
-  { batch, counts, probability, repeat, stage, weight }: CallSpec,
+  { batch, counts, failover, probability, repeat, stage, weight }: CallSpec,
   { calls, parallel }: Operation,
 ): Finding[] => [
   stage !== undefined &&
@@ -49,6 +49,11 @@ export const checkFrequency = (
     !counts &&
     !parallel && ['batch', '“batch” has no effect: the call is not repeated.'],
   counts?.mean === 0 && ['counts', 'No request makes this call: its count is 0 in every pattern with a weight.'],
+  failover !== undefined &&
+    calls.filter((other) => other.failover === failover).length === 1 && [
+      'failover',
+      '“failover” has no effect: no other entry of the route is in this group.',
+    ],
   probability === 0 && ['probability', 'No request makes this call: “probability” is 0.'],
   weight !== undefined &&
     weight !== 0 &&

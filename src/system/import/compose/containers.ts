@@ -13,6 +13,7 @@ import {
   isSupportSetting,
   roleNotices,
   roleOf,
+  takesJobs,
   type WorkloadRole,
 } from '../roles.ts'
 import { createNamer } from '../topology.ts'
@@ -31,6 +32,8 @@ interface Declared {
   readonly configuration: readonly Setting[]
   /** The hosts that it refers to, each with the setting that does so. */
   readonly mentions: readonly { readonly key: string; readonly host: string }[]
+  /** Its mounted proxy configuration, by file name. */
+  readonly files: readonly Setting[]
   /** The hosts to which its mounted proxy configuration forwards requests. */
   readonly targets: readonly string[]
   /** The configuration files that a proxy mounts, but that the import does not have. */
@@ -45,6 +48,7 @@ export interface Container extends Declared {
   readonly isJob: boolean
   /** Whether the container works on messages or on a schedule, and serves no requests. */
   readonly isBackground: boolean
+  readonly takesJobs: boolean
   /** Why it is left out, if it is. */
   readonly omission: string | undefined
 }
@@ -82,9 +86,11 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
   // A later file replaces the mount at the same target.
   const mounts = new Map(volumes.map((own) => [textOf(fieldOf(own, 'target')), textOf(fieldOf(own, 'source'))]))
   const paths = [...mounts].flatMap(([target, source]) => (source && PROXY_CONFIGURATION.test(target) ? source : []))
-  const mounted = paths
-    .flatMap((path) => files.findMounted(path))
-    .map(({ name, text }) => ({ key: baseNameOf(name), text }))
+  const own = paths.flatMap((path) => files.findMounted(path))
+  // The image of a proxy that is built from a folder is assumed to contain that folder's configuration.
+  const context = textOf(fieldOf(fields, 'build', 'context'))
+  const built = isProxy && !own[0] && context ? files.findInside(context, /\.conf(?:\.template)?$/) : []
+  const mounted = [...own, ...built].map(({ name, text }) => ({ key: baseNameOf(name), text }))
   const routes = mounted.flatMap((file) =>
     findProxyTargets(file.text).map((host) => ({ key: file.key.slice(0, 80), host })),
   )
@@ -101,7 +107,16 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
     (host) => textOf(host).toLowerCase() || [],
   )
   const unread = paths.filter((path) => files.findMounted(path).length === 0)
-  return { key, fields, configuration, hosts, mentions, targets: routes.map(({ host }) => host), unread }
+  return {
+    key,
+    fields,
+    configuration,
+    files: mounted,
+    hosts,
+    mentions,
+    targets: routes.map(({ host }) => host),
+    unread,
+  }
 }
 
 const publishesPorts = ({ fields }: Declared): boolean => itemsOf(fields['ports']).length > 0
@@ -158,12 +173,14 @@ function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'nam
     ...noticeIf(runsOnce, 'Left out because it runs once, before other services start.'),
     ...noticeIf(isSidecar, 'Left out because it is a sidecar. Calls that pass through it are not found.'),
   ]
+  const worksAlone = role === 'application' && !isAddressed
   return {
     ...own,
     role,
     hasPorts,
     isJob: runsOnce,
-    isBackground: role === 'application' && !isAddressed && (isCompanion || isBackground(hasPorts ? '' : key, command)),
+    isBackground: worksAlone && (isCompanion || isBackground(hasPorts ? '' : key, command)),
+    takesJobs: worksAlone && takesJobs(hasPorts ? '' : key, command),
     omission,
   }
 }

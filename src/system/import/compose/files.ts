@@ -41,8 +41,16 @@ export class ProjectFiles {
 
   /** Finds a mounted file, or the supplied files of a mounted folder. */
   findMounted(path: string): readonly SourceFile[] {
-    const inside = this.all.map(({ name }) => resolvePath('', name)).filter((name) => name.startsWith(`${path}/`))
-    return [path, ...inside].flatMap((name) => this.find(name) ?? [])
+    const file = this.find(path)
+    return [...(file ? [file] : []), ...this.findInside(path, /./)]
+  }
+
+  /** Finds the supplied files in a folder and its subfolders whose names match a pattern. */
+  findInside(folder: string, pattern: RegExp): readonly SourceFile[] {
+    const names = this.all.map(({ name }) => resolvePath('', name))
+    return names
+      .filter((name) => name.startsWith(`${folder}/`) && pattern.test(name))
+      .flatMap((name) => this.find(name) ?? [])
   }
 
   /**

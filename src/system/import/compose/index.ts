@@ -5,6 +5,7 @@ import { noticeTexts } from '../../../formats/syntax/notice.ts'
 import { fieldOf } from '../../../formats/syntax/source.ts'
 import { serviceSection } from '../../format/fields.ts'
 import { MAX_SERVICES } from '../../format/limits.ts'
+import { readWorkers } from '../concurrency.ts'
 import { ServiceNotices } from '../dependencies.ts'
 import type { ImportedGraph, ImportedService } from '../graph.ts'
 import type { ReadOptions, SourceFile } from '../reader.ts'
@@ -32,10 +33,12 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
   const replicas = replicasOf(container)
   const hostPort = findHostPort(container)
   const command = holdsData(role) ? configuration.map(({ text }) => text).join(' ') : ''
+  const notify = (notice: string): void => notices.add(name, notice)
   const values = {
     replicas: replicas ?? 1,
+    workers: role === 'application' ? readWorkers(configuration, !container.isBackground, notify) : undefined,
     cores: limit ? Math.max(MIN_CORES, limit) : undefined,
-    maxConnections: readMaxConnections(command, fields['image'], (notice) => notices.add(name, notice)),
+    maxConnections: readMaxConnections(command, fields['image'], notify),
   }
   try {
     return {

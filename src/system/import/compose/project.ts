@@ -193,7 +193,7 @@ export class ProjectLoader {
   }
 }
 
-/** Writes `env_file` and `volumes` in their long form, with paths that no longer depend on the file's folder. */
+/** Writes `build`, `env_file` and `volumes` in their long form, with paths that no longer depend on the file's folder. */
 function withPaths(service: Fields, folder: string): Fields {
   return mapValues(service, (value, key) => {
     if (key === 'env_file')
@@ -201,6 +201,7 @@ function withPaths(service: Fields, folder: string): Fields {
         required: fieldOf(entry, 'required'),
         path: resolvePath(folder, textOf(pathOf(entry))),
       }))
+    if (key === 'build') return value && { context: resolvePath(folder, textOf(fieldOf(value, 'context') ?? value)) }
     if (key !== 'volumes') return value
     return itemsOf(value).map((entry) => {
       const [source = '', target] = isFields(entry)

@@ -1,8 +1,16 @@
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import { findBrokers } from '../brokers.ts'
-import { type Dependency, type ServiceNotices, toCalls, toDependency } from '../dependencies.ts'
+import {
+  assumeSharedCalls,
+  type Dependency,
+  type ServiceNotices,
+  type Share,
+  toCalls,
+  toDependency,
+} from '../dependencies.ts'
 import { describeUnresolved, listUnresolved, suggestDependencies } from '../evidence.ts'
 import type { ImportedGraph } from '../graph.ts'
+import { applyProxyConfiguration } from '../proxy.ts'
 import { holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE } from '../roles.ts'
 import { findReachable, listNames } from '../topology.ts'
 import { type Container, START_ORDER } from './containers.ts'
@@ -46,7 +54,7 @@ function findRegistration({ fields, isBackground }: Container): RegExp | undefin
 }
 
 const toEdges = (dependencies: readonly Dependency[]): readonly { from: string; to: string }[] =>
-  dependencies.flatMap(({ from, isWeak, shares }) => (isWeak ? [] : { from, to: shares[0]!.to }))
+  dependencies.flatMap(({ from, isWeak, shares }) => (isWeak ? [] : shares.map(({ to }) => ({ from, to }))))
 
 /** Finds the entry points of a Compose project and the calls between its containers. */
 export class Wiring {
@@ -61,12 +69,19 @@ export class Wiring {
     this.#notices = notices
   }
 
-  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'internal' | 'missing'> {
+  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'internal' | 'jobWorkers' | 'missing'> {
     const callers = this.#kept.filter(({ role }) => !holdsData(role))
     const find = (onlyEntry?: string): readonly Dependency[] =>
-      callers.flatMap((caller) => this.#findDependencies(caller, caller.name === onlyEntry))
+      callers.flatMap((caller) =>
+        applyProxyConfiguration(
+          caller,
+          this.#findDependencies(caller, caller.name === onlyEntry),
+          (host) => this.#shareOf(host),
+          this.#notices,
+        ),
+      )
     const entryPoints = this.#findEntryPoints(find())
-    const dependencies = find(entryPoints.length === 1 ? entryPoints[0] : undefined)
+    const dependencies = assumeSharedCalls(find(entryPoints.length === 1 ? entryPoints[0] : undefined), entryPoints)
     const members = this.#kept.map((own) => ({
       ...own,
       unresolved: listUnresolved(own, (host) => !!this.#resolve(host)),
@@ -77,6 +92,7 @@ export class Wiring {
       brokers: findBrokers(this.#kept, calls),
       entryPoints,
       internal: this.#kept.filter((own) => holdsData(own.role) || own.isBackground).map(({ name }) => name),
+      jobWorkers: this.#kept.filter(({ takesJobs }) => takesJobs).map(({ name }) => name),
       missing: [
         ...describeUnresolved(members),
         ...callers.flatMap(({ name, unread }) =>
@@ -92,6 +108,11 @@ export class Wiring {
   #resolve(host: string): Container | undefined {
     const matches = ({ hosts }: Container): boolean => hosts.includes(host)
     return this.#kept.find(matches) ?? this.#all.find(matches)
+  }
+
+  #shareOf(host: string): readonly Share[] {
+    const callee = this.#kept.find(({ hosts }) => hosts.includes(host))
+    return callee ? [{ to: callee.name, weight: 1 }] : []
   }
 
   /** Whether `depends_on` between two containers more likely orders their start than stands for a call. */
@@ -139,7 +160,13 @@ export class Wiring {
         : !isOnlyEntry && hasSame(callee)
       const isWeak =
         key === START_ORDER ? this.#onlyOrdersStart(caller, callee, hasBackend && caller.role === 'proxy') : isShared
-      return [...found, toDependency(caller, callee, key, isWeak)]
+      return [
+        ...found,
+        {
+          ...toDependency(caller, callee, key, isWeak),
+          isShared: key !== START_ORDER && isShared && caller.role !== 'proxy',
+        },
+      ]
     })
     const registered = this.#kept.filter(
       (callee) =>

@@ -29,6 +29,7 @@ const SHAPE = [
   'transaction',
   'stage',
   'weight',
+  'failover',
   'guessed',
 ]
 
@@ -60,9 +61,9 @@ const mapOf = (draft: Draft, { list, name, operation, service }: CallNode): YAML
 export const describeCall = (draft: Draft, { from, to }: Pick<ImportedCall, 'from' | 'to'>): string =>
   `${draft.titles([from])} → ${draft.titles([to])}`
 
-function putWeight(draft: Draft, map: YAMLMap, { weight }: ImportedCall): void {
+function putWeight(draft: Draft, map: YAMLMap, { guessedWeight = 1, weight }: ImportedCall): void {
   if (typeof weight === 'number') draft.put(map, { weight })
-  else if (weight && !map.has('weight')) draft.guess(map, 'weight', 1)
+  else if (weight && !map.has('weight')) draft.guess(map, 'weight', guessedWeight)
 }
 
 /** Records what the source leaves open: whether a new call is required, how often it is made and its timeout. */

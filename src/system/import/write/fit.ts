@@ -1,3 +1,5 @@
+import type { YAMLMap } from 'yaml'
+import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import { edit } from '../../format/edit.ts'
 import { UNLIMITED } from '../../format/limits.ts'
@@ -15,7 +17,7 @@ import {
 } from '../../format/operations.ts'
 import type { ServiceSpec, SystemSpec } from '../../format/types.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
-import { Draft } from './draft.ts'
+import { Draft, reach, serviceOf } from './draft.ts'
 
 /** Guessed limits are sized for this utilisation, so that a guess alone causes neither queueing nor autoscaling. */
 const UTILISATION = 0.25
@@ -72,12 +74,40 @@ const largestBurst = (calls: readonly LocatedCall[], service: string): number =>
       .map(({ call, operation }) => call.batch ?? (operation.parallel ? mostRepeats(call) : 1)),
   )
 
-/** Adapts guessed workers and CPU times to the load, so that a fresh import runs healthy. */
+/** Lowers each guessed rate that would use more than a part of the workers that a file states. */
+function fitRates(draft: Draft, spec: SystemSpec): void {
+  const { queues = [], services, traffic } = spec
+  const limited = services.filter(
+    ({ guessed, workers }) => guessed && !guessed.includes('workers') && workers < UNLIMITED,
+  )
+  if (limited.length === 0) return
+  const { latencies, rates } = estimateLoad(spec)
+  const links = draft.links()
+  const utilisationOf = (service: ServiceSpec): number =>
+    sum(operationsOf(service).map(({ key }) => ((rates.get(key) ?? 0) * latencies.get(key)!) / 1000)) /
+    (service.workers * Math.max(1, service.replicas))
+  const sources = [
+    ...traffic.map((source, index) => ({
+      map: draft.sources()[index]!,
+      key: targetKey(source),
+      rate: sourceRate(source),
+    })),
+    ...queues.map(({ name, rate }) => ({ map: draft.at('queues', name) as YAMLMap, key: name, rate })),
+  ]
+  for (const { key, map, rate } of sources.filter(({ map }) => draft.isGuessed(map, 'rate'))) {
+    const reached = [...reach(links, [key])].map(serviceOf)
+    const highest = Math.max(...limited.filter(({ name }) => reached.includes(name)).map(utilisationOf))
+    if (highest > UTILISATION) draft.guess(map, 'rate', Math.max(1, Math.floor((rate * UTILISATION) / highest)))
+  }
+}
+
+/** Adapts guessed workers and CPU times to the load, and guessed rates to stated workers, so that a fresh import runs healthy. */
 export function fitGuesses(text: string, spec: SystemSpec): string {
   const { latencies, rates } = estimateLoad(spec)
   const calls = spec.services.flatMap(callsOf)
   return edit(text, (document) => {
     const draft = new Draft(document)
+    fitRates(draft, spec)
     for (const service of spec.services) {
       const { guessed = [], name, replicas, workers } = service
       const total = (weight: (key: string) => number): number =>

@@ -10,7 +10,7 @@ import type { RequestStatistics, TraceEvidence } from '../trace-evidence.ts'
 import { type BrokerUse, writeBrokers } from './brokers.ts'
 import { describeCall, removeReplacedCalls, reportAssumedCalls, writeCalls, writeChosenCall } from './calls.ts'
 import { Draft, targetOf } from './draft.ts'
-import { feedQueues, writeQueues } from './queues.ts'
+import { assumeJobQueues, feedQueues, writeQueues } from './queues.ts'
 import { tidyServices, writeService } from './services.ts'
 import { settleTraffic, writeTraffic } from './traffic.ts'
 
@@ -89,6 +89,7 @@ function adoptNames(draft: Draft, graph: ImportedGraph, aliases: Map<string, rea
     })),
     entryPoints: graph.entryPoints.map(rename),
     internal: (graph.internal ?? []).map(rename),
+    jobWorkers: (graph.jobWorkers ?? []).map(rename),
     traffic: (graph.traffic ?? []).map((source) => ({
       ...source,
       to: rename(source.to),
@@ -126,12 +127,13 @@ function omitService(draft: Draft, name: string): void {
 interface Findings {
   readonly offers: readonly ImportedCall[]
   readonly brokers: readonly ImportedBroker[]
+  readonly jobWorkers: readonly string[]
 }
 
 /** Applies the user's choices, and returns the outline of the result. */
 function applyChoices(
   draft: Draft,
-  { brokers, offers: found }: Findings,
+  { brokers, jobWorkers, offers: found }: Findings,
   choices: ImportChoices,
   own: Readonly<Record<'services' | 'queues', readonly string[]>>,
 ): Outline {
@@ -158,6 +160,10 @@ function applyChoices(
     })
   }
   reportAssumedCalls(draft)
+  // The direction of a broker's clients is the user's choice.
+  const isOpen = (name: string): boolean =>
+    names.includes(name) && !own.services.includes(name) && !brokerUses.some(({ service }) => service === name)
+  assumeJobQueues(draft, jobWorkers.filter(isOpen))
   feedQueues(
     draft,
     draft.names('queues').filter((name) => !own.queues.includes(name)),
@@ -219,6 +225,7 @@ export function writeSystem(
     document.commentBefore &&= document.commentBefore.replace(OLD_HEADING, '')
     const evidence = new Map<string, RequestStatistics>()
     const brokers: ImportedBroker[] = []
+    const jobWorkers = new Set<string>()
     const offers = graphs.flatMap((graph) => {
       const adopted = adoptNames(draft, graph, aliases)
       // Manifests and a Compose file may describe the same broker.
@@ -226,9 +233,14 @@ export function writeSystem(
       brokers.splice(0, brokers.length, ...others, ...(adopted.brokers ?? []))
       for (const { evidence: traced, operation, to } of adopted.traffic ?? [])
         if (traced) evidence.set(operationKey({ service: to, operation }), traced)
+      for (const name of adopted.jobWorkers ?? []) jobWorkers.add(name)
       return writeGraph(draft, adopted)
     })
-    written = { outline: applyChoices(draft, { offers, brokers }, choices, own), notices: draft.notices, evidence }
+    written = {
+      outline: applyChoices(draft, { offers, brokers, jobWorkers: [...jobWorkers] }, choices, own),
+      notices: draft.notices,
+      evidence,
+    }
     tidyServices(draft)
   })
   return { ...written!, text }

@@ -3,7 +3,7 @@ import { operationKey } from '../../format/operations.ts'
 import type { ImportedQueue } from '../graph.ts'
 import { simplifyName } from '../match.ts'
 import { createNamer } from '../topology.ts'
-import { callerKey, type Draft, ownerPath, reach } from './draft.ts'
+import { callerKey, type Draft, ownerPath, reach, serviceOf } from './draft.ts'
 import { GUESSED_RATE } from './traffic.ts'
 
 const publishesOf = (owner: unknown): readonly string[] =>
@@ -55,6 +55,19 @@ export function writeQueues(draft: Draft, queues: readonly ImportedQueue[]): voi
     earlier = earlier.filter((name) => name !== match)
     writeQueue(draft, match ?? createNamer([...draft.names('services'), ...draft.names('queues')])(queue.name), queue)
   }
+}
+
+/** Gives a queue to each of these workers that makes calls but gets no work, as when its jobs are in Redis or a database. */
+export function assumeJobQueues(draft: Draft, workers: readonly string[]): void {
+  const links = draft.links()
+  const fed = [...[...links.values()].flat(), ...draft.starts()].map(serviceOf)
+  const idle = workers.filter((name) => links.has(name) && !fed.includes(name))
+  writeQueues(
+    draft,
+    idle.map((consumer) => ({ name: `${consumer}-jobs`, consumer, publishers: [], settings: {} })),
+  )
+  if (idle[0])
+    draft.notices.push(`${draft.titles(idle)}: A worker is assumed to take jobs from a queue. Its rate is guessed.`)
 }
 
 /** Gives a guessed rate to those of the queues that nothing publishes to. */

@@ -4,7 +4,7 @@ import { usesCpu } from '../../format/cpu.ts'
 import { duration, flag, integer, type Section } from '../../format/field.ts'
 import { UNLIMITED } from '../../format/limits.ts'
 import { listCheckedCalls } from '../../format/operations.ts'
-import type { ProbeSpec, ServiceSpec } from '../../format/types.ts'
+import type { FaultSpec, ProbeSpec, ServiceSpec } from '../../format/types.ts'
 import type { Finding } from '../../format/warnings/finding.ts'
 import type { ServiceFormat } from '../format.ts'
 
@@ -83,6 +83,20 @@ function checkStartupKill({ startupTime, ...service }: ServiceSpec, key: ProbeKe
       { kind: 'killsStartup', keys: ['startupProbe'] },
     ]
   )
+}
+
+/** Warns if the startup probe that an omitted key stands for protects a release that would fail in Kubernetes. */
+export function checkAssumedStartupProbe(service: ServiceSpec, faults: readonly FaultSpec[]): Finding {
+  const { name, readinessProbe, rollingUpdate, startupProbe, startupTime } = service
+  const isReleased = faults.some((fault) => fault.service === name && ['deploy', 'badRelease'].includes(fault.kind))
+  if (startupProbe !== undefined || startupTime === 0 || !(isReleased || rollingUpdate)) return undefined
+  const isKilled = checkStartupKill({ ...service, startupProbe: false }, 'livenessProbe')
+  if (readinessProbe && !isKilled) return undefined
+  return [
+    'startupTime',
+    `A startup probe is assumed. Without one, ${isKilled ? 'the liveness probe can kill a new replica' : 'a new replica gets requests'} ` +
+      `during its startup of ${formatDuration(startupTime)}. Declare “startupProbe”, or set it to false if there is none.`,
+  ]
 }
 
 function findIneffective(service: ServiceSpec, key: ProbeKey): Finding[] {

@@ -1,5 +1,6 @@
 import type { SystemContext } from '../../model/context.ts'
 import type { OperationPlan } from '../../model/operation-plan.ts'
+import type { EdgePlan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
 // Decides which calls a request makes when its operation has patterns, probabilities, repeats, stages or a route. Each
@@ -16,6 +17,26 @@ function chooseRoute({ calls, edges, listed, totalWeight }: OperationPlan, ctx: 
     left -= weight
   }
   return chosen
+}
+
+/**
+ * Returns the edge that a request tries after the route entry `failed`, if its failover group has one left. The order
+ * starts at the entry that the request chose, and ends with the backups.
+ */
+export function findFailover(
+  world: SystemWorld,
+  row: number,
+  failed: EdgePlan,
+  { plan }: SystemContext,
+): EdgePlan | undefined {
+  const { calls, edges } = plan.operations[failed.fromOperation]!
+  const chosen = world.requests.calls.repeatedCall[row]!
+  const order = calls
+    .map((_, offset) => (chosen + offset) % calls.length)
+    .filter((position) => calls[position]!.failover === calls[failed.position]!.failover)
+    .sort((a, b) => Number(calls[a]!.weight === 0) - Number(calls[b]!.weight === 0))
+  const next = order[order.indexOf(failed.position) + 1]
+  return next === undefined ? undefined : plan.edges[edges[next]!]
 }
 
 /** Draws one of the operation's call patterns for a request, and returns that pattern's service time multiplier. */
