@@ -1,10 +1,11 @@
 import type { Millis } from '../base/units.ts'
+import type { Check, FurtherCheck } from './check.ts'
 import type { StepScreen } from './lesson-step.ts'
 import type { Params, Values } from './param.ts'
 import type { Goal, PlannedAct } from './preset.ts'
 
 /** A tuning exercise whose goals must be met on several seeds. */
-export interface Challenge<P extends Params> {
+export interface Challenge<P extends Params> extends Omit<Check, 'fixed'> {
   readonly key: string
   readonly title: string
   readonly text: string
@@ -16,6 +17,8 @@ export interface Challenge<P extends Params> {
   readonly seeds: readonly number[]
   readonly until: Millis
   readonly goals: readonly Goal[]
+  /** Run once the goals are met, up to the first that fails. Each needs a miss that always applies. */
+  readonly further?: readonly FurtherCheck[]
   /** The settings on the challenge's page. They include the solution's, and default to them. */
   readonly controls?: readonly string[]
   /** The controls that do not start at their defaults. */

@@ -147,11 +147,20 @@ export interface StepMove<P extends Params = Params> {
 }
 
 /** One way to miss a goal. */
-export interface TurnMiss<P extends Params = Params> {
-  /** This explanation is shown if all of these hold and no earlier one applies. */
+export interface Miss {
+  /** This explanation is shown if all of these hold at the end of the run and no earlier one applies. */
   readonly when: readonly Claim[]
-  /** What was missed and why. It must be true of every run that reaches it. */
+  /**
+   * What went wrong and why. It must be true of every run that reaches it. `{name}` is a value at the end of the run.
+   * In a diagram task, `{state}` is the name of the learner's state at `showAt`.
+   */
   readonly text: string
+  /** A task's failing run opens where this first holds. */
+  readonly showAt?: Condition
+}
+
+/** One way to miss a lesson step's goal. */
+export interface TurnMiss<P extends Params = Params> extends Miss {
   /** A plausible move that gets this explanation. `{}` is the run as the step opens it. */
   readonly example: StepMove<P>
 }

@@ -1,6 +1,6 @@
+import type { AnyLab } from '../contract/lab.ts'
 import type { CodingTask } from '../course/model/coding-task.ts'
-import { addFurtherRuns } from '../course/model/further-requirements.ts'
-import type { FurtherRuns } from '../course/model/further-run.ts'
+import { withDesignChallenges } from '../course/model/design-challenge.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
 
 /** The labs of the course's exercises. Only they have `course/tasks.ts`. */
@@ -38,22 +38,14 @@ export async function loadAllTasks(id: string): Promise<readonly CourseTask[]> {
   return coding ? [...tasks, coding] : tasks
 }
 
-/** The labs that have `course/further-runs.ts`. */
-const WITH_FURTHER_RUNS: readonly string[] = [
-  ...EXERCISES,
-  'split-brain',
-  'api-gateway',
-  'deployment-controller',
-  'feedback-loops',
-]
+/** The labs that have `course/design-challenges.ts`. */
+const WITH_DESIGN_CHALLENGES: readonly string[] = [...EXERCISES, 'deployment-controller']
 
-async function loadFurtherRuns(id: string): Promise<FurtherRuns | undefined> {
-  if (id === 'system') return (await import('./builder-further-runs.ts')).furtherRuns
-  return WITH_FURTHER_RUNS.includes(id) ? (await import(`./${id}/course/further-runs.ts`)).furtherRuns : undefined
-}
-
-/** Completes a challenge or a design challenge before it is shown or checked. Other tasks stay as they are. */
-export async function withFurtherRuns<Task extends CourseTask>(id: string, task: Task): Promise<Task> {
-  const runs = await loadFurtherRuns(id)
-  return runs ? addFurtherRuns(task, runs) : task
+/** Loads a lab's numbered tasks, its coding task and its design challenges. */
+export async function loadCourseTasks(lab: AnyLab): Promise<readonly CourseTask[]> {
+  const [tasks, designs] = await Promise.all([
+    loadAllTasks(lab.id),
+    WITH_DESIGN_CHALLENGES.includes(lab.id) ? import(`./${lab.id}/course/design-challenges.ts`) : undefined,
+  ])
+  return withDesignChallenges(lab, tasks, designs?.further)
 }

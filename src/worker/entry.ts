@@ -67,8 +67,8 @@ async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
   const [[{ executeCheck, executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
   await fetchRunners(job)
+  if (job.kind === 'check') return answer(await executeCheck(labs, job))
   const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
-  if (job.kind === 'check') return answer(await executeCheck(labs, job, tasks))
   const lab = labs.find(({ id }) => id === job.lab)
   const toolsOf = (params = {}) => lab && labOf(lab, params).loadTools().catch(failToLoad)
   const theories = job.kind === 'theory' ? await (await toolsOf())?.loadTheory?.().catch(failToLoad) : []

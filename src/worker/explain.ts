@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import type { CodeCall } from '../contract/check.ts'
 import {
   formatGuard,
   formatParams,
@@ -10,7 +11,6 @@ import {
 import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
-import type { CodeCall } from '../course/model/coding-task.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { PartText, Tone } from '../machine/part.ts'
 import type { Budget } from '../sim/budget.ts'

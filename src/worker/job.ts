@@ -7,14 +7,13 @@ import { runDemonstration } from '../course/check/demonstration.ts'
 import { runPreset } from '../course/check/preset-result.ts'
 import { solveTable } from '../course/check/table-check.ts'
 import { findChallengeTask } from '../course/model/challenge-task.ts'
-import { withDesignChallenges } from '../course/model/design-challenge.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
 import { findDifferences, minimizeRunPair } from '../experiment/difference.ts'
 import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
-import { withFurtherRuns } from '../labs/task-catalog.ts'
+import { loadCourseTasks } from '../labs/task-catalog.ts'
 import type { DrillJob, Job, JobProgress } from './protocol.ts'
 
 /** Number of search runs between progress updates. */
@@ -29,15 +28,10 @@ function findLab(labs: readonly AnyLab[], id: string): AnyLab {
 }
 
 /** Unlike other jobs, a check can load further code. */
-export async function executeCheck(
-  labs: readonly AnyLab[],
-  job: CheckJob,
-  tasks: readonly CourseTask[],
-): Promise<JobProgress> {
+export async function executeCheck(labs: readonly AnyLab[], job: CheckJob): Promise<JobProgress> {
   const lab = findLab(labs, job.lab)
-  const task =
-    (await findChallengeTask(lab, job.task)) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
-  return completed({ kind: 'check', verdict: await checkAnswer(lab, await withFurtherRuns(lab.id, task), job.answer) })
+  const task = (await findChallengeTask(lab, job.task)) ?? findByKey(lab, 'task', await loadCourseTasks(lab), job.task)
+  return completed({ kind: 'check', verdict: await checkAnswer(lab, task, job.answer) })
 }
 
 /** Executes a job and yields progress with partial results. The last three arguments are those of its lab, if it names one. */

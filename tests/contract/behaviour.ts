@@ -3,8 +3,8 @@ import type { Probe } from '../../src/contract/chart.ts'
 import type { AnyLab, Invariant } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import type { Preset } from '../../src/contract/preset.ts'
-import { runChallenge } from '../../src/course/check/challenge.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { runChallenge } from '../course/check/runs.ts'
 import type { ContractRule } from './rule.ts'
 import {
   type AnyRun,

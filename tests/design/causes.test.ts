@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest'
-import { runDesignTask } from '../../src/course/check/task.ts'
+import { diagnoseDesign } from '../../src/course/check/explain-design.ts'
 import { stateDiagram } from '../../src/design/design-slot.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { runDesignTask } from '../course/check/runs.ts'
 
 const labs = await loadLabs()
 
 function check(id: string, key: string, design: string) {
   const lab = labs.find((candidate) => candidate.id === id)!
   const task = lab.designSlot!.selectedBy(design).tasks.find((candidate) => candidate.key === key)!
-  return runDesignTask(lab, task, { design }, 0)
+  const result = runDesignTask(lab, task, { design }, 0)
+  return { ...result, ...diagnoseDesign(result) }
 }
 
 test('a state that allows calls during an outage is named, with the first call that it allowed', () => {

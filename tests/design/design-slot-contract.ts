@@ -2,9 +2,8 @@ import { beforeAll, expect, test } from 'vitest'
 import { type DesignTask, withVersionMarker } from '../../src/contract/design/design-slot.ts'
 import { startPhrase } from '../../src/contract/design/design-wording.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { findViolatedInvariant } from '../../src/course/check/challenge.ts'
-import { runDesignTask } from '../../src/course/check/task.ts'
-import { TASK_SCENARIO_COUNT } from '../../src/course/model/design-challenge.ts'
+import { findViolatedInvariant } from '../../src/course/check/run.ts'
+import { DESIGN_SEEDS } from '../../src/course/model/design-challenge.ts'
 import { readProbe } from '../../src/experiment/condition.ts'
 import { runDigest } from '../../src/experiment/run-digest.ts'
 import type { AnyViolationSearch } from '../../src/experiment/search.ts'
@@ -12,6 +11,7 @@ import { searchForViolation } from '../../src/experiment/search.ts'
 import { withDesign } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Session } from '../../src/worker/session.ts'
+import { runDesignTask } from '../course/check/runs.ts'
 import { applyAllQuickFixes, designed, play } from './running.ts'
 
 /** Tests that every design slot must pass. Each solution runs in `draws` scenarios. */
@@ -82,7 +82,7 @@ export function designSlotContract(lab: AnyLab, draws = 30, designSlot = lab.des
     '“%s” is passed by its solution, but not by the previous one or the blank design',
     (_, task, before) => {
       expect(worlds(draws).filter(fails(task, task.solution, task.solvedWith))).toEqual([])
-      for (const design of [before, empty]) expect(worlds(TASK_SCENARIO_COUNT).some(fails(task, design))).toBe(true)
+      for (const design of [before, empty]) expect(worlds(DESIGN_SEEDS.length).some(fails(task, design))).toBe(true)
     },
   )
 

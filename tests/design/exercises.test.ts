@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { formatTimestamp } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { findViolatedInvariant } from '../../src/course/check/challenge.ts'
+import { findViolatedInvariant } from '../../src/course/check/run.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { testDerivedFile } from '../derived-files.ts'
 import { applyAllQuickFixes, designed, exerciseOf, play } from './running.ts'

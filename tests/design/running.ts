@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { applyQuickFix } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { runDesignTask } from '../../src/course/check/task.ts'
-import { TASK_SCENARIO_COUNT } from '../../src/course/model/design-challenge.ts'
+import { DESIGN_SEEDS } from '../../src/course/model/design-challenge.ts'
 import type { HasDesignSlot } from '../../src/design/driver.ts'
 import { startRun } from '../../src/experiment/condition.ts'
 import { presetScenario, type Scenario, withDesign } from '../../src/scenario/scenario.ts'
+import { runDesignTask } from '../course/check/runs.ts'
 
 /** Builds a preset's scenario with a design installed. */
 export const designed = (lab: AnyLab, design: string, preset?: string): Scenario =>
@@ -28,9 +28,7 @@ export const tasksPassed = (lab: AnyLab, design: string): readonly string[] =>
 /** Returns true if a design passes all scenarios of a task. */
 export function passesTask(lab: AnyLab, key: string, design: string): boolean {
   const task = lab.designSlot!.selectedBy(design).tasks.find((one) => one.key === key)!
-  return Array.from({ length: TASK_SCENARIO_COUNT }).every(
-    (_, world) => runDesignTask(lab, task, { design }, world).passed,
-  )
+  return DESIGN_SEEDS.every((world) => runDesignTask(lab, task, { design }, world).passed)
 }
 
 /** Applies quick fixes until none remains. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Challenge } from '../../src/contract/challenge.ts'
-import { runChallenge } from '../../src/course/check/challenge.ts'
 import { findFirstOccurrence } from '../../src/experiment/search.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { runChallenge } from '../course/check/runs.ts'
 import { crowdingLab as lab } from '../worker/door.ts'
 
 const usual = presetScenario(lab)

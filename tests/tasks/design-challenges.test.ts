@@ -10,7 +10,7 @@ async function check(id: string, key: string, answer: 'starter' | 'reference', f
   const lab = (await loadLab(id))!
   const task = withDesignChallenges(lab, []).find((each) => each.key === key) as DiagramTask
   const design = designOf(task[answer]).replace(from, to)
-  return { ...checkTask(lab, task, { design }), titles: task.goalTitles }
+  return { ...checkTask(lab, task, { design }), titles: task.requirements.map(({ title }) => title) }
 }
 
 test('each goal has its own status, and the verdict gives the cause and the value of a miss', async () => {

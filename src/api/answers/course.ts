@@ -1,17 +1,16 @@
 import type { AnyLab } from '../../contract/lab.ts'
 import { challengeTaskKey } from '../../course/model/challenge-key.ts'
 import { findChallengeTask } from '../../course/model/challenge-task.ts'
-import { withDesignChallenges } from '../../course/model/design-challenge.ts'
 import type { Course, LabTask } from '../../course/model/task-kinds.ts'
 import { loadAllLabs, loadLabs } from '../../labs/catalog.ts'
-import { loadAllTasks } from '../../labs/task-catalog.ts'
+import { loadCourseTasks } from '../../labs/task-catalog.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import { SetpointError } from '../error.ts'
 import { requireLab } from '../load.ts'
 import { suggestionSuffix } from '../notation.ts'
 
 export const loadLabTasks = async (lab: AnyLab): Promise<Course> =>
-  withDesignChallenges(lab, await loadAllTasks(lab.id)).map((task) => ({ lab, task }))
+  (await loadCourseTasks(lab)).map((task) => ({ lab, task }))
 
 export const loadCourse = async (): Promise<Course> => (await Promise.all((await loadLabs()).map(loadLabTasks))).flat()
 

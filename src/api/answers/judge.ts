@@ -4,9 +4,9 @@ import { findChallengeTask } from '../../course/model/challenge-task.ts'
 import type { TaskAnswer } from '../../course/model/course-task.ts'
 import type { LabTask } from '../../course/model/task-kinds.ts'
 import { toRunnable } from '../../course/model/task-run.ts'
+import { describeMissedGoal } from '../../course/model/verdict-text.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
-import { withFurtherRuns } from '../../labs/task-catalog.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
 import type { SharedWork } from '../worker-protocol.ts'
 import { loadLabTasks } from './course.ts'
@@ -43,10 +43,10 @@ async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<Ch
   const answer = toRunnable(task, given)
   await loadSandboxFor([lab], answer)
   try {
-    const verdict = await checkAnswer(lab, await withFurtherRuns(lab.id, task), answer)
-    const { passed, text, failed = -1, readings = [] } = verdict
-    const missed = 'requirements' in task ? task.requirements[failed] : undefined
-    const reason = [missed ? `Missed “${missed.title}”. ${text}` : text, ...readings].join(' ')
+    const verdict = await checkAnswer(lab, task, answer)
+    const { passed, text, evidence = [], readings = [] } = verdict
+    const missed = describeMissedGoal(task, verdict)
+    const reason = [missed ? `${missed}. ${text}` : text].concat(evidence, readings).join(' ')
     return { verdict: passed ? 'solved' : 'failed', reason }
   } catch (error) {
     return toFailure(error)

@@ -1,11 +1,11 @@
 import type { Millis, Unit } from '../../base/units.ts'
 import type { Position } from '../../sim/model.ts'
+import type { Check } from '../check.ts'
 import { type DesignParam, MAX_DESIGN_LENGTH, type Params, type ParamValues, type Setting } from '../param.ts'
 import type { Goal, PlannedAct } from '../preset.ts'
 import type { CodeSlot } from './code-slot.ts'
 import type { DesignParts } from './design-parts.ts'
 import type { DesignWording } from './design-wording.ts'
-import type { TaskMiss } from './task-miss.ts'
 
 /** The name of the parameter that holds a design, and the key of its diagram and view. */
 export const DESIGN = 'design'
@@ -97,15 +97,12 @@ export interface DesignCause {
 }
 
 /** A design exercise. Its test scenarios have fixed seeds, so only a design's behaviour decides the verdict. */
-export interface DesignTask {
+export interface DesignTask extends Check {
   readonly key: string
   readonly title: string
   readonly text: string
   readonly fixed: ParamValues
-  /** Generates one test scenario's acts in time order. `between` returns a random integer, bounds included. */
-  readonly draw: (between: (min: number, max: number) => number) => readonly PlannedAct[]
-  /** The seed of the first scenario. Defaults to 0. Set it if a rare random peak would fail a correct design. */
-  readonly firstSeed?: number
+  readonly draw: NonNullable<Check['draw']>
   readonly until: Millis
   readonly goals: readonly Goal[]
   /** Two hints: what happens in the scenario, and which term of the language detects it. */
@@ -120,8 +117,6 @@ export interface DesignTask {
   readonly solvedWith?: ParamValues
   /** States a goal, by its probe, where the probe's label and bounds would be unclear. */
   readonly goalTitles?: Readonly<Record<string, string>>
-  /** If none applies, the verdict gives the design slot's own diagnosis. */
-  readonly misses?: readonly TaskMiss[]
   /** The chart beside the picture, or null to show the goals' metrics there. Defaults to the lab's first chart. */
   readonly chart?: string | null
 }
@@ -176,15 +171,6 @@ export const designOf = (params: ParamValues | undefined): string => String(para
 export const containsDesign = (value: unknown): boolean =>
   typeof value === 'object' &&
   Object.entries(value ?? {}).some(([key, field]) => (key === DESIGN && field !== '') || containsDesign(field))
-
-/** Returns the parameters whose user-chosen values apply when a task is checked. */
-export const tunableParamsOf = (
-  { words }: Pick<DesignSlot<unknown>, 'words'>,
-  { fixed, solvedWith = {} }: DesignTask,
-): readonly string[] => [
-  ...words.filter(({ kind, text }) => kind === 'slider' && !(text in fixed)).map(({ text }) => text),
-  ...Object.keys(solvedWith),
-]
 
 const design: DesignParam = {
   kind: 'design',

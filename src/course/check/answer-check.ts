@@ -8,7 +8,7 @@ import type { ChallengeTask } from '../model/challenge-task.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
 import type { CourseTask } from '../model/task-kinds.ts'
 import type { TaskVerdict } from '../model/task-run.ts'
-import { endOf } from './goal-check.ts'
+import { endOf } from './attempt.ts'
 import { checkTask } from './task-check.ts'
 
 /** Returns the YAML of a challenge's system and its faults, with the settings of the starter, the reference and an answer. */

@@ -1,5 +1,5 @@
+import type { CodeCall } from '../../contract/check.ts'
 import type { CodeValue } from '../../contract/design/code-slot.ts'
-import type { CodeCall } from '../model/coding-task.ts'
 
 /** Longer values are cut off, because the learner's code chooses its results. */
 const MAX_VALUE_LENGTH = 240

@@ -26,6 +26,12 @@ export function takeReadings(named: AnyLab, run: AnyRun): RunReadings {
   }
 }
 
+/** Returns a run's current position and readings. */
+export const measureRun = (lab: AnyLab, run: AnyRun): DemonstrationResult => ({
+  position: run.position,
+  here: takeReadings(lab, run),
+})
+
 /**
  * Runs a demonstration to its pause point, and its baseline to the same time. Returns undefined if the pause point is
  * not reached by `until`.
@@ -38,7 +44,7 @@ export function runDemonstration(
   const scenario = buildScenario(lab, recipe)
   const run = runToCondition(lab, scenario, pauseAt, until)
   if (!run) return undefined
-  const result = { position: run.position, here: takeReadings(lab, run) }
+  const result = measureRun(lab, run)
   if (!baseline) return result
   const other = startRun(lab, withBaseline(scenario, baseline))
   other.advance({ time: run.now, event: Infinity })

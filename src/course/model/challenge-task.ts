@@ -8,8 +8,8 @@ import type { ParamValues } from '../../contract/param.ts'
 import type { Speed } from '../../contract/preset.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import { challengeTaskKey } from './challenge-key.ts'
+import { type Requirement, toFurtherRequirement, withFurtherKey } from './check.ts'
 import type { TaskBase } from './course-task.ts'
-import type { FurtherRun } from './further-run.ts'
 
 /** A challenge in the form of a task. Its answer may also have settings that were changed in the workbench. */
 export interface ChallengeTask extends TaskBase {
@@ -18,15 +18,14 @@ export interface ChallengeTask extends TaskBase {
   readonly controls: readonly StepControl[]
   /** The value of each control that an answer leaves out, as one from before that control was added does. */
   readonly defaults: ParamValues
-  /** `withFurtherRuns` loads them. */
-  readonly furtherRuns?: readonly FurtherRun[]
-  /** One for each goal and further run, and in the builder one for the runs beyond the incident. */
-  readonly requirements: readonly { readonly key: string; readonly title: string }[]
+  /** One for each goal and further check, and in the builder one for the runs beyond the incident. */
+  readonly requirements: readonly Requirement[]
 }
 
-const BEYOND_INCIDENT = {
+const BEYOND_INCIDENT: Requirement = {
   key: 'beyond-incident',
   title: 'About as good as the reference on a normal day, in a longer incident and under other faults',
+  checks: [],
 }
 
 const MAX_METRICS = 3
@@ -35,7 +34,7 @@ const SPEEDS: readonly Speed[] = [1, 2, 5, 10, 20, 50, 100, 1000]
 const MAX_PLAYBACK: Millis = 30_000
 
 export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): ChallengeTask {
-  const { goals, until, solution, controls = Object.keys(solution) } = challenge
+  const { goals, until, solution, further = [], controls = Object.keys(solution) } = challenge
   const lab = labOf(base, challenge.fixed as ParamValues)
   const defaults = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
   const labelOf = (probe: string): string => lab.probes[probe]?.label ?? probe
@@ -55,8 +54,9 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
       ...goals.map((goal) => {
         const period =
           goal.for === until ? ' throughout' : goal.for ? ` from ${formatDuration(until - goal.for)} on` : ''
-        return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period }
+        return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period, checks: [] }
       }),
+      ...further.map((check) => toFurtherRequirement(challenge, check)).map(withFurtherKey),
       ...(isSystem(lab) ? [BEYOND_INCIDENT] : []),
     ],
     hints: [challenge.hint],

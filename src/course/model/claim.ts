@@ -1,7 +1,7 @@
 import { formatNumber, formatQuantity, formatRoundedDuration, type Millis } from '../../base/units.ts'
 import { fillTemplate, formatParams, formatProbes } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Bound, Claim, Prediction, ValueClaim, ValueName } from '../../contract/lesson-step.ts'
+import type { Bound, Claim, Miss, Prediction, ValueClaim, ValueName } from '../../contract/lesson-step.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Position } from '../../sim/model.ts'
 
@@ -101,6 +101,10 @@ export function claimHolds(claim: Claim, result: DemonstrationResult): boolean {
     )
   )
 }
+
+/** Returns the first explanation whose claims all hold. */
+export const findMiss = <Each extends Miss>(misses: readonly Each[], result: DemonstrationResult): Each | undefined =>
+  misses.find(({ when }) => when.every((claim) => claimHolds(claim, result)))
 
 /** Returns the indices of the options whose claims all hold. */
 export const findCorrectOptions = ({ options }: Prediction, result: DemonstrationResult): readonly number[] =>

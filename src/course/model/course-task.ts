@@ -1,10 +1,10 @@
 import type { Millis } from '../../base/units.ts'
-import type { DesignTask } from '../../contract/design/design-slot.ts'
-import type { TaskMiss } from '../../contract/design/task-miss.ts'
-import type { Claim, ScenarioRecipe, StepControl, StepScreen } from '../../contract/lesson-step.ts'
+import type { Check } from '../../contract/check.ts'
+import type { StepControl, StepScreen } from '../../contract/lesson-step.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
-import type { Goal, PlannedAct, Speed } from '../../contract/preset.ts'
+import type { Speed } from '../../contract/preset.ts'
 import type { Position } from '../../sim/model.ts'
+import type { Requirement } from './check.ts'
 
 /**
  * The learner's work: a diagram's or class's source under `design`, settings by parameter name, or table cells by key. Links and
@@ -35,66 +35,15 @@ export interface TaskBase<P extends Params = Params> {
   readonly speed?: Speed
 }
 
-/** What must be true of a probe during one period of a script. */
-export interface Expectation extends Omit<Goal, 'for'> {
-  readonly from: Millis
-  readonly until: Millis
-  /** What the bounds apply to: the probe's increase over the period, or its level at every moment of it. */
-  readonly measures: 'increase' | 'level'
-  /**
-   * What went wrong. It must be true of every run that misses the bounds. `{value}` is the value that missed them, and
-   * `{state}` the name of the learner's state at that moment.
-   */
-  readonly text: string
-}
-
-/** A test scenario with fixed faults, for a rule that random ones would test only by chance. */
-export interface Script {
-  /** Applies on top of the lab's defaults. */
-  readonly fixed: ParamValues
-  readonly acts: readonly PlannedAct[]
-  /** In time order. Their periods must not overlap. */
-  readonly expects: readonly Expectation[]
-}
-
-/** A behaviour that a diagram must have. One that has the key of a design slot's task stands for that task in the course. */
-export interface DiagramRequirement
-  extends Pick<DesignTask, 'key' | 'fixed' | 'draw' | 'firstSeed' | 'until' | 'goals'> {
-  /** Shown in the task's list of requirements. Together with the problem, the titles state every limit that can fail. */
-  readonly title: string
-  /** The number of scenarios that `draw` generates. Defaults to 3. */
-  readonly runs?: number
-  /** Checked after those scenarios. */
-  readonly scripts?: readonly Script[]
-  /** If none applies, the verdict gives the design slot's own diagnosis. */
-  readonly misses?: readonly TaskMiss[]
-}
-
 /** The learner completes a Mermaid diagram, which runs in a design slot. */
 export interface DiagramTask<P extends Params = Params> extends TaskBase<P> {
   readonly kind: 'diagram'
   /** Checked in order, up to the first that fails. */
-  readonly requirements: readonly DiagramRequirement[]
-  /** Design challenges only: a title for each goal of the first requirement, and for each other requirement. */
-  readonly goalTitles?: readonly string[]
+  readonly requirements: readonly Requirement[]
+  /** Design challenges only: its goals are the first requirements, which have no checks of their own. */
+  readonly challenge?: Check
   /** Settings that are part of the answer. */
   readonly controls?: readonly StepControl<P>[]
-}
-
-/** A goal that the learner's settings must reach in one scenario, as in a lesson step. */
-export interface SettingsRequirement<P extends Params = Params> {
-  readonly key: string
-  /** Shown in the task's list of requirements, with its bounds: "Lose no update". */
-  readonly title: string
-  /** The answer applies on top of it from time 0. */
-  readonly scenario: ScenarioRecipe<P>
-  /** Defaults to the scenario's seed. */
-  readonly seeds?: readonly number[]
-  readonly until: Millis
-  /** All must hold at `until`. */
-  readonly claims: readonly Claim[]
-  /** End the list with an explanation whose `when` is empty, so that one always applies. */
-  readonly misses: readonly TaskMiss[]
 }
 
 /** The learner chooses settings until every requirement holds. */
@@ -102,7 +51,7 @@ export interface SettingsTask<P extends Params = Params> extends TaskBase<P> {
   readonly kind: 'settings'
   readonly controls: readonly StepControl<P>[]
   /** Checked in order, up to the first that fails. The task opens with the first one's run. */
-  readonly requirements: readonly SettingsRequirement<P>[]
+  readonly requirements: readonly Requirement<P>[]
 }
 
 /** A call into a learner's class, written as code. */
@@ -148,27 +97,3 @@ export interface Verdict<Run> {
   /** Table tasks only: `cells` lists empty or unreadable entries. Nothing was judged, so this is not an attempt. */
   readonly isIncomplete?: boolean
 }
-
-/** Returns a design slot's task as a requirement of a diagram task. */
-export function requireDesignTask(
-  { tasks }: { readonly tasks: readonly DesignTask[] },
-  key: string,
-  changes: Partial<DiagramRequirement> = {},
-): DiagramRequirement {
-  const task = tasks.find((candidate) => candidate.key === key)
-  if (!task) throw new Error(`The design slot has no task “${key}”.`)
-  const { title, fixed, draw, firstSeed = 0, until, goals } = task
-  return { key, title, fixed, draw, firstSeed, until, goals, ...changes }
-}
-
-/** Returns a requirement that only scripts test. */
-export const requireScripts = (key: string, title: string, ...scripts: readonly Script[]): DiagramRequirement => ({
-  key,
-  title,
-  scripts,
-  runs: 0,
-  fixed: {},
-  draw: () => [],
-  until: 0,
-  goals: [],
-})

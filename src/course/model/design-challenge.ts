@@ -1,22 +1,40 @@
+import type { FurtherCheck } from '../../contract/check.ts'
 import { describeGoalBriefly } from '../../contract/condition.ts'
 import { DESIGN, type DesignSlot, type DesignTask, withVersionMarker } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { defaults, type Params } from '../../contract/param.ts'
-import { type DiagramTask, requireDesignTask } from './course-task.ts'
+import { type Requirement, toFurtherRequirement, withFurtherKey } from './check.ts'
+import type { DiagramTask } from './course-task.ts'
 import type { CourseTask } from './task-kinds.ts'
 
-/** Number of test scenarios that a design must pass to solve a design challenge. */
-export const TASK_SCENARIO_COUNT = 10
+/** The seeds on which a design must meet a design challenge's goals, unless that has its own. */
+export const DESIGN_SEEDS: readonly number[] = Array.from({ length: 10 }, (_, seed) => seed)
+
+/**
+ * What a lab's design challenges require once their goals are met, by their keys. Of a numbered task's requirement, only the
+ * checks with expectations run.
+ */
+export type FurtherDesignChecks = Readonly<Record<string, readonly (FurtherCheck | Requirement)[]>>
 
 /** A slot's tasks build on each other, so each starts from the solution of the one before it. */
-function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask): DiagramTask {
-  const { key, text, hints, goals, fixed, solution, solvedWith = {}, misses = [] } = task
+function toDiagramTask(
+  lab: AnyLab,
+  slot: DesignSlot<AnyLab>,
+  task: DesignTask,
+  further: FurtherDesignChecks,
+): DiagramTask {
+  const { key, text, hints, goals, fixed, solution, solvedWith = {} } = task
   // Some probes exist only while a design is installed.
   const designed = slot.install(solution)
   const initial = defaults(lab.params as Params)
   const settings = Object.keys(solvedWith)
   const { chart = designed.charts.find(({ shownWhen }) => shownWhen?.({ ...initial, ...fixed }) !== false)?.key } = task
-  const goalTitles = goals.map((goal) => task.goalTitles?.[goal.probe] ?? describeGoalBriefly(designed, goal))
+  const titles = goals.map((goal) => task.goalTitles?.[goal.probe] ?? describeGoalBriefly(designed, goal))
+  const added = (further[key] ?? []).map((each) =>
+    'checks' in each
+      ? { ...each, checks: each.checks.filter(({ expects }) => expects) }
+      : toFurtherRequirement({ fixed, seeds: DESIGN_SEEDS }, each),
+  )
   return {
     kind: 'diagram',
     key,
@@ -26,8 +44,8 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
       ...Object.fromEntries(settings.map((name) => [name, initial[name]])),
     },
     controls: settings.map((param) => ({ param })),
-    requirements: [requireDesignTask(slot, key, { title: goalTitles.join('. '), runs: TASK_SCENARIO_COUNT, misses })],
-    goalTitles,
+    challenge: { seeds: DESIGN_SEEDS, ...task },
+    requirements: [...titles.map((title) => ({ key, title, checks: [] })), ...added.map(withFurtherKey)],
     hints,
     reference: { [DESIGN]: solution, ...solvedWith },
     background: task.background,
@@ -39,10 +57,14 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
 }
 
 /** Returns a lab's numbered tasks, followed by its design challenges: the slots' tasks that none of them requires. */
-export function withDesignChallenges(lab: AnyLab, tasks: readonly CourseTask[]): readonly CourseTask[] {
+export function withDesignChallenges(
+  lab: AnyLab,
+  tasks: readonly CourseTask[],
+  further: FurtherDesignChecks = {},
+): readonly CourseTask[] {
   const required = tasks.flatMap((task) => (task.kind === 'diagram' ? task.requirements.map(({ key }) => key) : []))
   const challenges = (lab.designSlot?.all() ?? []).flatMap((slot) =>
-    slot.tasks.filter(({ key }) => !required.includes(key)).map((task) => toDiagramTask(lab, slot, task)),
+    slot.tasks.filter(({ key }) => !required.includes(key)).map((task) => toDiagramTask(lab, slot, task, further)),
   )
   return [...tasks, ...challenges]
 }

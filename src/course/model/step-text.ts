@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Claim, LessonStep, StepMove, TurnMiss } from '../../contract/lesson-step.ts'
-import { claimHolds, type DemonstrationResult, fillResultText } from './claim.ts'
+import type { LessonStep, StepMove, TurnMiss } from '../../contract/lesson-step.ts'
+import { claimHolds, type DemonstrationResult, fillResultText, findMiss } from './claim.ts'
 
 /** Matches a marked term, `[words](target)`, and captures both parts. */
 export const TERM_MARK = /\[([^[\]]+)\]\(([\w.-]+)\)/g
@@ -30,9 +30,9 @@ export function reportStep(
   move: StepMove,
   result: DemonstrationResult,
 ): StepReport | undefined {
-  const allHold = (list: readonly Claim[]): boolean => list.every((claim) => claimHolds(claim, result))
   if (!turn) return hasMoved(move) ? undefined : { text: fillResultText(lab, text, result) }
-  if (allHold(claims)) return { solved: true, text: fillResultText(lab, text, result) }
-  const miss = turn.misses.find(({ when }) => allHold(when))
+  if (claims.every((claim) => claimHolds(claim, result)))
+    return { solved: true, text: fillResultText(lab, text, result) }
+  const miss = findMiss(turn.misses, result)
   return { solved: false, miss, text: fillResultText(lab, miss?.text ?? 'This run does not meet the goal.', result) }
 }

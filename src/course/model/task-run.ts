@@ -1,10 +1,13 @@
+import type { Between, Check } from '../../contract/check.ts'
 import { DESIGN, designOf } from '../../contract/design/design-slot.ts'
 import { startAsDrawn } from '../../contract/design/flow-start.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ScenarioRecipe } from '../../contract/lesson-step.ts'
-import { asCode, defaults } from '../../contract/param.ts'
+import { asCode, defaults, type ParamValues } from '../../contract/param.ts'
 import { type Scenario, withDesign } from '../../scenario/scenario.ts'
-import type { DiagramTask, SettingsRequirement, SettingsTask, TaskAnswer, Verdict } from './course-task.ts'
+import type { ChallengeTask } from './challenge-task.ts'
+import { createDraw } from './check.ts'
+import type { DiagramTask, SettingsTask, TaskAnswer, Verdict } from './course-task.ts'
 import { buildScenario } from './recipe.ts'
 import { recipeAfterMove } from './step-move.ts'
 import type { CourseTask } from './task-kinds.ts'
@@ -13,13 +16,17 @@ import { asTaskDesign } from './task-reading.ts'
 /** The verdict on one answer to a task. */
 export type TaskVerdict = Verdict<Scenario>
 
-/** Returns the scenario in which a requirement judges the learner's settings. */
-export const recipeWithAnswer = (
+/** Returns the check whose run a task shows before its answer is checked. */
+export const firstCheckOf = (task: DiagramTask | SettingsTask | ChallengeTask): Check =>
+  ('challenge' in task && task.challenge) || (task.requirements[0]!.checks[0] as Check)
+
+/** Returns one of a settings task's scenarios, with the learner's settings from time 0. */
+export const settingsScenario = (
   lab: AnyLab,
   { controls }: SettingsTask,
-  { scenario }: SettingsRequirement,
+  scenario: ScenarioRecipe,
   answer: TaskAnswer,
-): ScenarioRecipe => recipeAfterMove(lab, { scenario, controls }, { set: answer })
+): Scenario => buildScenario(lab, recipeAfterMove(lab, { scenario, controls }, { set: answer }))
 
 /** Returns a diagram task's answer in the form in which it runs, so that the order of its lines does not choose its start. */
 export const toRunnableDiagram = (lab: AnyLab, answer: TaskAnswer): TaskAnswer => ({
@@ -30,13 +37,21 @@ export const toRunnableDiagram = (lab: AnyLab, answer: TaskAnswer): TaskAnswer =
   ),
 })
 
-/** Returns a typical run of a diagram task's first requirement, with every random time in the middle of its range. */
-export function diagramScenario(lab: AnyLab, { requirements: [first] }: DiagramTask, answer: TaskAnswer): Scenario {
+function designScenario(lab: AnyLab, check: Check, answer: TaskAnswer, seed: number, between: Between): Scenario {
   const needs = lab.designSlot?.selectedBy(designOf(answer)).needs
-  const params = { ...defaults(lab.params), ...toRunnableDiagram(lab, answer), ...first?.fixed, ...needs }
-  const acts = first?.draw((min, max) => Math.floor((min + max) / 2)) ?? []
-  return { lab: lab.id, semantics: lab.semantics, seed: 1, params, acts }
+  const params = { ...defaults(lab.params), ...answer, ...check.fixed, ...needs } as ParamValues
+  return { lab: lab.id, semantics: lab.semantics, seed, params, acts: check.draw?.(between) ?? check.acts ?? [] }
 }
+
+/** Draws one run of a diagram's check. It depends only on the check and `seed`, so every design meets the same faults. */
+export function drawDesignScenario(lab: AnyLab, check: Check, answer: TaskAnswer, seed: number): Scenario {
+  const between = createDraw(seed)
+  return designScenario(lab, check, answer, between(1, 10_000), between)
+}
+
+/** Returns a typical run of a diagram task's first check, with every random time in the middle of its range. */
+export const diagramScenario = (lab: AnyLab, task: DiagramTask, answer: TaskAnswer): Scenario =>
+  designScenario(lab, firstCheckOf(task), toRunnableDiagram(lab, answer), 1, (min, max) => Math.floor((min + max) / 2))
 
 /** Returns one of a coding task's scenarios with the learner's code installed. */
 export const codeScenario = (lab: AnyLab, recipe: ScenarioRecipe, answer: TaskAnswer): Scenario =>

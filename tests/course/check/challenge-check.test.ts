@@ -8,12 +8,12 @@ import { toChallengeAnswer } from '../../../src/course/answers/challenge-answer.
 import { readOwnAnswer } from '../../../src/course/answers/saved-answer.ts'
 import { progressSchema } from '../../../src/course/answers/stored-progress.ts'
 import { validateAnswer } from '../../../src/course/answers/task-link.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
 import { toChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import { findStepChart } from '../../../src/course/model/step-screen.ts'
 import { readProbe, runToCondition } from '../../../src/experiment/condition.ts'
 import { loadAllLabsWithTools } from '../../labs/with-tools.ts'
+import { runChallenge } from './runs.ts'
 
 const labs = await loadAllLabsWithTools()
 

@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { createLimitChain } from '../../../src/engines/gateway/limits.ts'
 import { apiGateway } from '../../../src/labs/api-gateway/lab.ts'
 import {
@@ -18,6 +17,7 @@ import { readRequestPath } from '../../../src/labs/api-gateway/view/data.ts'
 import { formatTrace } from '../../../src/labs/api-gateway/view/path.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { type AnyRun, startRun, violatedInvariant } from '../../contract/running.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
 import { withTools } from '../with-tools.ts'
 

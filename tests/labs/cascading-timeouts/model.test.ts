@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
 import { defaults } from '../../../src/contract/param.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { readProbe, startRun } from '../../../src/experiment/condition.ts'
 import { findDifferences } from '../../../src/experiment/difference.ts'
 import { resolveCallSettings, retryDelay } from '../../../src/kits/requests/settings.ts'
@@ -14,6 +13,7 @@ import { type ChainParams, params } from '../../../src/labs/cascading-timeouts/p
 import { toIntervention } from '../../../src/scenario/run.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 
 function simulate(until: number, set: Partial<ChainParams> = {}, seed = 1) {
   const run = new Simulation({ model, params: { ...defaults(params), ...set }, seed, parts: partRegistry.names.length })

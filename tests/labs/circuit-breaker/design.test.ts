@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { runDesignTask } from '../../../src/course/check/task.ts'
 import { findDifferences } from '../../../src/experiment/difference.ts'
 import { circuitBreaker as lab } from '../../../src/labs/circuit-breaker/lab.ts'
 import { Session } from '../../../src/worker/session.ts'
+import { runDesignTask } from '../../course/check/runs.ts'
 import { designSlotContract } from '../../design/design-slot-contract.ts'
 import { applyAllQuickFixes, designed, passesTask, play } from '../../design/running.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findViolatedInvariant } from '../../../src/course/check/challenge.ts'
+import { findViolatedInvariant } from '../../../src/course/check/run.ts'
 import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseWorld } from '../../../src/labs/deployment-controller/model/world.ts'
 import { type Scenario, withSettings } from '../../../src/scenario/scenario.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { pushOrPull } from '../../../src/labs/push-or-pull/lab.ts'
 import { ACK, type FleetWorld, PULL, PUSH, WATCH } from '../../../src/labs/push-or-pull/model/world.ts'
 import type { FleetParams } from '../../../src/labs/push-or-pull/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 import { withTools } from '../with-tools.ts'
 
 const lab = await withTools(pushOrPull)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { rateLimiting as coreRateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 import { withTools } from '../with-tools.ts'
 
 const rateLimiting = await withTools(coreRateLimiting)

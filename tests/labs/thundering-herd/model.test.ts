@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { thunderingHerd } from '../../../src/labs/thundering-herd/lab.ts'
 import type { HerdParams } from '../../../src/labs/thundering-herd/params.ts'
 import type { probes } from '../../../src/labs/thundering-herd/probes.ts'
 import { presetScenario, type Scenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 import { runnerOf } from '../runner.ts'
 import { withTools } from '../with-tools.ts'
 

@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { queuedPackets } from '../../../src/engines/scheduling/router.ts'
 import { inFlight } from '../../../src/kits/flows/kit.ts'
 import { trafficShaper as coreTrafficShaper } from '../../../src/labs/traffic-shaper/lab.ts'
@@ -9,6 +8,7 @@ import { getTrafficType, type ShaperWorld } from '../../../src/labs/traffic-shap
 import type { ShaperParams } from '../../../src/labs/traffic-shaper/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
 import { withTools } from '../with-tools.ts'
 

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
 import type { XYPlot } from '../../../src/contract/chart.ts'
-import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { withoutConsensus } from '../../../src/labs/without-consensus/lab.ts'
 import {
   evaluateStrategy,
@@ -11,6 +10,7 @@ import {
 import type { ShopParams } from '../../../src/labs/without-consensus/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
+import { runChallenge } from '../../course/check/runs.ts'
 import { withTools } from '../with-tools.ts'
 
 const lab = await withTools(withoutConsensus)

@@ -1,8 +1,10 @@
+import type { Check } from '../../../src/contract/check.ts'
 import { labOf } from '../../../src/contract/derive.ts'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, roundToGrid } from '../../../src/contract/param.ts'
-import { listFurtherRuns, runChallenge } from '../../../src/course/check/challenge.ts'
+import { buildCheckScenario, type CheckedTask } from '../../../src/course/check/attempt.ts'
+import { runCheck } from '../../../src/course/check/run.ts'
 import { challengeParams, factsOf } from '../../../src/course/model/challenge-params.ts'
 import type { ChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import type { DiagramTask, TaskAnswer } from '../../../src/course/model/course-task.ts'
@@ -76,9 +78,16 @@ export function listPlayChanges(
 }
 
 /** Whether an answer passes every run, on the challenge's seeds or on others. It skips the replays that explain a verdict. */
-export const passes = (lab: AnyLab, task: ChallengeTask, answer: TaskAnswer, seeds?: readonly number[]): boolean =>
-  [task.challenge, ...listFurtherRuns(task)].every((test) =>
-    (seeds ?? test.seeds).every((seed) => runChallenge(lab, test, answer, seed).passed),
+export const passes = (
+  lab: AnyLab,
+  task: CheckedTask & { challenge?: Check },
+  answer: TaskAnswer,
+  seeds?: readonly number[],
+): boolean =>
+  [task.challenge!, ...task.requirements.flatMap(({ checks }) => checks)].every((check) =>
+    (seeds && !check.expects ? seeds : (check.seeds ?? [undefined])).every(
+      (seed) => runCheck(lab, check, buildCheckScenario({ lab, task, answer }, check, seed)).passed,
+    ),
   )
 
 /** Names what an answer changes in the reference: "ttl=100 guard=service". */

@@ -13,10 +13,9 @@ test.each(listSweeps(1))(
   },
 )
 
-const extended = [
-  ...[...challenges, ...builderChallenges].filter(({ task }) => task.furtherRuns?.length),
-  ...designChallenges.filter(({ task }) => task.requirements.length > 1),
-]
+const extended = [...challenges, ...builderChallenges, ...designChallenges].filter(({ task }) =>
+  task.requirements.some(({ checks }) => checks.length > 0),
+)
 
 test.each(extended)('the reference of $name ($task.kind) passes its further runs', ({ lab, task }) => {
   expect(checkTask(lab, task, task.reference).text).toMatch(/met every goal/)

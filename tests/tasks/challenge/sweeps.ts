@@ -1,5 +1,4 @@
 import { checkAnswer } from '../../../src/course/check/answer-check.ts'
-import { runDesignTask } from '../../../src/course/check/task.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
 import { findReason } from '../mutant.ts'
 import { describeChange, generateAnswers, listPlayChanges, mutateDesign, passes } from './answers.ts'
@@ -18,8 +17,7 @@ interface Sweep {
   readonly name: string
   readonly kind: 'settings' | 'design' | 'system'
   readonly candidates: readonly Candidate[]
-  /** Without a seed, this is the verdict. With one, scripts do not run, because their seed is fixed. Neither does the judge of
-   * systems, which would compare the reference with itself.
+  /** Without a seed, this is the verdict. With one, the judge of systems does not run, because it would compare the reference with itself.
    */
   referencePasses(seed?: number): boolean
 }
@@ -52,14 +50,8 @@ export const listSweeps = (answerSeed: number): readonly Sweep[] => [
         reason: findReason(soundDesigns[name] ?? {}, { change }),
         passes: () => checkTask(lab, task, { ...task.reference, design: source }).passed,
       })),
-      referencePasses(seed) {
-        const { reference, requirements } = task
-        if (seed === undefined) return checkTask(lab, task, reference).passed
-        const rest = { text: '', hints: ['', ''], solution: '', solvedWith: reference } as const
-        return requirements.every(
-          (each) => each.runs === 0 || runDesignTask(lab, { ...each, ...rest }, reference, seed).passed,
-        )
-      },
+      referencePasses: (seed) =>
+        seed === undefined ? checkTask(lab, task, task.reference).passed : passes(lab, task, task.reference, [seed]),
     }),
   ),
 ]

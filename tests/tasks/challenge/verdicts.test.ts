@@ -26,7 +26,11 @@ test.each<[string, ParamValues]>([
 })
 
 test('every design challenge has a further run', () => {
-  expect(designChallenges.filter(({ task }) => task.requirements.length < 2).map(({ name }) => name)).toEqual([])
+  expect(
+    designChallenges
+      .filter(({ task }) => task.requirements.every(({ checks }) => checks.length === 0))
+      .map(({ name }) => name),
+  ).toEqual([])
 })
 
 test.each([
@@ -101,7 +105,7 @@ test('a check stops at the first further run that fails, and opens it where the 
   expect(
     readProbe(lab, runToCondition(lab, scenario, { at: position.time }, position.time)!, 'conflictsSoFar'),
   ).toBeGreaterThan(0)
-  const fromWorker = await executeCheck([lab], { kind: 'check', lab: lab.id, task: task.key, answer }, [])
+  const fromWorker = await executeCheck([lab], { kind: 'check', lab: lab.id, task: task.key, answer })
   expect(JSON.stringify(fromWorker)).toContain(verdict.text)
 })
 

@@ -134,7 +134,7 @@ test('a verdict says which requirement its run tests', () => {
   const { task } = subjectOf('5.1')
   const { passed, run, shown = -1 } = check('5.1', designOf(task.reference))
   expect([passed, task.requirements[shown]?.key]).toEqual([true, 'add'])
-  expect(run?.scenario.params).toMatchObject(task.requirements[shown]!.fixed)
+  expect(run?.scenario.params).toMatchObject(task.requirements[shown]!.checks[0]!.fixed)
 })
 
 test('no two conditions in a menu differ only in their word order or endings', () => {

@@ -82,6 +82,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'Each fault needs its own defence. Breakers remove the failing and hung backends, Peak EWMA avoids the ' +
       'slow one, and retries rescue the requests that meet a fault first.',
+    further: [
+      {
+        title: 'At most 1.35 attempts per request if 35% of connections fail',
+        fixed: { flaky: 0.35 },
+        acts: [],
+        until: 10_000,
+        goals: [{ probe: 'cost', atMost: 1.35 }],
+        misses: [
+          {
+            when: [],
+            text: 'Retries hide three faulty backends, but they multiply the load when all backends are faulty.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'poison',

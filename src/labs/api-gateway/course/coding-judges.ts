@@ -1,10 +1,10 @@
 import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
-import type { OutcomeJudge } from '../../../course/model/coding-task.ts'
+import type { Judge as AnyJudge } from '../../../contract/check.ts'
 import type { GatewayRequest } from '../model/request.ts'
 import type { GatewayCounters, GatewayWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-export type Judge = OutcomeJudge<typeof params, GatewayWorld>
+export type Judge = AnyJudge<typeof params, GatewayWorld>
 
 /** Judges each request when it gets its response. */
 function eachResponse(judge: (request: GatewayRequest, now: Millis) => string | undefined): Judge {

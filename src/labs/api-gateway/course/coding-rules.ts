@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
-import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { Check } from '../../../contract/check.ts'
+import { allOf, type Requirement } from '../../../course/model/check.ts'
 import type { GatewayWorld } from '../model/world.ts'
 import type { GatewayParams, params } from '../params/index.ts'
 import {
@@ -45,48 +45,53 @@ const allBackends = (condition: GatewayParams['backend1']) => ({
 function run(
   situation: string,
   until: Millis,
-  scenario: ScenarioRecipe<typeof params>,
+  story: Check<typeof params>,
   judges: () => readonly Judge[],
-): OutcomeRun<typeof params, GatewayWorld> {
+): Check<typeof params, GatewayWorld> {
   return {
     situation,
     until,
-    scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
+    ...story,
+    fixed: { ...system, ...story.fixed },
     createJudge: () => allOf([routesIfPossible(), ...judges()]),
   }
 }
 
-export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
+export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
   {
     key: 'authentication',
     title: 'Only a missing, unverified or expired token is unauthenticated',
-    runs: [
-      run('Half of the tokens are invalid.', 3000, { set: { ...ample, badTokens: 0.5 } }, () => [admitsCorrectly()]),
+    checks: [
+      run('Half of the tokens are invalid.', 3000, { fixed: { ...ample, badTokens: 0.5 } }, () => [admitsCorrectly()]),
     ],
   },
   {
     key: 'authorization',
     title: 'A token without the required scope is forbidden',
-    runs: [run('Some tokens lack the scope.', 1000, { set: { ...ample, noScope: 0.4 } }, () => [admitsCorrectly()])],
+    checks: [
+      run('Some tokens lack the scope.', 1000, { fixed: { ...ample, noScope: 0.4 } }, () => [admitsCorrectly()]),
+    ],
   },
   {
     key: 'user-limit',
     title: 'A greedy user gets its burst and rate, and others are unaffected',
-    runs: [
-      run('One user sends 30 requests per second.', 4000, { set: { ...ample, arrivalRate: 8, noisyRate: 30 } }, () => [
-        admitsCorrectly(),
-        keepsLimit('user', 0),
-      ]),
+    checks: [
+      run(
+        'One user sends 30 requests per second.',
+        4000,
+        { fixed: { ...ample, arrivalRate: 8, noisyRate: 30 } },
+        () => [admitsCorrectly(), keepsLimit('user', 0)],
+      ),
     ],
   },
   {
     key: 'global-limit',
     title: 'A flood from many users is held to the global burst and rate',
-    runs: [
+    checks: [
       run(
         'From 1 s on, 40 accounts send 100 requests per second.',
         3000,
-        { set: { ...ample, arrivalRate: 4 }, acts: [{ at: 1000, set: { accountsRate: 100 } }] },
+        { fixed: { ...ample, arrivalRate: 4 }, acts: [{ at: 1000, set: { accountsRate: 100 } }] },
         () => [admitsCorrectly('global-limit'), keepsLimit('global', 1000)],
       ),
     ],
@@ -94,11 +99,11 @@ export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
   {
     key: 'order',
     title: 'Rejected requests do not use up the global limit',
-    runs: [
+    checks: [
       run(
         'A greedy user and a token forger each send 80 requests per second.',
         1500,
-        { set: { ...ample, noisyRate: 80, forgedRate: 80 } },
+        { fixed: { ...ample, noisyRate: 80, forgedRate: 80 } },
         () => [admitsCorrectly()],
       ),
     ],
@@ -106,8 +111,8 @@ export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
   {
     key: 'load',
     title: 'Requests follow load: none takes over 500 ms on healthy backends, and a slow one gets at most 20%',
-    runs: [
-      run('48 requests per second need all three backends.', 3500, { set: { arrivalRate: 48 } }, () => [
+    checks: [
+      run('48 requests per second need all three backends.', 3500, { fixed: { arrivalRate: 48 } }, () => [
         admitsCorrectly(),
         respondsWithin(500),
       ]),
@@ -115,7 +120,7 @@ export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
         run(
           `Backend ${index + 1} becomes ten times slower at 1 s.`,
           6000,
-          { set: withoutTimeouts, acts: [{ at: 1000, set: { [`backend${index + 1}`]: 'slow' } }] },
+          { fixed: withoutTimeouts, acts: [{ at: 1000, set: { [`backend${index + 1}`]: 'slow' } }] },
           () => [admitsCorrectly(), sendsShare(index, 2000, { max: 20 })],
         ),
       ),
@@ -124,14 +129,14 @@ export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
   {
     key: 'breaker',
     title: 'A backend that is down for 6 s fails at most 15 requests, and scattered errors cause no 503',
-    runs: [
+    checks: [
       run(
         'From 1 s on, backend 1 (index 0) fails in 2 ms, so it looks idle.',
         7000,
         { acts: [{ at: 1000, set: { backend1: 'fails' } }] },
         () => [admitsCorrectly(), failsAtMost(15)],
       ),
-      run('Every backend fails 10% of its requests at random.', 8000, { set: { flaky: 0.1 } }, () => [
+      run('Every backend fails 10% of its requests at random.', 8000, { fixed: { flaky: 0.1 } }, () => [
         admitsCorrectly(),
       ]),
     ],
@@ -139,17 +144,17 @@ export const rules: readonly OutcomeRule<typeof params, GatewayWorld>[] = [
   {
     key: 'recovery',
     title: 'Five seconds after it recovers, a backend gets at least 15% again',
-    runs: [
+    checks: [
       run(
         'Backend 2 is down for the first 3 s.',
         10_500,
-        { set: { backend2: 'fails' }, acts: [{ at: 3000, set: { backend2: 'healthy' } }] },
+        { fixed: { backend2: 'fails' }, acts: [{ at: 3000, set: { backend2: 'healthy' } }] },
         () => [admitsCorrectly(), failsAtMost(15), sendsShare(1, 8000, { min: 15 })],
       ),
       run(
         'All backends are down for the first second.',
         7000,
-        { set: allBackends('fails'), acts: [{ at: 1000, set: { ...allBackends('healthy'), arrivalRate: 8 } }] },
+        { fixed: allBackends('fails'), acts: [{ at: 1000, set: { ...allBackends('healthy'), arrivalRate: 8 } }] },
         () => [admitsCorrectly()],
       ),
     ],

@@ -103,6 +103,34 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'Noise cancels out in a five-minute mean, while a real change persists. The cost is that the autoscaler ' +
       'sees that change a few minutes late.',
+    further: [
+      {
+        title: 'If the load falls to 200/s, at most 4 instances are left 30 min later',
+        fixed: { startInstances: 6 },
+        acts: [{ at: 300_000, set: { rate: 200 } }],
+        until: 2_100_000,
+        goals: [{ probe: 'desired', atMost: 4 }],
+        misses: [
+          {
+            when: [],
+            text: 'The autoscaler ignores the noise, but also a real fall in load: {desired} instances do the work of one.',
+          },
+        ],
+      },
+      {
+        title: 'If it rises to 1,800/s, at least 8 run 15 min later',
+        fixed: { startInstances: 6 },
+        acts: [{ at: 1_800_000, set: { rate: 1800 } }],
+        until: 2_700_000,
+        goals: [{ probe: 'desired', atLeast: 8 }],
+        misses: [
+          {
+            when: [],
+            text: 'The autoscaler ignores the noise, but follows a real rise in load too slowly, so requests fail.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'spike',
@@ -150,5 +178,20 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'One large step covers the spike after a single startup time. Large, frequent removals then end the cost ' +
       'soon after the load falls.',
+    further: [
+      {
+        title: 'Serve 80% of requests if the spike is twice as high',
+        fixed: { peakFactor: 20 },
+        acts: [],
+        until: 420_000,
+        goals: [{ probe: 'servedShare', atLeast: 0.8 }],
+        misses: [
+          {
+            when: [],
+            text: 'These settings fit one size of spike. A higher one needs 16 instances, which did not arrive in time.',
+          },
+        ],
+      },
+    ],
   },
 ]

@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { params, ScalingParams } from '../params/index.ts'
 
 const percent = (share: number): string => `${formatNumber(Math.round(share * 1000) / 10)}%`
@@ -76,15 +77,16 @@ const rule = (
   until: Millis,
   set: Partial<ScalingParams>,
   acts: readonly PlannedAct[] = [],
-): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: { preset: 'morning', set: { ...base, ...set }, acts },
-  until,
-  findViolation: findWrongCount,
-})
+): Requirement<typeof params> =>
+  requirement(key, title, {
+    preset: 'morning',
+    fixed: { ...base, ...set },
+    acts,
+    until,
+    createJudge: judgeCalls(findWrongCount),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   rule('add', 'High CPU adds one step of instances', 35_000, { rate: BUSY, addStep: 2 }),
   rule('remove', 'Low CPU removes one step of instances', 35_000, { rate: IDLE, startInstances: 12, removeStep: 3 }),
   rule(

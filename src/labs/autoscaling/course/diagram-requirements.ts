@@ -1,9 +1,5 @@
-import {
-  type DiagramRequirement,
-  requireDesignTask,
-  requireScripts,
-  type Script,
-} from '../../../course/model/course-task.ts'
+import type { Check } from '../../../contract/check.ts'
+import { checkOfDesignTask, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 const MINUTE = 60_000
@@ -12,24 +8,28 @@ const UNTIL = 20 * MINUTE
 
 const steady = { loadShape: 'steady', rate: 300, minInstances: 1, maxInstances: 20 }
 
-export const scalesUp = requireDesignTask(designSlot, 'add', {
-  title: 'Serve 95% of requests, but add nothing before the load rises',
+export const scalesUp = requirement('add', 'Serve 95% of requests, but add nothing before the load rises', {
+  ...checkOfDesignTask(designSlot, 'add'),
   goals: [
     { probe: 'servedShare', atLeast: 0.95 },
     { probe: 'addedEarly', atMost: 0 },
   ],
-  runs: 2,
 })
 
-export const scalesDown = requireDesignTask(designSlot, 'remove', {
-  title: 'Return to at most two instances by minute 20, within 1.5 instance-hours',
-  until: UNTIL,
-})
+export const scalesDown = requirement(
+  'remove',
+  'Return to at most two instances by minute 20, within 1.5 instance-hours',
+  {
+    ...checkOfDesignTask(designSlot, 'remove'),
+    until: UNTIL,
+    seeds: [0, 1, 2],
+  },
+)
 
 const instancesAt = (minute: number) =>
   ({ from: minute * MINUTE, until: minute * MINUTE, probe: 'desired', measures: 'level' }) as const
 
-export const scalesAgain = requireScripts('again', 'Follow a second, higher peak up and down, each within 30 minutes', {
+export const scalesAgain = requirement('again', 'Follow a second, higher peak up and down, each within 30 minutes', {
   fixed: steady,
   acts: [
     { at: MINUTE, set: { rate: 700 } },
@@ -51,16 +51,21 @@ export const scalesAgain = requireScripts('again', 'Follow a second, higher peak
   ],
 })
 
-export const waits = requireDesignTask(designSlot, 'cooldown', {
-  title: 'Do the same if startup takes 90 s: serve 88%, with at most 10 actions and 1.2 instance-hours',
-  until: UNTIL,
-})
+export const waits = requirement(
+  'cooldown',
+  'Do the same if startup takes 90 s: serve 88%, with at most 10 actions and 1.2 instance-hours',
+  {
+    ...checkOfDesignTask(designSlot, 'cooldown'),
+    until: UNTIL,
+    seeds: [0, 1, 2],
+  },
+)
 
 /**
  * The load falls to 29% of three instances, which the late metric shows by 180 s. No reading can show the effect of a removal
  * before 215 s.
  */
-const slightlyIdle: Script = {
+const slightlyIdle: Check = {
   fixed: { ...steady, metricLag: 45_000, metricNoise: 0, arrivals: 'even', startInstances: 3, rate: 450 },
   acts: [{ at: 2 * MINUTE, set: { rate: 215 } }],
   expects: [
@@ -77,18 +82,19 @@ const slightlyIdle: Script = {
   ],
 }
 
-export const toleratesLag: DiagramRequirement = {
-  ...scalesDown,
-  key: 'lag',
-  runs: 5,
-  title:
-    'If metrics are 45 s late, serve 85%, end with at most two instances within 7 actions, and let each removal show ' +
+export const toleratesLag = requirement(
+  'lag',
+  'If metrics are 45 s late, serve 85%, end with at most two instances within 7 actions, and let each removal show ' +
     'in the metric before the next',
-  fixed: { ...scalesDown.fixed, metricLag: 45_000 },
-  goals: [
-    { probe: 'actions', atMost: 7 },
-    { probe: 'servedShare', atLeast: 0.85 },
-    { probe: 'desired', atMost: 2 },
-  ],
-  scripts: [slightlyIdle],
-}
+  {
+    ...scalesDown.checks[0],
+    seeds: [0, 1, 2, 3, 4],
+    fixed: { ...scalesDown.checks[0]!.fixed, metricLag: 45_000 },
+    goals: [
+      { probe: 'actions', atMost: 7 },
+      { probe: 'servedShare', atLeast: 0.85 },
+      { probe: 'desired', atMost: 2 },
+    ],
+  },
+  slightlyIdle,
+)

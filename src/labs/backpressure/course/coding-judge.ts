@@ -1,6 +1,6 @@
 import { formatCount } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { CodeValue } from '../../../contract/design/code-slot.ts'
-import type { CodeCall, RuleViolation } from '../../../course/model/coding-task.ts'
 import type { Watermarks } from '../../../engines/backpressure/watermarks.ts'
 
 /**

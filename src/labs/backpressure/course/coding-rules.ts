@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeRule } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import { queueConfigOf } from '../model/config.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { findWrongResult, type Zone } from './coding-judge.ts'
@@ -32,15 +32,16 @@ interface Case {
   readonly until?: Millis
 }
 
-const rule = (key: string, title: string, { acts, zones = [], set, until = 900 }: Case): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: { preset: 'slow-consumer', keepActs: false, set: { ...scripted, ...set }, acts },
-  until,
-  findViolation: (calls, values) => findWrongResult(calls, queueConfigOf(values), zones),
-})
+const rule = (key: string, title: string, { acts, zones = [], set, until = 900 }: Case): Requirement<typeof params> =>
+  requirement(key, title, {
+    preset: 'slow-consumer',
+    fixed: { ...scripted, ...set },
+    acts,
+    until,
+    createJudge: judgeCalls<typeof params>((calls, values) => findWrongResult(calls, queueConfigOf(values), zones)),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   rule('order', 'Items leave in the order of arrival', { acts: [fill(100, 3), drain] }),
   rule('bound', 'It rejects items exactly when it is full', {
     set: { reaction: 'ignore' },

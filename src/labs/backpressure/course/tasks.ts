@@ -1,14 +1,8 @@
+import type { Check } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { TaskMiss } from '../../../contract/design/task-miss.ts'
-import type { StepScreen } from '../../../contract/lesson-step.ts'
-import {
-  type DiagramRequirement,
-  requireDesignTask,
-  requireScripts,
-  type Script,
-  type SettingsRequirement,
-} from '../../../course/model/course-task.ts'
+import type { Miss, StepScreen } from '../../../contract/lesson-step.ts'
+import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import { designSlot } from '../design/index.ts'
@@ -20,7 +14,7 @@ const served = metric<P>('Served', 'served', 'items', { tone: 'fine' })
 const signalScreen: StepScreen<P> = { metrics: [served, 'lost', 'depth'], chart: 'depth' }
 
 /** For runs in which every producer obeys, so that only the signal's delay explains a loss after it was sent. */
-const tooLittleHeadroom: TaskMiss = {
+const tooLittleHeadroom: Miss = {
   when: [{ value: 'lossDepth', atLeast: 1 }],
   text:
     'Too little headroom: green ended at a size of {signalDepth}, and the first item was rejected at {lossDepth}. ' +
@@ -29,7 +23,7 @@ const tooLittleHeadroom: TaskMiss = {
 }
 
 /** The textbook starts backpressure at 80% of the queue. */
-const textbookHeadroom: TaskMiss = {
+const textbookHeadroom: Miss = {
   ...tooLittleHeadroom,
   when: [...tooLittleHeadroom.when, { value: 'signalDepth', atLeast: 80, atMost: 81 }],
   text:
@@ -37,7 +31,7 @@ const textbookHeadroom: TaskMiss = {
     'Set a lower threshold with the condition “the queue holds … items”.',
 }
 
-const stoppedConsumer = (capacity: number): Script => ({
+const stoppedConsumer = (capacity: number): Check => ({
   fixed: { capacity, offered: capacity / 10 + 40 },
   acts: [{ at: 2000, do: 'stop' }],
   expects: [
@@ -55,8 +49,8 @@ const stoppedConsumer = (capacity: number): Script => ({
 })
 
 /** Light load is followed by a rogue producer from 10 s to 16 s, and then by light load again. */
-export const staysGreen = (capacity: number): DiagramRequirement =>
-  requireScripts('green', 'Stay green under light load, also after an overload', {
+export const staysGreen = (capacity: number): Requirement =>
+  requirement('green', 'Stay green under light load, also after an overload', {
     fixed: { capacity, offered: 20, serviceDistribution: 'constant' },
     acts: [
       { at: 10_000, set: { disobedient: 1, excess: 6, offered: 200 } },
@@ -75,28 +69,27 @@ export const staysGreen = (capacity: number): DiagramRequirement =>
   })
 
 /** One producer ignores every signal, so only rejection can keep the mean depth below `depth`. */
-const withRogueProducer = (capacity: number, depth: number): DiagramRequirement => ({
-  key: 'rogue',
-  title: `If a producer ignores the signal, serve 1,000 in 16 s at a mean depth below ${depth}`,
-  fixed: { capacity, offered: 200, disobedient: 1, excess: 6 },
-  // The mean depth starts again with each change of settings, so the time in which the queue fills is left out.
-  draw: (between) => [{ at: between(7000, 8000), do: 'slow' }],
-  until: 16_000,
-  goals: [
-    { probe: 'meanDepth', atMost: depth },
-    { probe: 'served', atLeast: 1000 },
-  ],
-  runs: 2,
-  misses: [
-    {
-      when: [{ value: 'meanDepth', above: depth }],
-      text:
-        'The queue held {meanDepth} items on average. A producer that ignores the signal is stopped only by red, ' +
-        `which rejects its items, and red does not come before a depth of ${depth}.`,
-      showAt: { probe: 'depth', atLeast: depth + 1 },
-    },
-  ],
-})
+const withRogueProducer = (capacity: number, depth: number): Requirement =>
+  requirement('rogue', `If a producer ignores the signal, serve 1,000 in 16 s at a mean depth below ${depth}`, {
+    fixed: { capacity, offered: 200, disobedient: 1, excess: 6 },
+    // The mean depth starts again with each change of settings, so the time in which the queue fills is left out.
+    draw: (between) => [{ at: between(7000, 8000), do: 'slow' }],
+    until: 16_000,
+    goals: [
+      { probe: 'meanDepth', atMost: depth },
+      { probe: 'served', atLeast: 1000 },
+    ],
+    seeds: [0, 1],
+    misses: [
+      {
+        when: [{ value: 'meanDepth', above: depth }],
+        text:
+          'The queue held {meanDepth} items on average. A producer that ignores the signal is stopped only by red, ' +
+          `which rejects its items, and red does not come before a depth of ${depth}.`,
+        showAt: { probe: 'depth', atLeast: depth + 1 },
+      },
+    ],
+  })
 
 const states = [VERSION_MARKER, '[*] --> Accepting', 'Pressuring : item / yellow', 'Rejecting : item / red']
 
@@ -106,13 +99,10 @@ const LARGE_QUEUE = 1000
 
 const textbookWatermark = { value: 'high', above: 0.79, below: 0.81 }
 
-const slowNetwork: Pick<SettingsRequirement<P>, 'scenario' | 'until'> = {
-  scenario: {
-    preset: 'cascade',
-    keepActs: false,
-    set: { ownLimit: 20, low: 0.2 },
-    acts: [{ at: 4000, set: { networkRate: 40 } }],
-  },
+const slowNetwork: Check<P> = {
+  preset: 'cascade',
+  fixed: { ownLimit: 20, low: 0.2 },
+  acts: [{ at: 4000, set: { networkRate: 40 } }],
   until: 25_000,
 }
 
@@ -127,25 +117,28 @@ export const tasks: readonly CourseTask<P>[] = [
       '“the queue holds … items”.',
     starter: { design: stateDiagram(...states) },
     requirements: [
-      requireDesignTask(designSlot, 'early', {
-        title: 'Lose no item, and serve 2,000 in 40 s',
-        // With random arrivals, luck would decide whether a headroom near 30 items is enough. The stop needs all of it.
-        fixed: { offered: 130, arrivals: 'even', serviceDistribution: 'constant' },
-        draw: () => [
-          { at: 0, do: 'stop' },
-          { at: 1500, do: 'heal' },
-          { at: 8000, do: 'slow' },
-          { at: 28_000, do: 'heal' },
-        ],
-        runs: 1,
-        misses: [textbookHeadroom, tooLittleHeadroom],
-        scripts: [stoppedConsumer(100)],
-      }),
+      requirement(
+        'early',
+        'Lose no item, and serve 2,000 in 40 s',
+        {
+          ...checkOfDesignTask(designSlot, 'early'),
+          // With random arrivals, luck would decide whether a headroom near 30 items is enough. The stop needs all of it.
+          fixed: { offered: 130, arrivals: 'even', serviceDistribution: 'constant' },
+          draw: () => [
+            { at: 0, do: 'stop' },
+            { at: 1500, do: 'heal' },
+            { at: 8000, do: 'slow' },
+            { at: 28_000, do: 'heal' },
+          ],
+          seeds: [0],
+          misses: [textbookHeadroom, tooLittleHeadroom],
+        },
+        stoppedConsumer(100),
+      ),
       withRogueProducer(100, 90),
-      requireDesignTask(designSlot, 'calm', {
-        title: 'Change the signal at most 50 times in 40 s',
+      requirement('calm', 'Change the signal at most 50 times in 40 s', {
+        ...checkOfDesignTask(designSlot, 'calm'),
         goals: [{ probe: 'signals', atMost: 50 }],
-        runs: 2,
         misses: [
           {
             when: [{ value: 'signals', above: 50 }],
@@ -191,29 +184,29 @@ export const tasks: readonly CourseTask<P>[] = [
       'green. Add questions about how many items the queue holds, which divide it into three bands.',
     starter: { design: flowchart('Start[Item enters or leaves] --> Green[green]', 'Yellow[yellow]', 'Red[red]') },
     requirements: [
-      {
-        key: 'overload',
-        title: 'Under overload, lose no item and serve 1,200 in 15 s',
-        fixed: { capacity: LARGE_QUEUE, offered: 250 },
-        draw: () => [],
-        until: 15_000,
-        goals: [
-          { probe: 'lost', atMost: 0 },
-          { probe: 'served', atLeast: 1200 },
-        ],
-        runs: 2,
-        misses: [tooLittleHeadroom],
-        scripts: [stoppedConsumer(LARGE_QUEUE)],
-      },
+      requirement(
+        'overload',
+        'Under overload, lose no item and serve 1,200 in 15 s',
+        {
+          fixed: { capacity: LARGE_QUEUE, offered: 250 },
+          draw: () => [],
+          until: 15_000,
+          goals: [
+            { probe: 'lost', atMost: 0 },
+            { probe: 'served', atLeast: 1200 },
+          ],
+          seeds: [0, 1],
+          misses: [tooLittleHeadroom],
+        },
+        stoppedConsumer(LARGE_QUEUE),
+      ),
       withRogueProducer(LARGE_QUEUE, 850),
-      {
-        key: 'absorb',
-        title: 'Absorb a burst of 500 items and stay green',
+      requirement('absorb', 'Absorb a burst of 500 items and stay green', {
         fixed: { capacity: LARGE_QUEUE, offered: 40 },
         draw: (between) => [{ at: between(1000, 3000), do: 'burst', with: { items: 500 } }],
         until: 8000,
         goals: [{ probe: 'signals', atMost: 0 }],
-        runs: 2,
+        seeds: [0, 1],
         misses: [
           {
             when: [],
@@ -223,7 +216,7 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'signals', atLeast: 1 },
           },
         ],
-      },
+      }),
       staysGreen(LARGE_QUEUE),
     ],
     hints: [
@@ -265,9 +258,7 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     starter: { obeys: false, reaction: 'ignore', high: 1 },
     requirements: [
-      {
-        key: 'lossless',
-        title: 'Lose no item, and serve 1,100 in 25 s',
+      requirement('lossless', 'Lose no item, and serve 1,100 in 25 s', {
         ...slowNetwork,
         claims: [
           { value: 'lost', equals: 0 },
@@ -310,10 +301,8 @@ export const tasks: readonly CourseTask<P>[] = [
           },
           { when: [], text: 'Only {served} items were served, so the network was often idle.' },
         ],
-      },
-      {
-        key: 'fresh',
-        title: 'Keep the queue’s p99 latency below 2 s',
+      }),
+      requirement('fresh', 'Keep the queue’s p99 latency below 2 s', {
         ...slowNetwork,
         claims: [{ value: 'p99', below: 2000 }],
         misses: [
@@ -332,7 +321,7 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'p99', atLeast: 2000 },
           },
         ],
-      },
+      }),
     ],
     hints: [
       'Backpressure is a chain: OS, TCP, application, queue, producers. It ends at the first layer that ignores it, ' +

@@ -77,7 +77,8 @@ const tasks: readonly DesignTask[] = [
     title: 'Keep the consumer busy',
     text: 'Demand always exceeds capacity, so the consumer should never be idle.',
     ...overload,
-    firstSeed: 8,
+    // On the first eight seeds, a rare random peak can fail a correct design.
+    seeds: Array.from({ length: 10 }, (_, index) => 8 + index),
     goals: [...calm, { probe: 'utilisation', atLeast: 0.98 }],
     hints: ['Green takes 200 ms to arrive too.', 'End backpressure while “size” still covers 200 ms of work.'],
     solution: marks('> 58', '< 25'),

@@ -1,11 +1,12 @@
 import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
+import type { Judge as AnyJudge, Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { OutcomeJudge, OutcomeRule, OutcomeRun } from '../../../course/model/coding-task.ts'
+import { allOf, type Requirement } from '../../../course/model/check.ts'
 import type { ChainWorld } from '../model/world.ts'
 import type { ChainParams, params } from '../params/index.ts'
 
-type Judge = OutcomeJudge<typeof params, ChainWorld>
-type Run = OutcomeRun<typeof params, ChainWorld>
+type Judge = AnyJudge<typeof params, ChainWorld>
+type Run = Check<typeof params, ChainWorld>
 
 /** Allows a class to round its times up. */
 const ROUNDING: Millis = 1
@@ -75,12 +76,11 @@ interface Case {
 
 const run = (situation: string, { acts = [], set, traffic }: Case, ...factories: readonly (() => Judge)[]): Run => ({
   situation,
-  scenario: { preset: 'document', keepActs: false, set, acts: [...acts, { at: traffic, set: { arrivalRate: 0 } }] },
+  preset: 'document',
+  fixed: set,
+  acts: [...acts, { at: traffic, set: { arrivalRate: 0 } }],
   until: traffic + set.patience!,
-  createJudge() {
-    const judges = factories.map((create) => create())
-    return (state) => judges.reduce<string | undefined>((fault, judge) => fault ?? judge(state), undefined)
-  },
+  createJudge: () => allOf(factories.map((create) => create())),
 })
 
 const slowChain = { patience: 5000, arrivalRate: 1, arrivals: 'even' } as const
@@ -90,11 +90,11 @@ const errors = (from: Millis, to: Millis): readonly PlannedAct[] => [
   { at: to, set: { errorShare: 0 } },
 ]
 
-export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
+export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
   {
     key: 'chain',
     title: 'Under light load every request succeeds, even if C takes three times as long as usual',
-    runs: [
+    checks: [
       run(
         'C takes 4 s, and users wait 5 s.',
         { set: slowChain, traffic: 8000 },
@@ -110,7 +110,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'deadline',
     title: 'No timeout or backoff outlasts the caller’s deadline',
-    runs: [
+    checks: [
       run(
         'C does not respond, and users wait 5 s.',
         { set: { ...slowChain, service: 'stopped' }, traffic: 2500 },
@@ -126,7 +126,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'stacking',
     title: 'When requests stack up, at least 80% of C’s capacity does useful work',
-    runs: [
+    checks: [
       run(
         'About 200 requests arrive in 40 s. C’s ten workers need 4 s each, so they can serve 100.',
         { set: { patience: 5000 }, traffic: 40_000 },
@@ -137,7 +137,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'error',
     title: 'An error that lasts 300 ms fails no request, and causes at most 20 retries at C',
-    runs: [
+    checks: [
       run(
         'C fails every call from 3 s to 3.3 s, which affects three requests. Users wait 2 s.',
         { set: fastChain, acts: errors(3000, 3300), traffic: 4000 },
@@ -155,7 +155,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'loss',
     title: 'If the network loses 8% of calls, 97% of requests succeed',
-    runs: [
+    checks: [
       run(
         'Calls to B and to C are sometimes lost. C takes 100 ms, and each of 150 users waits 2 s.',
         { set: { ...fastChain, loss: 0.08 }, traffic: 15_000 },
@@ -169,7 +169,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'outage',
     title: 'In a long outage, retries add at most 50% to C’s load',
-    runs: [
+    checks: [
       run(
         'After 400 successful requests, C fails every call while another 200 arrive.',
         { set: { ...fastChain, arrivalRate: 20 }, acts: errors(20_000, 40_000), traffic: 30_000 },
@@ -187,7 +187,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'overload',
     title: 'Five seconds after an overload, every request succeeds again',
-    runs: [
+    checks: [
       run(
         'C is ten times slower from 1 s to 5 s, and users repeat a failed request once.',
         {
@@ -209,7 +209,7 @@ export const rules: readonly OutcomeRule<typeof params, ChainWorld>[] = [
   {
     key: 'again',
     title: 'Retries work again after an outage',
-    runs: [
+    checks: [
       run(
         'C fails for the first 5 s, serves 150 requests, and then fails from 20 s to 20.3 s.',
         { set: fastChain, acts: [...errors(0, 5000), ...errors(20_000, 20_300)], traffic: 21_000 },

@@ -1,7 +1,29 @@
 import type { Challenge } from '../../../contract/challenge.ts'
+import type { FurtherCheck } from '../../../contract/check.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each evaluated over several seeds. */
+const otherOutages: readonly FurtherCheck[] = [
+  {
+    title: 'It opens within 5 s if every response is a 5xx',
+    fixed: { clientErrors: 0 },
+    acts: [{ at: 5000, set: { serverErrors: 1 } }],
+    until: 10_000,
+    goals: [{ probe: 'opens', atLeast: 1 }],
+    misses: [{ when: [], text: 'The breaker handles this incident, but it stayed closed while every call got a 5xx.' }],
+  },
+  {
+    title: 'It opens within 5 s if every connection fails',
+    fixed: { downKind: 'refusing' },
+    acts: [{ at: 5000, do: 'kill' }],
+    until: 10_000,
+    goals: [{ probe: 'opens', atLeast: 1 }],
+    misses: [
+      { when: [], text: 'The breaker handles this incident, but it stayed closed while every connection failed.' },
+    ],
+  },
+]
+
 export const challenges: readonly Challenge<typeof params>[] = [
   {
     key: 'outage',
@@ -48,6 +70,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'A low threshold stops the waste early. The recovery timeout is then as long as the 5 s allow, so few ' +
       'probes are wasted.',
+    further: otherOutages,
   },
   {
     key: 'client-errors',
@@ -89,6 +112,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     solution: { countsClientErrors: false, failuresToOpen: 7 },
     explanation:
       'A 4xx proves that the backend responds, so it is not counted. A higher threshold tolerates chance ' + 'errors.',
+    further: otherOutages,
   },
   {
     key: 'storm',
@@ -132,5 +156,22 @@ export const challenges: readonly Challenge<typeof params>[] = [
     hint: 'Use exponential backoff for the recovery timeout, and set a maximum.',
     solution: { openWaitGrowth: 2, openWaitLongest: 14_000 },
     explanation: 'Doubling makes probes rare in a long outage, and the maximum bounds how late a recovery is noticed.',
+    further: [
+      {
+        title: 'After an outage of 2 s, it closes within 8 s',
+        acts: [
+          { at: 5000, do: 'kill' },
+          { at: 7000, set: { backend: 'up' } },
+        ],
+        until: 25_000,
+        goals: [{ probe: 'timeToRecover', atMost: 8000 }],
+        misses: [
+          {
+            when: [],
+            text: 'Few probes fail, but the breaker now stays open long after a brief outage. Start with a short wait.',
+          },
+        ],
+      },
+    ],
   },
 ]

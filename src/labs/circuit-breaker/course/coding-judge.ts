@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { CodeValue } from '../../../contract/design/code-slot.ts'
-import type { CodeCall, RuleViolation } from '../../../course/model/coding-task.ts'
 import type { BreakerParams } from '../params/index.ts'
 
 /** What a correct breaker remembers between two state changes. */

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeRule } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import { OK, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import type { BreakerParams, params } from '../params/index.ts'
 import { findWrongStep } from './coding-judge.ts'
@@ -37,15 +37,16 @@ interface Case {
 }
 
 /** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (key: string, title: string, { acts, set, until }: Case): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: { preset: 'outage', keepActs: false, set: { ...scripted, ...set }, acts },
-  until,
-  findViolation: findWrongStep,
-})
+const rule = (key: string, title: string, { acts, set, until }: Case): Requirement<typeof params> =>
+  requirement(key, title, {
+    preset: 'outage',
+    fixed: { ...scripted, ...set },
+    acts,
+    until,
+    createJudge: judgeCalls(findWrongStep),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   rule('trip', 'Enough failures open the breaker', {
     set: { windowCalls: 6, failuresToOpen: 3, minimumCalls: 3 },
     acts: send(100, 'SFSFFS'),

@@ -1,12 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check, Expectation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import {
-  type DiagramRequirement,
-  type Expectation,
-  requireDesignTask,
-  requireScripts,
-  type Script,
-} from '../../../course/model/course-task.ts'
+import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 /** While the backend is up, no call fails or times out by chance. */
@@ -29,7 +24,7 @@ const rejectsNothing = (from: Millis, until: Millis, text: string): Expectation 
   text,
 })
 
-const secondOutage: Script = {
+const secondOutage: Check = {
   fixed: reliable,
   acts: toActs([5000, 15_000], [40_000, 80_000]),
   expects: [
@@ -46,7 +41,7 @@ const secondOutage: Script = {
   ],
 }
 
-const lateOutage: Script = {
+const lateOutage: Check = {
   fixed: reliable,
   acts: [{ at: 900_000, do: 'kill' }],
   expects: [
@@ -63,7 +58,7 @@ const lateOutage: Script = {
   ],
 }
 
-const healthy: Script = {
+const healthy: Check = {
   fixed: reliable,
   acts: [0, 20_000].map((at) => ({ at, do: 'burst', with: { calls: 20 } })),
   expects: [rejectsNothing(0, 80_000, '{state} rejects calls although no call has failed. Calls rejected: {value}.')],
@@ -79,7 +74,7 @@ const outages: readonly Outage[] = [
   [110_000, 157_000],
 ]
 
-const recoveries: Script = {
+const recoveries: Check = {
   fixed: reliable,
   acts: toActs(...outages),
   expects: outages.map(([from, until], index) =>
@@ -92,7 +87,7 @@ const recoveries: Script = {
   ),
 }
 
-const quietRecovery: Script = {
+const quietRecovery: Check = {
   fixed: { ...reliable, arrivalRate: 2, arrivals: 'even' },
   acts: toActs([10_000, 15_000]),
   expects: [
@@ -106,7 +101,7 @@ const quietRecovery: Script = {
 }
 
 /** Measures the probes in 30 s of a permanent outage, once the calls from before it have ended. */
-const probing = (set: Script['fixed'], from: Millis, situation: string, advice: string): Script => ({
+const probing = (set: Check['fixed'], from: Millis, situation: string, advice: string): Check => ({
   fixed: { ...reliable, arrivalRate: 200, workers: 40, ...set },
   acts: [{ at: 1000, do: 'kill' }],
   expects: [
@@ -124,7 +119,7 @@ const probing = (set: Script['fixed'], from: Millis, situation: string, advice: 
 /** No minute holds three of these failures, but there are more than any threshold that wastes at most 1% of calls. */
 const singleFailures = Array.from({ length: 110 }, (_, index) => ({ at: 60_400 + 31_000 * index, do: 'badCall' }))
 
-const isolated: Script = {
+const isolated: Check = {
   fixed: { ...reliable, arrivals: 'even' },
   acts: [
     ...toActs([2000, 14_000]),
@@ -150,40 +145,50 @@ const isolated: Script = {
 }
 
 /** What a breaker must do, whether it is drawn as a state machine or as a flowchart. */
-export const requirements: readonly DiagramRequirement[] = [
-  requireDesignTask(designSlot, 'stop', {
-    title: 'Stop calling a backend that is down: waste at most 12% of calls',
-    goals: [{ probe: 'wastedShare', atMost: 0.12 }],
-    runs: 2,
-    scripts: [secondOutage, lateOutage],
-  }),
-  requireScripts('healthy', 'Allow every call while none fails', healthy),
-  requireDesignTask(designSlot, 'return', {
-    title: 'Resume within 12 s of a recovery: reject at most 15% needlessly',
-    goals: [{ probe: 'needlessShare', atMost: 0.15 }],
-    runs: 2,
-    scripts: [recoveries, quietRecovery],
-  }),
-  requireDesignTask(designSlot, 'probe', {
-    title: 'At 200 calls per second, waste at most 1% on testing it',
-    // In a shorter outage, probes that follow each other without a pause would stay within the goal.
-    draw: (between) => toActs([between(3000, 6000), between(52_000, 56_000)]),
-    goals: [{ probe: 'wastedShare', atMost: 0.01 }],
-    runs: 1,
-    scripts: [
-      probing(
-        { downKind: 'refusing' },
-        3000,
-        'calls fail at once',
-        'A failed probe must start a wait in which every call is rejected.',
-      ),
-      probing(
-        { callTimeout: 12_000 },
-        26_000,
-        'a call takes 12 s to time out',
-        'Allow all calls again only after a probe has succeeded, however long its result takes.',
-      ),
-    ],
-  }),
-  requireScripts('isolated', 'Stay closed when a single call fails now and then', isolated),
+export const requirements: readonly Requirement[] = [
+  requirement(
+    'stop',
+    'Stop calling a backend that is down: waste at most 12% of calls',
+    {
+      ...checkOfDesignTask(designSlot, 'stop'),
+      goals: [{ probe: 'wastedShare', atMost: 0.12 }],
+    },
+    secondOutage,
+    lateOutage,
+  ),
+  requirement('healthy', 'Allow every call while none fails', healthy),
+  requirement(
+    'return',
+    'Resume within 12 s of a recovery: reject at most 15% needlessly',
+    {
+      ...checkOfDesignTask(designSlot, 'return'),
+      goals: [{ probe: 'needlessShare', atMost: 0.15 }],
+    },
+    recoveries,
+    quietRecovery,
+  ),
+  requirement(
+    'probe',
+    'At 200 calls per second, waste at most 1% on testing it',
+    {
+      ...checkOfDesignTask(designSlot, 'probe'),
+      // In a shorter outage, probes that follow each other without a pause would stay within the goal.
+      draw: (between) => toActs([between(3000, 6000), between(52_000, 56_000)]),
+      goals: [{ probe: 'wastedShare', atMost: 0.01 }],
+      seeds: [0],
+    },
+    probing(
+      { downKind: 'refusing' },
+      3000,
+      'calls fail at once',
+      'A failed probe must start a wait in which every call is rejected.',
+    ),
+    probing(
+      { callTimeout: 12_000 },
+      26_000,
+      'a call takes 12 s to time out',
+      'Allow all calls again only after a probe has succeeded, however long its result takes.',
+    ),
+  ),
+  requirement('isolated', 'Stay closed when a single call fails now and then', isolated),
 ]

@@ -1,7 +1,7 @@
+import type { Check } from '../../../contract/check.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { TaskMiss } from '../../../contract/design/task-miss.ts'
-import type { Claim, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
-import type { DiagramRequirement } from '../../../course/model/course-task.ts'
+import type { Claim, Miss, StepScreen } from '../../../contract/lesson-step.ts'
+import { type Requirement, requirement } from '../../../course/model/check.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import type { params } from '../params/index.ts'
@@ -18,14 +18,15 @@ const outcomes: StepScreen<P> = {
 }
 
 /** Lists the mistakes to recognize, given the claims that a run sent, or rejected, too many calls. */
-type MissList = (wastes: Claim, rejects: Claim) => readonly TaskMiss[]
+type MissList = (wastes: Claim, rejects: Claim) => readonly Miss[]
 
-function withMisses(requirement: DiagramRequirement, list: MissList): DiagramRequirement {
-  const exceeds = (value: string): Claim => ({
+function withMisses({ checks, ...rest }: Requirement, list: MissList): Requirement {
+  const exceeds = ({ goals = [] }: Check, value: string): Claim => ({
     value,
-    above: requirement.goals.find(({ probe }) => probe === value)?.atMost ?? Infinity,
+    above: goals.find(({ probe }) => probe === value)?.atMost ?? Infinity,
   })
-  return { ...requirement, misses: list(exceeds('wastedShare'), exceeds('needlessShare')) }
+  const explain = (check: Check) => list(exceeds(check, 'wastedShare'), exceeds(check, 'needlessShare'))
+  return { ...rest, checks: checks.map((check) => ({ ...check, misses: explain(check) })) }
 }
 
 const stateMisses: MissList = (wastes, rejects) => [
@@ -90,9 +91,8 @@ const flowchart = (...edges: readonly string[]): string =>
     ...edges,
   ].join('\n  ')
 
-const sharedBreaker: ScenarioRecipe<P> = {
+const sharedBreaker: Check<P> = {
   preset: 'stampede',
-  keepActs: false,
   acts: [
     { at: 3000, do: 'kill' },
     { at: 11_000, set: { backend: 'up' } },
@@ -166,10 +166,8 @@ export const tasks: readonly CourseTask<P>[] = [
     controls: [{ param: 'lock' }, { param: 'sectionTime', min: 1, max: 10, step: 1 }, { param: 'threads', min: 2 }],
     starter: { lock: false, sectionTime: 10, threads: 8 },
     requirements: [
-      {
-        key: 'correct',
-        title: 'Lose no update, and send no extra probe',
-        scenario: sharedBreaker,
+      requirement('correct', 'Lose no update, and send no extra probe', {
+        ...sharedBreaker,
         until: 18_000,
         claims: [
           { value: 'lostUpdates', equals: 0 },
@@ -184,11 +182,9 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'lostUpdates', atLeast: 1 },
           },
         ],
-      },
-      {
-        key: 'fast',
-        title: 'Serve at least 2,200 calls in 18 s',
-        scenario: sharedBreaker,
+      }),
+      requirement('fast', 'Serve at least 2,200 calls in 18 s', {
+        ...sharedBreaker,
         until: 18_000,
         claims: [{ value: 'answered', atLeast: 2200 }],
         misses: [
@@ -200,7 +196,7 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { part: 'threads.waits', times: 50 },
           },
         ],
-      },
+      }),
     ],
     hints: [
       'An update is lost when two threads are inside the critical section together. A shorter section only makes that rarer.',

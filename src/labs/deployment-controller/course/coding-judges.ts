@@ -1,12 +1,12 @@
 import { sum } from '../../../base/math.ts'
 import { formatCount, formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
-import type { OutcomeJudge } from '../../../course/model/coding-task.ts'
+import type { Judge as AnyJudge } from '../../../contract/check.ts'
 import { resolvePodLimits } from '../../../engines/rollout/deployment.ts'
 import { isReleasing } from '../../../engines/rollout/rollout.ts'
 import { getRolloutStatus, getTrafficShare, type ReleaseWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-export type Judge = OutcomeJudge<typeof params, ReleaseWorld>
+export type Judge = AnyJudge<typeof params, ReleaseWorld>
 
 /** How long the pods may differ from the replica count, outside a release or after a loss. */
 export const SETTLING_TIME: Millis = 30_000

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
-import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { Check } from '../../../contract/check.ts'
+import { allOf, type Requirement } from '../../../course/model/check.ts'
 import type { ReleaseWorld } from '../model/world.ts'
 import type { params, ReleaseParams } from '../params/index.ts'
 import {
@@ -32,45 +32,46 @@ const RELEASE_TIME: Millis = 150_000
 function run(
   situation: string,
   until: Millis,
-  scenario: ScenarioRecipe<typeof params>,
+  story: Check<typeof params>,
   judges: () => readonly Judge[],
-): OutcomeRun<typeof params, ReleaseWorld> {
+): Check<typeof params, ReleaseWorld> {
   return {
     situation,
     until,
-    scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
+    ...story,
+    fixed: { ...system, ...story.fixed },
     createJudge: () => allOf([keepsPodLimits, keepsReplicas(), ...judges()]),
   }
 }
 
-const goodRelease = (situation: string, scenario: ScenarioRecipe<typeof params> = {}, limit = RELEASE_TIME) =>
-  run(situation, release.at + limit, { acts: [release], ...scenario }, () => [completesWithin(limit)])
+const goodRelease = (situation: string, story: Check<typeof params> = {}, limit = RELEASE_TIME) =>
+  run(situation, release.at + limit, { acts: [release], ...story }, () => [completesWithin(limit)])
 
 const badRelease = (situation: string, set: Partial<ReleaseParams>, limit: Millis) =>
-  run(situation, release.at + limit + SETTLING_TIME, { set, acts: [release] }, () => [abortsWithin(limit)])
+  run(situation, release.at + limit + SETTLING_TIME, { fixed: set, acts: [release] }, () => [abortsWithin(limit)])
 
-export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
+export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   {
     key: 'replicas',
     title: 'Outside a release, return to the replica count within 30 s',
-    runs: [
-      run('Three of six pods are lost at 2 s.', 35_000, { set: { replicas: 6 }, acts: [kill(2000, 3, 1)] }, () => []),
+    checks: [
+      run('Three of six pods are lost at 2 s.', 35_000, { fixed: { replicas: 6 }, acts: [kill(2000, 3, 1)] }, () => []),
     ],
   },
   {
     key: 'release',
     title: 'Complete a good release in 150 s, within maxPods and minReady',
-    runs: [
+    checks: [
       goodRelease('A good version is released.'),
       goodRelease('A good version is released, and minReady equals replicas.', {
-        set: { replicas: 8, unavailable: 0 },
+        fixed: { replicas: 8, unavailable: 0 },
       }),
     ],
   },
   {
     key: 'gradual',
     title: 'Give the canary at most 25% of the traffic for the first 30 s',
-    runs: [
+    checks: [
       run('A version of unknown quality is released.', 32_000, { acts: [release] }, () => [
         limitsExposure(0.25, 30_000),
       ]),
@@ -79,7 +80,7 @@ export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
   {
     key: 'rollback',
     title: 'Abort within 40 s once the canary’s errors exceed errorLimit',
-    runs: [
+    checks: [
       badRelease('The new version fails 15% of its requests.', { newErrors: 0.15 }, 40_000),
       badRelease(
         'The new version works for 30 s, and then fails 40% of its requests.',
@@ -91,17 +92,17 @@ export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
   {
     key: 'noise',
     title: 'Do not mistake a few random errors for a bad release',
-    runs: [1, 2].map((seed) =>
+    checks: [1, 2].map((seed) =>
       goodRelease('Both versions fail 1.5% of their requests at random, and errorLimit is 5%.', {
-        seed,
-        set: { oldErrors: 0.015, newErrors: 0.015 },
+        seeds: [seed],
+        fixed: { oldErrors: 0.015, newErrors: 0.015 },
       }),
     ),
   },
   {
     key: 'readiness',
     title: 'Abort within 45 s if pods never become ready, but finish in 300 s if they start slowly',
-    runs: [
+    checks: [
       badRelease('The new pods never become ready, and progressDeadline is 30 s.', { neverReady: true }, 45_000),
       run(
         'The first canary pods become ready, but those that start after 25 s never do.',
@@ -111,7 +112,7 @@ export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
       ),
       goodRelease(
         'Each pod takes about 18 s to start, and progressDeadline is 30 s.',
-        { set: { startUp: 18_000 } },
+        { fixed: { startUp: 18_000 } },
         300_000,
       ),
     ],
@@ -119,7 +120,7 @@ export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
   {
     key: 'crashes',
     title: 'During a release, replace lost pods within 15 s, and abort a crash loop within 60 s',
-    runs: [
+    checks: [
       goodRelease('Machine failures take four stable pods at 10 s, and a canary pod at 40 s.', {
         acts: [release, kill(10_000, 4, 1), kill(40_000, 1, 2)],
       }),
@@ -129,11 +130,11 @@ export const rules: readonly OutcomeRule<typeof params, ReleaseWorld>[] = [
   {
     key: 'again',
     title: 'Judge the next release afresh',
-    runs: [
+    checks: [
       run(
         'A bad release is followed by a good one at 75 s.',
         75_000 + RELEASE_TIME,
-        { set: { newErrors: 0.5 }, acts: [release, { at: 74_000, do: 'fixVersion' }, { ...release, at: 75_000 }] },
+        { fixed: { newErrors: 0.5 }, acts: [release, { at: 74_000, do: 'fixVersion' }, { ...release, at: 75_000 }] },
         () => [completesWithin(RELEASE_TIME, 75_000), limitsExposure(0.25, 30_000)],
       ),
     ],

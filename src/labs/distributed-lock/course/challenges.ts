@@ -52,6 +52,49 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'A long TTL only makes stale writes rarer, and turns each crash into an outage. Fencing rejects a stale ' +
       'write however late it is, so the TTL needs to cover only a few heartbeats.',
+    further: [
+      {
+        title: 'No stale write when the network delays writes by 15 s',
+        fixed: { pauseRate: 0 },
+        acts: [5000, 25_000].map((at) => ({ at, do: 'delayWrite', with: { late: 15_000 } })),
+        until: 45_000,
+        goals: [{ probe: 'conflictsSoFar', atMost: 0 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'These settings survive the pauses, but a write that was delayed in the network arrived after its lock had ' +
+              'passed on. No TTL or check in the client can stop it: only the storage can.',
+          },
+        ],
+      },
+      {
+        title: 'A crashed client’s lock is free within 10 s',
+        fixed: { pauseRate: 0 },
+        acts: [{ at: 5000, do: 'crash' }],
+        until: 30_000,
+        goals: [{ probe: 'orphanTime', atMost: 10_000 }],
+        misses: [
+          {
+            when: [],
+            text: 'No stale write was accepted, but a crashed client now blocks all others until its TTL of {ttl} runs out.',
+          },
+        ],
+      },
+      {
+        title: 'Without pauses, at most 5% of locks are lost in use',
+        fixed: { pauseRate: 0 },
+        acts: [],
+        until: 60_000,
+        goals: [{ probe: 'falseExpiryShare', atMost: 0.05 }],
+        misses: [
+          {
+            when: [],
+            text: 'No stale write was accepted, but with a TTL of {ttl}, even healthy clients lose their locks while they work.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'ttl',
@@ -103,6 +146,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'The TTL bounds how long a crash blocks the lock. About ten heartbeats fit into it, so a live holder ' +
       'loses the lock only if they all fail. The cost is more messages.',
+    further: [
+      {
+        title: 'If each job takes 30 s, finish at least 5 in 130 s',
+        fixed: { workTime: 30_000, workDistribution: 'constant', acquireTimeout: 60_000 },
+        acts: [],
+        until: 130_000,
+        goals: [{ probe: 'rightWrites', atLeast: 5 }],
+        misses: [
+          {
+            when: [],
+            text: 'Short jobs lose no lock, but clients do not keep their leases to the end of a long one, so its work is wasted.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'crowd',
@@ -141,5 +199,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'The service queues the clients and notifies only the next one. No request is spent on a held lock, and ' +
       'no client is overtaken.',
+    further: [
+      {
+        title: 'No stale write',
+        acts: [],
+        until: 20_000,
+        goals: [{ probe: 'conflictsSoFar', atMost: 0 }],
+        misses: [
+          {
+            when: [],
+            text: 'Clients get the lock quickly only because the previous holder loses it before its write has arrived.',
+          },
+        ],
+      },
+    ],
   },
 ]

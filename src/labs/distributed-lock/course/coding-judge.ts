@@ -1,6 +1,6 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { CodeValue } from '../../../contract/design/code-slot.ts'
-import type { CodeCall, RuleViolation } from '../../../course/model/coding-task.ts'
 
 /** The latest grant, as a correct service knows it. */
 interface Grant {

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeRule } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { LockParams, params } from '../params/index.ts'
 import { findWrongResponse } from './coding-judge.ts'
 
@@ -31,20 +31,16 @@ const rule = (
   key: string,
   title: string,
   { acts = [], set, until, checksTokens = false }: Case,
-): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: {
+): Requirement<typeof params> =>
+  requirement(key, title, {
     preset: 'pause',
-    keepActs: false,
-    set: { ...scripted, ...set },
+    fixed: { ...scripted, ...set },
     acts: [{ at: 100, do: 'everybody' }, ...acts],
-  },
-  until,
-  findViolation: (calls, { ttl }) => findWrongResponse(calls, ttl, checksTokens),
-})
+    until,
+    createJudge: judgeCalls<typeof params>((calls, { ttl }) => findWrongResponse(calls, ttl, checksTokens)),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   rule('exclusive', 'One client holds the lock at a time', { until: 500 }),
   rule('release', 'A release frees the lock', { until: 1050 }),
   // The last request arrives 0.5 ms after the second crashed holder's lease has expired. The simulation has not asked

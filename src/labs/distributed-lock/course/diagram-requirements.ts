@@ -1,12 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check, Expectation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import {
-  type DiagramRequirement,
-  type Expectation,
-  requireDesignTask,
-  requireScripts,
-  type Script,
-} from '../../../course/model/course-task.ts'
+import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 const UNTIL: Millis = 15_000
@@ -14,10 +9,10 @@ const CHECK_SENDER = 'Check who sent it.'
 
 /** Four clients ask for the lock at time 0, and keep competing for it. */
 const script = (
-  set: Script['fixed'],
+  set: Check['fixed'],
   acts: readonly PlannedAct[],
   expectation: Pick<Expectation, 'probe' | 'text'> & { readonly atMost: number },
-): Script => ({
+): Check => ({
   fixed: { workDistribution: 'constant', thinkTime: 200, ...set },
   acts: [{ at: 0, do: 'everybody' }, ...acts],
   expects: [{ from: 0, until: UNTIL, measures: 'level', ...expectation }],
@@ -110,10 +105,9 @@ const safety = [
 ]
 
 /** What the life cycle of a lock must do. */
-export const requirements: readonly DiagramRequirement[] = [
-  requireDesignTask(designSlot, 'one', {
-    title: 'Grant the lock to one client after another, for 50 writes in 40 s',
-    runs: 2,
+export const requirements: readonly Requirement[] = [
+  requirement('one', 'Grant the lock to one client after another, for 50 writes in 40 s', {
+    ...checkOfDesignTask(designSlot, 'one'),
     misses: [
       {
         when: [
@@ -127,25 +121,29 @@ export const requirements: readonly DiagramRequirement[] = [
       },
     ],
   }),
-  requireScripts(
-    'release',
-    'Make it available at the start, and within 200 ms of a release',
-    firstRequest,
-    ...releases,
+  requirement('release', 'Make it available at the start, and within 200 ms of a release', firstRequest, ...releases),
+  requirement('crash', 'Still allow 45 writes when three holders crash', checkOfDesignTask(designSlot, 'crash')),
+  requirement(
+    'extend',
+    'Keep it through 9 s of work, but free it within 2 s of a crash',
+    {
+      ...checkOfDesignTask(designSlot, 'extend'),
+      goals: [...safety, { probe: 'orphanTime', atMost: 2000 }],
+    },
+    ...crashes,
+    longWork,
   ),
-  requireDesignTask(designSlot, 'crash', { title: 'Still allow 45 writes when three holders crash', runs: 2 }),
-  requireDesignTask(designSlot, 'extend', {
-    title: 'Keep it through 9 s of work, but free it within 2 s of a crash',
-    goals: [...safety, { probe: 'orphanTime', atMost: 2000 }],
-    runs: 2,
-    scripts: [...crashes, longWork],
-  }),
-  requireDesignTask(designSlot, 'extend', {
-    key: 'late',
-    title: 'Ignore late releases and heartbeats from an earlier holder',
-    draw: (between) => lateReleases([2000, 14_000, 26_000].map((at) => at + between(0, 2000))),
-    goals: [{ probe: 'falseExpiryShare', atMost: 0 }],
-    runs: 2,
-    scripts: [shortHolds, lateHeartbeats, heartbeatsAfterCrash, heartbeatWhileFree],
-  }),
+  requirement(
+    'late',
+    'Ignore late releases and heartbeats from an earlier holder',
+    {
+      ...checkOfDesignTask(designSlot, 'extend'),
+      draw: (between) => lateReleases([2000, 14_000, 26_000].map((at) => at + between(0, 2000))),
+      goals: [{ probe: 'falseExpiryShare', atMost: 0 }],
+    },
+    shortHolds,
+    lateHeartbeats,
+    heartbeatsAfterCrash,
+    heartbeatWhileFree,
+  ),
 ]

@@ -1,7 +1,8 @@
+import type { Check } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { SettingsRequirement } from '../../../course/model/course-task.ts'
+import { type Requirement, requirement } from '../../../course/model/check.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import type { params } from '../params/index.ts'
@@ -11,12 +12,9 @@ type P = typeof params
 
 const validWrites = metric<P>('Valid writes', 'rightWrites', 'so far', { tone: 'fine' })
 
-const contention: Pick<SettingsRequirement<P>, 'scenario' | 'seeds' | 'until'> = {
-  scenario: {
-    preset: 'contention',
-    keepActs: false,
-    set: { clients: 6, workDistribution: 'constant', workTime: 300, thinkTime: 1500 },
-  },
+const contention: Check<P> = {
+  preset: 'contention',
+  fixed: { clients: 6, workDistribution: 'constant', workTime: 300, thinkTime: 1500 },
   until: 40_000,
 }
 
@@ -30,31 +28,26 @@ const UNSEEN_TOKEN =
 const staleWrite = { value: 'conflictsSoFar', atLeast: 1 }
 
 /** The requirement that a fault, injected twice, causes no stale write. */
-const noStaleWrite = (
-  key: string,
-  title: string,
-  fault: Omit<PlannedAct, 'at'>,
-  text: string,
-): SettingsRequirement<P> => ({
-  key,
-  title,
-  scenario: { preset: 'fenced', keepActs: false, acts: [3000, 10_000].map((at) => ({ ...fault, at })) },
-  until: 18_000,
-  claims: [
-    { value: 'conflictsSoFar', equals: 0 },
-    { value: 'rightWrites', atLeast: 5 },
-  ],
-  misses: [
-    // A storage that rejects other writes has fencing, so the fault alone does not explain this one.
-    {
-      when: [staleWrite, { value: 'rejected', atLeast: 1 }],
-      text: UNSEEN_TOKEN,
-      showAt: { part: 'storage.conflicts' },
-    },
-    { when: [staleWrite], text, showAt: { part: 'storage.conflicts' } },
-    { when: [], text: 'The clients made only {rightWrites} valid writes.' },
-  ],
-})
+const noStaleWrite = (key: string, title: string, fault: Omit<PlannedAct, 'at'>, text: string): Requirement<P> =>
+  requirement(key, title, {
+    preset: 'fenced',
+    acts: [3000, 10_000].map((at) => ({ ...fault, at })),
+    until: 18_000,
+    claims: [
+      { value: 'conflictsSoFar', equals: 0 },
+      { value: 'rightWrites', atLeast: 5 },
+    ],
+    misses: [
+      // A storage that rejects other writes has fencing, so the fault alone does not explain this one.
+      {
+        when: [staleWrite, { value: 'rejected', atLeast: 1 }],
+        text: UNSEEN_TOKEN,
+        showAt: { part: 'storage.conflicts' },
+      },
+      { when: [staleWrite], text, showAt: { part: 'storage.conflicts' } },
+      { when: [], text: 'The clients made only {rightWrites} valid writes.' },
+    ],
+  })
 
 export const tasks: readonly CourseTask<P>[] = [
   {
@@ -75,9 +68,7 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     starter: { acquireTimeout: 0, backoff: 'none', backoffBase: 10 },
     requirements: [
-      {
-        key: 'patient',
-        title: 'No client gives up',
+      requirement('patient', 'No client gives up', {
         ...contention,
         claims: [{ value: 'gaveUp', equals: 0 }],
         misses: [
@@ -96,10 +87,8 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'gaveUp', atLeast: 1 },
           },
         ],
-      },
-      {
-        key: 'quiet',
-        title: 'Send at most 6 requests per acquisition',
+      }),
+      requirement('quiet', 'Send at most 6 requests per acquisition', {
         ...contention,
         claims: [{ value: 'requestsEach', atMost: 6 }],
         misses: [
@@ -111,10 +100,8 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'requestsEach', atLeast: 6.1 },
           },
         ],
-      },
-      {
-        key: 'busy',
-        title: 'Make at least 80 writes in 40 s',
+      }),
+      requirement('busy', 'Make at least 80 writes in 40 s', {
         ...contention,
         claims: [{ value: 'rightWrites', atLeast: 80 }],
         misses: [
@@ -126,7 +113,7 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { part: 'client.denied', times: 10 },
           },
         ],
-      },
+      }),
     ],
     hints: [
       'The lock is held most of the time, so a single attempt usually fails. ' +
@@ -211,10 +198,9 @@ export const tasks: readonly CourseTask<P>[] = [
         { do: 'delayWrite', with: { late: 1200 } },
         UNSEEN_TOKEN,
       ),
-      {
-        key: 'slow',
-        title: 'Make 6 valid writes in 18 s on a busy day',
-        scenario: { preset: 'fenced', keepActs: false, set: { workTime: 1200 } },
+      requirement('slow', 'Make 6 valid writes in 18 s on a busy day', {
+        preset: 'fenced',
+        fixed: { workTime: 1200 },
         until: 18_000,
         claims: [{ value: 'rightWrites', atLeast: 6 }],
         misses: [
@@ -233,11 +219,10 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'lost', atLeast: 1 },
           },
         ],
-      },
-      {
-        key: 'crash',
-        title: 'Free a crashed holder’s lock within 3 s',
-        scenario: { preset: 'fenced', keepActs: false, acts: [{ at: 3000, do: 'crash' }] },
+      }),
+      requirement('crash', 'Free a crashed holder’s lock within 3 s', {
+        preset: 'fenced',
+        acts: [{ at: 3000, do: 'crash' }],
         until: 14_000,
         claims: [{ value: 'orphanTime', atMost: 3000 }],
         misses: [
@@ -249,7 +234,7 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'orphanTime', atLeast: 3000 },
           },
         ],
-      },
+      }),
     ],
     hints: [
       'A pause or delay can outlast any TTL, and can begin right after any check in the client. Only the storage ' +

@@ -44,6 +44,22 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'A budget of 10% covers the 5% of random failures. It adds less load than the service has to spare, so ' +
       'the queue drains after the pause.',
+    further: [
+      {
+        title: 'After a pause of 30 s, 98% succeed in the fourth minute',
+        acts: [pauseAction(3000, 30_000)],
+        until: 240_000,
+        goals: [{ probe: 'lately', atLeast: 0.98 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'These settings survive a short pause, but after a longer one, the retries keep the service overloaded. ' +
+              'A delay only postpones retries. Something must limit their number.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'help',

@@ -1,6 +1,7 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { GossipParams, params } from '../params/index.ts'
 
 /** Within this time of the end of a suspicion timeout, a member may be suspect or dead. */
@@ -73,15 +74,16 @@ const rule = (
   until: Millis,
   set: Partial<GossipParams>,
   acts: readonly PlannedAct[],
-): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: { preset: 'death', keepActs: false, set: { ...base, ...set }, acts },
-  until,
-  findViolation: findWrongStatus,
-})
+): Requirement<typeof params> =>
+  requirement(key, title, {
+    preset: 'death',
+    fixed: { ...base, ...set },
+    acts,
+    until,
+    createJudge: judgeCalls(findWrongStatus),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   rule('suspect', 'A report makes only that member suspect', 6000, { suspicionMultiplier: 10 }, [toNode1(0, 'crash')]),
   rule('timeout', 'A suspect is dead after the timeout', 11_000, { suspicionMultiplier: 1.5 }, [isolate]),
   rule('repeat', 'Another report does not restart the timeout', 16_000, { suspicionMultiplier: 10.5 }, [isolate]),

@@ -1,5 +1,6 @@
+import type { Check } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
-import type { SettingsRequirement } from '../../../course/model/course-task.ts'
+import { requirement } from '../../../course/model/check.ts'
 import { defineTableTask } from '../../../course/model/table-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import type { params } from '../params/index.ts'
@@ -12,16 +13,13 @@ const ROUND = 200
 
 /** A run that ends after the last round's messages have arrived, and before the next round. */
 const rumor = (nodes: number, rounds: number, seeds: readonly number[]) => ({
-  scenario: {
-    preset: 'rumor',
-    keepActs: false,
-    set: { nodes, watch: 'off', rumorEvery: 0, loss: 0, roundPeriod: ROUND },
-  } as const,
+  preset: 'rumor',
+  fixed: { nodes, watch: 'off', rumorEvery: 0, loss: 0, roundPeriod: ROUND },
   seeds,
   until: (rounds + 0.75) * ROUND,
 })
 
-const reachesAll: Pick<SettingsRequirement<P>, 'claims' | 'misses'> = {
+const reachesAll: Check<P> = {
   claims: [{ value: 'missed', equals: 0 }],
   misses: [
     {
@@ -51,10 +49,11 @@ export const tasks: readonly CourseTask<P>[] = [
     controls: [{ param: 'way' }, { param: 'fanout', max: 6 }],
     starter: { way: 'push', fanout: 1 },
     requirements: [
-      { key: 'fast', title: 'Inform all 1,000 nodes in 10 rounds', ...rumor(1000, 10, [1, 2, 3]), ...reachesAll },
-      {
-        key: 'cheap',
-        title: 'Send at most 16 messages per node in those rounds',
+      requirement('fast', 'Inform all 1,000 nodes in 10 rounds', {
+        ...rumor(1000, 10, [1, 2, 3]),
+        ...reachesAll,
+      }),
+      requirement('cheap', 'Send at most 16 messages per node in those rounds', {
         ...rumor(1000, 10, [1, 2, 3]),
         claims: [{ value: 'messagesPerNode', atMost: 16 }],
         misses: [
@@ -66,8 +65,11 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'messagesPerNode', atLeast: 16 },
           },
         ],
-      },
-      { key: 'large', title: 'Inform 5,000 nodes in 12 rounds', ...rumor(5000, 12, [1]), ...reachesAll },
+      }),
+      requirement('large', 'Inform 5,000 nodes in 12 rounds', {
+        ...rumor(5000, 12, [1]),
+        ...reachesAll,
+      }),
     ],
     hints: [
       'With push and a fan-out of 1, the informed group at best doubles per round. ' +

@@ -43,6 +43,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'Four lost probes in a row are very rare, and at a period of 2 s they still take less than 10 s. The cost ' +
       'is more probe traffic.',
+    further: [
+      {
+        title: 'A crashed replica is back in rotation within 1 min',
+        fixed: { arrivalRate: 1, probeLoss: 0 },
+        acts: [{ at: 5000, do: 'kill', with: { replica: 1 } }],
+        until: 65_000,
+        goals: [{ probe: 'orders', atLeast: 3 }],
+        misses: [
+          {
+            when: [],
+            text: 'Hung replicas are removed in time, but a replica that crashed a minute ago still gets no traffic.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'keep-serving',
@@ -97,6 +112,24 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'When most replicas fail together, the load balancer ignores readiness, so cached requests still succeed. ' +
       'A single hung replica causes no panic and is removed.',
+    further: [
+      {
+        title: 'A single lost probe removes no replica',
+        fixed: { arrivalRate: 1 },
+        acts: [10_000, 41_500, 73_000, 104_500, 136_000].flatMap((at) => [
+          { at, set: { probeLoss: 1 } },
+          { at: at + 450, set: { probeLoss: 0 } },
+        ]),
+        until: 150_000,
+        goals: [{ probe: 'falseRemovals', atMost: 0 }],
+        misses: [
+          {
+            when: [],
+            text: 'The hung replica is removed in time, but now one lost probe removes a healthy replica too.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'gray',
@@ -132,5 +165,50 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'Outlier ejection judges real responses, so it sees what the probes miss. Its limit lets both faulty ' +
       'replicas go, but never the last one.',
+    further: [
+      {
+        title: 'Rare timeouts eject no healthy replica',
+        fixed: { patience: 200 },
+        acts: [],
+        until: 60_000,
+        goals: [{ probe: 'ejections', atMost: 0 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'Faulty replicas are ejected, but so are healthy ones: an occasional timeout reached the threshold of ' +
+              '{outlierErrors}.',
+          },
+        ],
+      },
+      {
+        title: 'After a fault of 10 s, the replica is back within 2 min',
+        acts: [
+          { at: 5000, do: 'gray', with: { replica: 1 } },
+          { at: 15_000, do: 'heal' },
+        ],
+        until: 135_000,
+        goals: [{ probe: 'orders', atLeast: 3 }],
+        misses: [
+          {
+            when: [],
+            text: 'The replica recovered two minutes ago and still gets no traffic. Its first ejection lasts {outlierEjection}.',
+          },
+        ],
+      },
+      {
+        title: 'A hung process is restarted within 1 min',
+        fixed: { arrivalRate: 1 },
+        acts: [{ at: 5000, do: 'hang', with: { replica: 1 } }],
+        until: 65_000,
+        goals: [{ probe: 'restarts', atLeast: 1 }],
+        misses: [
+          {
+            when: [],
+            text: 'A process hung and was not restarted. Ejection only diverts its traffic, so it needs a liveness probe too.',
+          },
+        ],
+      },
+    ],
   },
 ]

@@ -1,6 +1,7 @@
 import { formatCount, type Millis } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import { hostName } from '../model/topology.ts'
 import type { HealthParams, params } from '../params/index.ts'
 
@@ -63,25 +64,21 @@ const scripted = (
   title: string,
   results: string,
   first: readonly PlannedAct[] = [],
-): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: {
+): Requirement<typeof params> =>
+  requirement(key, title, {
     preset: 'cache-down',
-    keepActs: false,
-    set: base,
+    fixed: base,
     acts: [
       ...first,
       ...([...results] as (keyof typeof conditions)[]).flatMap((result, index): readonly PlannedAct[] =>
         result === (results[index - 1] ?? 'P') ? [] : [{ at: index * INTERVAL, set: conditions[result] }],
       ),
     ],
-  },
-  until: results.length * INTERVAL,
-  findViolation,
-})
+    until: results.length * INTERVAL,
+    createJudge: judgeCalls(findViolation),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   scripted('rise', 'Enough passes make the status pass', 'PPPP'),
   // One service has no database from the start, so its status is still unknown when it must be removed.
   scripted('fall', 'Enough failures remove a replica', 'PPFFFF', [
@@ -91,15 +88,10 @@ export const rules: readonly CodeRule<typeof params>[] = [
   scripted('forgive', 'A pass resets the count of failures', 'PPFFPFFF'),
   scripted('readmit', 'Enough passes readmit a replica', 'FFFFPPP'),
   scripted('relapse', 'A failure resets the count of passes', 'FFFPFPTPPF'),
-  {
-    key: 'traffic',
-    title: 'Both thresholds hold under probe loss',
-    scenario: {
-      preset: 'cache-down',
-      keepActs: false,
-      set: { ...base, replicas: 2, firstRuns: 'spread', lbInterval: 1000, lbRise: 3, lbFall: 2, probeLoss: 0.35 },
-    },
+  requirement('traffic', 'Both thresholds hold under probe loss', {
+    preset: 'cache-down',
+    fixed: { ...base, replicas: 2, firstRuns: 'spread', lbInterval: 1000, lbRise: 3, lbFall: 2, probeLoss: 0.35 },
     until: 30_000,
-    findViolation,
-  },
+    createJudge: judgeCalls(findViolation),
+  }),
 ]

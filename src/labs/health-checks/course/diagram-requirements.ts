@@ -1,11 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check, Expectation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import {
-  type DiagramRequirement,
-  type Expectation,
-  requireDesignTask,
-  type Script,
-} from '../../../course/model/course-task.ts'
+import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 /** Only the checks matter in the scripts, so they have little traffic. */
@@ -31,7 +27,7 @@ const isBack = (from: Millis, until: Millis, text: string): Expectation => ({
 
 const READMIT = 'Only a check that passes shows that a replica has recovered.'
 
-const longHang: Script = {
+const longHang: Check = {
   fixed: quiet,
   acts: [fault(5000, 'hang')],
   expects: [
@@ -47,7 +43,7 @@ const longHang: Script = {
   ],
 }
 
-const slowRestart: Script = {
+const slowRestart: Check = {
   fixed: { ...quiet, startTime: 90_000, starting: 'says' },
   acts: [fault(5000, 'kill')],
   expects: [
@@ -56,7 +52,7 @@ const slowRestart: Script = {
 }
 
 /** Two probes are lost, and then the first service loses its database, which its probes query themselves. */
-const failuresAfterTimeouts: Script = {
+const failuresAfterTimeouts: Check = {
   fixed: { ...quiet, checkMode: 'sequential', firstRuns: 'together', lbTimeout: 500 },
   acts: [
     { at: 4000, set: { probeLoss: 1 } },
@@ -72,7 +68,7 @@ const failuresAfterTimeouts: Script = {
   ],
 }
 
-const relapse: Script = {
+const relapse: Check = {
   fixed: quiet,
   acts: [fault(5000, 'hang'), { at: 25_000, do: 'heal' }, fault(80_000, 'hang'), { at: 105_000, do: 'heal' }],
   expects: [
@@ -97,7 +93,7 @@ const relapse: Script = {
 /** Shorter than the probe interval, so that no replica loses two probes in a row. */
 const LOSS_TIME: Millis = 1500
 
-const singleLosses: Script = {
+const singleLosses: Check = {
   fixed: quiet,
   acts: Array.from({ length: 10 }, (_, index) => 10_000 + 31_000 * index).flatMap((at) => [
     { at, set: { probeLoss: 1 } },
@@ -118,36 +114,46 @@ const singleLosses: Script = {
 }
 
 /** What a load balancer's health check must do. */
-export const requirements: readonly DiagramRequirement[] = [
-  requireDesignTask(designSlot, 'out', {
-    title: 'Remove only the hung replica, within 15 s, and keep it out',
-    runs: 2,
-    misses: [
-      {
-        when: [
-          { value: 'removals', equals: 0 },
-          { value: 'stateSince', above: 0, below: 3000 },
-        ],
-        text:
-          'The replica entered {state} after its first check and never left, so it stayed in rotation when it hung. The ' +
-          'textbook diagram ends there too, because it describes one check. This task goes beyond it: the state must ' +
-          'follow all of a replica’s checks, and one state must decide “out”.',
-        showAt: { probe: 'detection', atLeast: 15_000 },
-      },
-    ],
-    scripts: [longHang],
-  }),
-  requireDesignTask(designSlot, 'back', {
-    title: 'Remove a failing replica before 2% of requests fail, and readmit it within 30 s of its recovery',
-    runs: 2,
-    scripts: [slowRestart, failuresAfterTimeouts, relapse],
-  }),
-  requireDesignTask(designSlot, 'forgive', {
-    title: 'Keep healthy replicas when single probes are lost',
-    // A design may keep a replica out until its first probe has passed, so that one is not lost.
-    fixed: { ...quiet, arrivalRate: 15 },
-    draw: (between) => [{ at: 4000, set: { probeLoss: 0.02 } }, fault(between(5000, 10_000), 'hang')],
-    runs: 1,
-    scripts: [singleLosses],
-  }),
+export const requirements: readonly Requirement[] = [
+  requirement(
+    'out',
+    'Remove only the hung replica, within 15 s, and keep it out',
+    {
+      ...checkOfDesignTask(designSlot, 'out'),
+      misses: [
+        {
+          when: [
+            { value: 'removals', equals: 0 },
+            { value: 'stateSince', above: 0, below: 3000 },
+          ],
+          text:
+            'The replica entered {state} after its first check and never left, so it stayed in rotation when it hung. The ' +
+            'textbook diagram ends there too, because it describes one check. This task goes beyond it: the state must ' +
+            'follow all of a replica’s checks, and one state must decide “out”.',
+          showAt: { probe: 'detection', atLeast: 15_000 },
+        },
+      ],
+    },
+    longHang,
+  ),
+  requirement(
+    'back',
+    'Remove a failing replica before 2% of requests fail, and readmit it within 30 s of its recovery',
+    checkOfDesignTask(designSlot, 'back'),
+    slowRestart,
+    failuresAfterTimeouts,
+    relapse,
+  ),
+  requirement(
+    'forgive',
+    'Keep healthy replicas when single probes are lost',
+    {
+      ...checkOfDesignTask(designSlot, 'forgive'),
+      // A design may keep a replica out until its first probe has passed, so that one is not lost.
+      fixed: { ...quiet, arrivalRate: 15 },
+      draw: (between) => [{ at: 4000, set: { probeLoss: 0.02 } }, fault(between(5000, 10_000), 'hang')],
+      seeds: [0],
+    },
+    singleLosses,
+  ),
 ]

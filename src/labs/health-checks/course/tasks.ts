@@ -1,7 +1,7 @@
+import type { Check } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
-import type { SettingsRequirement } from '../../../course/model/course-task.ts'
+import { type Requirement, requirement } from '../../../course/model/check.ts'
 import { defineTableTask } from '../../../course/model/table-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
@@ -15,63 +15,58 @@ type Dependency = (typeof dependencies)[number]
 
 const UNTIL = 24_000
 
-const outage = (dependency: Dependency, set: ScenarioRecipe<P>['set'] = {}) => ({
-  scenario: {
-    preset: 'cache-down',
-    keepActs: false,
-    set: { needsApi: 1, ...set },
-    acts: [{ at: 2000, set: { [dependency]: 'down' } }],
-  },
+const outage = (dependency: Dependency, set: Check<P>['fixed'] = {}): Check<P> => ({
+  preset: 'cache-down',
+  fixed: { needsApi: 1, ...set },
+  acts: [{ at: 2000, set: { [dependency]: 'down' } }],
   until: UNTIL,
 })
 
-const survives = (dependency: Dependency): SettingsRequirement<P> => ({
-  key: dependency,
-  title: `While the ${dependency} is down, keep serving`,
-  ...outage(dependency),
-  claims: [
-    { value: 'removals', equals: 0 },
-    { value: 'count.flow.degrades', atLeast: 1 },
-  ],
-  misses: [
-    {
-      when: [{ value: 'removals', atLeast: 1 }],
-      text:
-        `The ${dependency} check is critical, so the replicas reported Unhealthy (503) and left the rotation. ` +
-        'By {pause.time}, the load balancer had rejected {refused} requests that they could have served.',
-      showAt: { probe: 'removals', atLeast: 1 },
-    },
-    {
-      when: [],
-      text: `The ${dependency} check is critical, so the replicas report Unhealthy although they still serve every request.`,
-      showAt: { probe: 'failing', atLeast: 1 },
-    },
-  ],
-})
+const survives = (dependency: Dependency): Requirement<P> =>
+  requirement(dependency, `While the ${dependency} is down, keep serving`, {
+    ...outage(dependency),
+    claims: [
+      { value: 'removals', equals: 0 },
+      { value: 'count.flow.degrades', atLeast: 1 },
+    ],
+    misses: [
+      {
+        when: [{ value: 'removals', atLeast: 1 }],
+        text:
+          `The ${dependency} check is critical, so the replicas reported Unhealthy (503) and left the rotation. ` +
+          'By {pause.time}, the load balancer had rejected {refused} requests that they could have served.',
+        showAt: { probe: 'removals', atLeast: 1 },
+      },
+      {
+        when: [],
+        text: `The ${dependency} check is critical, so the replicas report Unhealthy although they still serve every request.`,
+        showAt: { probe: 'failing', atLeast: 1 },
+      },
+    ],
+  })
 
-const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P> => ({
-  key: dependency,
-  title: `While the ${name} is down, stop traffic but restart nothing`,
-  ...outage(dependency, { cacheHits: 0 }),
-  claims: [
-    { value: 'available', equals: 0 },
-    { value: 'count.container.livenessKills', equals: 0 },
-  ],
-  misses: [
-    {
-      when: [{ value: 'count.container.livenessKills', atLeast: 1 }],
-      text: `Liveness reads the ${name} check, so healthy processes were killed. A restart cannot repair the ${name}.`,
-      showAt: { probe: 'restarts', atLeast: 1 },
-    },
-    {
-      when: [],
-      text:
-        `Readiness still responds with 200 without the ${name}. By {pause.time}, replicas had accepted {dependencyErrors} ` +
-        'requests that could only fail. Readiness fails only if it reads a failing critical check.',
-      showAt: { probe: 'failing', atLeast: 1 },
-    },
-  ],
-})
+const failsFast = (dependency: Dependency, name: string): Requirement<P> =>
+  requirement(dependency, `While the ${name} is down, stop traffic but restart nothing`, {
+    ...outage(dependency, { cacheHits: 0 }),
+    claims: [
+      { value: 'available', equals: 0 },
+      { value: 'count.container.livenessKills', equals: 0 },
+    ],
+    misses: [
+      {
+        when: [{ value: 'count.container.livenessKills', atLeast: 1 }],
+        text: `Liveness reads the ${name} check, so healthy processes were killed. A restart cannot repair the ${name}.`,
+        showAt: { probe: 'restarts', atLeast: 1 },
+      },
+      {
+        when: [],
+        text:
+          `Readiness still responds with 200 without the ${name}. By {pause.time}, replicas had accepted {dependencyErrors} ` +
+          'requests that could only fail. Readiness fails only if it reads a failing critical check.',
+        showAt: { probe: 'failing', atLeast: 1 },
+      },
+    ],
+  })
 
 const scopes = ['own', 'critical', 'all']
 

@@ -53,6 +53,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'The user burst fits into what the others leave of the global bucket, so a flood empties only its own ' +
       'bucket. The user rate bounds a flood that never pauses.',
+    further: [
+      {
+        title: 'If user 1 floods without pause, the others lose at most 1%',
+        fixed: { pattern: 'steady', patternRate: 150 },
+        acts: [],
+        until: 20_000,
+        goals: [{ probe: 'othersRefused', atMost: 0.01 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'Short floods are contained, but in a long one, user 1 takes so much of the global limit that other users are' +
+              ' rejected.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'bursts',

@@ -1,6 +1,7 @@
 import { formatNumber, type Millis } from '../../../base/units.ts'
+import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
+import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 
 /** Within this many tokens of the cost, rounding may decide either way, unless the number of tokens is whole. */
@@ -40,15 +41,16 @@ interface Case {
 }
 
 /** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (key: string, title: string, { acts, set, until = 3000, note }: Case): CodeRule<typeof params> => ({
-  key,
-  title,
-  scenario: { preset: 'token-bucket', set: { pattern: 'none', background: 0, capacity: 4, refill: 2, ...set }, acts },
-  until,
-  findViolation: (calls, values) => findWrongDecision(calls, values, note),
-})
+const rule = (key: string, title: string, { acts, set, until = 3000, note }: Case): Requirement<typeof params> =>
+  requirement(key, title, {
+    preset: 'token-bucket',
+    fixed: { pattern: 'none', background: 0, capacity: 4, refill: 2, ...set },
+    acts,
+    until,
+    createJudge: judgeCalls<typeof params>((calls, values) => findWrongDecision(calls, values, note)),
+  })
 
-export const rules: readonly CodeRule<typeof params>[] = [
+export const rules: readonly Requirement<typeof params>[] = [
   rule('burst', 'A burst can take a full bucket, and no more', {
     acts: [burst(100, 5)],
     note: 'A new bucket is full, and each allowed request takes tokens from it.',

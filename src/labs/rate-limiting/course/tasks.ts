@@ -1,7 +1,7 @@
+import type { Check, Expectation } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
-import { type Expectation, requireDesignTask, requireScripts, type Script } from '../../../course/model/course-task.ts'
+import { checkOfDesignTask, requirement } from '../../../course/model/check.ts'
 import { defineTableTask } from '../../../course/model/table-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { designSlot } from '../design/index.ts'
@@ -36,17 +36,16 @@ const refills = [
   allows(EMPTIED + 4200, 6, 'The bucket ran out 3.1 s ago, so it has earned six whole tokens.'),
 ]
 
-const partialRefills: Script = {
+const partialRefills: Check = {
   fixed: { pattern: 'none', background: 0, cost: 1 },
   acts: [EMPTIED, ...refills.map(({ from }) => from + 1)].map((at) => ({ at, do: 'burst', with: { calls: 15 } })),
   expects: refills,
 }
 
 /** 100 users behind 20 addresses send 40 calls per second, and user 1 floods. */
-const service = (set: ScenarioRecipe<P>['set']): ScenarioRecipe<P> => ({
+const service = (fixed: Check<P>['fixed']): Check<P> => ({
   preset: 'noisy',
-  keepActs: false,
-  set: { userBurst: 10, ...set },
+  fixed: { userBurst: 10, ...fixed },
 })
 
 export const tasks: readonly CourseTask<P>[] = [
@@ -76,9 +75,8 @@ export const tasks: readonly CourseTask<P>[] = [
       'limits both bursts and the sustained rate.',
     starter: { design: flowchart('Start[Request arrives] --> Check{tokens >= cost?}', TAKE) },
     requirements: [
-      requireDesignTask(designSlot, 'rate', {
-        title: 'Under a flood, allow 100 to 135 a minute and at most 20 in 5 s',
-        runs: 2,
+      requirement('rate', 'Under a flood, allow 100 to 135 a minute and at most 20 in 5 s', {
+        ...checkOfDesignTask(designSlot, 'rate'),
         misses: [
           {
             when: [
@@ -102,9 +100,8 @@ export const tasks: readonly CourseTask<P>[] = [
           },
         ],
       }),
-      requireDesignTask(designSlot, 'burst', {
-        title: 'After an idle period, allow a burst of exactly ten',
-        runs: 2,
+      requirement('burst', 'After an idle period, allow a burst of exactly ten', {
+        ...checkOfDesignTask(designSlot, 'burst'),
         misses: [
           {
             when: [
@@ -118,12 +115,11 @@ export const tasks: readonly CourseTask<P>[] = [
           },
         ],
       }),
-      requireDesignTask(designSlot, 'border', {
-        title: 'Allow at most 12 in a second when two bursts are close together',
+      requirement('border', 'Allow at most 12 in a second when two bursts are close together', {
+        ...checkOfDesignTask(designSlot, 'border'),
         goals: [{ probe: 'most', atMost: 12 }],
-        runs: 2,
       }),
-      requireScripts('refill', 'Regain two tokens per second, and spend only whole ones', partialRefills),
+      requirement('refill', 'Regain two tokens per second, and spend only whole ones', partialRefills),
     ],
     hints: [
       'A request that reaches no decision is allowed. ' +
@@ -170,10 +166,8 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     starter: { userRate: 100, addressRate: 100, globalRate: 200 },
     requirements: [
-      {
-        key: 'backend',
-        title: 'In a rush, allow 50 to 60 per second',
-        scenario: service({ pattern: 'none', background: 200, addresses: 100 }),
+      requirement('backend', 'In a rush, allow 50 to 60 per second', {
+        ...service({ pattern: 'none', background: 200, addresses: 100 }),
         until: 20_000,
         // The global bucket starts with one second's quota.
         claims: [{ value: 'count.gates.allows', atLeast: 1000, atMost: 1260 }],
@@ -193,11 +187,9 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { part: 'gates.denies' },
           },
         ],
-      },
-      {
-        key: 'user',
-        title: 'If one user floods, reject no other',
-        scenario: service({}),
+      }),
+      requirement('user', 'If one user floods, reject no other', {
+        ...service({}),
         until: 20_000,
         claims: [{ value: 'othersRefused', atMost: 0.005 }],
         misses: [
@@ -216,11 +208,9 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'droppedOthers', atLeast: 1 },
           },
         ],
-      },
-      {
-        key: 'address',
-        title: 'Hold one address to 20 per second',
-        scenario: service({ pattern: 'none', background: 200, addresses: 1 }),
+      }),
+      requirement('address', 'Hold one address to 20 per second', {
+        ...service({ pattern: 'none', background: 200, addresses: 1 }),
         until: 20_000,
         claims: [{ value: 'count.gates.allows', atMost: 420 }],
         misses: [
@@ -232,11 +222,9 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { part: 'gates.allows', times: 421 },
           },
         ],
-      },
-      {
-        key: 'busy',
-        title: 'Allow a busy user 4 per second',
-        scenario: service({ pattern: 'steady', patternRate: 3.5 }),
+      }),
+      requirement('busy', 'Allow a busy user 4 per second', {
+        ...service({ pattern: 'steady', patternRate: 3.5 }),
         until: 20_000,
         claims: [{ value: 'droppedFirst', equals: 0 }],
         misses: [
@@ -246,7 +234,7 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'droppedFirst', atLeast: 1 },
           },
         ],
-      },
+      }),
     ],
     hints: [
       'Each limit has one job. The global limit protects the backend, ' +

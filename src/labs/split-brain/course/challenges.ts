@@ -150,5 +150,20 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'The timeout spans several heartbeats, so a few lost ones start no election. Anything longer adds to each ' +
       'outage after a crash.',
+    further: [
+      {
+        title: 'A partition of the leader loses no committed write',
+        fixed: { writeRate: 20 },
+        acts: partitionBetween(3000, 9000),
+        until: 15_000,
+        goals: [{ probe: 'lost', atMost: 0 }],
+        misses: [
+          {
+            when: [],
+            text: 'Leaders are replaced quickly, but a partitioned leader committed writes that its successor does not have.',
+          },
+        ],
+      },
+    ],
   },
 ]

@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, type Millis, nodeLetter } from '../../../base/units.ts'
-import type { CodeCall, OutcomeJudge } from '../../../course/model/coding-task.ts'
+import type { CodeCall, Judge } from '../../../contract/check.ts'
 import { majority } from '../../../engines/raft/node.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { params } from '../params.ts'
@@ -80,7 +80,7 @@ const MIN_COMMITTED_SHARE = 1 / 3
 export function createClusterJudge(
   servesFrom: Millis,
   share = MIN_COMMITTED_SHARE,
-): OutcomeJudge<typeof params, ClusterWorld> {
+): Judge<typeof params, ClusterWorld> {
   let before = { asked: 0, decided: 0 }
   return ({ calls, isEnd, now, params: { nodes }, world }) => {
     const harm = findHarm(world)

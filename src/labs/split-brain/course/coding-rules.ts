@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { OutcomeRule, OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { Requirement } from '../../../course/model/check.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
 import { createClusterJudge } from './coding-judge.ts'
@@ -16,15 +17,12 @@ interface Case {
   readonly share?: number
 }
 
-const run = (situation: string, { acts, servesFrom, set, share }: Case): OutcomeRun<typeof params, ClusterWorld> => ({
+const run = (situation: string, { acts, servesFrom, set, share }: Case): Check<typeof params, ClusterWorld> => ({
   situation,
-  scenario: {
-    preset: 'document',
-    keepActs: false,
-    seed: SEED,
-    set: { readRate: 0, latencyDistribution: 'constant', ...set },
-    acts,
-  },
+  preset: 'document',
+  seeds: [SEED],
+  fixed: { readRate: 0, latencyDistribution: 'constant', ...set },
+  acts,
   until: servesFrom + 2000,
   createJudge: () => createClusterJudge(servesFrom, share),
 })
@@ -63,18 +61,18 @@ const figure8: Case = {
   servesFrom: 6000,
 }
 
-export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
+export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
   {
     key: 'healthy',
     title: 'A healthy cluster commits every write',
-    runs: [
+    checks: [
       run('All five nodes are connected.', { acts: [{ at: 1500, set: { writeRate: 0 } }], servesFrom: 0, share: 1 }),
     ],
   },
   {
     key: 'partition',
     title: 'In a 3–2 partition, the majority keeps serving and no commits conflict',
-    runs: [
+    checks: [
       run('At 0.5 s, A (the leader) and B are cut off from the other three.', {
         acts: [partition(500)],
         servesFrom: 3500,
@@ -84,7 +82,7 @@ export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
   {
     key: 'sizes',
     title: 'The same holds for three and for seven nodes',
-    runs: [
+    checks: [
       run('At 0.5 s, the leader is cut off from the other two nodes.', {
         set: { nodes: 3, votesNeeded: 2 },
         acts: [partition(500)],
@@ -100,7 +98,7 @@ export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
   {
     key: 'rivals',
     title: 'A term has at most one leader',
-    runs: [
+    checks: [
       run('The leader crashes, and two nodes campaign at almost the same time.', {
         set: { latency: 60 },
         acts: [crashLeader(0)],
@@ -111,7 +109,7 @@ export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
   {
     key: 'stale',
     title: 'A stale candidate cannot erase committed writes',
-    runs: [
+    checks: [
       run('E is cut off and misses writes. At 2 s it returns, and the leader crashes.', {
         acts: [partition(500, 1 << E), crashLeader(2000), heal(2000)],
         servesFrom: 5500,
@@ -121,7 +119,7 @@ export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
   {
     key: 'returning',
     title: 'A returning leader’s uncommitted writes neither win nor block an election',
-    runs: [
+    checks: [
       run(
         'A and B are cut off, and collect writes that they cannot commit. ' +
           'A restarts. At 4.5 s they return, and the new leader crashes.',
@@ -142,7 +140,7 @@ export const rules: readonly OutcomeRule<typeof params, ClusterWorld>[] = [
   {
     key: 'inherited',
     title: 'Committed writes survive a series of short-lived leaders',
-    runs: [
+    checks: [
       run(
         'A collects writes alone in term 1. C wins term 2 and crashes. ' +
           'A wins term 3, copies some of its old writes to B and crashes. C wins term 4.',

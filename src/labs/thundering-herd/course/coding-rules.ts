@@ -1,11 +1,12 @@
 import { NONE } from '../../../base/linked-list.ts'
 import { formatDuration, type Millis } from '../../../base/units.ts'
+import type { Judge as AnyJudge, Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import type { OutcomeJudge, OutcomeRule, OutcomeRun } from '../../../course/model/coding-task.ts'
+import { allOf, type Requirement } from '../../../course/model/check.ts'
 import type { HerdWorld } from '../model/world.ts'
 import type { HerdParams, params } from '../params.ts'
 
-type Judge = OutcomeJudge<typeof params, HerdWorld>
+type Judge = AnyJudge<typeof params, HerdWorld>
 
 const maxQueries =
   (limit: number, advice: string): Judge =>
@@ -57,21 +58,23 @@ const run = (
   situation: string,
   { acts = [], set, until }: Case,
   ...judges: readonly Judge[]
-): OutcomeRun<typeof params, HerdWorld> => ({
+): Check<typeof params, HerdWorld> => ({
   situation,
-  scenario: { preset: 'expiry', set: { clients: 1000, grace: 2000, ...set }, acts },
+  preset: 'expiry',
+  fixed: { clients: 1000, grace: 2000, ...set },
+  acts,
   until,
-  createJudge: () => (state) => judges.reduce<string | undefined>((fault, judge) => fault ?? judge(state), undefined),
+  createJudge: () => allOf(judges),
 })
 
 const purge = (at: Millis): PlannedAct => ({ at, do: 'purge' })
 const COALESCE = 'While one reader refreshes a key, the others can wait or take the stale value.'
 
-export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
+export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
   {
     key: 'hits',
     title: 'A fresh value is served from the cache',
-    runs: [
+    checks: [
       run(
         'The value is fresh for another minute.',
         { set: { ttl: 60_000, clients: 200 }, until: 3000 },
@@ -83,7 +86,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'crowd',
     title: 'An expiry under 10,000 clients causes at most 10 queries',
-    runs: [
+    checks: [
       run(
         '10,000 clients read a value every 10 s. It expires at 0.1 s.',
         { set: { clients: 10_000 }, acts: [{ at: 100, do: 'expire' }], until: 700 },
@@ -101,7 +104,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'stale',
     title: 'During the grace period, only a reader that refreshes waits',
-    runs: [
+    checks: [
       run(
         'The value expires at 0.5 s. A query takes 1 s, and the grace period is 2 s.',
         { set: { recomputeTime: 1000, ttl: 60_000 }, acts: [{ at: 500, do: 'expire' }], until: 2000 },
@@ -113,7 +116,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'cold',
     title: 'A cold cache takes at most two queries and two query times to fill',
-    runs: [
+    checks: [
       run(
         'The cache is purged at 0.1 s, and a query takes 200 ms.',
         { acts: [purge(100)], until: 800 },
@@ -130,7 +133,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'keys',
     title: 'The refresh of one key does not delay another',
-    runs: [
+    checks: [
       run(
         'Eight keys are purged at 0.1 s, and a query takes 200 ms.',
         { set: { keys: 8, clients: 3000 }, acts: [purge(100)], until: 800 },
@@ -142,7 +145,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'crash',
     title: 'If the refresher crashes, readers wait at most seven query times',
-    runs: [
+    checks: [
       run(
         'The cache is purged, and the first reader to refresh crashes. A query takes 200 ms.',
         { set: { clients: 500 }, acts: [{ at: 100, do: 'kill' }, purge(100)], until: 1900 },
@@ -154,7 +157,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'slow',
     title: 'A query that takes 50% longer than usual is not repeated',
-    runs: [
+    checks: [
       // Three queries share two cores.
       run(
         'Three keys are purged. queryTime is 1 s, but the busy database needs up to 1.5 s.',
@@ -166,7 +169,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'grace',
     title: 'No value is served after its grace period',
-    runs: [
+    checks: [
       run(
         'The value expires at 1 s while the database is down.',
         { set: { ttl: 1000, grace: 800, database: 'down', clients: 300 }, until: 2200 },
@@ -178,7 +181,7 @@ export const rules: readonly OutcomeRule<typeof params, HerdWorld>[] = [
   {
     key: 'outage',
     title: 'A 2 s outage causes at most 25 queries, and readers are served within 2 s of its end',
-    runs: [
+    checks: [
       run(
         'The cache is empty, and the database fails every query at once for the first 2 s.',
         {

@@ -1,6 +1,6 @@
 import { sum } from '../../../base/math.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import type { OutcomeJudge } from '../../../course/model/coding-task.ts'
+import type { Judge as AnyJudge } from '../../../contract/check.ts'
 import type { Packet } from '../../../engines/scheduling/packet.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import {
@@ -14,7 +14,7 @@ import {
 } from '../model/world.ts'
 import type { params } from '../params.ts'
 
-export type Judge = OutcomeJudge<typeof params, ShaperWorld>
+export type Judge = AnyJudge<typeof params, ShaperWorld>
 
 export const keepsOrder: Judge = ({ world }) =>
   world.packets.reordered > 0

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
-import { allOf, type OutcomeRule, type OutcomeRun } from '../../../course/model/coding-task.ts'
+import type { Check } from '../../../contract/check.ts'
+import { allOf, type Requirement } from '../../../course/model/check.ts'
 import type { ShaperWorld } from '../model/world.ts'
 import type { params, ShaperParams } from '../params.ts'
 import {
@@ -31,31 +31,32 @@ const camera = { mislabelled: 'camera', cameraRate: 1.2 } as const
 function run(
   situation: string,
   until: Millis,
-  scenario: ScenarioRecipe<typeof params>,
+  story: Check<typeof params>,
   judges: () => readonly Judge[],
-): OutcomeRun<typeof params, ShaperWorld> {
+): Check<typeof params, ShaperWorld> {
   return {
     situation,
     until,
-    scenario: { ...scenario, keepActs: false, set: { ...system, ...scenario.set } },
+    ...story,
+    fixed: { ...system, ...story.fixed },
     createJudge: () => allOf([keepsOrder, keepsRate, protectsCalls, ...judges()]),
   }
 }
 
-export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
+export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
   {
     key: 'priority',
     title: 'A call’s packets are never dropped, and wait at most 40 ms',
-    runs: [run('A call shares the link with 16 uploads.', 1500, { set: { uploads: 16 } }, () => [usesRate(0)])],
+    checks: [run('A call shares the link with 16 uploads.', 1500, { fixed: { uploads: 16 } }, () => [usesRate(0)])],
   },
   {
     key: 'limit',
     title: 'Send at most burst + rate × time, and use at least 90% of the rate',
-    runs: [
+    checks: [
       run(
         'The link is four times as fast as the rate, and two uploads start at 1 s.',
         3500,
-        { set: { lineRate: 4, shapedTo: 0.25 }, acts: [{ at: 1000, set: { uploads: 2 } }] },
+        { fixed: { lineRate: 4, shapedTo: 0.25 }, acts: [{ at: 1000, set: { uploads: 2 } }] },
         () => [usesRate(1500)],
       ),
     ],
@@ -63,12 +64,12 @@ export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
   {
     key: 'burst',
     title: 'After a quiet period, a full burst leaves within 150 ms, without loss',
-    runs: [
+    checks: [
       run(
         'burst is 100,000 bytes, and one flow sends that much at 1 s and at 2 s.',
         2300,
         {
-          set: bursty,
+          fixed: bursty,
           acts: sendBursts(1000, 2000),
         },
         () => [dropsNothing, waitsAtMost(150)],
@@ -78,11 +79,11 @@ export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
   {
     key: 'fairness',
     title: 'Every upload gets at least 60% of an equal share',
-    runs: [
+    checks: [
       run(
         'One upload has the link to itself, until two more start at 2 s.',
         4500,
-        { set: { uploads: 1, calls: 0 }, acts: [{ at: 2000, set: { uploads: 3 } }] },
+        { fixed: { uploads: 1, calls: 0 }, acts: [{ at: 2000, set: { uploads: 3 } }] },
         () => [usesRate(0), sharesFairly(2000)],
       ),
     ],
@@ -90,11 +91,11 @@ export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
   {
     key: 'greedy',
     title: 'A greedy flow marked as voice harms neither calls nor uploads, and still gets 20% of a share',
-    runs: [
+    checks: [
       run(
         'From 1 s on, a camera floods the link with packets marked as voice, beside a call and two uploads.',
         4000,
-        { set: { uploads: 2 }, acts: [{ at: 1000, set: camera }] },
+        { fixed: { uploads: 2 }, acts: [{ at: 1000, set: camera }] },
         () => [usesRate(0), sharesFairly(1000)],
       ),
     ],
@@ -102,17 +103,17 @@ export const rules: readonly OutcomeRule<typeof params, ShaperWorld>[] = [
   {
     key: 'queue',
     title: 'Drop what cannot be sent: no packet is queued for more than 1.5 s',
-    runs: [
+    checks: [
       run(
         'A camera that never slows down overloads the link, beside an upload.',
         4000,
-        { set: { ...camera, uploads: 1, calls: 0 } },
+        { fixed: { ...camera, uploads: 1, calls: 0 } },
         () => [waitsAtMost(1500), usesRate(0), sharesFairly(1000)],
       ),
       run(
         'A second burst has to wait for the rate, and no packet arrives after it.',
         2200,
-        { set: bursty, acts: sendBursts(100, 500) },
+        { fixed: bursty, acts: sendBursts(100, 500) },
         () => [waitsAtMost(1500)],
       ),
     ],

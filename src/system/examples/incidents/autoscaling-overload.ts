@@ -1,3 +1,4 @@
+import { givesUp } from './database-hang.ts'
 import type { Incident } from './incident.ts'
 
 const spec = `title: Autoscaling overloads a slow database
@@ -60,6 +61,21 @@ export const autoscalingOverload: Incident = {
     explanation:
       'A short queue rejects the queries that would time out in it, so the recovered database does useful work ' +
       'and the retries stop.',
+    further: [
+      givesUp('orders', 3000),
+      {
+        title: 'Send at most 20,000 queries by the end of the slowdown',
+        acts: [{ at: 20_000, do: 'database.slow', with: { factor: 10 } }],
+        until: 80_000,
+        goals: [{ probe: 'database.requests', atMost: 20_000 }],
+        misses: [
+          {
+            when: [],
+            text: 'The system recovers, but its retries send more than five queries per request to a database that is overloaded.',
+          },
+        ],
+      },
+    ],
   },
   fixed: [
     'traffic.rate',

@@ -1,3 +1,4 @@
+import { givesUp } from './database-hang.ts'
 import type { Incident } from './incident.ts'
 
 const spec = `title: A cache server failure takes down the database
@@ -67,6 +68,8 @@ export const cacheServerFailure: Incident = {
     explanation:
       'The pool is a bulkhead: two replicas can occupy only six of the database’s eight workers, which leaves ' +
       'two for its other callers.',
+    // Without the flush, the first query could come too late to time out within the run.
+    further: [givesUp('catalog', 2000, 'catalog.calls.database.flush')],
   },
   fixed: [
     'traffic.rate',

@@ -57,6 +57,20 @@ export const coldCache: Incident = {
     explanation:
       'The database admits only what it can serve in time. Each response fills the cache, which lowers the load ' +
       'until nothing is rejected.',
+    further: [
+      {
+        title: 'Without a flush, serve 99.5% of requests',
+        acts: [],
+        until: 30_000,
+        goals: [{ probe: 'successRate', atLeast: 0.995 }],
+        misses: [
+          {
+            when: [],
+            text: 'The cache refills, but the database now rejects ordinary misses that it has the capacity to serve.',
+          },
+        ],
+      },
+    ],
   },
   fixed: [
     'traffic.rate',

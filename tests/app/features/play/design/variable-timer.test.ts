@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import type { TransitionDraft } from '../../../../../src/app/features/play/design/drawing/drafts.ts'
 import { listTriggers } from '../../../../../src/app/features/play/design/drawing/sentence.ts'
 import { describeVariable } from '../../../../../src/app/features/play/design/drawing/variable-timer.ts'
-import { runDesignTask } from '../../../../../src/course/check/task.ts'
 import { stateDiagram } from '../../../../../src/design/design-slot.ts'
 import { loadLab } from '../../../../../src/labs/catalog.ts'
+import { runDesignTask } from '../../../../course/check/runs.ts'
 import { Learner } from './learner.ts'
 
 const lab = (await loadLab('circuit-breaker'))!

@@ -1,3 +1,4 @@
+import { findMissedGoal } from '../../../../../course/model/verdict-text.ts'
 import './task.css'
 import { useState } from 'react'
 import { ToneShape } from '../../../../../view/ToneShape.tsx'
@@ -41,14 +42,6 @@ export function TaskBrief({ attempt, item, children }: BriefProps) {
 /** A long verdict takes space from the goals above it. On a phone, the page scrolls to the work instead. */
 const revealBesideRun = (element: HTMLElement | null): void => reveal(element?.closest('.task-side') ? element : null)
 
-export const listGoalTitles = (task: Attempt['task']): readonly string[] =>
-  (task.kind === 'diagram' && task.goalTitles) ||
-  ('requirements' in task ? task.requirements.map(({ title }) => title) : [])
-
-/** Returns the index of the goal or requirement that a verdict is about, or -1. */
-export const findMissedGoal = (verdict: Attempt['verdict']): number =>
-  verdict?.failed ?? verdict?.explained ?? verdict?.met?.indexOf(false) ?? -1
-
 const outcomes = { fine: 'met', failed: 'missed', idle: 'not checked' } as const
 
 function Requirements({ attempt: { task, verdict } }: AttemptProps) {
@@ -62,7 +55,7 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   }
   return (
     <ul className="task-requirements" aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}>
-      {listGoalTitles(task).map((title, index) => (
+      {task.requirements.map(({ title }, index) => (
         <li key={title} ref={index === findMissedGoal(verdict) ? revealBesideRun : undefined} data-tone={toneOf(index)}>
           <ToneShape tone={toneOf(index)} />
           <span>

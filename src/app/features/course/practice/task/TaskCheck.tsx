@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import { isSameJson } from '../../../../../base/json.ts'
 import { formatTimestamp, type Millis } from '../../../../../base/units.ts'
 import { readPassingAnswer } from '../../../../../course/answers/saved-answer.ts'
+import { describeMissedGoal } from '../../../../../course/model/verdict-text.ts'
 import { ToneShape } from '../../../../../view/ToneShape.tsx'
 import { STACKED_LAYOUT_QUERY } from '../../../../state/page/panels.ts'
 import { useSession } from '../../../../state/session/session.ts'
@@ -10,7 +11,7 @@ import { LoadError } from '../../../../ui/LoadError.tsx'
 import { useMediaQuery } from '../../../../ui/use-media.ts'
 import { NextStepLink } from '../../outline/OutlineProgress.tsx'
 import type { OutlineItem } from '../../outline/outline.ts'
-import { type AttemptProps, findMissedGoal, listGoalTitles } from './TaskBrief.tsx'
+import type { AttemptProps } from './TaskBrief.tsx'
 
 /** Brings the run into view, where it is below the task. */
 export const revealRun = (): void =>
@@ -110,7 +111,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
   const { passed, text, evidence, readings, run, shown = -1 } = verdict
   const requirements = 'requirements' in task ? task.requirements : []
-  const missed = listGoalTitles(task)[findMissedGoal(verdict)]
+  const missed = describeMissedGoal(task, verdict)
   const tested = requirements.length > 1 ? requirements[shown] : undefined
   const tone = passed ? 'fine' : 'failed'
   const showFailure = (): void => {
@@ -122,11 +123,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       <strong>
         <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
       </strong>
-      {missed && (
-        <p className="task-missed">
-          {verdict.isHalted ? 'Stopped while checking' : 'Missed'} “{missed}”
-        </p>
-      )}
+      {missed && <p className="task-missed">{missed}</p>}
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario task-tested">The run shown tests only “{tested.title}”.</p>}

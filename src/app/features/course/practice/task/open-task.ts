@@ -6,9 +6,9 @@ import { decodeAnswer, isAfterReference } from '../../../../../course/answers/ta
 import { challengeTaskKey } from '../../../../../course/model/challenge-key.ts'
 import { findChallengeTask } from '../../../../../course/model/challenge-task.ts'
 import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
-import { listRevealedTasks, withDesignChallenges } from '../../../../../course/model/design-challenge.ts'
+import { listRevealedTasks } from '../../../../../course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
-import { loadAllTasks, withFurtherRuns } from '../../../../../labs/task-catalog.ts'
+import { loadCourseTasks } from '../../../../../labs/task-catalog.ts'
 import { stopComparing } from '../../../../state/run/compare.ts'
 import { clearExplanation } from '../../../../state/run/inspection.ts'
 import { leaveLesson } from '../../../../state/session/lesson.ts'
@@ -34,15 +34,10 @@ export interface OpenedTask {
 async function findTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
   const challenge = query.get('challenge')
   if (challenge !== null) return loadModule(() => findChallengeTask(lab, challengeTaskKey(challenge)))
-  const tasks = withDesignChallenges(lab, await loadModule(() => loadAllTasks(lab.id)))
+  const tasks = await loadModule(() => loadCourseTasks(lab))
   const task = tasks.find(({ key }) => key === query.get('task'))
   if (task) recordShownReferences(lab.id, listRevealedTasks(lab, tasks, task))
   return task
-}
-
-async function loadTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
-  const task = await findTask(lab, query)
-  return task && loadModule(() => withFurtherRuns(lab.id, task))
 }
 
 /** Stops whatever the page ran before, and loads the task that a link's query names. */
@@ -52,7 +47,7 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
   clearExplanation()
   useSession.setState({ playing: false, study: {} })
   updateProgress(lab.id, { opened: true })
-  const task = await loadTask(lab, query)
+  const task = await findTask(lab, query)
   const checks = query.has('check')
   const packed = query.get('answer')
   if (!task || packed === null) return { task, shared: undefined, checks }

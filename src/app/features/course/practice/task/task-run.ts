@@ -2,14 +2,15 @@ import type { Millis } from '../../../../../base/units.ts'
 import { designOf } from '../../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { challengeScenario } from '../../../../../course/answers/challenge-answer.ts'
+import { endTimeOf, toRecipe } from '../../../../../course/model/check.ts'
 import type { CodingTask } from '../../../../../course/model/coding-task.ts'
 import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
-import { buildScenario } from '../../../../../course/model/recipe.ts'
 import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
 import {
   codeScenario,
   diagramScenario,
-  recipeWithAnswer,
+  firstCheckOf,
+  settingsScenario,
   type TaskVerdict,
 } from '../../../../../course/model/task-run.ts'
 import type { Scenario } from '../../../../../scenario/scenario.ts'
@@ -30,7 +31,7 @@ const isJudgedAtEnd = (task: CourseTask, probe: string): boolean =>
 export function findRunEnd(task: CourseTask, run: TaskRun | undefined): Millis | undefined {
   if (task.kind === 'code' || task.kind === 'table') return undefined
   if (run) return run.end ?? run.position.time
-  return task.kind === 'challenge' ? task.challenge.until : task.requirements[0]?.until
+  return endTimeOf(firstCheckOf(task))
 }
 
 /**
@@ -72,8 +73,8 @@ export function findSettingsRun(
   if (task.kind === 'challenge')
     return { scenario: challengeScenario(lab, task.challenge, answer), until: task.challenge.until }
   if (task.kind !== 'settings') return undefined
-  const [first] = task.requirements
-  return first && { scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), until: first.until }
+  const check = firstCheckOf(task)
+  return { scenario: settingsScenario(lab, task, toRecipe(check), answer), until: endTimeOf(check) }
 }
 
 /** Stops a run halfway from its first fault to its last, or to its end if it has only one. */
@@ -93,7 +94,7 @@ export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer,
     void showRun(
       lab,
       task,
-      isFirst ? { scenario, position: { time: 0, event: 0 } } : stopInIncident(scenario, task.requirements[0]!.until),
+      isFirst ? { scenario, position: { time: 0, event: 0 } } : stopInIncident(scenario, endTimeOf(firstCheckOf(task))),
     )
     return true
   }

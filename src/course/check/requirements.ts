@@ -1,0 +1,108 @@
+import { formatCount, formatDuration } from '../../base/units.ts'
+import type { Check } from '../../contract/check.ts'
+import { formatResultRange } from '../../contract/condition.ts'
+import { describeGuesses } from '../../scenario/warnings.ts'
+import { endTimeOf, type Requirement } from '../model/check.ts'
+import type { TaskVerdict } from '../model/task-run.ts'
+import { type Attempt, buildCheckScenario, endOf, type Failure } from './attempt.ts'
+import { describeMiss, explainSettings, explainSettingsGoal } from './explain-challenge.ts'
+import { explainCode } from './explain-code.ts'
+import { explainDesign, explainDesignGoal } from './explain-design.ts'
+import { explainMiss } from './explain-miss.ts'
+import { type CheckResult, runCheck } from './run.ts'
+
+/** Runs a check on one seed after another. */
+function* runSeeds(attempt: Attempt, check: Check): Generator<CheckResult> {
+  for (const seed of check.seeds ?? [undefined])
+    yield runCheck(attempt.lab, check, buildCheckScenario(attempt, check, seed))
+}
+
+function explainFailure({ lab, task, answer }: Attempt, result: CheckResult): Failure {
+  if (result.objection !== undefined || result.run.halted) return explainCode(result)
+  if (task.kind === 'diagram') return explainDesign(result)
+  if (task.kind === 'challenge') return explainSettings({ lab, task, answer }, result)
+  const { run, scenario } = result
+  const atEnd = { scenario, position: endOf(run.now) }
+  return explainMiss(result, run.now) ?? { text: 'This run misses the requirement.', run: atEnd }
+}
+
+/** Runs the checks of each requirement up to the first that fails. A pass shows the first run, in which the problem is set. */
+export function checkRequirements(
+  attempt: Attempt,
+  requirements: readonly Requirement[],
+): TaskVerdict & { runs: number } {
+  let runs = 0
+  let shown: Pick<TaskVerdict, 'run' | 'shown'> = {}
+  for (const [index, { checks }] of requirements.entries()) {
+    for (const check of checks) {
+      for (const result of runSeeds(attempt, check)) {
+        if (!result.passed)
+          return { ...explainFailure(attempt, result), passed: false, failed: index, shown: index, runs }
+        if (!shown.run) shown = { run: { scenario: result.scenario, position: endOf(endTimeOf(check)) }, shown: index }
+        runs += 1
+      }
+    }
+  }
+  return {
+    passed: true,
+    text: `Your answer met every requirement in ${formatCount(runs, 'test runs')}.`,
+    ...shown,
+    runs,
+  }
+}
+
+/** Explains the deciding goal with the first run that missed it. */
+function explainGoals(
+  { lab: base, task, answer }: Attempt,
+  results: readonly CheckResult[],
+  misses: readonly number[],
+) {
+  // A design meets other faults in each run, so its most frequent miss says the most.
+  const index = task.kind === 'diagram' ? misses.indexOf(Math.max(...misses)) : misses.findIndex((count) => count > 0)
+  const result = results.find(({ goals }) => !goals[index]!.passed)!
+  const { check, lab, scenario } = result
+  const goal = check.goals![index]!
+  const end = endTimeOf(check)
+  const { text, position, statesValue } =
+    task.kind === 'challenge'
+      ? explainSettingsGoal({ lab: base, task, answer }, result, goal)
+      : explainDesignGoal(result, goal)
+  const miss = describeMiss(lab, goal, result.goals[index]!)
+  const count = `${misses[index]} of ${results.length} test runs missed this goal, including the one shown.`
+  const judged = position.time < end && !goal.for ? ` Goals are judged at ${formatDuration(end)}.` : ''
+  const evidence = `${text && !statesValue ? `${miss} ` : ''}${count}${judged}`
+  return { text: text ?? miss, explained: index, evidence, run: { scenario, position, end } }
+}
+
+/** Returns each goal's range of values over the runs of a check. */
+const formatRanges = (check: Check, results: readonly CheckResult[]): readonly string[] =>
+  check.goals!.map((goal, index) =>
+    formatResultRange(
+      results[0]!.lab,
+      goal,
+      results.map(({ goals }) => goals[index]!),
+    ),
+  )
+
+/** Judges each goal of a challenge or a design challenge on all seeds, and then its further requirements. */
+export function checkGoals(attempt: Attempt, check: Check): TaskVerdict {
+  const results: CheckResult[] = []
+  for (const result of runSeeds(attempt, check)) {
+    if (result.isRunaway || result.run.halted || result.broken !== undefined)
+      return { ...explainFailure(attempt, result), passed: false }
+    results.push(result)
+  }
+  const misses = check.goals!.map((_, index) => results.filter(({ goals }) => !goals[index]!.passed).length)
+  const met = misses.map((count) => count === 0)
+  const measured = formatRanges(check, results)
+  if (met.includes(false)) return { ...explainGoals(attempt, results, misses), passed: false, met, measured }
+  const further = attempt.task.requirements.filter(({ checks }) => checks.length > 0)
+  const { failed = further.length, runs, shown: _, ...verdict } = checkRequirements(attempt, further)
+  met.push(...further.slice(0, failed + 1).map((_, index) => index < failed))
+  if (!verdict.passed) return { ...verdict, met, measured }
+  const { lab, scenario } = results[0]!
+  const guesses = describeGuesses(lab, scenario.params)
+  const subject = attempt.task.kind === 'diagram' ? 'design' : 'settings'
+  const text = `Your ${subject} met every goal in all ${results.length + runs} test runs.${guesses ? ` ${guesses}` : ''}`
+  return { passed: true, text, met, measured, run: { scenario, position: endOf(endTimeOf(check)) } }
+}

@@ -1,0 +1,126 @@
+import type { Millis } from '../../base/units.ts'
+import type { Check, CodeCall, Expectation, Objection } from '../../contract/check.ts'
+import type { Measurement } from '../../contract/condition.ts'
+import { labOf } from '../../contract/derive.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import { isSystem } from '../../contract/system/lab.ts'
+import { type AnyRun, isWithinGoal, readProbe, startRun, watchGoals } from '../../experiment/condition.ts'
+import { explainExceededLimitSync, ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { claimHolds } from '../model/claim.ts'
+import { measureRun } from './demonstration.ts'
+
+/** Retries at several layers can keep a check busy for hours. This is over four times the events of any reference. */
+const MAX_SYSTEM_EVENTS = 500_000
+
+/** An expectation that a run did not meet. */
+export interface MissedExpectation {
+  readonly expectation: Expectation
+  readonly value: number
+  /** The probe's value at the start of the period, if its increase is measured. */
+  readonly base: number
+  /** The latest time without a miss. */
+  readonly after: Millis
+}
+
+/** The result of one run of a check. */
+export interface CheckResult {
+  readonly check: Check
+  readonly scenario: Scenario
+  /** The lab with the answer installed. */
+  readonly lab: AnyLab
+  /** It has ended, or stopped where it failed. */
+  readonly run: AnyRun
+  readonly passed: boolean
+  readonly goals: readonly Measurement[]
+  /** The label of an invariant that a design violated. */
+  readonly broken: string | undefined
+  readonly missed: MissedExpectation | undefined
+  readonly objection: Objection | undefined
+  /** Every call into the learner's class, if the check has a judge. */
+  readonly calls: readonly CodeCall[]
+  /** Whether a system's run was stopped at `MAX_SYSTEM_EVENTS`. */
+  readonly isRunaway: boolean
+}
+
+/** Returns the label of the first invariant that is violated at the current position. */
+export const findViolatedInvariant = (lab: AnyLab, { world, params, now }: AnyRun): string | undefined =>
+  labOf(lab, params).invariants.find(({ holds }) => holds(world, params as never, now) === false)?.label
+
+/** Lets a check's judge see every event, and stop the run. Returns a function that asks for its last word. */
+function watchCalls(run: AnyRun, { createJudge }: Check, calls: CodeCall[]): () => Objection | undefined {
+  const judge = createJudge?.()
+  if (!judge) return () => undefined
+  const ask = (isEnd: boolean) =>
+    judge({ world: run.world as never, params: run.params as never, now: run.now, calls, isEnd })
+  let objection: Objection | undefined
+  run.observer = {
+    ...run.observer,
+    onNote(note) {
+      // The sandbox passes only plain data.
+      if (note.kind === 'call') calls.push({ ...note, ...run.position } as CodeCall)
+    },
+    handled() {
+      // The default decision that follows an error is not the code's.
+      if (!run.halted) objection ??= ask(false)
+      if (objection !== undefined) run.stop()
+    },
+  }
+  return () => {
+    const last = objection ?? ask(true)
+    // A call that broke a rule earlier is the cause of whatever stopped the code later.
+    return !run.halted || (typeof last === 'object' && last.call !== calls.at(-1)) ? last : undefined
+  }
+}
+
+/** Advances a run through an expectation's period, up to the first value that misses it. */
+function findMiss(
+  lab: AnyLab,
+  expectation: Expectation,
+  run: AnyRun,
+  advance: (time: Millis) => void,
+): MissedExpectation | undefined {
+  const { from, measures, probe, until } = expectation
+  advance(from)
+  const isCount = measures === 'increase'
+  const base = isCount ? readProbe(lab, run, probe) : 0
+  const step = isCount ? until - from : lab.sampleInterval
+  for (let time = isCount ? until : from; time <= until; time += step) {
+    advance(time)
+    const value = readProbe(lab, run, probe) - base
+    if (!isWithinGoal(expectation, value)) return { expectation, value, base, after: Math.max(from, time - step) }
+  }
+  return undefined
+}
+
+/** Runs one scenario of a check. Throws if the run exceeds a resource limit. */
+export function runCheck(base: AnyLab, check: Check, scenario: Scenario): CheckResult {
+  const lab = labOf(base, scenario.params)
+  const run = startRun(base, scenario)
+  const event = isSystem(base) ? MAX_SYSTEM_EVENTS : Infinity
+  const advance = (time: Millis): void => {
+    run.advance({ time, event })
+    if (run.excess !== undefined && !run.halted)
+      throw new ResourceLimitError(explainExceededLimitSync(base, scenario, run, run.excess))
+  }
+  // Settings may break an invariant on purpose, which is what a challenge's goals measure.
+  const findBroken = () =>
+    designOf(scenario.params) === '' || check.createJudge ? undefined : findViolatedInvariant(lab, run)
+  const calls: CodeCall[] = []
+  const measureGoals = watchGoals(lab, run, check.goals ?? [])
+  const askJudge = watchCalls(run, check, calls)
+  let missed: MissedExpectation | undefined
+  for (const expectation of check.expects ?? []) {
+    missed = findMiss(lab, expectation, run, advance)
+    if (missed || findBroken() !== undefined) break
+  }
+  if (check.until !== undefined && !missed) advance(check.until)
+  const found = { goals: measureGoals(), objection: askJudge(), broken: findBroken(), missed }
+  const isRunaway = run.number >= event
+  const passed =
+    !(isRunaway || run.halted || found.objection || found.broken || missed) &&
+    found.goals.every((goal) => goal.passed) &&
+    (check.claims ?? []).every((claim) => claimHolds(claim, measureRun(lab, run)))
+  return { ...found, check, scenario, lab, run, calls, isRunaway, passed }
+}
