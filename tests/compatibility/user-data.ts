@@ -136,7 +136,7 @@ export async function saveCourseRecord(system: string): Promise<void> {
   const numbered = await loadAllTasks(lab.id)
   const designChallenge = withDesignChallenges(lab, numbered)[numbered.length]!
   saveSolution(lab, designChallenge, designChallenge.reference)
-  const challenge = findChallengeTask(lab, 'challenge-outage')!
+  const challenge = (await findChallengeTask(lab, 'challenge-outage'))!
   saveSolution(lab, challenge, challenge.reference)
   saveAnswer(lab.id, challenge, { ...challenge.reference, openWait: 5000 })
   updateProgress(lab.id, { earlier: { ...sampleEarlierVersions, ...sampleTabConflict } })
