@@ -7,7 +7,9 @@ import { button, collectErrors, findViolations, openAt } from './page.ts'
 
 const compose = 'services:\n  web: { build: ., ports: ["80:80"], depends_on: [db] }\n  db: { image: postgres }'
 
-test('an import ends in a downloaded review, whose links replay its risks', async ({ page }) => {
+test('an import ends in a downloaded review, whose answers give risks and whose links replay them', async ({
+  page,
+}) => {
   const errors = collectErrors(page)
   await openAt(page, '/system/scratch', 1000)
   await button(page, 'Import').click()
@@ -16,19 +18,23 @@ test('an import ends in a downloaded review, whose links replay its risks', asyn
   await button(page, 'Fill in guesses').waitFor()
   await button(page, 'Review').click()
   await expect(page.getByRole('progressbar', { name: 'Review' })).toBeVisible()
-  await expect(page.getByRole('heading', { name: /web has one replica$/ })).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByRole('listitem').filter({ hasText: 'web has one replica' })).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByRole('heading', { level: 5 })).toHaveCount(0)
   expect(await findViolations(page, '.dialog')).toEqual([])
+
+  await page.getByLabel('web → db: Timeout').fill('0')
+  await button(page, 'Apply answers and review again').click()
+  await expect(page.getByRole('heading', { name: /^1\. web → db has no timeout/ })).toBeVisible({ timeout: 60_000 })
 
   const download = page.waitForEvent('download')
   await button(page, 'Download Markdown').click()
   const markdown = readFileSync(await (await download).path(), 'utf8')
   expect(markdown).toContain('```mermaid')
-  expect(markdown).toContain('No timeout is known for web → db (assumption)')
-  expect(markdown).toContain('web.replicas: 2')
+  expect(markdown).toMatch(/## Risks.*web\.calls\.db\.timeout: 1s.*## Checklist.*## Questions/s)
 
   await page.keyboard.press('Escape')
   await page.goto(/^\[run-1\]: (.*)$/m.exec(markdown)![1]!)
-  await expect(page.locator('.graph-causes')).toContainText('crashed')
+  await expect(page.locator('.graph-causes')).toContainText('link cut')
   expect(errors).toEqual([])
 })
 

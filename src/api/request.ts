@@ -69,6 +69,8 @@ export interface RunRequest {
     readonly position: NonNullable<SharedScenario['position']>
     readonly trial: TrialConfig
   }
+  /** The parameters that the client has set, even to their default. */
+  readonly given: readonly string[]
   /** Whether `position` is only the default end, which a system's story may exceed. */
   readonly isOpenEnded: boolean
   readonly notices: readonly string[]
@@ -131,6 +133,7 @@ export function* resolveRequest(
   return {
     lab,
     shared: { ...checked.shared, position: end, trial },
+    given: overrides.set.map(([name]) => name),
     isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
     notices: [
       ...notices,

@@ -1,17 +1,45 @@
+import { withCause } from '../system/analysis/fixes/report.ts'
 import { composeReview } from '../system/analysis/review/document.ts'
 import { writeMarkdown } from '../system/analysis/review/markdown.ts'
-import { reviewSystem } from '../system/analysis/review/review.ts'
+import { type Review, type Risk, reviewSystem } from '../system/analysis/review/review.ts'
 import type { Execution } from './execution.ts'
 import { withSummary } from './fixes.ts'
 import type { RunRequest } from './request.ts'
 import { runSearch } from './search.ts'
 import { toBreakingPointJson, toWeaknessJson } from './weak-points.ts'
 
-/** Reviews a system, and returns what `--review --json` prints. There is no result if the time limit ends it. */
-export async function createReview({ lab, shared, site }: RunRequest, execution: Execution) {
+function toRiskJson({ checklist, risks }: Review, risk: Risk) {
+  const { links, point, report, weakness } = risk
+  const [fix] = report.fixes
+  const isNumbered = risks.includes(risk)
+  const unnumbered = checklist.includes(weakness) ? ('checklist' as const) : ('questions' as const)
+  return {
+    ...toWeaknessJson(weakness),
+    ...(isNumbered && { title: weakness.headline }),
+    ...(fix && { advice: `${fix.label}.` }),
+    ...(!fix && weakness.remedy && { advice: 'The usual remedy did not help in the simulation.' }),
+    section: isNumbered ? ('risks' as const) : unnumbered,
+    until: report.until,
+    incident: report.incident!,
+    fix: fix && withSummary(withCause(fix, point?.diagnosis), report),
+    links,
+  }
+}
+
+/**
+ * Reviews a system, and returns what `--review --json` prints. There is no result if the time limit ends it. With
+ * `isMarkdownOnly`, the fixes that the Markdown does not show are not tested.
+ */
+export async function createReview(
+  { given, lab, shared, site }: RunRequest,
+  execution: Execution,
+  isMarkdownOnly = false,
+) {
   const review = await runSearch(lab, execution, (runSweep) =>
     reviewSystem(lab, shared.scenario, runSweep, {
       site,
+      answered: given,
+      testsOthers: !isMarkdownOnly,
       pause: () => execution.pause(),
       onProgress: ({ total }) => execution.plan(total),
     }),
@@ -22,13 +50,9 @@ export async function createReview({ lab, shared, site }: RunRequest, execution:
       semantics: lab.semantics,
       markdown: writeMarkdown(composeReview(review)),
       breakingPoints: review.breakingPoints.map((found) => toBreakingPointJson(lab, review.search, found)),
-      risks: review.risks.map(({ links, report, weakness }) => ({
-        ...toWeaknessJson(weakness),
-        until: report.until,
-        incident: report.incident!,
-        fix: report.fixes[0] && withSummary(report.fixes[0], report),
-        links,
-      })),
+      risks: [...review.risks, ...review.others].map((risk) => toRiskJson(review, risk)),
+      checklist: review.checklist.map(({ kind, line, parts }) => ({ kind, parts, text: line })),
+      questions: review.questions,
     }
   )
 }

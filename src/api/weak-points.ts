@@ -72,15 +72,19 @@ export type Findings = Awaited<ReturnType<typeof searchWeakPoints>>
 
 export const linkOf = (lab: AnyLab, { worst }: WeakPoint): string => `#${encodeShortLink(worst, lab)}`
 
-export const toWeaknessJson = ({ advice, assumptions, findings, isAssumed, kind, parts, title }: FoundWeakness) => ({
-  kind,
-  title,
-  parts,
-  faults: findings.map(({ fault }) => fault),
-  advice,
-  assumed: isAssumed,
-  assumptions,
-})
+export function toWeaknessJson({ advice, assumptions, findings, isAssumed, kind, parts, title }: FoundWeakness) {
+  const diagnosis = findings[0]?.diagnosis
+  return {
+    kind,
+    title,
+    parts,
+    faults: findings.map(({ fault }) => fault),
+    ...(diagnosis && { cause: { kind: diagnosis.kind, part: diagnosis.part, text: diagnosis.text } }),
+    advice,
+    assumed: isAssumed,
+    assumptions,
+  }
+}
 
 export function toBreakingPointJson(lab: AnyLab, search: WeakPointSearch, found: BreakingPoint) {
   const { assumptions, bound, breaks = null, fault, holds = null, part = null, point } = found
@@ -101,7 +105,7 @@ export function toWeakPointsJson({
   const { at, duration, sweep, response } = search
   const { baseline, points } = report
   const weakPoints = points.map((point) => {
-    const { amplifiers, worst, worstTime, ...fields } = point
+    const { amplifiers, diagnosis, worst, worstTime, ...fields } = point
     return { ...fields, worstSeed: worst.scenario.seed, link: linkOf(lab, point) }
   })
   return {

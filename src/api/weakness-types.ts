@@ -6,6 +6,9 @@ export interface Weakness {
   /** The titles of the services or calls, and the keys of the faults that exposed them, worst first. */
   readonly parts: readonly string[]
   readonly faults: readonly string[]
+  /** The diagnosis of the worst fault, if it found a cause. `part` is the key of a service, queue or call. */
+  readonly cause?: { readonly kind: string; readonly part: string; readonly text: string }
+  /** The tested fix of a risk. Otherwise where to start, which has not been simulated. */
   readonly advice: string
   /** Whether the weakness itself is a guess. Otherwise, `assumptions` decide only how much harm it does. */
   readonly assumed: boolean

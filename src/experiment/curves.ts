@@ -1,11 +1,14 @@
 import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { addDiagnosis, type Phase } from '../contract/system/diagnosis.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import { toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Settling, Sweep } from '../scenario/sweep/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { type AnyRun, readProbe, startRun } from './condition.ts'
 import { advanceResumably, type Resumable } from './resumable.ts'
+import { createRunState } from './run-state.ts'
 
 /** Default number of points per curve, excluding time 0. */
 const POINTS = 60
@@ -74,6 +77,7 @@ function watchSettling(
 export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, sweep: Sweep, budget?: Budget) {
   const { drawn = 0, points = POINTS, sampled: probes = [sweep.probes[0] ?? ''], settling, sharedUntil } = sweep
   const samples: (readonly number[])[] = []
+  const phases: Phase[] = []
   const nextTime = (): Millis => (samples.length * drawn) / points
   function* sample(): Resumable<void> {
     yield* advanceResumably(run, nextTime(), budget)
@@ -93,7 +97,11 @@ export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, swee
     }
   }
   const hasSettled = settling && watchSettling(settling, probes, scenario, drawn / points)
-  while (samples.length <= points && !(run.excess === undefined && hasSettled?.(samples))) yield* sample()
+  while (samples.length <= points && !(run.excess === undefined && hasSettled?.(samples))) {
+    yield* sample()
+    const diagnosis = sweep.isDiagnosed && asSystem(lab)?.diagnostics.diagnose(createRunState(lab, run))
+    if (diagnosis) addDiagnosis(phases, diagnosis, run.now, drawn / points)
+  }
   const curves = probes.map((_, column) => Float64Array.from(samples, (values) => values[column]!))
-  return { curves, isSettled: samples.length <= points }
+  return { curves, phases, isSettled: samples.length <= points }
 }

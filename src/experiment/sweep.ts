@@ -11,7 +11,7 @@ import { recordCurves, releaseSweepRun, startSweepRun } from './curves.ts'
 import { explainExceededLimitSync } from './limit-diagnosis.ts'
 import { advanceResumably, type Resumable, runWithinBudget } from './resumable.ts'
 
-const NO_CURVES = { curves: undefined, isSettled: false }
+const NO_CURVES = { curves: undefined, phases: [], isSettled: false }
 const OUT_OF_TIME = 'The time limit was reached.'
 
 /**
@@ -52,7 +52,7 @@ export function* measureRunResumably(
     )
   const measured = watchGoals(lab, run, goals)
   const hasCurve = drawn !== undefined && (points !== undefined || number < cells.length)
-  const { curves, isSettled } = hasCurve ? yield* recordCurves(lab, run, scenario, sweep, budget) : NO_CURVES
+  const { curves, isSettled, phases } = hasCurve ? yield* recordCurves(lab, run, scenario, sweep, budget) : NO_CURVES
   if (!isSettled && !(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
   if (run.halted) return { ...failure(run.halted.message), isCodeFailure: true }
   if (run.excess !== undefined) return failure(explainExceededLimitSync(lab, scenario, run, run.excess))
@@ -70,6 +70,7 @@ export function* measureRunResumably(
     ...(unfinished.length > 0 && { unfinished }),
     ...(overdue > 0 && { overdue }),
     goals: measurements,
+    ...(phases.length > 0 && { phases }),
     ...(curves && (sweep.sampled ? { curves } : { curve: curves[0]! })),
   }
 }

@@ -20,13 +20,15 @@ const progress: Progress[] = []
 const review = await reviewSystem({ system }, { site, jobs: 1, onProgress: (step) => progress.push(step) })
 const link = await toLink({ system })
 
-test('each risk has a judged fix, and links that reproduce its figures and open during the harm', async () => {
+test('each entry of risks has a judged fix, and links that reproduce its figures and open during the harm', async () => {
   expect(review.risks.map(({ kind }) => kind).toSorted()).toEqual([
     'no-retry',
     'no-timeout',
     'single-replica',
     'single-store',
   ])
+  expect(review.risks.filter(({ section }) => section === 'risks')).toMatchObject([{ kind: 'no-timeout' }])
+  expect(review.checklist.map(({ kind }) => kind).toSorted()).toEqual(['no-retry', 'single-replica', 'single-store'])
   for (const { fix, incident, links, until } of review.risks) {
     expect(fix!.checkedFaults).toBeGreaterThan(0)
     expect((await run(links.before!, { until })).probes['lostWork']).toBe(incident.lostWork)
@@ -39,9 +41,15 @@ test('each risk has a judged fix, and links that reproduce its figures and open 
 test('names stay text in the Markdown and in its graph', () => {
   const html = marked.parse(review.markdown, { async: false })
   const prose = html.replace(/<pre>.*?<\/pre>/gs, '')
-  expect(html.match(/(?<=<h2>).*(?=<\/h2>)/g)).toEqual(['Headroom', 'Risks', 'Assumptions and limits'])
-  expect(html.match(/<table>/g)).toHaveLength(review.risks.length)
-  expect(html.match(/(?<=href=")[^#"]*/g)).toEqual(review.risks.flatMap(() => [site, site]))
+  expect(html.match(/(?<=<h2>).*(?=<\/h2>)/g)).toEqual([
+    'Risks',
+    'Checklist',
+    'Questions',
+    'Headroom',
+    'Assumptions and limits',
+  ])
+  expect(html.match(/<table>/g)).toHaveLength(1)
+  expect(html.match(/(?<=href=")[^#"]*/g)).toEqual([site, site])
   expect(prose).toContain('&lt;img src=x&gt; [a](b) |')
   expect(prose).not.toMatch(/<img|<code|@team|#12/)
   expect(review.markdown).toMatch(/^ {2}n1\["[^"<`]+"\] --> n2$/m)
@@ -58,36 +66,90 @@ test('the command prints what the API returns', async () => {
   expect(JSON.parse((await sim(link, '--review', '--json', '--site', site)).stdout)).toEqual(review)
 })
 
-test('the command reviews an import, and marks what rests on guesses', async () => {
+test('the command reviews a diagram, and asks about what it cannot say', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'setpoint-review-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFileSync(join(folder, 'shop.mmd'), 'graph LR\nuser --> shop --> stock')
   const { status, stdout } = await sim('--import', folder, '--review', '--set', 'traffic.rate=2')
   expect(status).toBe(0)
   expect(stdout).toContain('# Resilience review: setpoint-review-')
-  expect(stdout).toContain('may have only one replica (assumption)')
-  expect(stdout.match(/^### .*/gm)!.filter((title) => !title.endsWith('(assumption)'))).toEqual([])
+  expect(stdout).toMatch(/## Questions.*Do (?:shop and stock|stock and shop) have more than one replica\?/s)
+  expect(stdout).not.toContain('###')
 })
 
-test('the review of a Compose file leads with its gaps, and treats a broker as a store', async () => {
-  const text = `services:
-  gateway: { build: ., ports: ["80:80"], depends_on: [rabbit] }
-  orders: { build: ., depends_on: [rabbit] }
-  rabbit: { image: rabbitmq }`
-  const { system } = await importSystem([{ name: 'compose.yaml', text }])
-  const { markdown, risks } = await reviewSystem({ system }, { jobs: 1, set: { 'traffic.rate': 2 } })
-  expect(markdown).toMatch(/Not reviewed:\*\* orders.*## Headroom\s+Unknown/s)
-  expect(markdown).toMatch(/rabbit runs as a single instance\s+.*gateway → rabbit is required/)
-  expect(Object.keys(risks.find(({ kind }) => kind === 'no-retry')!.fix!.set)).toEqual(['gateway.calls.rabbit.retry'])
-  expect(risks).toHaveLength(5)
-  expect(markdown.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThan(800)
+const compose = `services:
+  web: { build: ., ports: ["80:80"], depends_on: [db, jobs] }
+  db: { image: postgres }
+  jobs: { image: valkey/valkey }`
+const { system: guessed } = await importSystem([{ name: 'compose.yaml', text: compose }])
+const listNumbered = (markdown: string): readonly string[] => markdown.match(/(?<=^### \d\. ).*/gm) ?? []
+
+test('a review of guesses alone fits on a page, has no numbered risk, and proposes nothing that Compose lacks', async () => {
+  const { checklist, markdown, questions, risks } = await reviewSystem(
+    { system: guessed },
+    { jobs: 1, set: { 'traffic.rate': 2 } },
+  )
+  expect(listNumbered(markdown)).toEqual([])
+  expect(markdown).not.toMatch(/\| ---|Headroom/)
+  expect(markdown.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThan(400)
+  expect(Object.fromEntries(checklist.map(({ kind, parts }) => [kind, parts.toSorted()]))).toEqual({
+    'single-replica': ['web'],
+    'single-store': ['db', 'jobs'],
+    'release-downtime': ['web'],
+  })
+  expect(checklist.map(({ text }) => text).join(' ')).toMatch(/^\D*only one container can bind a host port\D*$/)
+  expect(questions.map(({ kind }) => kind)).toEqual(['timeout', 'cache', 'capacity', 'retry'])
+  expect(JSON.stringify(risks.map(({ fix }) => fix?.set))).not.toMatch(
+    /readinessProbe|preStop|web\.replicas|jobs\.replicas/,
+  )
+})
+
+test('an answer turns a question into a risk, even if it repeats the guess', async () => {
+  const answers = ['--set', 'web.calls.db.timeout=0', '--set', 'traffic.rate=5']
+  const { stdout } = await sim(await toLink({ system: guessed }), '--review', ...answers)
+  expect(listNumbered(stdout)).toEqual([expect.stringMatching(/^web → db has no timeout: when it hangs/)])
+  expect(stdout).toMatch(/## Questions\s+- Do calls from web to jobs time out in less than 5 s\?/)
+})
+
+test.each([
+  ['rate', 'guessed: { rate: 3 }', '', 'Does api get more than 4 requests/s at peak?'],
+  ['service time', '', 'guessed: { serviceTime: 500ms }', 'Does a request to api take more than 670 ms?'],
+])('an overload that rests on a guessed %s is a question with its threshold', async (_, traffic, service, question) => {
+  const text = `traffic: { to: api, rate: 3, timeout: 5s, ${traffic} }
+services: { api: { workers: 2, serviceTime: 500ms, distribution: constant, ${service} } }`
+  const { stdout } = await sim(await toLink({ system: text }), '--review')
+  expect(listNumbered(stdout).filter((title) => title.includes('overloaded'))).toEqual([])
+  expect(stdout).toContain(`- ${question} If so, all its 2 workers are busy, and callers wait for up to 5 s.`)
+})
+
+test('a few workers behind a timeout that outlasts the clients are a risk', async () => {
+  const text = `traffic: { to: edge, rate: 3, timeout: 5s }\nservices: { edge: { workers: 6, calls: { app: { timeout: 10s } } }, app: {} }`
+  const { stdout } = await sim(await toLink({ system: text }), '--review')
+  expect(listNumbered(stdout)).toEqual([
+    'edge → app times out only after 10 s: when it hangs, edge runs out of workers',
+  ])
+})
+
+test('the title, advice and fix of a risk come from one diagnosis', async () => {
+  const mail = `services: { mailer: { workers: 5, calls: [provider] }, provider: { serviceTime: 150ms, rateLimit: { rate: 14 } } }
+queues: { mail: { consumer: mailer, rate: 0.2, maxDeliveries: 1 } }`
+  const { breakingPoints, markdown, risks } = await reviewSystem({ system: mail }, { jobs: 1 })
+  const { advice, cause, fix, title } = risks.find(({ kind }) => kind === 'overload')!
+  expect(title).toBe('After a burst of 50 to mail, the rate limit of provider rejects requests')
+  expect([cause, breakingPoints[0]]).toMatchObject([{ kind: 'rateLimit', part: 'provider' }, { part: 'provider' }])
+  expect(advice).toBe(`${fix!.label}.`)
+  expect(fix!.reason).toMatch(/^The rate limit of provider rejected requests\. \w/)
+  expect(markdown).not.toMatch(/Add capacity|Workers: requests that/)
+  // The missing timeout gets no fix that sets none.
+  const timeout = risks.find(({ kind }) => kind === 'no-timeout')!
+  expect([timeout.section, timeout.fix]).toEqual(['checklist', undefined])
 })
 
 test('a system that is unhealthy without a fault gets that as its only risk, and no headroom', async () => {
   const overloaded = 'traffic: { to: api, rate: 4, timeout: 5s }\nservices: { api: { workers: 1, serviceTime: 400ms } }'
   expect(await reviewSystem({ system: overloaded }, { jobs: 1 })).toMatchObject({
     breakingPoints: [],
-    risks: [{ kind: 'unhealthy', fix: { verdict: 'resolves' } }],
+    risks: [{ kind: 'unhealthy', title: 'Without any fault, api is overloaded', fix: { verdict: 'resolves' } }],
   })
 })
 

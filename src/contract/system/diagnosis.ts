@@ -11,9 +11,10 @@ export interface Diagnosis {
   readonly service: string
   /** A clause without figures: "the rate limit of provider rejects requests". */
   readonly summary: string
-  /** If the cause blocks a caller, a clause that says so: "the workers of web all wait for db". */
+  /** If a service's workers all wait for the cause, a clause that says so: "web runs out of workers". */
   readonly effect?: string | undefined
-  /** The caption's sentences about the cause and what sustains it. */
+  /** The caption's sentence about the cause, alone and with those about what sustains it. */
+  readonly statement: string
   readonly text: string
   /** The work that is waiting or failing, by which the worst moment of a cause is chosen. */
   readonly severity: number
@@ -25,9 +26,11 @@ export interface Phase extends Diagnosis {
   readonly duration: Millis
 }
 
+const isSameCause = (a: Diagnosis, b: Diagnosis): boolean => a.kind === b.kind && a.part === b.part
+
 /** Adds a diagnosis that has held for `duration` until `now` to phases, which are in the order of their start. */
 export function addDiagnosis(phases: Phase[], diagnosis: Diagnosis, now: Millis, duration: Millis): void {
-  const index = phases.findIndex(({ kind, part }) => kind === diagnosis.kind && part === diagnosis.part)
+  const index = phases.findIndex((phase) => isSameCause(phase, diagnosis))
   const known = phases[index]
   if (!known) phases.push({ ...diagnosis, from: now, duration })
   else {
@@ -39,10 +42,13 @@ export function addDiagnosis(phases: Phase[], diagnosis: Diagnosis, now: Millis,
 /** A cause that held for less than this part of the longest one's time is passed over. */
 const MIN_SHARE = 1 / 4
 
-/** Lists the phases that lasted, in the order of their start. */
-export function listLasting(phases: readonly Phase[]): readonly Phase[] {
-  const longest = Math.max(...phases.map(({ duration }) => duration))
-  return phases.filter(({ duration }) => duration >= MIN_SHARE * longest)
+/** Returns the first cause that lasted in a run. Those that its baseline has about as long are passed over. */
+export function findMainCause(phases: readonly Phase[] = [], baseline: readonly Phase[] = []): Phase | undefined {
+  const added = phases.filter(
+    (own) => !baseline.some((usual) => isSameCause(own, usual) && 2 * usual.duration > own.duration),
+  )
+  const longest = Math.max(...added.map(({ duration }) => duration))
+  return added.find(({ duration }) => duration >= MIN_SHARE * longest)
 }
 
 /** Work that can pile up. */

@@ -25,7 +25,7 @@ export const combineRemedies = (remedies: readonly Remedy[], scaledFrom = 0): Re
   label: remedies
     .map(({ label }, i) => (i === 0 ? label : label.charAt(0).toLowerCase() + label.slice(1)))
     .join(', and '),
-  reason: [...new Set(remedies.map(({ reason }) => reason))].join(' '),
+  reason: [...new Set(remedies.map(({ reason }) => reason))].join(' ').trim(),
   set: Object.assign({}, ...remedies.map(({ set }) => set)),
   scale(factor) {
     const scaled = remedies.map((remedy, i) => (i < scaledFrom ? remedy : remedy.scale?.(factor)))
@@ -141,6 +141,8 @@ export interface RemedyRules {
     isUsed: (key: string) => boolean,
     acts: readonly PlannedAct[],
   ) => { readonly spec: string; readonly notices: readonly string[] }
+  /** Marks the guessed values with these keys as known. */
+  readonly confirm: (text: string, keys: readonly string[]) => string
   readonly inspect: (text: string) => Inspection
   /** Describes how `changed` differs from `text`. Both must have the same services, calls and queues. */
   readonly compare: (text: string, changed: string) => Change

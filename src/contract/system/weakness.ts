@@ -1,14 +1,20 @@
+import type { ParamValues } from '../param.ts'
+import type { Diagnosis } from './diagnosis.ts'
 import type { Remedy } from './remedies.ts'
 
 /** A fault that lost work in a search. */
 export interface Finding {
   /** The key of its act. */
   readonly fault: string
+  readonly label: string
+  readonly additionalLost: number
+  /** With several workloads, the name of the one that lost the largest share. */
+  readonly mostHarmed?: string
   readonly hasRecovered: boolean
   /** The `amplifier` of each side effect that its run showed. */
   readonly amplifiers: readonly string[]
-  /** For a spike or burst, the service that broke first. */
-  readonly bottleneck?: string | undefined
+  /** The first cause that lasted in its run. */
+  readonly diagnosis?: Diagnosis | undefined
 }
 
 /** A property of some services or calls that one kind of remedy addresses. */
@@ -16,8 +22,15 @@ export interface Weakness<Found extends Finding> {
   readonly kind: string
   /** A statement: "6 services have one replica". */
   readonly title: string
-  /** What usually helps, as sentences. It has not been simulated. */
+  /** Its title as a numbered risk, and its line in the checklist. */
+  readonly headline: string
+  readonly line: string
+  /** Where to start, from `remedy` or the diagnosis. It has not been simulated. */
   readonly advice: string
+  /** Its part of a review, if any. A `risk` has yet to survive the range of the guesses. */
+  readonly section: 'risk' | 'checklist' | 'question' | undefined
+  /** A setting in the files, a setting and a call that hangs, a mechanism that made a fault worse, or only the diagnosis. */
+  readonly shownBy: 'setting' | 'hang' | 'amplifier' | 'diagnosis'
   /** The titles of the services or calls, and the faults that exposed them, worst first. */
   readonly parts: readonly string[]
   readonly findings: readonly Found[]
@@ -31,6 +44,15 @@ export interface Weakness<Found extends Finding> {
   readonly remedy?: Remedy | undefined
   /** The settings that a search should try first, such as `timeout`. */
   readonly settings?: readonly string[] | undefined
+}
+
+/** An unknown that would decide a risk. The field names appear in the CLI's JSON and in the API. */
+export interface Question {
+  readonly kind: 'timeout' | 'capacity' | 'guess' | 'cache' | 'replicas' | 'retry'
+  /** The question with its threshold, and what follows from the answer. */
+  readonly text: string
+  /** The guessed settings that answer it. `label` is the `id` of the guess, and `guess` its value as it is written. */
+  readonly settings: readonly { readonly key: string; readonly label: string; readonly guess: string }[]
 }
 
 /** A system's structure, for a reader. */
@@ -47,8 +69,6 @@ export interface Outline {
   readonly links: readonly { readonly from: number; readonly to: number; readonly isAssumed: boolean }[]
   /** The titles of the services that no work reaches. */
   readonly unreached: readonly string[]
-  /** Whether the workers and the service time of every service are guesses. */
-  readonly isCapacityGuessed: boolean
   /** Each kind of guess, as a phrase: "service time (10ms)". */
   readonly guesses: readonly string[]
 }
@@ -56,10 +76,12 @@ export interface Outline {
 /** What a search needs to know about one system, with its current settings, to explain its results. */
 export interface WeaknessRules {
   readonly outline: Outline
-  /** Everything that the diagnosis can name as a cause, with the service that does its work. */
-  readonly parts: readonly { readonly key: string; readonly title: string; readonly service: string }[]
   /** Groups findings by remedy. They must be ranked, worst first. */
   readonly group: <Found extends Finding>(findings: readonly Found[]) => readonly Weakness<Found>[]
   /** Lists the guesses behind a finding, as clauses. */
-  readonly listAssumptions: (finding: Pick<Finding, 'fault' | 'bottleneck'>) => readonly string[]
+  readonly listAssumptions: (finding: Pick<Finding, 'fault' | 'diagnosis'>) => readonly string[]
+  /** Returns the plausible values of the guesses under which a weakness, or else the normal load, does least harm. */
+  readonly relax: (weakness?: Weakness<Finding>) => ParamValues
+  /** Lists the few questions that would turn these weaknesses, or the unknown capacity, into risks. */
+  readonly listQuestions: (weaknesses: readonly Weakness<Finding>[]) => readonly Question[]
 }

@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { SPEC } from '../../contract/derive.ts'
 import type { Goal } from '../../contract/preset.ts'
+import type { Phase } from '../../contract/system/diagnosis.ts'
 import { type Scenario, withSettings } from '../scenario.ts'
 import { omitPositions } from '../spec-positions.ts'
 
@@ -26,6 +27,8 @@ export interface Sweep {
   readonly points?: number
   /** Records these probes as `curves`, instead of the first probe as `curve`. */
   readonly sampled?: readonly string[]
+  /** Diagnoses a system at each sample after `sharedUntil`, and records the `phases`. */
+  readonly isDiagnosed?: boolean
   /** No scenario acts by this time, so those with equal seeds and parameters resume from one checkpoint. Needs `drawn`. */
   readonly sharedUntil?: Millis
   /** Ends a run, and its curves, once it has settled. Its `values` and `goals` are then those of that moment. */
@@ -54,6 +57,7 @@ export interface SweepRunResult {
   readonly goals: readonly Measurement[]
   readonly curve?: Float64Array
   readonly curves?: readonly Float64Array[]
+  readonly phases?: readonly Phase[]
   /** Why the run did not finish. A failed run has no values and meets no goals. */
   readonly failed?: string
   /** Set if the user's code caused that failure. */

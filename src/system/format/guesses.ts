@@ -79,3 +79,10 @@ export function settleGuesses(text: string, entered: ReadonlyMap<string, string>
   const [problem] = parseSystem(settled).diagnostics
   return problem ? { failed: problem.message } : { text: settled }
 }
+
+/** Confirms the guesses with these keys. */
+export function confirmGuesses(text: string, keys: readonly string[]): string {
+  const known = listGuesses(text).filter(({ key }) => keys.includes(key))
+  const settled = known.length > 0 && settleGuesses(text, new Map(known.map((guess) => [guess.id, guess.text])))
+  return settled && 'text' in settled ? settled.text : text
+}

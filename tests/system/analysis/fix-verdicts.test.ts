@@ -62,7 +62,7 @@ test('a second replica is offered as redundancy, with its assumption', async () 
   ).fixes
   expect(first).toMatchObject({
     set: { 'db.replicas': 2 },
-    reason: expect.stringMatching(/^Redundancy.*instant failover/),
+    reason: expect.stringMatching(/Redundancy.*instant failover/),
   })
 })
 

@@ -42,7 +42,9 @@ faults: [{ at: 10s, queue: reminders, burst: 600 }]`
     const first = (await search(spec, 150)).fixes[0]!
     expect(Object.keys(first.set)).toEqual(['reminders.partitions'])
     expect(first).toMatchObject({ protects: ['messages of logins'], needs: [] })
-    expect(first.reason).toMatch(/reminders holds the workers of worker, which are also needed for logins/)
+    expect(first.reason).toMatch(
+      /^Messages of reminders hold the workers of worker that messages of logins need.*free for logins/,
+    )
     expect(start(first.spec).until(150_000).read('logins.late')).toBe(0)
   })
 

@@ -75,7 +75,7 @@ test('what a Compose file cannot say is an assumption', async () => {
     'single-replica': false,
     'single-store': false,
     'no-timeout': true,
-    'no-readiness-probe': true,
+    'release-downtime': false,
     'no-retry': true,
   })
   expect(weaknesses.find(({ kind }) => kind === 'single-store')!.assumptions).toContain('the call web → db is required')

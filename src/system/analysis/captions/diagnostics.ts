@@ -40,14 +40,15 @@ function diagnose(run: Observed): Diagnosis | undefined {
   const statement = cause ?? `The cause is that ${summary}.`
   const factor = factors.find((text) => text !== undefined && text !== cause)
   const limit = world.clients.recent.failed > 0 && world.overLimit > 0 ? OVER_LIMIT : undefined
-  const blocked = findBlockedStep(run, first)
+  const own = world.services[first.node]
+  const isSlowedDown = first.kind === 'slow' && own !== undefined && own.queued > 0 && !own.slowedPods
+  const exhausted = findBlockedStep(run, first)?.from ?? (isSlowedDown ? first.node : undefined)
   return {
     kind: first.kind,
     ...place,
     summary,
-    effect:
-      blocked &&
-      `${serviceName(plan, blocked.from)} runs out of workers, which wait for ${serviceName(plan, blocked.to)}`,
+    effect: exhausted === undefined ? undefined : `${serviceName(plan, exhausted)} runs out of workers`,
+    statement,
     text: [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter(Boolean).join(' '),
     // A cause that has just ended has no sentence of its own, so an earlier moment describes it better.
     severity: cause ? countTroubled(world) : 0,

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import { type Diagnosis, findMainCause } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Observations } from '../../../contract/system/remedies.ts'
 import type { Incident } from '../judge/incident.ts'
@@ -36,6 +37,7 @@ export interface Observation {
   readonly healthy: Curves
   readonly observed: Curves
   readonly before: Measured
+  readonly diagnosis: Diagnosis | undefined
 }
 
 export const toObservations = ({ healthy, incident, observed }: Observation): Observations => ({
@@ -70,7 +72,13 @@ export async function observe(
 ): Promise<Observation> {
   const { acts, inspection, longerUntil, spec } = incident
   const plans = (acts.length > 0 ? [[], acts] : [acts]).map((own) => ({ spec, seed, acts: own }))
-  const runs = await simulateFor(incident)(plans, { probes: inspection.evidence })
+  let diagnosis: Diagnosis | undefined
+  const runs = await simulateFor(incident)(plans, {
+    probes: inspection.evidence,
+    onDiagnosis(phases) {
+      diagnosis = findMainCause(phases)
+    },
+  })
   const healthy = runs[0]!
   const observed = runs.at(-1)!
   const before = measure(incident, observed, healthy)
@@ -81,7 +89,7 @@ export async function observe(
   const drainedAt = mayExtend && before.waitingMessages > 0 && estimateDrain(incident, observed)
   if (drainedAt) return observe({ ...incident, until: drainedAt, longerUntil: undefined }, seed, simulateFor, false)
   const stuckReplicas = countStuck(incident, observed)
-  return { incident: { ...incident, stuckReplicas }, seed, healthy, observed, before }
+  return { incident: { ...incident, stuckReplicas }, seed, healthy, observed, before, diagnosis }
 }
 
 /** Returns the number of samples after which a run shows whether a change helps. Screening stops there. */

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Diagnosis } from '../../../contract/system/diagnosis.ts'
 import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { Outcome } from '../judge/outcome.ts'
 
@@ -73,3 +74,7 @@ export const listToConfirm = ({ cache, fallback }: FixReport): readonly Fix[] =>
   [fallback, cache].filter((fix) => fix !== undefined)
 
 export const listOffered = (report: FixReport): readonly Fix[] => [...report.fixes, ...listToConfirm(report)]
+
+/** Begins a fix's reason with the cause that it addresses. */
+export const withCause = (fix: Fix, diagnosis: Diagnosis | undefined): Fix =>
+  diagnosis ? { ...fix, reason: `${diagnosis.statement} ${fix.reason}`.trim() } : fix

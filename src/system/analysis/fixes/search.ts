@@ -12,7 +12,7 @@ import { findCache, findFallback } from './application-changes.ts'
 import { MAX_CANDIDATES, screenBriefly, screenRemedies } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
 import { isProblem, listUnservable, observe, toObservations } from './observe.ts'
-import { type FixReport, listOffered } from './report.ts'
+import { type Fix, type FixReport, listOffered, withCause } from './report.ts'
 import { addSideEffects, joinTestCases, planSingleFaults } from './side-effects.ts'
 
 const DEFAULT_SEEDS = 3
@@ -92,9 +92,11 @@ export async function searchFixes(
   update({ stage: 'confirming', tried, unservable }, judging)
   const judge = new Judge(incident, seeds, simulate)
   const measureUnchanged = async () => toOutcome(await judge.measure(incident.spec, planIncident(incident), seeds))
-  for await (const fixes of confirmFixes(judge, candidates)) update({ incident: await measureUnchanged(), fixes })
-  const fallback = await findFallback(judge, observation, report.fixes, fixed)
-  const cache = await findCache(judge, observation, report.fixes, fixed)
+  const explain = (fix: Fix): Fix => withCause(fix, observation.diagnosis)
+  for await (const fixes of confirmFixes(judge, candidates))
+    update({ incident: await measureUnchanged(), fixes: fixes.map(explain) })
+  const fallback = await findFallback(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
+  const cache = await findCache(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
   if (fallback || cache) update({ incident: await measureUnchanged(), fallback, cache })
 
   const offered = listOffered(report)
@@ -114,14 +116,14 @@ export async function searchFixes(
 const BRIEF_FINALISTS = 3
 
 /**
- * Finds one fix at a fraction of the cost of `searchFixes`: the weakness's usual remedy if that helps, or else the best of
+ * Finds one fix at a fraction of the cost of `searchFixes`: the weakness's usual remedy, or without one the best of
  * a brief search. The same judge tests it, on the scenario's seed: near a breaking point, another may lose nothing.
  */
 export async function findOneFix(
   named: AnyLab,
   scenario: Scenario,
   runSweep: SweepRunner,
-  { pause, remedy, settings = [] }: Pick<FixOptions, 'pause'> & Pick<Weakness<Finding>, 'remedy' | 'settings'>,
+  { pause, remedy, settings }: Pick<FixOptions, 'pause'> & Pick<Weakness<Finding>, 'remedy' | 'settings'>,
 ): Promise<FixReport> {
   const simulateFor = (incident: Incident) => createSimulate(incident, runSweep, () => undefined)
   const observation = await observe(
@@ -140,9 +142,10 @@ export async function findOneFix(
   } as const
   const judge = new Judge(incident, report.seeds, simulate)
   async function choose() {
+    // Another change might help too, but would not address the weakness.
     const edit = remedy && incident.rules.apply(incident.spec, remedy.set)
-    const usual = edit && (await confirm(judge, { edit, remedy }))
-    if (usual) return usual
+    if (remedy) return edit && confirm(judge, { edit, remedy })
+    if (settings === undefined) return undefined
     const candidates = await screenBriefly({ ...observation, simulate, fixed: [], pause }, settings)
     let partial: Awaited<ReturnType<typeof confirm>>
     for (const candidate of candidates.slice(0, BRIEF_FINALISTS)) {

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { SPEC } from '../../../contract/derive.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
+import type { Phase } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { readCurves, withAddends } from '../weak-points/recovery.ts'
@@ -24,6 +25,8 @@ interface RunOptions {
   readonly probes?: readonly string[]
   readonly until?: Millis
   readonly points?: number
+  /** Receives the phases of the last run's diagnosis. */
+  readonly onDiagnosis?: (phases: readonly Phase[]) => void
 }
 
 /** Simulates variants of an incident's system, and returns their curves in the same order. */
@@ -31,7 +34,7 @@ export type Simulate = (plans: readonly RunPlan[], options?: RunOptions) => Prom
 
 export const createSimulate =
   (incident: Incident, runSweep: SweepRunner, onRun: () => void): Simulate =>
-  async (plans, { probes = [], points = POINTS, until = incident.until } = {}) => {
+  async (plans, { onDiagnosis, probes = [], points = POINTS, until = incident.until } = {}) => {
     const { id: lab, semantics } = incident.lab
     const sweep: Sweep = {
       // Only the thread that runs a variant compiles it.
@@ -43,7 +46,9 @@ export const createSimulate =
       sampled: [...new Set([...listMeasuredProbes(incident), ...probes])],
       drawn: until,
       points,
+      ...(onDiagnosis && { isDiagnosed: true }),
     }
     const results = plans.length > 0 ? await runSweep(sweep, onRun) : []
+    onDiagnosis?.(results.find(({ run }) => run === plans.length - 1)?.phases ?? [])
     return results.toSorted((a, b) => a.run - b.run).map((result) => withAddends(readCurves(sweep, result), incident))
   }

@@ -24,6 +24,25 @@ const misconfiguresStore = (before: SystemSpec, after: SystemSpec): boolean =>
     return kind !== undefined && (gainsFeature || (kind === 'cache' && now.workers !== then.workers))
   })
 
+const KUBERNETES_FEATURES = [
+  'startupProbe',
+  'readinessProbe',
+  'livenessProbe',
+  'preStop',
+  'rollingUpdate',
+  'autoscaler',
+] as const
+
+/** Compose has no readiness gate, rolling update or autoscaler, and only one container can bind a host port. */
+const exceedsCompose = (before: SystemSpec, after: SystemSpec): boolean =>
+  before.platform === 'compose' &&
+  before.services.some((then, index) => {
+    const now = after.services[index]!
+    const sharesPort = then.hostPort !== undefined && now.replicas > then.replicas
+    const restoresStartupProbe = then.startupProbe === false && now.startupProbe !== false
+    return sharesPort || restoresStartupProbe || KUBERNETES_FEATURES.some((key) => now[key] && !then[key])
+  })
+
 function hasUnusualValue(before: SystemSpec, after: SystemSpec): boolean {
   const values = new Map(listSettings(before).map(({ key, value }) => [key, value]))
   return listSettings(after).some(({ field, key, value }) => {
@@ -34,4 +53,4 @@ function hasUnusualValue(before: SystemSpec, after: SystemSpec): boolean {
 
 /** Whether an operator could make this change to a real system. */
 export const isDeployable = (before: SystemSpec, after: SystemSpec): boolean =>
-  !misconfiguresStore(before, after) && !hasUnusualValue(before, after)
+  !misconfiguresStore(before, after) && !exceedsCompose(before, after) && !hasUnusualValue(before, after)

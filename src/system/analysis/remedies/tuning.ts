@@ -11,6 +11,7 @@ import { adjustable, type Proposals, type RemedyEvidence, tidy, tidyCount } from
 import { operationLatency } from '../../model/expected.ts'
 import { operationTitle, plainTitle } from '../../model/titles.ts'
 import { type Direction, mayMatter, type Place } from './relevance.ts'
+import { describeTuning } from './tuning-effects.ts'
 
 // Remedies that come from the format's field table: each setting on the path to the cause, in both directions.
 
@@ -95,23 +96,17 @@ function tuneNumber(setting: SpecSetting, field: NumberField, title: string, dir
     (value) =>
       (direction === 'up' ? value > present : value < present) && {
         label: `${verb} “${field.label}” ${title} from ${from} to ${describeValue(field, value)}`,
-        reason: explain(setting),
+        reason: describeTuning(key, direction),
         set: { [key]: toYamlValue(field, value) },
       },
   )
 }
 
-const explain = ({ field }: SpecSetting): string =>
-  `${field.label}: ${field.help
-    .replace(/(?<=\.) .*/, '')
-    .replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())
-    .replaceAll('`', '')}`
-
 function tune(setting: SpecSetting, title: string, direction: Direction, times: Times): Proposals {
   const { field, key, value } = setting
   const remedy = (label: string, changed: string | boolean): Remedy => ({
     label,
-    reason: explain(setting),
+    reason: describeTuning(key, direction),
     set: { [key]: changed },
   })
   switch (field.kind) {

@@ -1,16 +1,17 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
-import type { Outline } from '../../../contract/system/weakness.ts'
+import type { Outline, Question } from '../../../contract/system/weakness.ts'
 import { describeCosts, listChanges } from '../fixes/text.ts'
 import type { Outcome } from '../judge/outcome.ts'
 import {
   describeBasis,
   describeBounds,
   describeBreakingPoint,
+  describeCause,
   describeParts,
   workNoun,
 } from '../weak-points/conclusion-text.ts'
-import { describeLoss, listTimingWarnings, summarizeWeakPoints } from '../weak-points/text.ts'
+import { describeLoss, isBaselineUnhealthy, listTimingWarnings } from '../weak-points/text.ts'
 import type { Review, Risk } from './review.ts'
 
 /** A part of a review, which the page and the Markdown writer both render. Every string is plain text. */
@@ -18,6 +19,7 @@ export type Block =
   | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
   | { readonly kind: 'paragraph'; readonly lead?: string; readonly text: string; readonly code?: readonly string[] }
   | { readonly kind: 'list'; readonly items: readonly string[] }
+  | { readonly kind: 'questions'; readonly questions: readonly Question[] }
   | { readonly kind: 'graph'; readonly outline: Outline }
   | { readonly kind: 'table'; readonly columns: readonly string[]; readonly rows: readonly Row[] }
 
@@ -52,37 +54,41 @@ const toRow = (label: string, link: string | undefined, outcome: Outcome): Row =
   ],
 })
 
+function describeNoFix({ remedy }: Risk['weakness']): string {
+  return remedy
+    ? `“${remedy.label}” saved no work in the model. A timeout protects only the requests that do not need the call.`
+    : 'A brief search found no setting that helps. Open the replay and use “Suggest fixes” for a full search.'
+}
+
 function describeFix({ report, weakness }: Risk): Block {
   const [fix] = report.fixes
-  if (!fix) {
-    const text =
-      'A brief search found no setting that helps. Open the replay and use “Suggest fixes” for a full search.'
-    return { kind: 'paragraph', lead: 'No tested fix.', text }
-  }
+  if (!fix) return { kind: 'paragraph', lead: 'No tested fix.', text: describeNoFix(weakness) }
   const changes = listChanges(fix)
   const rest = `# ${changes.length - MAX_CHANGES + 1} more settings are in the replay.`
-  // A search derives its reasons from the model's values, which must not read as facts if they are guesses.
-  const reason = weakness.assumptions.length > 0 ? `This rests on the model’s guesses. ${fix.reason}` : fix.reason
   const needs = fix.needs.length > 0 ? [`It needs ${formatList(fix.needs)}.`] : []
-  // The risk's advice already explains its usual remedy.
-  const explanation = fix.label === weakness.remedy?.label ? [] : [reason, ...needs]
   const costs = fix.checkedFaults > 0 ? fix.worse : describeCosts(fix)
   return {
     kind: 'paragraph',
     lead: fix.verdict === 'resolves' ? 'Tested fix:' : 'Tested fix, helps only in part:',
-    text: [`${fix.label}.`, ...explanation, ...costs].join(' '),
+    text: [`${fix.label}.`, fix.reason, ...needs, ...costs].filter(Boolean).join(' '),
     code: changes.length > MAX_CHANGES ? [...changes.slice(0, MAX_CHANGES - 1), rest] : changes,
   }
 }
 
 function describeRisk({ search }: Review, risk: Risk, index: number): readonly Block[] {
   const { links, point, report, weakness } = risk
-  const basis = describeBasis(weakness, MAX_GUESSES)
+  const basis = describeBasis({ ...weakness, isAssumed: false }, MAX_GUESSES)
   const effects = point && point.amplifiers.length > 0 ? point.effects.slice(0, MAX_EFFECTS) : []
   const simulated = effects.length > 0 ? ['In the simulation:', ...effects] : []
+  const sentences = [
+    ...(point ? describeCause(weakness) : [weakness.advice]),
+    ...simulated,
+    ...describeParts({ ...weakness, title: weakness.headline }),
+    ...(basis ? [basis] : []),
+  ]
   return [
-    heading(3, `${index + 1}. ${weakness.title}${weakness.isAssumed ? ' (assumption)' : ''}`),
-    paragraph(...describeParts(weakness), weakness.advice, ...simulated, ...(basis ? [basis] : [])),
+    heading(3, `${index + 1}. ${weakness.headline}`),
+    ...(sentences.length > 0 ? [paragraph(...sentences)] : []),
     describeFix(risk),
     {
       kind: 'table',
@@ -95,19 +101,17 @@ function describeRisk({ search }: Review, risk: Risk, index: number): readonly B
   ]
 }
 
-function describeHeadroom({ breakingPoints, outline, report, search }: Review): readonly Block[] {
-  if (breakingPoints.length === 0)
-    return [paragraph('The headroom was not measured.', summarizeWeakPoints(search, report))]
-  if (breakingPoints.every(({ breaks }) => breaks === undefined) && outline.isCapacityGuessed)
-    return [
-      paragraph(
-        `Unknown. The model withstands ${formatList(breakingPoints.map(({ point }) => point.label))},`,
-        'but its workers and service times are guesses.',
-      ),
-    ]
+/** Reports the breaking points that rest on no guess, or that are risks. */
+function describeHeadroom(review: Review): readonly Block[] {
+  const { risks, search } = review
+  const breakingPoints = review.breakingPoints.filter(
+    ({ assumptions, fault }) => assumptions.length === 0 || risks.some(({ point }) => point?.fault === fault),
+  )
+  if (breakingPoints.length === 0) return []
   const sources = search.response.workloads.filter(({ key }) => /^traffic(\.\d+)?$/.test(key))
   const rate = formatNumber(Number(sources.reduce((sum, source) => sum + source.rate, 0).toPrecision(3)))
   return [
+    heading(2, 'Headroom'),
     { kind: 'list', items: breakingPoints.map((found) => describeBreakingPoint(search, found)) },
     paragraph(
       ...(sources.length > 0 ? [`The model’s normal traffic is ${rate} requests/s.`] : []),
@@ -123,15 +127,14 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
   const naming = (names: readonly string[], sentence: (list: string) => string): readonly string[] =>
     names.length > 0 ? [sentence(formatList(names, MAX_NAMES))] : []
   return [
-    ...(guesses.length > 0
-      ? [`Guessed by the import: ${guesses.join('; ')}. Fill in these guesses and repeat the review.`]
-      : []),
+    ...(guesses.length > 0 ? [`Guessed by the import: ${guesses.join('; ')}.`] : []),
     ...naming(mismatches, (list) => `The model did not match the traces of ${list}.`),
     ...naming(unobserved, (list) => `The runs saw too few ${list} to judge them.`),
     ...naming(stopped, (list) => `These faults exceeded the limits of the simulation: ${list}.`),
     ...listTimingWarnings(search),
     'The model omits settings outside your files, such as timeouts, retries and fallbacks in code or library defaults.',
-    `Each fault is injected alone and held for ${formatDuration(search.duration)}. ${describeLoss(search)} ` +
+    `Each fault is injected alone and held for ${formatDuration(search.duration)}. ` +
+      (risks.length > 0 ? `${describeLoss(search)} ` : '') +
       'Not tried: combined faults, node and zone failures, data loss, and the faults that the system file schedules.',
     ...(risks.length > 0
       ? [
@@ -140,8 +143,8 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
             'Settings use Setpoint’s system format.',
         ]
       : []),
-    ...(risks.some(({ weakness }) => ['single-replica', 'single-store'].includes(weakness.kind))
-      ? ['Replicas are assumed to fail independently, and each to be able to serve every request.']
+    ...(risks.length > 0 && guesses.length > 0
+      ? ['Each risk remained when the guesses were given their most favourable plausible values.']
       : []),
     ...(risks.some(({ links }) => !links.before) ? ['This system is too large for replay links.'] : []),
   ]
@@ -150,17 +153,15 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
 function summarize({ outline, report, risks }: Review): Block {
   const services = outline.nodes.filter(({ kind }) => kind !== 'clients' && kind !== 'queue').length
   const hasCalls = outline.links.some(({ from }) => outline.nodes[from]!.kind !== 'clients')
-  const assumed = risks.filter(({ weakness }) => weakness.isAssumed).length
   return paragraph(
     `Setpoint simulated ${formatCount(report.points.length, 'faults')} in a model of ${formatCount(services, 'services')}.`,
-    `This review lists ${formatCount(risks.length, 'risks')}.`,
-    ...(assumed > 0 ? [`Your files do not confirm the ${assumed} marked “assumption”, so check the code first.`] : []),
     ...(services > 1 && !hasCalls
       ? ['The model has no calls between services, so it cannot show how a failure spreads.']
       : []),
-    outline.guesses.length > 0
-      ? 'All figures rest on guessed values: use them to compare, not to predict.'
-      : 'All figures come from the model, not from the real system.',
+    ...(outline.guesses.length === 0 ? ['All figures come from the model, not from the real system.'] : []),
+    ...(outline.guesses.length > 0 && risks.length > 0
+      ? ['All figures rest on guessed values: use them to compare, not to predict.']
+      : []),
   )
 }
 
@@ -170,30 +171,41 @@ function describeUnreached({ unreached }: Outline): readonly Block[] {
   return [{ kind: 'paragraph', lead: 'Not reviewed:', text }]
 }
 
-/** Lays out a review: the graph, the headroom, the risks, and then the assumptions and limits. */
+function describeNoRisk({ outline, questions, report: { baseline } }: Review): string {
+  if (!(baseline.requests > 0)) return 'No fault could be judged, because no work arrived.'
+  if (isBaselineUnhealthy(baseline))
+    return 'None could be judged. With its guessed values, the model loses work without any fault.'
+  if (outline.guesses.length === 0)
+    return 'None. The simulation showed nothing beyond what a glance at the system does.'
+  const next = questions.length > 0 ? ' The answers to the questions below may reveal one.' : ''
+  return `None. The simulation showed nothing that holds whatever the guessed values are.${next}`
+}
+
+function describeRisks(review: Review): readonly Block[] {
+  const { omitted, risks } = review
+  if (risks.length === 0) return [paragraph(describeNoRisk(review))]
+  const text = omitted.map(({ title }) => `${title}.`).join(' ')
+  return [
+    ...risks.flatMap((risk, index) => describeRisk(review, risk, index)),
+    ...(omitted.length > 0 ? [{ kind: 'paragraph', lead: 'Also seen in the model:', text } as const] : []),
+  ]
+}
+
+/** Lays out a review: the graph, the risks, the checklist, the questions, the headroom and the limits. */
 export function composeReview(review: Review): readonly Block[] {
-  const { breakingPoints, outline, risks, weaknesses } = review
-  const others = weaknesses.filter((weakness) => risks.every((risk) => risk.weakness !== weakness))
-  const none =
-    breakingPoints.length > 0 ? 'No fault showed a weakness that a setting can remove.' : 'No fault could be judged.'
+  const { checklist, outline, questions } = review
   return [
     heading(1, ['Resilience review', outline.title].filter(Boolean).join(': ')),
     summarize(review),
     ...describeUnreached(outline),
     { kind: 'graph', outline },
-    heading(2, 'Headroom'),
-    ...describeHeadroom(review),
     heading(2, 'Risks'),
-    ...(risks.length > 0 ? risks.flatMap((risk, index) => describeRisk(review, risk, index)) : [paragraph(none)]),
-    ...(others.length > 0
-      ? [
-          {
-            kind: 'paragraph',
-            lead: 'Also seen in the model:',
-            text: others.map(({ title }) => `${title}.`).join(' '),
-          } as const,
-        ]
-      : []),
+    ...describeRisks(review),
+    heading(2, 'Checklist'),
+    checklist.length > 0 ? { kind: 'list', items: checklist.map(({ line }) => line) } : paragraph('Nothing to note.'),
+    heading(2, 'Questions'),
+    questions.length > 0 ? { kind: 'questions', questions } : paragraph('None.'),
+    ...describeHeadroom(review),
     heading(2, 'Assumptions and limits'),
     { kind: 'list', items: listLimits(review) },
   ]

@@ -1,6 +1,6 @@
 import { searchBreadthFirst } from '../../../base/graph.ts'
 import { codeBlock, escapeText, escapeUrl } from '../../../base/markdown.ts'
-import type { Outline } from '../../../contract/system/weakness.ts'
+import type { Outline, Question } from '../../../contract/system/weakness.ts'
 import { escapeLabel } from '../../../machine/mermaid-text.ts'
 import type { Block } from './document.ts'
 
@@ -50,6 +50,18 @@ function writeGraph({ links, nodes }: Outline): string {
   return `${codeBlock('mermaid', ['flowchart LR', ...lines].join('\n'))}\n\n${legend.join(' ')}`.trimEnd()
 }
 
+function writeQuestions(questions: readonly Question[]): string {
+  const items = questions.map(({ settings, text }) => {
+    const keys = settings.map(({ key }) => `\`${key}\``)
+    return `- ${literal(text)}${keys.length > 0 ? ` (${keys.join(', ')})` : ''}`
+  })
+  const [example] = questions.flatMap(({ settings }) => settings)
+  if (!example) return items.join('\n')
+  const none = questions.some(({ kind }) => kind === 'timeout') ? ' A timeout of 0 means none.' : ''
+  const how = `Answer on the review’s page, or with \`--set key=value\`, as in \`--set ${example.key}=${example.guess}\`.`
+  return `${items.join('\n')}\n\n${how}${none}`
+}
+
 /** Writes GitHub Flavored Markdown. Each link carries a whole system, so their addresses come last. */
 export function writeMarkdown(blocks: readonly Block[]): string {
   const addresses: string[] = []
@@ -65,6 +77,8 @@ export function writeMarkdown(blocks: readonly Block[]): string {
       }
       case 'list':
         return block.items.map((item) => `- ${literal(item)}`).join('\n')
+      case 'questions':
+        return writeQuestions(block.questions)
       case 'graph':
         return writeGraph(block.outline)
       case 'table':

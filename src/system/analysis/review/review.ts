@@ -1,7 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
-import { labOf } from '../../../contract/derive.ts'
+import { labOf, SPEC, specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { asSystem, requireSystem } from '../../../contract/system/lab.ts'
+import { requireSystem } from '../../../contract/system/lab.ts'
+import type { Question } from '../../../contract/system/weakness.ts'
 import { type Scenario, specScenario } from '../../../scenario/scenario.ts'
 import { encodeShortLink } from '../../../scenario/sharing/codec.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
@@ -10,10 +11,12 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { FixReport } from '../fixes/report.ts'
 import { type FixOptions, findOneFix } from '../fixes/search.ts'
 import type { SweepRunner } from '../judge/runs.ts'
+import { NOTICEABLE } from '../judge/verdict.ts'
 import { type Conclusion, concludeSearch, countRaisedRuns, type FoundWeakness } from '../weak-points/conclusion.ts'
 import { planConfirmation, rankWeakPoints, type WeakPoint, type WeakPointReport } from '../weak-points/report.ts'
 import { createWeakPointSearch, DEFAULT_WEAK_POINT_TRIAL, type WeakPointSearch } from '../weak-points/search.ts'
 import { isBaselineUnhealthy } from '../weak-points/text.ts'
+import { describeUnhealthy, survivesGuesses } from './risks.ts'
 
 const MAX_RISKS = 5
 /** The usual number of runs for one fix. It is used only for the progress total. */
@@ -32,7 +35,15 @@ export interface Risk {
 export interface Review extends Conclusion {
   readonly search: WeakPointSearch
   readonly report: WeakPointReport
+  /** What a simulation showed, and what remains over the plausible range of the guesses. */
   readonly risks: readonly Risk[]
+  /** The weaknesses beyond the last risk, which were not examined. */
+  readonly omitted: readonly FoundWeakness[]
+  /** What the files show at a glance. */
+  readonly checklist: readonly FoundWeakness[]
+  readonly questions: readonly Question[]
+  /** The weaknesses that are no risks, but for which a fix was tested. */
+  readonly others: readonly Risk[]
   /** The entry operations whose model did not match their traces. */
   readonly mismatches: readonly string[]
 }
@@ -47,7 +58,18 @@ export interface ReviewProgress {
 interface ReviewOptions extends Pick<FixOptions, 'pause'> {
   /** The playground's address, for links. */
   readonly site: string
+  /** The keys of settings that the user has given, which are no guesses even if they have the guessed value. */
+  readonly answered?: readonly string[]
+  /** Also tests fixes for the checklist and the assumed weaknesses, up to five in all. */
+  readonly testsOthers?: boolean
   readonly onProgress: (progress: ReviewProgress) => void
+}
+
+async function confirmAnswers(named: AnyLab, scenario: Scenario, keys: readonly string[]): Promise<Scenario> {
+  if (keys.length === 0) return scenario
+  const lab = requireSystem(labOf(named, scenario.params))
+  const { confirm } = await lab.loadRemedies()
+  return { ...scenario, params: { ...scenario.params, [SPEC]: confirm(specOfLab(lab), keys) } }
 }
 
 function linkTo(site: string, named: AnyLab, spec: string, seed: number, time: Millis): string | undefined {
@@ -57,25 +79,15 @@ function linkTo(site: string, named: AnyLab, spec: string, seed: number, time: M
   return fragment.length > MAX_LINK_LENGTH ? undefined : `${site}#${fragment}`
 }
 
-const describeUnhealthy = (isAssumed: boolean): FoundWeakness => ({
-  kind: 'unhealthy',
-  title: `The ${isAssumed ? 'model' : 'system'} loses work without any fault`,
-  advice: 'Correct the model or fix this first, and repeat the review. Faults cannot be judged until then.',
-  parts: [],
-  findings: [],
-  isAssumed,
-  assumptions: isAssumed ? ['the values listed under the assumptions are right'] : [],
-  prevalence: 'specific',
-})
-
-/** Screens a system for weak points, finds its breaking points, and tests a fix for each of its main weaknesses. */
+/** Screens a system for weak points, sorts them into risks, checklist and questions, and tests a fix for each risk. */
 export async function reviewSystem(
   named: AnyLab,
-  scenario: Scenario,
+  given: Scenario,
   runSweep: SweepRunner,
-  { onProgress, site, ...options }: ReviewOptions,
+  { answered = [], onProgress, site, testsOthers = false, ...options }: ReviewOptions,
 ): Promise<Review> {
-  const lab = labOf(named, scenario.params)
+  const scenario = await confirmAnswers(named, given, answered)
+  const lab = requireSystem(labOf(named, scenario.params))
   const search = createWeakPointSearch(lab, scenario, { ...DEFAULT_WEAK_POINT_TRIAL, screen: true })
   let progress: ReviewProgress = { activity: '', completed: 0, total: 0 }
   function begin(activity: string, remaining: number): void {
@@ -96,26 +108,61 @@ export async function reviewSystem(
   const report = rankWeakPoints(search, results, sweep && { sweep, results: await runAll(sweep) })
   begin('Raising the load until something breaks.', later)
   const conclusion = await concludeSearch(lab, search, report, runAll)
-  const chosen = isBaselineUnhealthy(report.baseline)
-    ? [describeUnhealthy(conclusion.outline.guesses.length > 0)]
-    : conclusion.weaknesses.filter(({ prevalence }) => prevalence !== 'inherent').slice(0, MAX_RISKS)
+  const rules = await lab.loadWeaknessRules(search.sweep.scenarios[0]!.params)
+  const weaknesses = isBaselineUnhealthy(report.baseline)
+    ? [describeUnhealthy(results.find(({ run }) => run === 0)!, conclusion.outline.guesses.length > 0)]
+    : conclusion.weaknesses
 
-  const risks: Risk[] = []
-  for (const weakness of chosen) {
-    begin(
-      `Testing a fix for risk ${risks.length + 1} of ${chosen.length}.`,
-      (chosen.length - risks.length) * RUNS_PER_FIX,
-    )
+  async function testFix(weakness: FoundWeakness): Promise<Risk> {
     const [point] = weakness.findings
-    const found = await findOneFix(lab, point?.worst.scenario ?? search.sweep.scenarios[0]!, runAll, {
-      ...weakness,
-      ...options,
-    })
+    const run = point?.worst.scenario ?? search.sweep.scenarios[0]!
+    const tested = await findOneFix(lab, run, runAll, { ...weakness, ...options })
+    // The judge also accepts a change that only fails faster, which a review does not recommend if it loses more.
+    const limit = tested.incident!.lostWork / NOTICEABLE
+    const found = { ...tested, fixes: tested.fixes.filter(({ outcome }) => outcome.lostWork <= limit) }
     const [fix] = found.fixes
     const time = Math.min(found.until, point?.worstTime ?? Infinity)
     const link = (spec: string) => linkTo(site, lab, spec, found.seed, time)
-    risks.push({ weakness, point, report: found, links: { before: link(found.spec), after: fix && link(fix.spec) } })
+    return { weakness, point, report: found, links: { before: link(found.spec), after: fix && link(fix.spec) } }
+  }
+
+  const risks: Risk[] = []
+  const others: Risk[] = []
+  const candidates = weaknesses.filter(({ section }) => section === 'risk')
+  const doubtful: FoundWeakness[] = []
+  const unfixable: FoundWeakness[] = []
+  for (const [index, weakness] of candidates.entries()) {
+    if (risks.length === MAX_RISKS) break
+    begin(`Testing weakness ${index + 1} of ${candidates.length}.`, (MAX_RISKS - risks.length) * RUNS_PER_FIX)
+    if (!(await survivesGuesses(search, weakness, rules.relax(weakness), runAll))) {
+      doubtful.push(weakness)
+      continue
+    }
+    const risk = await testFix(weakness)
+    // If a hang does not spread and a timeout would save nothing, its absence is only something that the files show.
+    const isMoot = weakness.shownBy === 'hang' && risk.report.fixes.length === 0 && !risk.point?.diagnosis?.effect
+    if (isMoot) unfixable.push(weakness)
+    ;(isMoot ? others : risks).push(risk)
+  }
+  const untested = weaknesses.filter(
+    (weakness) =>
+      weakness.prevalence !== 'inherent' && [...risks, ...others].every((risk) => risk.weakness !== weakness),
+  )
+  for (const weakness of testsOthers ? untested.slice(0, Math.max(0, MAX_RISKS - risks.length - others.length)) : []) {
+    begin('Testing fixes for the checklist.', (MAX_RISKS - risks.length - others.length) * RUNS_PER_FIX)
+    others.push(await testFix(weakness))
   }
   begin('The review is ready.', 0)
-  return { ...conclusion, search, report, risks, mismatches: asSystem(lab)?.mismatches ?? [] }
+  const open = weaknesses.filter((weakness) => weakness.section !== 'risk' || doubtful.includes(weakness))
+  return {
+    ...conclusion,
+    search,
+    report,
+    risks,
+    others: others.slice(0, MAX_RISKS - risks.length),
+    omitted: candidates.filter((weakness) => untested.includes(weakness) && !doubtful.includes(weakness)),
+    checklist: weaknesses.filter((weakness) => weakness.section === 'checklist' || unfixable.includes(weakness)),
+    questions: rules.listQuestions(open),
+    mismatches: lab.mismatches,
+  }
 }

@@ -1,12 +1,11 @@
 import { describeAct } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { Curves } from '../../../contract/system/fault-response.ts'
 import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import type { WeaknessRules } from '../../../contract/system/weakness.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { MIN_LOSS } from '../judge/measure.ts'
-import { exceedsNoise, readCurves } from './recovery.ts'
+import { exceedsNoise } from './recovery.ts'
 import { assessRun, hasRecovered, kindOf, type WeakPoint } from './report.ts'
 import type { Fault, WeakPointSearch } from './search.ts'
 
@@ -35,9 +34,8 @@ export interface BreakingPoint {
   /** The highest strength that the system withstood, and the lowest that broke it. */
   readonly holds: number | undefined
   readonly breaks: number | undefined
-  /** The title of the part that broke first, and the name of the service that does its work. */
+  /** The title of the part that broke first. */
   readonly part: string | undefined
-  readonly bottleneck: string | undefined
   /** The run at `breaks`, or else at `holds`. */
   readonly point: WeakPoint
   readonly assumptions: readonly string[]
@@ -68,32 +66,16 @@ function isBroken({ duration, sweep }: WeakPointSearch, { point, run, usual }: R
   )
 }
 
-/** Finds the part that the diagnosis named first. A cause that it named only briefly is passed over. */
-function findFirstCause({ parts }: WeaknessRules, run: Curves, baseline: Curves) {
-  const causes = parts.map((part) => {
-    const usual = baseline(`${part.key}.causeTime`)
-    const added = run(`${part.key}.causeTime`).map((time, at) => time - usual[at]!)
-    return { part, start: added.findIndex((time) => time > 0), total: added.at(-1)! }
-  })
-  const longest = Math.max(...causes.map(({ total }) => total))
-  return causes
-    .filter(({ total }) => total > 0 && total >= longest / 4)
-    .toSorted((a, b) => a.start - b.start || b.total - a.total)[0]?.part
-}
-
 /** Raises each load on the search's first seed, assuming that more load never does less harm. */
 export async function findBreakingPoints(
   lab: AnyLab,
-  screening: WeakPointSearch,
+  search: WeakPointSearch,
   loads: readonly Fault[],
   rules: WeaknessRules,
   runAll: (sweep: Sweep) => Promise<readonly SweepRunResult[]>,
 ): Promise<readonly BreakingPoint[]> {
   if (loads.length === 0) return []
-  const { duration, response } = screening
-  const sampled = [...screening.sweep.sampled!, ...rules.parts.map(({ key }) => `${key}.causeTime`)]
-  const sweep = { ...screening.sweep, sampled }
-  const search = { ...screening, sweep }
+  const { duration, response, sweep } = search
   const simulate = async (scenario: Scenario) => (await runAll({ ...sweep, scenarios: [scenario] }))[0]!
   const baseline = await simulate(sweep.scenarios[0]!)
 
@@ -102,7 +84,7 @@ export async function findBreakingPoints(
     const affordable = kind === 'spike' ? (1000 * MAX_VISITS) / (response.visitRate * duration) : Infinity
     const strengths = ladders[kind].strengths.filter((strength, i) => i <= FIRST + 2 || strength <= affordable)
     const planned = sweep.scenarios.find(({ acts }) => acts[0]?.do === fault)!
-    const tried = new Map<number, { readonly point: WeakPoint; readonly result: SweepRunResult }>()
+    const tried = new Map<number, WeakPoint>()
     let held = -1
     let broke = strengths.length
     for (let next = FIRST; broke - held > 1; ) {
@@ -116,23 +98,22 @@ export async function findBreakingPoints(
         result,
         baseline,
       )
-      tried.set(next, { point: assessed.point, result })
+      tried.set(next, assessed.point)
       if (isBroken(search, assessed)) broke = next
       else held = next
       next = tried.has(broke) ? Math.ceil((held + broke) / 2) : Math.min(broke - 1, held + STRIDE)
     }
-    const broken = tried.get(broke)
-    const cause = broken && findFirstCause(rules, readCurves(sweep, broken.result), readCurves(sweep, baseline))
+    const point = tried.get(broke) ?? tried.get(held)!
+    const diagnosis = tried.get(broke)?.diagnosis
     return {
       fault,
       kind,
       bound: strengths.at(-1)!,
       holds: strengths[held],
       breaks: strengths[broke],
-      part: cause?.title,
-      bottleneck: cause?.service,
-      point: (broken ?? tried.get(held)!).point,
-      assumptions: rules.listAssumptions({ fault, bottleneck: cause?.service }),
+      part: diagnosis?.partTitle,
+      point,
+      assumptions: rules.listAssumptions({ fault, diagnosis }),
     }
   }
 

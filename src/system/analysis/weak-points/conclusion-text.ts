@@ -68,17 +68,21 @@ export function describeBounds({ duration, faults }: WeakPointSearch, found: rea
 }
 
 /** Names the parts that a weakness's title only counts. */
-export const describeParts = ({ kind, parts, title }: FoundWeakness): readonly string[] =>
-  title.includes(formatList(parts))
+export const describeParts = ({ parts, shownBy, title }: FoundWeakness): readonly string[] =>
+  parts.length === 1 || title.includes(formatList(parts))
     ? []
-    : [`Worst first: ${formatList(parts, kind === 'no-timeout' ? MAX_CALLS : MAX_PARTS)}.`]
+    : [`Worst first: ${formatList(parts, shownBy === 'hang' ? MAX_CALLS : MAX_PARTS)}.`]
+
+/** Quotes the diagnosis of the worst fault, unless the files show the weakness. */
+export const describeCause = ({ findings: [worst], shownBy }: FoundWeakness): readonly string[] =>
+  shownBy !== 'setting' && worst?.diagnosis ? [worst.diagnosis.text] : []
 
 export const describeWeakness = (search: WeakPointSearch, weakness: FoundWeakness): string =>
   [
     ...describeParts(weakness),
     `The worst fault is “${weakness.findings[0]!.label}”.`,
+    ...describeCause(weakness),
     describeLoss(search, weakness.findings[0]!),
-    weakness.advice,
   ].join(' ')
 
 /** Says whether a weakness, or only the harm that it does, rests on guesses. */

@@ -11,7 +11,7 @@ import type { WeakPointSearch } from './search.ts'
 import { isBaselineUnhealthy } from './text.ts'
 
 /** Every system breaks at some load. Beyond this traffic factor, that is a weakness only if it does not recover. */
-const AMPLE_HEADROOM = 5
+export const AMPLE_HEADROOM = 5
 /** Where work is rare, even the loss of one request matters if it does this much harm. */
 const MIN_HARM = 0.01
 
@@ -28,6 +28,16 @@ export interface Conclusion {
 /** The most runs that `concludeSearch` makes. */
 export const countRaisedRuns = (search: WeakPointSearch): number =>
   1 + RUNS_PER_LOAD * listLoads(search, search.faults).length
+
+/** Whether a fault loses more work than chance explains, or leaves the system unwell. */
+export function doesHarm(point: WeakPoint, baseline: { readonly failed: number; readonly hung: number }): boolean {
+  const { additionalLost, harm } = point
+  const usual = baseline.failed + baseline.hung
+  if (!hasRecovered(point)) return true
+  return usual >= MIN_LOSS
+    ? exceedsNoise(usual + additionalLost, usual)
+    : additionalLost >= MIN_LOSS || harm >= MIN_HARM
+}
 
 function tierOf({ findings, isAssumed, prevalence }: FoundWeakness): number {
   if (prevalence === 'inherent') return 3
@@ -47,15 +57,12 @@ export async function concludeSearch(
   const { outline } = rules
   if (isBaselineUnhealthy(baseline) || !(baseline.requests > 0)) return { outline, breakingPoints: [], weaknesses: [] }
   const breakingPoints = runAll ? await findBreakingPoints(lab, search, listLoads(search, points), rules, runAll) : []
-  const usual = baseline.failed + baseline.hung
-  const losesWork = ({ additionalLost, harm }: WeakPoint): boolean =>
-    usual >= MIN_LOSS ? exceedsNoise(usual + additionalLost, usual) : additionalLost >= MIN_LOSS || harm >= MIN_HARM
-  const raised = breakingPoints.flatMap(({ bottleneck, breaks, kind, point }) => {
+  const raised = breakingPoints.flatMap(({ breaks, kind, point }) => {
     const isWeak = breaks !== undefined && (kind === 'burst' || breaks <= AMPLE_HEADROOM || !hasRecovered(point))
-    return isWeak && point.stopped === undefined ? { ...point, bottleneck } : []
+    return isWeak && point.stopped === undefined ? point : []
   })
   const findings = points
-    .filter((point) => !(runAll && isLoad(point)) && (losesWork(point) || !hasRecovered(point)))
+    .filter((point) => !(runAll && isLoad(point)) && doesHarm(point, baseline))
     .concat(raised)
     .map((point) => ({ ...point, hasRecovered: hasRecovered(point) }))
     .toSorted((a, b) => Number(a.hasRecovered) - Number(b.hasRecovered) || (b.harm || 0) - (a.harm || 0))

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import { type Diagnosis, findMainCause, type Phase } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import { type Harm, readHarm } from '../../../contract/system/harm.ts'
 import type { Scenario, SharedScenario } from '../../../scenario/scenario.ts'
@@ -33,6 +34,8 @@ export interface WeakPoint extends Fault {
   readonly effects: readonly string[]
   /** The mechanisms behind those effects that made the fault worse: `api.livenessProbe` or `retry`. */
   readonly amplifiers: readonly string[]
+  /** The first cause that lasted in the worst run. */
+  readonly diagnosis: Diagnosis | undefined
   /** When the worst run had lost half of its work, or the middle of the fault if it lost none. */
   readonly worstTime: Millis
   /** Why a run could not finish, such as a queue that outgrew the memory limit. */
@@ -92,11 +95,12 @@ const continueCurves =
     })
   }
 
-function readRun({ response }: WeakPointSearch, sampled: Curves) {
+function readRun({ response }: WeakPointSearch, sampled: Curves, phases: readonly Phase[] = []) {
   const curves = withAddends(sampled, response)
   const final = (probe: string): number => curves(probe).at(-1)!
   return {
     sampled,
+    phases,
     curves,
     final,
     requests: final('requests'),
@@ -148,6 +152,7 @@ function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRu
     run,
     stopped,
     recovery,
+    diagnosis: findMainCause(result.phases, baseline.phases),
     harm: addedHarm(search, run, baseline),
     failed: run.failed - baseline.failed,
     hung: run.hung - baseline.hung,
@@ -190,6 +195,7 @@ function summarizeRuns(
     recoveryTime: Math.max(...runs.map(({ recovery }) => Number(recovery))),
     effects: effects.map(({ text }) => text),
     amplifiers: effects.flatMap(({ amplifier }) => amplifier ?? []),
+    diagnosis: worst.diagnosis,
     worstTime: worst.findWorstTime(),
     ...(stopped !== undefined && { stopped }),
     worst: { scenario: worst.scenario, position: { time: search.sweep.until, event: LAST_EVENT }, breakpoints: [] },
@@ -204,7 +210,7 @@ export function assessRun(
   result: SweepRunResult,
   baseline: SweepRunResult,
 ) {
-  const usual = readRun(search, readCurves(search.sweep, baseline))
+  const usual = readRun(search, readCurves(search.sweep, baseline), baseline.phases)
   const compared = compareRun(search, scenario, result, usual)
   return { point: summarizeRuns(search, fault, [compared]), run: compared.run, usual }
 }
@@ -221,7 +227,7 @@ export function rankWeakPoints(
   const baselines = new Map(
     finished
       .filter(({ result, scenario }) => scenario.acts.length === 0 && result.failed === undefined)
-      .map(({ result, scenario }) => [scenario.seed, readRun(search, readCurves(search.sweep, result))]),
+      .map(({ result, scenario }) => [scenario.seed, readRun(search, readCurves(search.sweep, result), result.phases)]),
   )
   const points = search.faults.flatMap((fault) => {
     const runs = finished

@@ -134,7 +134,7 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
     counters: lost,
     levels: ['inFlight', 'stalledReplicas', rollouts, response.addends?.['inFlight'] ?? []].flat(),
   }
-  const sweep = { ...seeded, scenarios, sampled, drawn: until, points: POINTS, sharedUntil: at - 1 }
+  const sweep = { ...seeded, scenarios, sampled, drawn: until, points: POINTS, sharedUntil: at - 1, isDiagnosed: true }
   return {
     faults,
     at,

@@ -10,7 +10,9 @@ import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
 import { ratesOf } from '../../model/run-length.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { edgeSpec } from '../../model/topology.ts'
+import { locateFault } from './headline.ts'
 import type { KindName } from './kinds.ts'
+import { findUsefulTimeout } from './limits.ts'
 import {
   addGenerousTimeout,
   addRedundancy,
@@ -25,9 +27,12 @@ import {
 export interface Explanation {
   readonly kind: KindName
   readonly part: string
+  readonly service?: ServicePlan
+  /** Set to `unknown` if a premise decides the weakness, and neither the files nor a simulation can settle it. */
+  readonly basis?: 'unknown' | undefined
   /** The guesses without which there would be no weakness, as clauses. */
   readonly premises: readonly string[]
-  readonly remedy?: Remedy
+  readonly remedy?: Remedy | undefined
 }
 
 /** A finding, with the place where its fault acts and the guesses behind it. */
@@ -47,8 +52,13 @@ const premisesOf = ({ guesses }: Case, key?: string): readonly string[] =>
 const atService = (found: Case, kind: KindName, premises = premisesOf(found)): Explanation => ({
   kind,
   part: plainTitle(found.service),
+  service: found.service,
   premises,
 })
+
+/** Marks a weakness as unknown if it has any of these premises. */
+const unlessKnown = (explanation: Explanation, premises = explanation.premises): Explanation =>
+  premises.length > 0 ? { ...explanation, basis: 'unknown' } : explanation
 
 const isStore = ({ plan, service }: Case): boolean => inferStores(plan.spec)[service.index] !== undefined
 
@@ -59,21 +69,20 @@ const clusterOf = (name: string): string =>
 function explainCrash(found: Case): Explanation {
   const { autoscaler, guessed, name, replicas } = found.service.spec
   if (Math.max(replicas, autoscaler?.min ?? 0) > 1)
-    return atService(
-      found,
-      'failover',
-      guessed ? ['no library or proxy retries on another replica'] : premisesOf(found),
-    )
+    return guessed
+      ? unlessKnown(atService(found, 'failover', ['no library or proxy retries on another replica']))
+      : atService(found, 'failover')
   const peer =
     guessed && found.plan.services.find((other) => other.name !== name && clusterOf(other.name) === clusterOf(name))
+  const count = premisesOf(found, `${name}.replicas`)
   const premises = [
-    ...premisesOf(found, `${name}.replicas`),
+    ...count,
     ...(peer ? [`${plainTitle(peer)} cannot take over from ${plainTitle(found.service)}`] : []),
     ...(autoscaler && autoscaler.max > 1 ? [`the autoscaler of ${plainTitle(found.service)} is at its minimum`] : []),
   ]
   return {
-    ...atService(found, isStore(found) ? 'single-store' : 'single-replica', premises),
-    remedy: addRedundancy(found.service, isStore(found)),
+    ...unlessKnown(atService(found, isStore(found) ? 'single-store' : 'single-replica', premises), count),
+    remedy: addRedundancy(found.plan, found.service),
   }
 }
 
@@ -82,6 +91,8 @@ function explainRelease(found: Case): Explanation {
   const { spec } = service
   // Two instances of a data store cannot overlap in a release unless it is replicated.
   if (isStore(found) && spec.replicas === 1) return explainCrash(found)
+  // Compose stops every container of a service before it starts the new ones, and no setting changes that.
+  if (found.plan.spec.platform === 'compose') return atService(found, 'release-downtime', [])
   if (!hasRecovered || edgesTo(found.plan, service).length === 0) return atService(found, 'release')
   const fixable = (kind: KindName, premises: readonly string[]): Explanation => ({
     ...atService(found, kind, premises),
@@ -90,12 +101,13 @@ function explainRelease(found: Case): Explanation {
   if (stopsAllReplicas(spec)) return fixable('release-downtime', [])
   // Of the imported files, only a Kubernetes workload gives a strategy, and says whether there is a probe.
   const unstated = spec.rollingUpdate ? [] : ['a release stops the old replica before the new one is ready']
-  if (getsTrafficEarly(spec)) return fixable('no-readiness-probe', unstated)
+  if (getsTrafficEarly(spec)) return unlessKnown(fixable('no-readiness-probe', unstated))
   if (!stopsEarly(spec)) return atService(found, 'release')
-  return fixable('no-pre-stop', [
+  const premises = [
     'the process stops accepting requests at SIGTERM',
     `callers drop an endpoint only after ${formatDuration(spec.endpointDelay!)}`,
-  ])
+  ]
+  return unlessKnown(fixable('no-pre-stop', premises), spec.guessed ? unstated : [])
 }
 
 function explainErrors(found: Case): Explanation {
@@ -108,20 +120,20 @@ function explainErrors(found: Case): Explanation {
     return atService(found, 'dependency')
   const isUnknown = calls.some((edge) => edgeSpec(plan.spec, edge).guessed ?? plan.services[edge.from]!.spec.guessed)
   const premises = isUnknown ? ['neither the callers’ code nor their client libraries retry'] : []
-  return { ...atService(found, 'no-retry', premises), remedy: addRetries(service, calls) }
+  return { ...unlessKnown(atService(found, 'no-retry', premises)), remedy: addRetries(service, calls) }
 }
 
 function explainCut(found: Case): Explanation {
-  const { from, key, timeout, to } = found.edge!
-  if (timeout < Infinity) return atService(found, 'dependency')
-  const part = `${serviceName(found.plan, from)} → ${serviceName(found.plan, to)}`
-  const premises = premisesOf(found, `${key}.timeout`)
-  return {
-    kind: 'no-timeout',
-    part,
-    premises,
-    ...(premises.length > 0 && { remedy: addGenerousTimeout(found.plan, found.edge!) }),
-  }
+  const { plan } = found
+  const edge = found.edge!
+  const { from, key, timeout, to } = edge
+  if (timeout < findUsefulTimeout(plan, edge)) return atService(found, 'dependency')
+  return unlessKnown({
+    kind: timeout < Infinity ? 'long-timeout' : 'no-timeout',
+    part: `${serviceName(plan, from)} → ${serviceName(plan, to)}`,
+    premises: premisesOf(found, `${key}.timeout`),
+    remedy: addGenerousTimeout(plan, edge),
+  })
 }
 
 /** Finds the system's own mechanisms that made a fault worse. */
@@ -140,7 +152,7 @@ function explainAmplifiers(found: Case): readonly Explanation[] {
     if (mechanism !== 'livenessProbe' || isIntended) return []
     const shared = service.spec.guessed && !service.spec.livenessProbe!.separatePort && !isFaulty
     const waits = shared ? ['probes wait for the same workers as requests'] : []
-    return atService(there, 'liveness-probe', [...waits, ...premisesOf(found)])
+    return unlessKnown(atService(there, 'liveness-probe', [...waits, ...premisesOf(found)]), waits)
   })
 }
 
@@ -160,13 +172,11 @@ const triggers: readonly KindName[] = ['overload', 'slowdown', 'stuck-replica', 
 
 /** Lists the weaknesses that a finding shows. `guesses` are those behind it. */
 export function explain(plan: Plan, finding: Finding, guesses: readonly Guess[]): readonly Explanation[] {
-  const steps = finding.fault.split('.')
-  const act = steps.pop()!
-  const scope = steps.join('.')
-  const edge = plan.edges.find(({ key }) => key === scope)
+  const { act, edge, operation } = locateFault(plan, finding.fault)
   const isLoad = !Object.hasOwn(byAct, act)
-  const index = edge?.to ?? plan.operations.find(({ key }) => key === scope)?.service
-  const service = isLoad ? plan.services.find(({ name }) => name === finding.bottleneck) : plan.services[index!]
+  const service = isLoad
+    ? plan.services.find(({ name }) => name === finding.diagnosis?.service)
+    : plan.services[edge?.to ?? operation!.service]
   if (!service) return [{ kind: 'overload', part: 'the system', premises: guesses.map(describeGuess) }]
   const found = { ...finding, plan, act, service, edge, guesses }
   const direct = isLoad ? atService(found, 'overload') : byAct[act]!(found)

@@ -1,17 +1,22 @@
+import { capitalize, formatDuration } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Finding, Weakness, WeaknessRules } from '../../../contract/system/weakness.ts'
 import { describeGuess, findGuessesBehind } from '../../format/assumptions.ts'
 import { type Guess, guessesOf } from '../../format/guesses.ts'
-import { linkName } from '../../mechanisms/names.ts'
+import type { Plan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'
-import { plainTitle } from '../../model/titles.ts'
 import { type Explanation, explain } from './explain.ts'
+import { describeHarm, describeOutcome, findConsequence, locateFault } from './headline.ts'
 import { kinds } from './kinds.ts'
 import { createOutline } from './outline.ts'
+import { relaxGuesses } from './plausible.ts'
+import { listQuestions } from './questions.ts'
+import { describeRequirement } from './requirements.ts'
 
-/** A title names this many parts, and counts more. */
+/** A title names this many parts, and counts more. A line of the checklist has no list below it, so it names more. */
 const MAX_NAMED = 2
+const MAX_LISTED = 6
 
 interface Member<Found> extends Explanation {
   readonly finding: Found
@@ -20,9 +25,41 @@ interface Member<Found> extends Explanation {
 
 const distinct = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(items)]
 
-function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): Weakness<Found> {
-  const { kind, premises, remedy } = members[0]!
-  const { advice, assumedTitle, noun = 'services', prevalence = 'specific', settings, title } = kinds[kind]
+function describeTimeouts(plan: Plan, members: readonly Member<Finding>[]): string {
+  const timeouts = distinct(members.map(({ finding }) => locateFault(plan, finding.fault).edge!.timeout))
+  return `${formatDuration(Math.min(...timeouts))}${timeouts.length > 1 ? ' or more' : ''}`
+}
+
+const fillTitle = (plan: Plan, template: string, members: readonly Member<Finding>[], names: string): string =>
+  template
+    .replace(/\{(\w+)\|([\w ]+)\}/, distinct(members.map(({ part }) => part)).length > 1 ? '$2' : '$1')
+    .replace('{timeout}', () => describeTimeouts(plan, members))
+    .replace('{parts}', () => names)
+
+/** Chooses the part of a review for a weakness, by its worst member. */
+function chooseSection(plan: Plan, worst: Member<Finding>): Weakness<Finding>['section'] {
+  const { basis, finding, kind, premises } = worst
+  const { prevalence, shownBy } = kinds[kind]
+  if (prevalence === 'inherent') return undefined
+  if (basis === 'unknown') return 'question'
+  if (shownBy === 'setting') return 'checklist'
+  // Nearly every system loses the requests that reach a faulty replica. That is a risk only if the harm spreads or lasts.
+  const isContained = prevalence === 'common' && finding.hasRecovered && !findConsequence(plan, finding)
+  if (!isContained) return 'risk'
+  return premises.length > 0 ? undefined : 'checklist'
+}
+
+function toWeakness<Found extends Finding>(plan: Plan, members: readonly Member<Found>[]): Weakness<Found> {
+  const worst = members[0]!
+  const { finding, kind, premises, remedy } = worst
+  const {
+    assumedTitle,
+    noun = 'services',
+    prevalence = 'specific',
+    settings,
+    shownBy,
+    title: statedTitle,
+  } = kinds[kind]
   const parts = distinct(members.map(({ part }) => part))
   const isAssumed = members.some((member) => member.premises.length > 0)
   // Whether a call is required decides whether a fault behind it does any harm.
@@ -30,17 +67,35 @@ function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): W
   const needed = guesses.filter(({ name, value }) => name === 'optional' && !value)
   const required =
     needed.length > 0 && parts.length > 1 ? ['requests need every call involved'] : needed.map(describeGuess)
+
+  const outcome = describeOutcome(plan, finding)
+  const entitle = (template: string | undefined, names: string): string =>
+    template === undefined ? capitalize(outcome) : fillTitle(plan, template, members, names)
+  const counted = parts.length > MAX_NAMED ? `${parts.length} ${noun}` : formatList(parts)
+  const template = isAssumed ? assumedTitle : statedTitle
+  const stated = entitle(statedTitle, counted)
+  const headlines = {
+    setting: stated,
+    amplifier: stated,
+    hang: `${stated}: when ${parts.length > 1 ? worst.part : 'it'} hangs, ${describeHarm(plan, finding)}`,
+    diagnosis: capitalize(outcome),
+  }
+  const requirement = describeRequirement(plan, kind, distinct(members.flatMap(({ service }) => service ?? [])))
+  const start =
+    finding.diagnosis && `Start with ${finding.diagnosis.partTitle}, which the diagnosis names as the cause.`
   return {
     kind,
-    title: (isAssumed ? assumedTitle : title)
-      .replace(/\{(\w+)\|(\w+)\}/, parts.length > 1 ? '$2' : '$1')
-      .replace('{parts}', () => (parts.length > MAX_NAMED ? `${parts.length} ${noun}` : formatList(parts))),
-    advice,
+    title: entitle(template, counted),
+    headline: headlines[shownBy],
+    line: [`${entitle(template, formatList(parts, MAX_LISTED))}.`, requirement ?? []].flat().join(' '),
+    advice: (remedy && `${remedy.label}.`) ?? requirement ?? start ?? 'Search for a fix to the worst fault.',
+    section: chooseSection(plan, worst),
     parts,
-    findings: distinct(members.map(({ finding }) => finding)),
+    findings: distinct(members.map((member) => member.finding)),
     isAssumed,
     assumptions: distinct([...premises, ...required, ...guesses.map(describeGuess)]),
     prevalence,
+    shownBy,
     remedy,
     settings,
   }
@@ -48,18 +103,13 @@ function toWeakness<Found extends Finding>(members: readonly Member<Found>[]): W
 
 export function createWeaknessRules({ planOf, spec }: System, params: ParamValues): WeaknessRules {
   const plan = planOf(params)
-  const { edges, queues, services } = plan
   const all = guessesOf(spec, params)
-  const guessesBehind = ({ bottleneck, fault }: Pick<Finding, 'fault' | 'bottleneck'>): readonly Guess[] =>
-    all.length > 0 ? findGuessesBehind(spec, params, fault, bottleneck) : []
-  const part = (key: string, title: string, service: number) => ({ key, title, service: services[service]!.name })
+  const guessesBehind = ({ diagnosis, fault }: Pick<Finding, 'fault' | 'diagnosis'>): readonly Guess[] => {
+    const bottleneck = /(?:^|\.)(?:spike|burst)$/.test(fault) ? diagnosis?.service : undefined
+    return all.length > 0 ? findGuessesBehind(spec, params, fault, bottleneck) : []
+  }
   return {
     outline: createOutline(plan, all),
-    parts: [
-      ...services.map((service) => part(service.name, plainTitle(service), service.index)),
-      ...queues.map((queue) => part(queue.name, `the queue ${plainTitle(queue)}`, queue.consumer)),
-      ...edges.map((edge) => part(edge.key, `the call ${linkName(plan, edge)}`, edge.to)),
-    ],
     listAssumptions: (finding) => guessesBehind(finding).map(describeGuess),
     group(findings) {
       const members = findings.flatMap((finding) => {
@@ -69,7 +119,18 @@ export function createWeaknessRules({ planOf, spec }: System, params: ParamValue
       // What the system declares is never counted together with what is guessed.
       const groupOf = ({ kind, premises }: Explanation): string =>
         `${kind} ${kinds[kind].prevalence !== 'inherent' && premises.length > 0}`
-      return distinct(members.map(groupOf)).map((id) => toWeakness(members.filter((member) => groupOf(member) === id)))
+      return distinct(members.map(groupOf)).map((id) =>
+        toWeakness(
+          plan,
+          members.filter((member) => groupOf(member) === id),
+        ),
+      )
     },
+    relax(weakness) {
+      // These lose a share of the work at any rate, so a low rate would only hide them.
+      const keepsRate = weakness?.shownBy === 'hang' || weakness?.kind === 'deep-probe'
+      return relaxGuesses(all.filter(({ name }) => !(keepsRate && name === 'rate')))
+    },
+    listQuestions: (weaknesses) => listQuestions({ plan, guesses: all, guessesBehind, weaknesses }),
   }
 }

@@ -60,9 +60,6 @@ export function createOutline(plan: Plan, guesses: readonly Guess[]): Outline {
     unreached: services.flatMap((service) =>
       service.operations.some((index) => rates[index]! > 0) ? [] : service.title,
     ),
-    isCapacityGuessed: services.every(
-      ({ name }) => guessed.has(`${name}.workers`) && guessed.has(`${name}.serviceTime`),
-    ),
     guesses: summarizeGuesses(guesses),
   }
 }

@@ -1,13 +1,15 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Remedy } from '../../../contract/system/remedies.ts'
-import { clientTimeout } from '../../format/client-timeout.ts'
+import { inferStores } from '../../format/kinds.ts'
 import type { ServiceSpec } from '../../format/types.ts'
 import { linkName } from '../../mechanisms/names.ts'
 import { duration, limitTime, tidy } from '../../mechanisms/remedy.ts'
 import { expectedLatencies } from '../../model/expected.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
+import { ratesOf } from '../../model/run-length.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { findUsefulTimeout } from './limits.ts'
 
 /** A preStop sleep outlasts the endpoint delay by this much. */
 const MARGIN: Millis = 1000
@@ -40,13 +42,18 @@ function combine(service: ServicePlan, reason: string, additions: readonly Addit
 const addReadiness = (spec: ServiceSpec): Addition =>
   getsTrafficEarly(spec) && ['a readiness probe', { readinessProbe: { period: '5s' } }]
 
-/** A second replica. Without a readiness probe, the crashed one would get half of the traffic while it restarts. */
-export function addRedundancy(service: ServicePlan, isStore: boolean): Remedy {
-  const { autoscaler } = service.spec
+/**
+ * A second replica. Without a readiness probe, the crashed one would get half of the traffic while it restarts. A cache
+ * gets none, because the question is whether requests can do without it.
+ */
+export function addRedundancy({ spec }: Plan, service: ServicePlan): Remedy | undefined {
+  const { autoscaler, hostPort } = service.spec
+  const store = inferStores(spec)[service.index]
+  if (store === 'cache' || (hostPort !== undefined && spec.platform === 'compose')) return undefined
   const bounds = autoscaler && { 'autoscaler.min': 2, 'autoscaler.max': Math.max(3, autoscaler.max) }
   return combine(service, 'This assumes that they fail independently, and that either can serve every request.', [
-    [isStore ? 'a second, replicated instance' : 'a second replica', { replicas: 2, ...bounds }],
-    addReadiness(service.spec),
+    [store ? 'a second, replicated instance' : 'a second replica', { replicas: 2, ...bounds }],
+    spec.platform !== 'compose' && addReadiness(service.spec),
   ])
 }
 
@@ -61,14 +68,20 @@ export function makeReleaseSafe(service: ServicePlan): Remedy {
   ])
 }
 
+/** A timeout, and a circuit breaker if calls that all wait for it would still take every worker of the caller. */
 export function addGenerousTimeout(plan: Plan, edge: EdgePlan): Remedy {
   const wanted = Math.max(MIN_TIMEOUT, TIMEOUT_FACTOR * expectedLatencies(plan)[edge.index]!.usual)
-  const longest = clientTimeout(plan.spec, plan.operations[edge.fromOperation]!.key) / 2
-  const { noun, set } = limitTime(plan, edge, tidy(Math.min(wanted, longest)))
+  const timeout = tidy(Math.min(wanted, findUsefulTimeout(plan, edge) / 2))
+  const { noun, set } = limitTime(plan, edge, timeout)
+  const caller = plan.services[edge.from]!
+  const waiting = (ratesOf(plan).operations[edge.fromOperation]! * timeout) / 1000
+  const reason = 'A call that hangs then fails, and frees its caller.'
+  if (edge.breaker || waiting < caller.workers * caller.spec.replicas)
+    return { label: `Set ${noun} ${linkName(plan, edge)}`, reason, set }
   return {
-    label: `Set ${noun} ${linkName(plan, edge)}`,
-    reason: 'A call that hangs then fails, and frees its caller.',
-    set,
+    label: `Set ${noun} and a circuit breaker ${linkName(plan, edge)}`,
+    reason: `${reason} The breaker keeps further calls from waiting.`,
+    set: { ...set, [`${edge.key}.breaker`]: { profile: 'hystrix' } },
   }
 }
 

@@ -101,7 +101,7 @@ function shareWorkers({ healthy, incident, plan }: RemedyEvidence, queue: QueueP
   if (others.length === 0 || !hasWorkerLimit(consumer)) return []
   const workers = consumer.workers * Math.max(1, consumer.spec.replicas)
   const names = formatList([...new Set(others.map(({ title }) => title))])
-  const reason = `The backlog of ${plainTitle(queue)} holds the workers of ${plainTitle(consumer)}, which are also needed for ${names}.`
+  const reason = `A backlog of ${plainTitle(queue)} then leaves workers of ${plainTitle(consumer)} free for ${names}.`
   return [{ deliveries: workers - Math.max(1, Math.ceil(HEADROOM * busy)), reason }]
 }
 

@@ -28,6 +28,7 @@ function firstHit(query: string): string {
 
 test.each([
   ['slow fsync', 'split-brain'],
+  ['Make heartbeat timeout more obvious and/or issue warnings', 'split-brain'],
   ['etcdHighFsyncDurations', 'split-brain'],
   ['sentinel does not fail over', 'split-brain'],
   ['Sentinel won’t failover', 'split-brain'],
@@ -184,6 +185,8 @@ test('every incident of the builder is listed under its title', () => {
 test.each([
   ['JVM warm-up slow start', 'Warm-up of new replicas'],
   ['pgbouncer', 'Connection pools'],
+  ['No good option for black holed server nodes', 'Outlier detection and faults of single replicas'],
+  ['a blackholed backend keeps getting traffic', 'Outlier detection and faults of single replicas'],
 ])('“%s” finds the builder’s “%s”', (query, title) => {
   expect(search(query)).toMatchObject({ nearest: false })
   expect(search(query).entries[0]).toMatchObject({ title, target: '#/system' })

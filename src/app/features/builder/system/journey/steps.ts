@@ -42,7 +42,7 @@ export const stepTexts: Readonly<Record<JourneyStep, StepText>> = {
   review: {
     label: 'Review',
     short: 'Review',
-    hint: 'Write up the headroom and the main risks, with tested fixes, as Markdown for your team.',
+    hint: 'Write up the risks with tested fixes, a checklist and the open questions, as Markdown for your team.',
   },
 }
 

@@ -1,5 +1,6 @@
 import type { Block } from '../../../../../system/analysis/review/document.ts'
 import { PreviewGraph } from '../graph/PreviewGraph.tsx'
+import { ReviewQuestions } from './ReviewQuestions.tsx'
 
 /** The dialog's own title is the second level. */
 const headings = { 1: 'h3', 2: 'h4', 3: 'h5' } as const
@@ -61,6 +62,8 @@ export function ReviewBlock({ block, system }: { readonly block: Block; readonly
           ))}
         </ul>
       )
+    case 'questions':
+      return <ReviewQuestions questions={block.questions} system={system} />
     case 'graph':
       return (
         <div className="review-graph">

@@ -23,7 +23,7 @@ export const clusters: readonly System[] = [
       'why/healthy-dead': `suspect failed no acks received, marking failed suspect timeout reached, EventMemberFailed,
         refuting suspect|dead|alive message, member failed marking health critical, agent not live unreachable, serfHealth`,
       gossip: 'EventMemberJoin, EventMemberLeave, failed fallback|udp ping, memberlist push pull, udp probes failed',
-      'split-brain': `no cluster leader, heartbeat timeout reached, failed contact quorum, leadership lost,
+      'split-brain': `no cluster leader, heartbeat timeout reached, heartbeat timeout, failed contact quorum, leadership lost,
         entering candidate|follower state, raft failed contact`,
     },
     keys: { 'split-brain/electionTimeout': 'raft_multiplier' },

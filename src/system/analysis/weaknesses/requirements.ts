@@ -1,0 +1,23 @@
+import { formatList } from '../../../base/word-list.ts'
+import type { Plan, ServicePlan } from '../../model/plan.ts'
+import { plainTitle } from '../../model/titles.ts'
+import type { KindName } from './kinds.ts'
+
+const MAX_NAMED = 3
+
+function requireReplicas({ spec: { platform } }: Plan, services: readonly ServicePlan[]): string | undefined {
+  const bound = platform === 'compose' ? services.filter(({ spec }) => spec.hostPort !== undefined) : []
+  if (bound.length === 0) return undefined
+  const names = formatList(bound.map(plainTitle), MAX_NAMED)
+  return `A second replica of ${names} needs a load balancer in front, because only one container can bind a host port.`
+}
+
+/** Says what stands in the way of the obvious remedy for these services, on the system's platform. */
+export function describeRequirement(plan: Plan, kind: KindName, services: readonly ServicePlan[]): string | undefined {
+  const { platform } = plan.spec
+  if (kind === 'single-replica') return requireReplicas(plan, services)
+  if (kind === 'single-store') return 'A second copy would split the state, unless the product replicates it.'
+  if (kind === 'release-downtime' && platform === 'compose') return 'Compose has no rolling update.'
+  if (kind === 'no-pre-stop' && platform === 'kubernetes') return 'No preStop sleep covers the removal of the endpoint.'
+  return undefined
+}
