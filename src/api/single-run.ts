@@ -21,6 +21,7 @@ import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
 import { readCaption } from '../worker/caption.ts'
+import { anyFails } from '../worker/invariant-checks.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
@@ -78,6 +79,7 @@ export async function executeRun(
       })
     }
   }
+  const hasViolation = anyFails(invariants.map(({ holds }) => holds))
   let current: unknown
   const observer: Observer<unknown> = {
     ...recording?.observe(simulation),
@@ -85,7 +87,10 @@ export async function executeRun(
     handling(_number, _now, _cause, event) {
       current = event
     },
-    handled: () => check(current),
+    handled() {
+      const { now, params, world } = simulation
+      if (checked.size < invariants.length || hasViolation(world, params as never, now)) check(current)
+    },
   }
   check(undefined)
   simulation.observer = observer

@@ -9,6 +9,8 @@ export const MAX_QUEUE_CAPACITY = 4_000_000
 /** Above this size the heap outgrows the CPU cache, so its later events move to the backlog. */
 const SPILL_SIZE = 8192
 
+const INITIAL_CAPACITY = 256
+
 /** The root's index. With this offset, four siblings start at a multiple of four and share a cache line. */
 const ROOT = 3
 /** Extra slots before the root and for the children of the last entries. */
@@ -29,12 +31,12 @@ export interface QueueSnapshot<Event> extends EventColumns<Event> {
  */
 export class EventQueue<Event> {
   /** Unused entries are Infinity, so that four children can always be compared. */
-  #due = new Float64Array(64 + PADDING).fill(Infinity)
-  #slot = new Int32Array(64 + PADDING)
-  #order = new Float64Array(64)
-  #cause = new Float64Array(64)
+  #due = new Float64Array(0)
+  #slot = new Int32Array(0)
+  #order = new Float64Array(0)
+  #cause = new Float64Array(0)
   #events: Event[] = []
-  #free = new Int32Array(64)
+  #free = new Int32Array(0)
   #freed = 0
   /** 1 if `pop` has left the heap's root slot empty, otherwise 0. Testing a number is faster than a boolean. */
   #vacancies = 0
@@ -52,6 +54,8 @@ export class EventQueue<Event> {
   /** `onOverflow` is called when the queue grows beyond `PENDING_EVENT_LIMIT`. */
   constructor(onOverflow: () => void = () => undefined) {
     this.#onOverflow = onOverflow
+    // V8 compiles a field that never changed as a constant, and would discard that code when the queue first grows.
+    this.#resize(INITIAL_CAPACITY)
   }
 
   /** The number of the event that scheduled the one just popped. */

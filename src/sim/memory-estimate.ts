@@ -14,6 +14,7 @@ export function estimateBytes(value: unknown): number {
   const entries: readonly unknown[] = Array.isArray(value) ? value : Object.values(value)
   const step = Math.max(1, entries.length / SAMPLE)
   let sum = 0
-  for (let at = 0; at < entries.length; at += step) sum += estimateBytes(entries[Math.floor(at)])
+  // Indexing arrays of many kinds would make V8 convert them to one, and recompile every handler that reads them.
+  for (let at = 0; at < entries.length; at += step) sum += estimateBytes(entries.at(at))
   return RECORD + sum * step
 }

@@ -12,6 +12,8 @@ export interface SimContext<Params, Event, Stream extends string = string> {
   readonly random: Readonly<Record<Stream, Random>>
   /** The limit that ends the run after the current event. A handler that starts a burst of work stops once it is set. */
   readonly excess?: ExceededLimit | undefined
+  /** A place for what the model derives from the parameters and streams. It is no part of the run's state. */
+  derived?: unknown
   /** Schedules an event at `due`. Throws if that is in the past. Simultaneous events run in scheduling order. */
   at(due: Millis, event: Event): void
   /** Schedules an event after a non-negative delay. */

@@ -70,6 +70,7 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   world: World
   readonly random: Readonly<Record<Stream, Random>>
   observer: Observer<Event> | undefined
+  derived: unknown
   /** The resource limit that was exceeded. The run can then only continue from a snapshot. */
   excess: ExceededLimit | undefined
   /** Set if the model ended the run. `excess` is then 'halted'. */

@@ -24,7 +24,7 @@ import { endFollowing } from './model/followers.ts'
 import { MEASURE_INTERVAL, measure } from './model/measure.ts'
 import { resizeMeters } from './model/meters.ts'
 import type { Plan } from './model/plan.ts'
-import { handlersOf } from './model/row-handlers.ts'
+import { completeRow, networkDelayOf } from './model/row-handlers.ts'
 import { admitRequest, enqueueRequest, finishProcessing, leaveService, startProcessing } from './model/service.ts'
 import type { System } from './model/system.ts'
 import { handleArrival, handleWake, startTraffic } from './model/traffic.ts'
@@ -47,7 +47,7 @@ function createEvent(world: SystemWorld, type: CallEvent['type'], row: number, c
 
 const kit: SystemKit = new CallKit<SystemWorld, SystemContext>({
   createEvent,
-  networkDelay: (ctx, _, world, row) => handlersOf(world, row).networkDelay(world, row, ctx),
+  networkDelay: (ctx, _, world, row) => networkDelayOf(world, row, ctx),
   workers: (slot, { plan }) => plan.bySlot[slot]!.workers,
   queueCapacity: (slot, { plan }) => plan.bySlot[slot]!.queue,
   admit: admitRequest,
@@ -56,7 +56,7 @@ const kit: SystemKit = new CallKit<SystemWorld, SystemContext>({
   startWork: startProcessing,
   onWorkDone: finishProcessing,
   onLeave: leaveService,
-  onComplete: (world, row, outcome, ctx) => handlersOf(world, row).complete(world, row, outcome, ctx),
+  onComplete: completeRow,
 })
 
 const { worked, timeout, ...otherCallHandlers } = kit.callHandlers
@@ -136,15 +136,12 @@ function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void
 
 /** Creates the discrete-event model of a system. */
 export function createModel({ planOf, topology }: System): Model<ParamValues, SystemWorld, SystemEvent> {
-  const contexts = new WeakMap<Simulator, SystemContext>()
-
   function contextOf(simulator: Simulator): SystemContext {
-    let ctx = contexts.get(simulator)
-    if (ctx?.params !== simulator.params) {
-      ctx = new SystemContext(simulator, planOf(simulator.params), kit)
-      contexts.set(simulator, ctx)
-    }
-    return ctx
+    const known = simulator.derived as SystemContext | undefined
+    if (known?.params === simulator.params) return known.update()
+    const ctx = new SystemContext(simulator, planOf(simulator.params), kit)
+    simulator.derived = ctx
+    return ctx.update()
   }
 
   return {

@@ -9,6 +9,7 @@ import type { Simulation } from '../sim/simulation.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
 import { SampleHistory } from './history.ts'
+import { anyFails, type Check } from './invariant-checks.ts'
 import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
 import { isUnlogged } from './unlogged.ts'
 
@@ -38,28 +39,6 @@ function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string
     const sources = typeof edge.from === 'string' ? [edge.from] : edge.from
     return sources.some((from) => topLevelState(from) !== topLevelState(edge.to)) ? topLevelState(edge.to) : undefined
   })
-}
-
-type Check = Invariant<never, unknown>['holds']
-
-/**
- * Combines invariant checks into a test for any violation. The first eight get their own call sites so that the JIT
- * can inline them.
- */
-function anyFails(checks: readonly Check[]): Check {
-  const none: Check = () => undefined
-  const [a = none, b = none, c = none, d = none, e = none, f = none, g = none, h = none, ...more] = checks
-  const rest = more.length > 0 ? anyFails(more) : none
-  return (world, params, now) =>
-    a(world, params, now) === false ||
-    b(world, params, now) === false ||
-    c(world, params, now) === false ||
-    d(world, params, now) === false ||
-    e(world, params, now) === false ||
-    f(world, params, now) === false ||
-    g(world, params, now) === false ||
-    h(world, params, now) === false ||
-    rest(world, params, now)
 }
 
 /**

@@ -126,19 +126,19 @@ function readThenCall(
 export function beginCall(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
   const caller = world.logicalCalls.caller[call]!
   ctx.recordStep(edge.parts.call.begins, caller, world.requests.calls.request[caller]!)
-  recordRequest(clientOf(world, edge, caller, ctx).budget, edge.budget, ctx.now)
-  startAttempt(world, call, edge, ctx)
+  const client = clientOf(world, edge, caller, ctx)
+  recordRequest(client.budget, edge.budget, ctx.now)
+  startAttempt(world, call, edge, client, ctx)
 }
 
 /** Starts a call's next attempt if the deadline, the simulation's call limit, the breaker and the pool allow it. */
-function startAttempt(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
+function startAttempt(world: SystemWorld, call: number, edge: EdgePlan, client: ClientState, ctx: SystemContext): void {
   const { calls } = world.requests
   const state = world.edges[edge.index]!
   const parts = edge.parts.call
   const caller = world.logicalCalls.caller[call]!
   const request = calls.request[caller]!
   const { now } = ctx
-  const client = clientOf(world, edge, caller, ctx)
   const limit = inheritedDeadline(world, edge, caller)
   if (limit <= now) {
     state.rejected += 1
@@ -351,7 +351,7 @@ export function retryCall(world: SystemWorld, event: RetryEvent, ctx: SystemCont
     return
   }
   ctx.recordStep(edge.parts.call.retries, caller, event.request, event.attempt)
-  startAttempt(world, call, edge, ctx)
+  startAttempt(world, call, edge, clientOf(world, edge, caller, ctx), ctx)
 }
 
 /**

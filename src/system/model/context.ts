@@ -37,6 +37,9 @@ export class SystemContext {
   readonly queueRandom: readonly Random[]
   /** Scratch lists of a load balancer's candidates, by service. */
   readonly candidates: readonly Peer[][]
+  /** Copies of the simulator's, because a request reads them dozens of times. */
+  now: Millis = NaN
+  number = 0
 
   constructor(simulator: Simulator, plan: Plan, kit: SystemKit) {
     const streams = <Names extends readonly string[]>(prefix: string, names: Names) =>
@@ -51,12 +54,11 @@ export class SystemContext {
     this.candidates = plan.services.map(() => [])
   }
 
-  get now(): Millis {
-    return this.simulator.now
-  }
-
-  get number(): number {
-    return this.simulator.number
+  /** Moves to the simulator's current event. */
+  update(): this {
+    this.now = this.simulator.now
+    this.number = this.simulator.number
+    return this
   }
 
   /** The kit's events are complete `AttemptEvent`s, because its `createEvent` hook builds them. */
@@ -78,6 +80,6 @@ export class SystemContext {
 
   /** Names an earlier event as a cause of the current one. 0 stands for no event. */
   because(number: number): void {
-    if (number > 0 && number !== this.simulator.number) this.simulator.because(number)
+    if (number > 0 && number !== this.number) this.simulator.because(number)
   }
 }

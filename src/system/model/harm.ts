@@ -102,10 +102,11 @@ export function countRequest(world: SystemWorld, plan: Plan, source: number, isS
 }
 
 /** Returns, for each traffic source, the work lost to in-flight requests that have exceeded `latencyBound`. */
-function weighHanging(world: SystemWorld, plan: Plan, now: Millis): readonly number[] {
+function weighHanging(world: SystemWorld, plan: Plan, now: Millis): Float64Array {
   const { caller, held, sentAt, source } = world.requests.calls
-  const bounds = plan.spec.traffic.map((_, index) => latencyBound(plan, index) + MIN_CYCLE)
-  const lost = bounds.map(() => 0)
+  const bounds = new Float64Array(plan.spec.traffic.length)
+  for (let index = 0; index < bounds.length; index += 1) bounds[index] = latencyBound(plan, index) + MIN_CYCLE
+  const lost = new Float64Array(bounds.length)
   for (let row = 0; row < held.length; row += 1) {
     if (caller[row] !== USER || (held[row]! & HELD_BY_CALLER) === 0) continue
     const age = now - sentAt[row]!
@@ -148,8 +149,9 @@ function closeSecond(ledger: Ledger, { lost, useful }: Work, arrivals: number, n
 /** Updates every ledger at the end of a second, after the queues have been measured. */
 export function measureHarm(world: SystemWorld, plan: Plan, now: Millis): void {
   const hanging = weighHanging(world, plan, now)
-  for (const [index, ledger] of world.ledgers.entries()) {
-    const queue = world.messaging.queues[index - hanging.length]
+  for (let index = 0; index < world.ledgers.length; index += 1) {
+    const ledger = world.ledgers[index]!
+    const queue = index < hanging.length ? undefined : world.messaging.queues[index - hanging.length]
     const { lost, useful } = ledger.ended
     if (queue) closeSecond(ledger, workOfQueue(queue), queue.broker.published + queue.dropped, now)
     else closeSecond(ledger, { useful, lost: lost + hanging[index]! }, useful + lost + hanging[index]!, now)

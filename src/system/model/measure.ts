@@ -17,10 +17,14 @@ import type { Measured, SystemWorld } from './world.ts'
 export const MEASURE_INTERVAL: Millis = 1000
 
 function rollCounts({ mark, recent, total }: Measured): void {
-  for (const key of ['requests', 'succeeded', 'failed', 'latency'] as const) {
-    recent[key] = total[key] - mark[key]
-    mark[key] = total[key]
-  }
+  recent.requests = total.requests - mark.requests
+  recent.succeeded = total.succeeded - mark.succeeded
+  recent.failed = total.failed - mark.failed
+  recent.latency = total.latency - mark.latency
+  mark.requests = total.requests
+  mark.succeeded = total.succeeded
+  mark.failed = total.failed
+  mark.latency = total.latency
 }
 
 /** Whether the service has a CPU capacity that utilisation can be measured against. */
@@ -71,19 +75,20 @@ export function measure(world: SystemWorld, ctx: SystemContext): void {
   ctx.at(ctx.now + MEASURE_INTERVAL, { type: 'measure' })
   rollCounts(world.clients)
   if (!areClientsAccountedFor(world, ctx.plan.spec)) world.violations.accounting += 1
-  for (const edge of world.edges) {
+  for (const { index } of ctx.plan.edges) {
+    const edge = world.edges[index]!
     rollCounts(edge)
+    rollIncreases(world.health.edges[index]!, edge)
     const { failed, requests, succeeded } = edge.total
     if (requests !== succeeded + failed + edge.abandoned + edge.inFlight) world.violations.accounting += 1
   }
   for (const service of ctx.plan.services) {
     rollCounts(world.services[service.index]!)
+    rollIncreases(world.health.services[service.index]!, world.services[service.index]!)
     measureCpu(world, service, ctx.now)
     if (!isAccountedFor(world, service) || !areOperationsAccountedFor(world, service)) world.violations.accounting += 1
   }
   if (!areConnectionsAccountedFor(world, ctx.plan)) world.violations.connections += 1
-  for (const [index, edge] of world.edges.entries()) rollIncreases(world.health.edges[index]!, edge)
-  for (const [index, service] of world.services.entries()) rollIncreases(world.health.services[index]!, service)
   for (const queue of ctx.plan.queues) {
     measureQueue(world, ctx.plan, queue, ctx.now)
     // Deliveries pause at the run's limit on calls. An idle consumer has no event that would resume them, so poll here.

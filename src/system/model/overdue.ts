@@ -39,13 +39,18 @@ function blocksClient({ requests: { calls } }: SystemWorld, plan: Plan, attempt:
 /** Returns the numbers of the client requests that are far older than expected, or cannot succeed while a link is cut. */
 export function findOverdue(world: SystemWorld, plan: Plan, now: Millis): ReadonlySet<number> {
   const { caller, held, request, sentAt, source, stalled } = world.requests.calls
-  const sentBefore = plan.spec.traffic.map((_, index) => now - overdueAfter(world, plan, index))
+  // By traffic source. A healthy system has no request that is old enough to need one.
+  const ages: Millis[] = []
+  const isOld = (row: number): boolean => {
+    ages[source[row]!] ??= overdueAfter(world, plan, source[row]!)
+    return sentAt[row]! < now - ages[source[row]!]!
+  }
   const found = new Set<number>()
   for (let row = 0; row < held.length; row += 1) {
     if ((held[row]! & HELD_BY_CALLER) === 0) continue
     const isOverdue =
       caller[row] === USER
-        ? sentAt[row]! < sentBefore[source[row]!]!
+        ? sentAt[row]! < now - MIN_OVERDUE_AGE && isOld(row)
         : stalled[row] === 1 && blocksClient(world, plan, row)
     if (isOverdue) found.add(request[row]!)
   }

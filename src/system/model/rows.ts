@@ -12,7 +12,7 @@ export const PROBE = 2
 /** Row kind: one delivery of a message to a worker. */
 export const DELIVERY = 3
 
-/** What a row of the request kit's table stands for. Each kind has an entry in `row-handlers.ts`. */
+/** What a row of the request kit's table stands for. Each kind has a branch in `row-handlers.ts`. */
 export type RowKind = typeof ATTEMPT | typeof CLIENT_REQUEST | typeof PROBE | typeof DELIVERY
 
 /** Value of `edge` in a row that is not an attempt. */

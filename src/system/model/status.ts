@@ -57,8 +57,15 @@ const isBacklogged = ({ edges, services }: SystemWorld): boolean =>
   services.some(({ queued }) => queued > 0) || edges.some(({ cutBy, inFlight }) => cutBy > 0 && inFlight > 0)
 
 /** The work of all traffic sources in the last second. */
-export const clientWork = ({ ledgers }: SystemWorld, { spec }: Plan): Work =>
-  sumWork(ledgers.slice(0, spec.traffic.length).map(({ lastSecond }) => lastSecond))
+export function clientWork({ ledgers }: SystemWorld, { spec }: Plan): Work {
+  let useful = 0
+  let lost = 0
+  for (let source = 0; source < spec.traffic.length; source += 1) {
+    useful += ledgers[source]!.lastSecond.useful
+    lost += ledgers[source]!.lastSecond.lost
+  }
+  return { useful, lost }
+}
 
 /** Classifies the last second. A system in which requests wait and none completes is stuck, which counts as failing. */
 function classify(world: SystemWorld, plan: Plan, now: Millis): Status {

@@ -9,9 +9,11 @@ import type { Transaction } from './state.ts'
 // request, which has at most one transaction per called service.
 
 export const findTransaction = (world: SystemWorld, caller: number, { to }: EdgePlan): Transaction | undefined =>
-  world.requests.calls.hasTransactions[caller] === 1
-    ? world.transactions[caller]!.find(({ server }) => server === to)
-    : undefined
+  world.requests.calls.hasTransactions[caller] === 1 ? selectByServer(world.transactions[caller]!, to) : undefined
+
+/** A separate function, because the closure would cost an allocation in every attempt. */
+const selectByServer = (transactions: readonly Transaction[], to: number): Transaction | undefined =>
+  transactions.find(({ server }) => server === to)
 
 /** Keeps the connection of the successful attempt in `row`. Returns false if its request already has a transaction. */
 export function beginTransaction(world: SystemWorld, row: number, edge: EdgePlan, ctx: SystemContext): boolean {

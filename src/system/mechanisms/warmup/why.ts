@@ -19,7 +19,7 @@ export function describeWarmup(world: SystemWorld, service: ServicePlan, now: Mi
 /** Returns a pod that is warming up, provided that warm replicas could have handled the last second's load. */
 export function blameWarmup(world: SystemWorld, plan: Plan, index: number, now: Millis): Pod | undefined {
   const service = plan.services[index]!
-  const [pod] = service.warmup ? listWarming(world, service, now) : []
+  const pod = service.warmup && listWarming(world, service, now)[0]
   if (!pod) return undefined
   const { consumes, cores, workers } = service
   const demands = [
