@@ -21,46 +21,53 @@ interface Row {
 }
 
 const VISITS_PER_SECOND = 10_000
-const WARM_UP_SECONDS = 4
+const WARM_UP_SECONDS = 10
 const MEASURED_SECONDS = 6
 
-/** Each measurement continues two runs, and returns the ratio of their CPU times for the same number of visits. */
-async function prepareVisits(checkout: string): Promise<Measure> {
+const BUSY_SERVER = `traffic: { to: server, rate: 70, timeout: 1s, retry: { attempts: 4, backoff: 0 } }
+services: { server: { replicas: 2, workers: 5, queue: 10000, serviceTime: 100ms, distribution: exponential } }`
+
+/** Each measurement continues a run of a tree of services, and returns its CPU time per visit in microseconds. */
+async function prepareTree(checkout: string, count: number): Promise<Measure> {
   const load = <Module>(path: string): Promise<Module> => import(pathToFileURL(resolve(checkout, 'src', path)).href)
   const system = await (await load<typeof Catalog>('labs/catalog.ts')).loadSystemLab()
   const { simulationSetup } = await load<typeof Run>('scenario/run.ts')
   const { specScenario } = await load<typeof Scenarios>('scenario/scenario.ts')
   const { Simulation } = await load<typeof Simulations>('sim/simulation.ts')
-  const [few, many] = [10, 100].map((count): Measure => {
-    const lab = system.derive!(treeSpec(VISITS_PER_SECOND / count, policies, count)).lab!
-    const simulation = new Simulation(simulationSetup(lab, specScenario(lab)))
-    const advance = (seconds: number) => simulation.advance({ time: simulation.now + 1000 * seconds, event: Infinity })
-    advance(WARM_UP_SECONDS)
-    return () => {
-      const start = process.cpuUsage()
-      advance(MEASURED_SECONDS)
-      const { system: kernel, user } = process.cpuUsage(start)
-      return kernel + user
-    }
-  }) as [Measure, Measure]
-  // This round warms up the JIT compiler on both systems.
-  for (const measure of [few, many]) measure()
+  const lab = system.derive!(treeSpec(VISITS_PER_SECOND / count, policies, count)).lab!
+  const simulation = new Simulation(simulationSetup(lab, specScenario(lab)))
+  const advance = (seconds: number) => simulation.advance({ time: simulation.now + 1000 * seconds, event: Infinity })
+  // This warms up the JIT compiler.
+  advance(WARM_UP_SECONDS)
+  return () => {
+    const start = process.cpuUsage()
+    advance(MEASURED_SECONDS)
+    const { system: kernel, user } = process.cpuUsage(start)
+    return (kernel + user) / (MEASURED_SECONDS * VISITS_PER_SECOND)
+  }
+}
+
+async function prepareVisits(checkout: string): Promise<Measure> {
+  const few = await prepareTree(checkout, 10)
+  const many = await prepareTree(checkout, 100)
   return () => many() / few()
 }
 
-/** Makes a process print its CPU time in microseconds, over all of its threads, as the last line of stderr. */
-const PRINT_CPU_TIME =
-  'data:text/javascript,process.on("exit",()=>{const t=process.cpuUsage();console.error("\\n"+(t.user+t.system))})'
+/** Makes a process print its resource usage, over all of its threads, as the last line of stderr. */
+const PRINT_USAGE =
+  'data:text/javascript,process.on("exit",()=>console.error("\\n"+JSON.stringify(process.resourceUsage())))'
 
 function runCommand(script: string, options: string) {
   const start = performance.now()
-  const args = ['--import', PRINT_CPU_TIME, script, ...options.split(' ')]
+  const args = ['--import', PRINT_USAGE, script, ...options.split(' ')]
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: Infinity })
   if (status !== 0) throw new Error(`setpoint-sim ${options} failed: ${stderr}`)
-  return { wall: (performance.now() - start) / 1000, cpu: Number(stderr.trim().split('\n').at(-1)) / 1e6 }
+  const usage = JSON.parse(stderr.trim().split('\n').at(-1)!) as NodeJS.ResourceUsage
+  const cpu = (usage.userCPUTime + usage.systemCPUTime) / 1e6
+  return { wall: (performance.now() - start) / 1000, cpu, memory: usage.maxRSS / 1024 }
 }
 
-function listRows(scriptOf: (checkout: string) => string): Readonly<Record<string, readonly Row[]>> {
+function listRows(scriptOf: (checkout: string) => string, folder: string): Readonly<Record<string, readonly Row[]>> {
   const start = (title: string, options: string): Row => ({
     title: `CPU seconds of the CLI for 1 s of ${title}`,
     prepare: (checkout) => () => runCommand(scriptOf(checkout), `${options} --until 1s`).cpu,
@@ -72,7 +79,21 @@ function listRows(scriptOf: (checkout: string) => string): Readonly<Record<strin
       return wall(1) / wall(2)
     },
   })
+  function run(title: string, spec: string, until: string): readonly Row[] {
+    const file = join(folder, `${until}.yaml`)
+    writeFileSync(file, spec)
+    const command = (checkout: string) => runCommand(scriptOf(checkout), `--system ${file} --until ${until}`)
+    return [
+      { title: `CPU seconds of the CLI for ${title}`, prepare: (checkout) => () => command(checkout).cpu },
+      { title: 'Its peak memory in MiB', prepare: (checkout) => () => command(checkout).memory },
+    ]
+  }
   return {
+    model: [
+      ...run('an hour of a busy server', BUSY_SERVER, '1h'),
+      ...run('30 s of ten services', treeSpec(1000, policies), '30s'),
+      { title: 'CPU µs per visit among ten services, once compiled', prepare: (checkout) => prepareTree(checkout, 10) },
+    ],
     visits: [{ title: 'CPU time of a visit among 100 services ÷ among 10', prepare: prepareVisits }],
     start: [start('the circuit breaker', '--lab circuit-breaker'), start('the example system', '--lab system')],
     jobs: [
@@ -98,7 +119,7 @@ export async function reportRelease(other: string, rounds: number, named: readon
   }
   try {
     writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
-    const all = listRows(scriptOf)
+    const all = listRows(scriptOf, folder)
     const unknown = named.find((name) => !Object.hasOwn(all, name))
     if (unknown) throw new Error(`Unknown comparison “${unknown}”. Use one of: ${Object.keys(all).join(', ')}.`)
     const rows: string[][] = []
