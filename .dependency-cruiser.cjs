@@ -208,7 +208,7 @@ const libraryImporters = {
   'qrcode.react': '^src/app/features/sharing/present/',
   minisearch: '^src/app/features/site/search/',
   diff: '^src/app/ui/diff-lines[.]ts$',
-  fflate: '^src/(scenario/sharing/packing[.]ts|cli/sim-submissions[.]ts|tooling/site[.]mjs)$',
+  fflate: '^src/(scenario/sharing/packing[.]ts|tooling/site[.]mjs)$',
   'lucide-react': '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',

@@ -1,4 +1,4 @@
-// The public types of `checkAnswers`. They are published as they are, so this file may import only the other public types.
+// The public types of `checkAnswers` and `createGradebook`. They are published as they are, so this file may import only the other public types.
 import type { ExecutionOptions, Settings } from './types.ts'
 
 /** The text of a backup, or of a file with links to tasks and drills. */
@@ -37,7 +37,7 @@ export interface CheckOptions extends ExecutionOptions {
   readonly challenges?: readonly string[] | undefined
   /** What identifies a learner: the headings of a table's columns, `'name'` or `'file'`. */
   readonly learnerBy?: readonly string[] | undefined
-  /** Called for each line or link that gets no row. */
+  /** Called for each line or link that gets no row, and for each doubt about who a learner is. */
   readonly onWarning?: ((message: string) => void) | undefined
 }
 
@@ -59,4 +59,16 @@ export interface CheckedAnswer {
   readonly sameAs: string
   /** The other cells of the learner's row, such as `Email: ada@example.org; Group: 2`. */
   readonly details: string
+}
+
+/** One learner's results. */
+export interface GradebookRow {
+  /** The cells of `learnerBy`, else the platform's ID, the email address, the student number, the name or the source. */
+  readonly key: string
+  readonly name: string
+  readonly email: string
+  /** The verdict on the best attempt at each assigned item, under `lab/task`. */
+  readonly items: Readonly<Record<string, CheckedAnswer['verdict']>>
+  /** The number of solved items. */
+  readonly total: number
 }

@@ -8,7 +8,8 @@ import { serializeScenarioFile } from '../scenario/sharing/file.ts'
 import { describeFailedRuns } from '../scenario/sweep/sweep-analysis.ts'
 import type { FixReport } from '../system/analysis/fixes/report.ts'
 import { DEFAULT_WEAK_POINT_TRIAL } from '../system/analysis/weak-points/search.ts'
-import type { AnswerSource, CheckedAnswer, CheckOptions } from './answer-types.ts'
+import type { AnswerSource, CheckedAnswer, CheckOptions, GradebookRow } from './answer-types.ts'
+import type { CheckedClass } from './answers/check.ts'
 import { loadCourse } from './answers/course.ts'
 import { fitImportedSettings, readConfig, readSystem, writeConfig } from './config.ts'
 import { SetpointError } from './error.ts'
@@ -207,14 +208,7 @@ export async function toLink(input: Input, options: LinkOptions = {}): Promise<s
   return link
 }
 
-/**
- * Reruns the answers in backups, task links and texts of links, as `setpoint-sim --check --json` does. A source that
- * cannot be read is part of the result and does not throw.
- */
-export async function checkAnswers(
-  sources: readonly AnswerSource[],
-  options: CheckOptions = {},
-): Promise<CheckedAnswer[]> {
+async function checkClass(sources: readonly AnswerSource[], options: CheckOptions): Promise<CheckedClass> {
   const checked = validate(optionSchemas.checkAnswers, options, 'options') as CheckOptions
   const execution = new Execution(checked)
   const read = validate(answerSources, sources, 'sources').map((source, index) =>
@@ -225,6 +219,26 @@ export async function checkAnswers(
   // Reading drills needs the system format, which most programs never load.
   const { checkSources } = await import('./answers/check.ts')
   return checkSources(await loadCourse(), read as readonly AnswerSource[], checked, execution)
+}
+
+/**
+ * Reruns the answers in backups, task links and texts of links, as `setpoint-sim --check --json` does. A source that
+ * cannot be read is part of the result and does not throw.
+ */
+export async function checkAnswers(
+  sources: readonly AnswerSource[],
+  options: CheckOptions = {},
+): Promise<CheckedAnswer[]> {
+  return (await checkClass(sources, options)).rows
+}
+
+/** Checks answers as `checkAnswers` does, and returns one row per learner, as `setpoint-sim --check --gradebook --json` does. */
+export async function createGradebook(
+  sources: readonly AnswerSource[],
+  options: CheckOptions = {},
+): Promise<GradebookRow[]> {
+  const { toGradebook } = await import('./answers/gradebook.ts')
+  return toGradebook(await checkClass(sources, options), options)
 }
 
 /** Lists the labs with the keys that each accepts. The keys of `system` are those of its example system. */

@@ -80,6 +80,8 @@ Checking answers to the course's tasks:
                     With --check: only this task, and report who has no answer. Repeatable.
                     A drill's link or ID, here or after --drill, assigns that drill.
   --challenge key   Like --task, for a challenge. Its answer is in --set, or in --system for the builder.
+  --gradebook       With --check: one row per learner, with the best attempt at each assigned
+                    item and a total. Prints CSV, or --json or --jsonl.
   --learner-by what  With --check: what identifies a learner, if that is ambiguous: a column's
                     heading (repeatable), name, file or folder.
   Exit status: 0 all solved, 5 not all solved, 2 a file or link is unreadable.
@@ -129,6 +131,7 @@ export interface CliArguments {
   readonly task?: readonly string[]
   readonly challenge?: readonly string[]
   readonly 'learner-by'?: readonly string[]
+  readonly gradebook?: boolean
   /** The files and links of `--check`. */
   readonly checks?: readonly string[]
   readonly system?: string
@@ -175,6 +178,7 @@ const options = {
   challenge: repeatable,
   'learner-by': repeatable,
   check: flag,
+  gradebook: flag,
   system: single,
   'versus-system': single,
   import: repeatable,
@@ -242,7 +246,8 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     throw new UsageError('--fault-duration needs --weak-points.')
   if (input.has('--screen') && !input.has('--suggest-fixes') && !input.has('--weak-points'))
     throw new UsageError('--screen needs --weak-points or --suggest-fixes.')
-  if (input.has('--learner-by') && !input.has('--check')) throw new UsageError('--learner-by needs --check.')
+  const forClass = ['--learner-by', '--gradebook'].find((option) => input.has(option))
+  if (forClass && !input.has('--check')) throw new UsageError(`${forClass} needs --check.`)
   if (input.has('--drill') && !input.has('--check')) checkDrill(input, source)
   else if (input.has('--level')) throw new UsageError('--level needs --drill.')
   const timeLimit = searches.some((option) => input.has(option)) ? SEARCH_TIME_LIMIT : DEFAULT_TIME_LIMIT
@@ -314,7 +319,7 @@ const inapplicableOptions = {
 
 function rejectOtherThanCheckOptions(input: ReadonlySet<string>): void {
   const forOneAnswer = input.has('--task') ? ['--task', '--design', '--set'] : ['--challenge', '--set', '--system']
-  const own = input.has('--check') ? ['--check', '--learner-by', '--drill'] : forOneAnswer
+  const own = input.has('--check') ? ['--check', '--learner-by', '--gradebook', '--drill'] : forOneAnswer
   const known = [...own, '--task', '--challenge', '--lab', '--jobs', '--json', '--csv', '--jsonl', '--help']
   const idle = [...input].find((option) => !known.includes(option))
   if (idle) throw new UsageError(`${idle} has no effect on ${own[0]}; see --help.`)

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
-import type { Answer, AnswerSource, CheckedAnswer } from '../api/answer-types.ts'
+import type { Answer, AnswerSource, CheckedAnswer, GradebookRow } from '../api/answer-types.ts'
 import { namesDrill } from '../api/answers/assignment.ts'
 import { checkSources, type FoundFile } from '../api/answers/check.ts'
 import { loadCourse, requireChallenge, requireTask } from '../api/answers/course.ts'
+import { toGradebook } from '../api/answers/gradebook.ts'
 import { Execution } from '../api/execution.ts'
 import { suggestionSuffix } from '../api/notation.ts'
 import { readParamValue } from '../api/request.ts'
@@ -105,9 +106,19 @@ function formatText(rows: readonly CheckedAnswer[]): string {
   return `${[...lines, ...(rows.length > 1 ? ['', `${counts.join(', ')}.`] : [])].join('\n')}\n`
 }
 
+const formatJson = (rows: readonly object[], format: 'json' | 'jsonl'): string =>
+  format === 'json' ? `${JSON.stringify(rows, undefined, 2)}\n` : rows.map((row) => `${JSON.stringify(row)}\n`).join('')
+
+function formatGradebook(rows: readonly GradebookRow[], format: CliArguments['format']): string {
+  if (format === 'json' || format === 'jsonl') return formatJson(rows, format)
+  return formatCsv([
+    ['key', 'name', 'email', ...Object.keys(rows[0]!.items), 'total'],
+    ...rows.map(({ key, name, email, items, total }) => [key, name, email, ...Object.values(items), total]),
+  ])
+}
+
 function formatResults(rows: readonly CheckedAnswer[], format: CliArguments['format']): string {
-  if (format === 'json') return `${JSON.stringify(rows, undefined, 2)}\n`
-  if (format === 'jsonl') return rows.map((row) => `${JSON.stringify(row)}\n`).join('')
+  if (format === 'json' || format === 'jsonl') return formatJson(rows, format)
   if (format === 'csv')
     return formatCsv([fields, ...rows.map((row) => fields.map((field) => String(row[field] ?? '')))])
   return formatText(rows)
@@ -155,15 +166,21 @@ export async function checkAnswerFiles(args: CliArguments, onProgress?: Progress
     jobs: args.jobs,
     onProgress: (progress) => onProgress?.(progress, 'Checking', 'distinct answers'),
   })
-  const rows = await checkSources(course, sources, options, execution)
+  const checked = await checkSources(course, sources, options, execution)
+  const { rows } = checked
   if (rows.length === 0) throw new UsageError('None of these links is for a task that --task or --lab selects.')
   const has = (verdict: CheckedAnswer['verdict']): boolean => rows.some((row) => row.verdict === verdict)
+  const gradebook = args.gradebook ? toGradebook(checked, options) : undefined
+  // In a gradebook, a failed attempt does not matter once another has passed.
+  const isUnsolved = gradebook
+    ? gradebook.some(({ items, total }) => total === 0 || total < Object.keys(items).length)
+    : has('failed') || has('unanswered')
   const problems = rows.filter(({ verdict }) => verdict === 'unreadable' || verdict === 'error')
   return {
-    stdout: formatResults(rows, args.format),
+    stdout: gradebook ? formatGradebook(gradebook, args.format) : formatResults(rows, args.format),
     stderr: [...warnings, ...problems.map(({ source, reason }) => `${source}: ${reason}`)]
       .map((line) => `${line}\n`)
       .join(''),
-    status: has('unreadable') ? 2 : has('error') ? 3 : has('failed') || has('unanswered') ? 5 : 0,
+    status: has('unreadable') ? 2 : has('error') ? 3 : isUnsolved ? 5 : 0,
   }
 }

@@ -1,13 +1,13 @@
 // Lists and reads the files of `--check`, in folders and ZIP archives.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, normalize } from 'node:path'
-import { type UnzipFileInfo, unzipSync } from 'fflate'
 import type { FoundFile } from '../api/answers/check.ts'
 import { formatNumber } from '../base/units.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import { sizeLimitNotice } from '../scenario/notice.ts'
 import { UsageError } from './sim-arguments.ts'
 import { readTextFile } from './sim-files.ts'
+import { listZipEntries, type ZipEntry } from './zip.ts'
 
 /** A browser stores about 5 million characters, and a backup indents them. */
 export const MAX_FILE_LENGTH = 20_000_000
@@ -33,47 +33,41 @@ function listFiles(path: string): readonly string[] {
   }
 }
 
-/** Checks an archive's directory against the limits before it unpacks anything. Throws `UsageError`. */
-function unpack(path: string): Readonly<Record<string, Uint8Array>> {
-  const reject = (problem: string): UsageError =>
-    new UsageError(`This ZIP archive ${problem}. Extract it, and check the folder.`)
+const reject = (problem: string): UsageError =>
+  new UsageError(`This ZIP archive ${problem}. Extract it, and check the folder.`)
+
+/** Checks an archive's directory against the limits before anything is unpacked. Throws `UsageError` beyond them. */
+function listEntries(path: string): readonly ZipEntry[] {
   const tooLarge = `holds more than ${MAX_ARCHIVE_BYTES / 1e6} MB`
   if (statSync(path).size > MAX_ARCHIVE_BYTES) throw reject(tooLarge)
-  const names = new Set<string>()
+  const entries = new Map<string, ZipEntry>()
   let total = 0
-  function count({ name, size, originalSize }: UnzipFileInfo): boolean {
-    total += Math.max(size, originalSize)
+  for (const entry of listZipEntries(readFileSync(path))) {
+    total += entry.size
     if (total > MAX_ARCHIVE_BYTES) throw reject(tooLarge)
-    if (names.has(name)) throw reject('has two entries with the same path')
-    if (names.add(name).size > MAX_ENTRIES) throw reject(`has more than ${formatNumber(MAX_ENTRIES)} entries`)
-    return false
+    if (entries.has(entry.name)) throw reject('has two entries with the same path')
+    if (entries.set(entry.name, entry).size > MAX_ENTRIES)
+      throw reject(`has more than ${formatNumber(MAX_ENTRIES)} entries`)
   }
+  return [...entries.values()]
+    .filter(({ name }) => !name.split('/').some((part) => SYSTEM_FILE.test(part)))
+    .sort((a, b) => compareNames(a.name, b.name))
+}
+
+function readArchive(path: string): readonly FoundFile[] {
   try {
-    const bytes = readFileSync(path)
-    unzipSync(bytes, { filter: count })
-    return unzipSync(bytes)
+    const entries = listEntries(path)
+    if (entries.length === 0) return [{ name: path, problem: 'This ZIP archive has no files.' }]
+    return entries.flatMap((entry): FoundFile | [] => {
+      const name = `${path}/${entry.name}`
+      if (entry.size > MAX_FILE_LENGTH) return { name, problem: sizeLimitNotice(MAX_FILE_LENGTH) }
+      if (!name.endsWith('/')) return { name, text: decodeText(entry.read()) }
+      const hasFiles = entries.some((other) => other !== entry && other.name.startsWith(entry.name))
+      return hasFiles ? [] : { name, problem: 'This folder has no files.' }
+    })
   } catch (error) {
     throw error instanceof UsageError ? error : reject('is damaged, encrypted or compressed with an unusual method')
   }
-}
-
-/** macOS writes names in UTF-8 without saying so, and they then arrive as Latin-1. */
-const decodeName = (name: string): string =>
-  (/[\u0100-\uFFFF]/.test(name) ? name : decodeText(Buffer.from(name, 'latin1'))).replaceAll('\\', '/')
-
-function readArchive(path: string): readonly FoundFile[] {
-  const entries = Object.entries(unpack(path))
-    .map(([name, bytes]) => ({ entry: decodeName(name), bytes }))
-    .filter(({ entry }) => !entry.split('/').some((part) => SYSTEM_FILE.test(part)))
-    .sort((a, b) => compareNames(a.entry, b.entry))
-  if (entries.length === 0) return [{ name: path, problem: 'This ZIP archive has no files.' }]
-  return entries.flatMap(({ entry, bytes }): FoundFile | [] => {
-    const name = `${path}/${entry}`
-    if (bytes.length > MAX_FILE_LENGTH) return { name, problem: sizeLimitNotice(MAX_FILE_LENGTH) }
-    if (!entry.endsWith('/')) return { name, text: decodeText(bytes) }
-    const hasFiles = entries.some((other) => other.entry !== entry && other.entry.startsWith(entry))
-    return hasFiles ? [] : { name, problem: 'This folder has no files.' }
-  })
 }
 
 function readPath(name: string): readonly FoundFile[] {

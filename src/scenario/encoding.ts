@@ -5,6 +5,15 @@ function hasZeroBytes(bytes: Uint8Array, odd: 0 | 1): boolean {
   return found > 2 && found * 3 > first.length
 }
 
+/** The characters from 0x80 to 0x9F, where Windows-1252 differs from Latin-1. */
+const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008DŽ\u008F\u0090‘’“”•–—˜™š›œ\u009DžŸ'
+
+/** Some versions of Node.js decode Windows-1252 as Latin-1, which has control characters in place of letters such as Š. */
+const decodeWindows1252 = (bytes: Uint8Array): string =>
+  new TextDecoder('windows-1252')
+    .decode(bytes)
+    .replace(/[\u0080-\u009F]/g, (unit) => WINDOWS_1252[unit.charCodeAt(0) - 0x80]!)
+
 /**
  * Decodes UTF-8 or UTF-16, which PowerShell and some spreadsheets write, and falls back to Windows-1252. Strips any
  * byte order mark.
@@ -20,6 +29,6 @@ export function decodeText(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
-    return new TextDecoder('windows-1252').decode(bytes)
+    return decodeWindows1252(bytes)
   }
 }

@@ -51,7 +51,10 @@ test('the commands of the Teaching guide run', async () => {
   save('guide/backups/setpoint-backup-ada.json', backup('Ada', { answer: right, afterReference: false }))
   save('guide/backups/.DS_Store', 'x')
   save('guide/links.txt', `Grace Hopper: ${linkTo(wrong)}\n`)
-  const commands = readFileSync('docs/guides/teaching.md', 'utf8').match(/(?<=^setpoint-sim )[^>\n]*/gm) ?? []
+  save('guide/roster.csv', 'Name,Email\nAda Lovelace,ada@example.org\nAlan Kay,alan@example.org')
+  save('guide/form.csv', `Name,Email,Link\nAda,ada@example.org,${linkTo()}`)
+  const guide = readFileSync('docs/guides/teaching.md', 'utf8')
+  const commands = guide.match(/(?<=^setpoint-sim )[^>\n]*/gm) ?? []
   const results: CommandResult[] = []
   for (const command of commands) {
     const words = command.trim().split(' ')
@@ -61,7 +64,11 @@ test('the commands of the Teaching guide run', async () => {
     const [link] = /\S+#\/drill\S+/.exec(results.at(-1)!.stdout) ?? []
     if (link) save('guide/drill-answers.txt', `Alan Turing: ${link}\n`)
   }
-  expect(results.map(({ status, stderr }) => `${status}${stderr}`)).toEqual(['0', '0', '0', '5', '5', '5', '0', '5'])
+  expect(results.map(({ status, stderr }) => `${status}${stderr}`)).toEqual([
+    ...['0', '0', '0', '5', '5', '5'],
+    expect.stringMatching(/^5guide.roster.csv:2: Skipped/),
+    ...['0', '5'],
+  ])
   expect(results[4]?.stdout).toMatch(
     /Ada +circuit-breaker +1\.3 +solved +not shown.*\n.*:1 +Grace Hopper .* failed .*\n\n1 solved, 1 failed/,
   )
@@ -72,8 +79,9 @@ test('the commands of the Teaching guide run', async () => {
     expect.stringContaining('Ada,distributed-lock,3.2,unanswered,'),
     '',
   ])
-  expect(results[6]?.stdout).toContain('Link for the class: https://example.org/setpoint/#/drill?d=1.')
-  expect(results[7]?.stdout).toMatch(/Alan Turing +drill +\w{8} +unanswered/)
+  expect(guide).toContain(results[6]?.stdout.replaceAll('\r', ''))
+  expect(results[7]?.stdout).toContain('Link for the class: https://example.org/setpoint/#/drill?d=1.')
+  expect(results[8]?.stdout).toMatch(/Alan Turing +drill +\w{8} +unanswered/)
 }, 60_000)
 
 describe('one answer', () => {

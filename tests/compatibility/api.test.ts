@@ -74,6 +74,7 @@ const CALLS: Readonly<Record<string, Call>> = {
     [file('backup.json')],
     { tasks: [Object.values(drills)[0]!.link], jobs: 1 },
   ],
+  createGradebook: ['createGradebook', [file('class.csv')], { challenges: ['circuit-breaker/outage'], jobs: 1 }],
   reviewSystem: [
     'reviewSystem',
     { system: readInput('drill-base.yaml') },

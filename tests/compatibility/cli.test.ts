@@ -112,6 +112,7 @@ const CALLS = [
   '--challenge unknown',
   `--check ${INPUTS}/submissions.zip --learner-by folder --jobs 1 --json`,
   `--check ${INPUTS}/class.csv --challenge circuit-breaker/outage --learner-by Email --jobs 1 --csv`,
+  ...['--csv', '--json'].map((format) => `${CHECK} --task 1.1 --gradebook ${format}`),
   `${CHECK} --lab drill --json`,
   `${CHECK} --drill ${Object.values(drills)[0]!.id} --json`,
   ...TABLES.flatMap((call) => [call, `${call} --json`, `${call} --csv`, `${call} --jsonl`]),

@@ -23,13 +23,10 @@ function readAssignedDrill(name: string): DrillIdentity {
 export async function resolveAssignment(course: Course, options: CheckOptions): Promise<Assignment> {
   const { lab, tasks = [], challenges = [] } = options
   if (tasks.length + challenges.length === 0) {
-    if (lab === DRILL) return { checked: [], required: [], drills: [{ id: '' }] }
+    if (lab === DRILL) return { checked: [], items: [{ drill: { id: '' } }] }
     const checked = selectLab(course, lab)
-    return {
-      checked,
-      required: lab === undefined ? [] : checked.filter(({ task }) => /^\d/.test(task.key)),
-      drills: [],
-    }
+    const required = lab === undefined ? [] : checked.filter(({ task }) => /^\d/.test(task.key))
+    return { checked, items: required.map((about) => ({ about })) }
   }
   // A project is assigned only together with its lab, so `code` alone means the exercises' coding tasks.
   const isNamedBy = (name: string, about: LabTask): boolean =>
@@ -40,5 +37,6 @@ export async function resolveAssignment(course: Course, options: CheckOptions): 
   const found = await Promise.all(challenges.map((name) => requireChallenge(lab, name)))
   const distinct = new Map(found.map((about) => [`${about.lab.id}/${about.task.key}`, about]))
   const checked = [...course.filter((about) => named.includes(about)), ...distinct.values()]
-  return { checked, required: checked, drills: [...new Set(tasks)].filter(namesDrill).map(readAssignedDrill) }
+  const drills = [...new Set(tasks)].filter(namesDrill).map((name) => ({ drill: readAssignedDrill(name) }))
+  return { checked, items: [...checked.map((about) => ({ about })), ...drills] }
 }

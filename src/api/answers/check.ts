@@ -2,13 +2,14 @@ import { setTimeout } from 'node:timers/promises'
 import { DRILL } from '../../course/answers/drill-work.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { Course } from '../../course/model/task-kinds.ts'
-import { applyAssignment } from '../../course/submissions/assignment.ts'
+import { applyAssignment, type Item } from '../../course/submissions/assignment.ts'
 import { type FileContext, readFile } from '../../course/submissions/file.ts'
 import { assignOwners, findPlatformOwner } from '../../course/submissions/folders.ts'
-import { identifyLearners, labelRow } from '../../course/submissions/learners.ts'
+import { identifyLearners, type Learner, labelRow } from '../../course/submissions/learners.ts'
 import { readLink } from '../../course/submissions/links.ts'
 import {
   createCopyFinder,
+  isBlank,
   normalizeName,
   readWrittenAnswer,
   type Source,
@@ -53,13 +54,25 @@ function readSource(context: Omit<FileContext, 'isOneLearner'>, input: Input, in
   return { source, isFile: true, folder, submissions }
 }
 
+/** Work that matches nobody in a roster may be that of a listed learner who seems to have none. */
+function describeUnlisted(learners: readonly Learner[]): readonly string[] {
+  if (!learners.some(({ isInRoster, submissions }) => isInRoster && submissions.every(isBlank))) return []
+  return learners.flatMap(({ isInRoster, name, submissions }) => {
+    const work = submissions.find((each) => !isBlank(each))
+    if (isInRoster || !work) return []
+    const subject = name === '' ? 'This work has no name, so it' : quoteUntrusted(name)
+    return `${work.source}: ${subject} matches nobody in the roster, and may belong to a listed learner without answers.`
+  })
+}
+
 /** Returns one submission for each row of the result, and reports what it skips. */
 async function readClass(tasks: Course, inputs: readonly Input[], options: CheckOptions) {
   const assignment = await resolveAssignment(tasks, options)
   const by = (options.learnerBy ?? []).map(normalizeName)
   const unit = by.find((word) => UNITS.includes(word))
   const columns = by.filter((word) => word !== unit)
-  const context = { course: [...new Set([...tasks, ...assignment.checked])], assigned: assignment.required, columns }
+  const assigned = assignment.items.flatMap(({ about }) => about ?? [])
+  const context = { course: [...new Set([...tasks, ...assignment.checked])], assigned, columns }
   const sources = assignOwners(
     inputs.map((input, index) => readSource(context, input, index, unit)),
     unit,
@@ -69,14 +82,14 @@ async function readClass(tasks: Course, inputs: readonly Input[], options: Check
     throw new SetpointError(
       `No table has values under ${columns.map((each) => quoteUntrusted(each)).join(' and ')} to identify learners by.`,
     )
-  const learners = identifyLearners(sources, columns.length > 0 && heading === undefined)
+  const { learners, warnings } = identifyLearners(sources, columns.length > 0 && heading === undefined)
   const all = applyAssignment(sources, learners, assignment)
   for (const { source, warning } of sources) if (warning) options.onWarning?.(toPlainText(`${source}: ${warning}`))
-  for (const { warnings } of new Set(learners.values()))
-    for (const warning of warnings) options.onWarning?.(toPlainText(warning))
+  for (const warning of [...warnings, ...describeUnlisted([...new Set(learners.values())])])
+    options.onWarning?.(toPlainText(warning))
   for (const { source, note, isSkipped } of all)
     if (isSkipped) options.onWarning?.(toPlainText(`${source}: Skipped. ${note}`))
-  return { learners, submissions: all.filter(({ isSkipped }) => !isSkipped) }
+  return { items: assignment.items, learners, submissions: all.filter(({ isSkipped }) => !isSkipped) }
 }
 
 /** Executes checks on the calling thread and, if they turn out to be long, on worker threads too. */
@@ -102,7 +115,10 @@ async function executeAll(checks: readonly Check[], execution: Execution): Promi
 }
 
 /** Puts a learner's text on one line, without the control characters that could redraw or reorder a terminal's output. */
-const toPlainText = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim()
+export const toPlainText = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim()
+
+export const toPlainName = (name: string): string =>
+  [...toPlainText(name.slice(0, 4 * MAX_NAME_LENGTH))].slice(0, MAX_NAME_LENGTH).join('')
 
 /** Explains a verdict that differs from what the learner's page shows. */
 function describeMark({ candidates }: Submission, { verdict, answer }: CheckOutcome): string {
@@ -113,14 +129,22 @@ function describeMark({ candidates }: Submission, { verdict, answer }: CheckOutc
     : ''
 }
 
+export interface CheckedClass {
+  readonly items: readonly Item[]
+  readonly learners: ReadonlyMap<Submission, Learner>
+  /** Each submission has the row at its index. */
+  readonly submissions: readonly Submission[]
+  readonly rows: CheckedAnswer[]
+}
+
 /** Reruns every answer in the sources. Identical answers are checked once. Throws `SetpointError` for an unknown task or lab. */
 export async function checkSources(
   course: Course,
   sources: readonly Input[],
   options: CheckOptions,
   execution: Execution,
-): Promise<CheckedAnswer[]> {
-  const { learners, submissions } = await readClass(course, sources, options)
+): Promise<CheckedClass> {
+  const { items, learners, submissions } = await readClass(course, sources, options)
   const keys = submissions.map(({ about, candidates, drill }) =>
     drill?.packed
       ? JSON.stringify({ drill: drill.packed })
@@ -134,7 +158,7 @@ export async function checkSources(
     execution,
   )
   const findCopy = createCopyFinder()
-  return submissions.map((submission, index) => {
+  const rows = submissions.map((submission, index): CheckedAnswer => {
     const { source, about, candidates, drill, note = '', isUnreadable } = submission
     const { name, details } = labelRow(submission, learners.get(submission))
     const key = keys[index]
@@ -142,7 +166,7 @@ export async function checkSources(
     const judged = outcome && candidates[outcome.answer]
     return {
       source: toPlainText(source),
-      name: [...toPlainText(name.slice(0, 4 * MAX_NAME_LENGTH))].slice(0, MAX_NAME_LENGTH).join(''),
+      name: toPlainName(name),
       lab: drill ? DRILL : (about?.lab.id ?? ''),
       task: drill?.id ?? about?.task.key ?? '',
       verdict: outcome?.verdict ?? (isUnreadable ? 'unreadable' : 'unanswered'),
@@ -152,4 +176,5 @@ export async function checkSources(
       details: toPlainText(details),
     }
   })
+  return { items, learners, submissions, rows }
 }

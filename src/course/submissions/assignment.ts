@@ -2,24 +2,27 @@ import { groupBy } from '../../base/group-by.ts'
 import { formatNumber } from '../../base/units.ts'
 import type { Course } from '../model/task-kinds.ts'
 import { type Learner, labelRow, SETTLE_NAMESAKES } from './learners.ts'
-import { type DrillIdentity, isBlank, type Source, type Submission, skipped } from './submission.ts'
+import { isBlank, type Source, type Submission, skipped } from './submission.ts'
 
-/** The tasks to check, and those of them that every learner must answer. */
+/** A task, or a drill. A drill with an empty ID stands for any drill. */
+export type Item = Pick<Submission, 'about' | 'drill'>
+
+/** The tasks to check, and the items that every learner must answer. */
 export interface Assignment {
   readonly checked: Course
-  readonly required: Course
-  /** The drills that every learner must answer. An empty ID stands for any drill. */
-  readonly drills: readonly DrillIdentity[]
+  readonly items: readonly Item[]
 }
 
-type Item = Pick<Submission, 'about' | 'drill'>
-
 /** An ID is a short hash, so a drill that was assigned by its link is compared in full. */
-function answers({ about, drill }: Submission, item: Item): boolean {
+export function answers({ about, drill }: Submission, item: Item): boolean {
   if (!item.drill) return about !== undefined && about === item.about
   const { id, exercise } = item.drill
   return drill !== undefined && (exercise ? exercise === drill.exercise : id === '' || id === drill.id)
 }
+
+/** Whether something was handed in that may answer any task. */
+export const isUnknown = (each: Submission): boolean =>
+  !!each.isUnreadable && !each.about && !each.isUnassignedChallenge
 
 const NAMESAKE = `Another row or file has the same name. ${SETTLE_NAMESAKES}`
 
@@ -38,12 +41,14 @@ function reportMissing(learner: Learner, item: Item): Submission {
   const kind = item.drill ? 'drill' : item.about?.task.kind === 'challenge' ? 'challenge' : 'task'
   const note =
     item.drill || item.about ? `There is no answer to this ${kind}.${other}` : 'There is no answer in this lab.'
+  const unread = submissions.find(isUnknown)
   return {
     ...item,
     ...labelLearner(learner, entry),
     source: blank || entry.name === '' ? entry.source : last.source,
     candidates: [],
-    note,
+    note: unread ? `The answer to this ${kind} may be in ${unread.source}, which cannot be read.` : note,
+    isUnreadable: unread !== undefined,
   }
 }
 
@@ -71,9 +76,8 @@ function reportRedundant(
 export function applyAssignment(
   sources: readonly Source[],
   learners: ReadonlyMap<Submission, Learner>,
-  { checked, required, drills }: Assignment,
+  { checked, items }: Assignment,
 ): readonly Submission[] {
-  const items: readonly Item[] = [...required.map((about) => ({ about })), ...drills.map((drill) => ({ drill }))]
   const isAssigned = (each: Submission): boolean =>
     each.about ? checked.includes(each.about) : items.length === 0 || items.some((item) => answers(each, item))
   const explain = (each: Submission, { hasNamesake }: Learner): Submission =>
@@ -105,7 +109,6 @@ export function applyAssignment(
     const { submissions: own, last } = learner
     // An unreadable file may hold any answer, and already has a row.
     const handedIn = own.filter((each) => !isBlank(each))
-    const isUnknown = (each: Submission) => each.isUnreadable && !each.about && !each.isUnassignedChallenge
     if (handedIn.length > 0 && handedIn.every(isUnknown)) return []
     // A link or a written answer is about one task, so it leaves out no other.
     if (!last.isFile && items.length !== 1) return []

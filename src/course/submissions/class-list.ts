@@ -1,4 +1,5 @@
 // Reads a list of names and links. A line is a learner unless it is clearly something else, and is then reported as skipped.
+import { UNFENCED } from './designs.ts'
 import { hasMark, type MarkedText, splitAtMarks } from './link-text.ts'
 import { removeRemark } from './names.ts'
 import type { Entry } from './submission.ts'
@@ -6,7 +7,6 @@ import type { Entry } from './submission.ts'
 const SUBJECTS = 'link|url|answer|solution|submission|task|challenge|drill|exercise|week|homework|assignment'
 /** Text that introduces a link or a list, such as “My answer” or “Week 1”. */
 const LABEL = new RegExp(String.raw`^((here is|here's|this is) )?((my|the) )?(${SUBJECTS})s?(?!\p{L})|^\d\.\d$`, 'iu')
-const SENTENCE = /^(The|These|This|Those|Here|Please) \p{Ll}/u
 /** Capitalised words, with the particles of surnames between them. */
 const NAME =
   /^[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*(,? ((v[ao]n|d[aeiu]|de[lnr]|la|bin|al) )*[\p{Lu}\p{Lo}\d][\p{L}\p{M}\d'’.-]*)*/u
@@ -48,6 +48,12 @@ export function listLinkNames({ text }: MarkedText): { readonly count: number; r
   return { count: names.length, areNames: 2 * names.map(removeRemark).filter(isName).length > names.length }
 }
 
+/** Separates the email address from a text such as “Ada <ada@example.org>”. It stands in for a missing name. */
+function splitAddress(text: string): Pick<Entry, 'name' | 'ids' | 'details'> {
+  const [written = '', address = ''] = /[<(]?([^\s<(]+@[^\s>)]+)[>)]?/.exec(text) ?? []
+  return { name: tidy(text.replace(written, '')) || address, ids: [address], details: address }
+}
+
 /** Reads receipts or mails: each `Name:` or `From:` starts one learner's record. Returns undefined if there are none. */
 export function readRecords({ text, linksIn }: MarkedText): readonly Entry[] | undefined {
   const lines = text.split('\n')
@@ -56,10 +62,9 @@ export function readRecords({ text, linksIn }: MarkedText): readonly Entry[] | u
   const starts = [...lines.keys()].filter((index) => field.test(lines[index]!))
   return starts.map((start, index) => {
     const value = splitAtMarks(field.exec(lines[start]!)![1]!)[0]!.slice(0, MAX_TEXT_LENGTH)
-    const [address = '', id = ''] = /<(\S+@\S+)>/.exec(value) ?? []
     const links = linksIn(lines.slice(index === 0 ? 0 : start, starts[index + 1]).join(' '))
-    const name = tidy(value.replace(address, '').replace(/=\?.*\?=/, '')) || id
-    return { line: start + 1, name, links, ids: [id], details: id, variant: name ? id : `line ${start + 1}` }
+    const sender = splitAddress(value.replace(/=\?.*\?=/, ''))
+    return { ...sender, line: start + 1, links, variant: sender.name ? sender.details! : `line ${start + 1}` }
   })
 }
 
@@ -70,30 +75,24 @@ export const repeatsTask = (links: readonly string[]): boolean => new Set(links.
 
 /** Reads a list in which each name is beside its links, or on a line of its own. */
 export function readClassList({ text, linksIn }: MarkedText): readonly Entry[] {
+  const hasDesign = linksIn(text).includes(UNFENCED)
   const lines = text.split('\n').flatMap((content, index): Entry | [] => {
     const entry = { line: index + 1, name: '', links: linksIn(content) }
-    if (entry.links.length > 0) return { ...entry, name: nameBeside(content) }
+    if (entry.links.length > 0) return { ...entry, ...splitAddress(nameBeside(content)) }
     if (!/[\p{L}\d]/u.test(content)) return []
     const words = tidy(content)
-    const isHeading = /^(#(?!\d)|```|name\s+link$)/i.test(words) || isLabel(words) || SENTENCE.test(words)
-    return isHeading ? { ...entry, skipped: words } : { ...entry, ...splitRemark(words) }
+    const isSentence = /^\p{Lu}\p{Ll}* \p{Ll}[^,]*[.:]$/u.test(content.trim()) && !isName(words)
+    const isHeading = /^(#(?!\d)|```|name\s+link$)/i.test(words) || isLabel(words) || isSentence
+    const isOfDesign = hasDesign && /^(\s|%%|\/[/*])/.test(content)
+    return isHeading || isOfDesign ? { ...entry, skipped: words } : { ...entry, ...splitRemark(words) }
   })
   const listed = lines.filter(({ skipped }) => skipped === undefined)
   const areNamesBelow = listed[0]?.name === '' && listed.at(-1)!.links.length === 0
   const entries: Entry[] = []
-  let owned: readonly string[] = []
   for (const entry of areNamesBelow ? listed.toReversed() : listed) {
     const previous = entries.at(-1)
-    const fresh = entry.links.filter((link) => !owned.includes(link))
-    if (entry.name !== '' || !previous?.name || (owned.length > 0 && repeatsTask([...owned, ...fresh]))) {
-      entries.push(entry)
-      owned = entry.links
-    } else if (fresh.length === 0) lines.push({ ...entry, links: [], skipped: `The link of ${previous.name} again` })
-    else {
-      if (owned.length === 0) entries.pop()
-      entries.push({ ...previous, line: entry.line, links: fresh })
-      owned = [...owned, ...fresh]
-    }
+    if (entry.name === '' && previous?.name && previous.links.length === 0) entries.pop()
+    entries.push(entry.name === '' && previous?.name ? { ...previous, line: entry.line, links: entry.links } : entry)
   }
   const areSeveral = repeatsTask(entries.flatMap(({ name, links }) => (name === '' ? links : [])))
   return [

@@ -9,6 +9,7 @@ const NAME_HEADING =
 const PERSON_HEADING = /^(student|learner|participant|first|last)s?$/
 const OTHER_NAME = /\b(file|user|task|lab|course|assignment|group|team|teacher|tutor)('s)? name/
 const LINK_HEADING = /^((your|answer|task) )?(link\w*|url|answer|enlace|lien)( [\d.]+)?$/
+const CANVAS_HEADER = /\bsis login id\b|^student,id,section/
 /** Columns that differ between two responses of one learner. */
 const REMARK_HEADING = /\b(comments?|notes?|remarks?|feedback|task|assignment|attempt)\b/
 
@@ -41,26 +42,22 @@ const MAX_COLUMNS = 200
 /** A shorter number is more likely a group, a year or a row's number than a student's. */
 const MIN_ID_LENGTH = 5
 
-/** Finds the row above the first link that has the most signs of a header, such as text above a column of dates. */
+const isId = (cell: string): boolean => cell.length >= MIN_ID_LENGTH && ['email', 'number'].includes(shapeOf(cell))
+
+/** Finds the widest row above the first link that has a heading for the names, the links, or a column of dates or IDs. */
 function findHeader(rows: readonly Row[], chosen: readonly string[]): Row | undefined {
-  const sample = rows.find(isLinked)
-  const countSigns = (row: Row): number => {
+  const sample = rows.find(isLinked) ?? rows.findLast(({ cells }) => cells.some((cell) => shapeOf(cell) === 'email'))
+  const linkColumn = sample?.cells.findIndex((cell) => hasMark(cell) || (!isLinked(sample) && isId(cell))) ?? -1
+  const widthOf = ({ cells }: Row): number => cells.filter(Boolean).length
+  const candidates = rows.slice(0, Math.min(sample ? rows.indexOf(sample) : Infinity, MAX_TITLE_ROWS)).filter((row) => {
     const headings = headingsOf(row)
-    const pairs = headings.map((heading, column) => ({ heading, below: sample?.cells[column] ?? '' }))
-    const isData = pairs.some(({ heading, below }) => shapeOf(below) !== 'text' && shapeOf(heading) === shapeOf(below))
-    if (isData || headings.filter(Boolean).length < 2) return 0
-    const namesLinks = pairs.some(({ heading, below }) => heading !== '' && hasMark(below))
-    return pairs.filter(({ heading, below }) => {
-      if (hasMark(below)) return LINK_HEADING.test(heading)
-      return (
-        chosen.includes(heading) ||
-        isNameHeading(heading) ||
-        (namesLinks && heading !== '' && shapeOf(below) !== 'text')
-      )
-    }).length
-  }
-  const signs = rows.slice(0, Math.min(sample ? rows.indexOf(sample) : Infinity, MAX_TITLE_ROWS)).map(countSigns)
-  return rows[signs.indexOf(Math.max(1, ...signs))]
+    const shaped = headings.filter((heading, column) => heading && shapeOf(sample?.cells[column] ?? '') !== 'text')
+    if (widthOf(row) < 2 || shaped.some((heading) => shapeOf(heading) !== 'text')) return false
+    const aboveLink = headings[linkColumn] ?? ''
+    const namesLinks = LINK_HEADING.test(aboveLink) || (aboveLink !== '' && shaped.length > 0)
+    return namesLinks || headings.some((heading) => chosen.includes(heading) || isNameHeading(heading))
+  })
+  return candidates.toSorted((a, b) => widthOf(b) - widthOf(a))[0]
 }
 
 const joinCells = ({ cells }: Row, columns: readonly number[]): string =>
@@ -79,24 +76,20 @@ function classifyColumns(data: readonly Row[], headings: readonly string[], chos
   })
   const select = (test: (column: (typeof columns)[number]) => boolean): number[] =>
     columns.filter(test).map(({ index }) => index)
-  const withShape = (shape: Shape, minLength = 0): number[] =>
-    select(
-      ({ isMostly, isRemark }) => !isRemark && isMostly((cell) => shapeOf(cell) === shape && cell.length >= minLength),
-    )
   const headed = select(({ heading, isMostly }) => isNameHeading(heading) && !isMostly(hasMark))
   const keys = chosen.every((each) => headings.includes(each)) ? select(({ heading }) => chosen.includes(heading)) : []
   const firstLink = data.find(isLinked)?.cells.findIndex(hasMark) ?? width
-  const texts = withShape('text')
+  const texts = select(({ isMostly, isRemark }) => !isRemark && isMostly((cell) => shapeOf(cell) === 'text'))
   const names = [headed, keys, texts.filter((column) => column < firstLink)].find(({ length }) => length > 0) ?? texts
-  // A tutor's address or a course's number is shared by different names.
-  const isPersonal = (column: number): boolean => {
-    const filled = data.filter(({ cells }) => cells[column])
-    const count = (of: readonly number[]): number =>
-      new Set(filled.map((row) => `${normalizeName(joinCells(row, [column]))}\n${sortWords(joinCells(row, of))}`)).size
-    return count([]) === count(names)
-  }
-  const ids = [...withShape('email'), ...withShape('number', MIN_ID_LENGTH)].filter(isPersonal)
-  return { names, keys, ids, others: select(({ isRemark }) => !isRemark) }
+  const countDistinct = (rows: readonly Row[], of: readonly number[]): number =>
+    new Set(rows.map((row) => sortWords(joinCells(row, of)))).size
+  const addressed = (column: number) => data.filter(({ cells }) => shapeOf(cells[column] ?? '') === 'email')
+  const countAddresses = (column: number): number => countDistinct(addressed(column), [column])
+  const others = select(({ isRemark }) => !isRemark)
+  const [widest = -1] = others.toSorted((a, b) => countAddresses(b) - countAddresses(a))
+  // A tutor's address serves several names, whereas a learner's own has a second name only now and then.
+  const own = 2 * countAddresses(widest) > countDistinct(addressed(widest), names) ? widest : -1
+  return { names, keys, own, others }
 }
 
 /** Returns undefined if the text is not a table. `chosen` has the headings that the teacher says identify a learner. */
@@ -113,24 +106,32 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
   const start = header ? rows.indexOf(header) + 1 : 0
   const hasColumns = (linked.length > 0 ? linked : rows.slice(start)).some(({ cells }) => cells.length > 1)
   if (!hasColumns || (!header && (linked.length === 0 || !linked.every(hasLinkCell)))) return undefined
-  const data = new Set(rows.slice(start).filter((row) => !isAside(row) && `${headingsOf(row)}` !== `${headings}`))
-  const { names, keys, ids, others } = classifyColumns([...data], headings, chosen)
+  // In a form's responses, `ID` only counts the rows. Canvas's gradebook has further header rows, which have no ID.
+  const idColumn = linked.length === 0 ? headings.indexOf('id') : -1
+  const isData = (row: Row): boolean =>
+    !isAside(row) &&
+    `${headingsOf(row)}` !== `${headings}` &&
+    !(CANVAS_HEADER.test(`${headings}`) && row.cells[idColumn] === '')
+  const data = new Set(rows.slice(start).filter(isData))
+  const { names, keys, own, others } = classifyColumns([...data], headings, chosen)
   return rows.flatMap((row): Entry | [] => {
     const { cells, line } = row
     if (row === header && headings.some((heading) => isNameHeading(heading) || chosen.includes(heading))) return []
     if (!data.has(row)) return { line, name: '', links: [], skipped: cells.filter(Boolean).join(', ') }
     const links = linksIn(cells.join(' '))
     const key = joinCells(row, keys)
-    const ownIds = [key, ...ids.map((column) => cells[column] ?? '')].filter(Boolean)
-    const [id = ''] = ownIds
-    const name = joinCells(row, names) || id || joinCells(row, others)
+    const platformId = cells[idColumn] ?? ''
+    const address = shapeOf(cells[own] ?? '') === 'email' ? cells[own]! : ''
+    const ids = [platformId, address, ...cells.filter((cell, column) => others.includes(column) && isId(cell))]
+    const name = joinCells(row, names) || key || ids.find(Boolean) || joinCells(row, others)
     const details = cells.flatMap((cell, column) =>
       cell === '' || hasMark(cell) || names.includes(column)
         ? []
         : [header?.cells[column], cell].filter(Boolean).join(': '),
     )
     // Only an identifier can show that a row without a link belongs to the learner of another row.
-    const variant = id || (name !== '' && links.length > 0 ? joinCells(row, others) : `line ${line}`)
-    return { line, name, links, key, ids: ownIds, variant, details: details.join('; ') }
+    const variant = name !== '' && links.length > 0 ? joinCells(row, others) : `line ${line}`
+    const identity = { key, id: key || address, ids, platformId, variant }
+    return { ...identity, line, name, links, isRow: true, details: details.join('; ') }
   })
 }

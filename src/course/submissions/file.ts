@@ -1,20 +1,22 @@
 // Decides what a file holds: a backup, a diagram or code, one learner's links, or those of a class.
 import { formatNumber } from '../../base/units.ts'
-import { DESIGN } from '../../contract/design/design-slot.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import type { Course } from '../model/task-kinds.ts'
 import { readBackup } from './backup.ts'
 import { listLinkNames, readClassList, readRecords, repeatsTask } from './class-list.ts'
 import { readClassTable } from './class-table.ts'
-import { hasMark, type MarkedText, markLinks } from './link-text.ts'
+import { DESIGN_START, readDesigns, UNFENCED } from './designs.ts'
+import { hasMark, type MarkedText, markLinks, toPlainText } from './link-text.ts'
 import { readLink } from './links.ts'
-import { type Entry, findFencedBlock, readWrittenAnswer, type Submission, skipped, unreadable } from './submission.ts'
+import { type Entry, listFencedBlocks, type Submission, skipped, unreadable } from './submission.ts'
 
 /** Enough for a thousand learners with twenty lines each. */
 const MAX_LINES = 20_000
+/** Only links can make a text longer than this. A platform's gradebook of a thousand learners is shorter. */
+const MAX_UNLINKED_LENGTH = 2_000_000
+const ANSWER_FIELD = /(answer|\bd|3Fd)(=|%(25)*3D|-3D)/
 
 const DESIGN_FILE = /\.(mmd|mermaid|m?[jt]s)$/i
-const DESIGN_TEXT = /^[ \t]*(stateDiagram|(flowchart|graph) +(T[DB]|BT|LR|RL)\b|export +(default +)?class )/m
 
 export interface FileContext {
   readonly course: Course
@@ -33,15 +35,6 @@ function describeBinary(text: string): string | undefined {
   const controls = start.replace(/[\P{Cc}\s]/gu, '').length
   const isBinary = start.startsWith('%PDF') || (controls > 1 && controls > start.length / 100)
   return isBinary ? 'This is a binary file, such as an image or a PDF. Ask for a link or a backup.' : undefined
-}
-
-function readDesign({ assigned }: FileContext, source: string, text: string): Submission {
-  const isCode = /\bclass +\w+[^\n{]{0,100}\{/.test(text) && !/^[ \t]*(stateDiagram|flowchart)/m.test(text)
-  const fitting =
-    assigned.length === 1 ? assigned : assigned.filter(({ task }) => task.kind === (isCode ? 'code' : 'diagram'))
-  return fitting.length === 1
-    ? readWrittenAnswer(fitting[0]!, source, { [DESIGN]: text })
-    : unreadable({ source, name: '' }, 'To check a diagram or code, name its one task with --task.')
 }
 
 function listEntries(marked: MarkedText, { columns, isOneLearner }: FileContext): readonly Entry[] {
@@ -70,15 +63,18 @@ export function readFile(context: FileContext, file: string, text: string): read
   const fail = (note: string): readonly Submission[] => [unreadable({ source: file, name: '' }, note)]
   const binary = describeBinary(text)
   if (binary) return fail(binary)
-  if (DESIGN_FILE.test(file)) return [readDesign(context, file, text)]
+  if (DESIGN_FILE.test(file)) return readDesigns(context.assigned, { source: file, name: '' }, [text])
   // A rich-text file also starts with a brace.
-  const backup = /^\s*\{(?!\\)/.test(text) ? text : findFencedBlock(text, /"setpointBackup"/)
+  const backup = /^\s*\{(?!\\)/.test(text) ? text : listFencedBlocks(text, /"setpointBackup"/)[0]
   if (backup !== undefined) return readBackup(context.course, file, backup)
   if (text.split(/[\r\n]+/, MAX_LINES + 2).filter(Boolean).length > MAX_LINES)
     return fail(`This file has more than ${formatNumber(MAX_LINES)} lines. If it is a class list, divide it.`)
+  if (text.length > MAX_UNLINKED_LENGTH && !ANSWER_FIELD.test(text))
+    return fail('This file is too long for a roster, and has no link to an answer.')
   const marked = markLinks(text)
   const hasAnswer = marked.linksIn(marked.text).some((link) => /[?&](answer|d)=/.test(link))
-  if (!hasAnswer && DESIGN_TEXT.test(marked.text)) return [readDesign(context, file, text)]
+  if (!hasAnswer && marked.hasOwnDesign && !readRecords(marked)?.[1])
+    return readDesigns(context.assigned, { source: file, name: '' }, [/^\s*[<{]/.test(text) ? toPlainText(text) : text])
   const isRedirect = /<meta http-equiv="?refresh/i.test(text)
   const entries = listEntries(marked, isRedirect ? { ...context, isOneLearner: 'yes' } : context)
   if (entries.every((entry) => entry.skipped !== undefined))
@@ -88,6 +84,8 @@ export function readFile(context: FileContext, file: string, text: string): read
     if (words !== undefined) return skipped(origin, `${quoteUntrusted(words)} is not read as a learner.`)
     if (links.length === 0)
       return { ...origin, candidates: [], note: `This ${line > 0 ? 'line' : 'file'} has no link.` }
-    return links.map((link) => readLink(context.course, origin, link))
+    const designs = links.filter((link) => link === UNFENCED || DESIGN_START.test(link))
+    const linked = links.filter((link) => !designs.includes(link)).map((link) => readLink(context.course, origin, link))
+    return [...linked, ...readDesigns(context.assigned, origin, designs, linked.length > 0)]
   })
 }

@@ -7,7 +7,8 @@ const PLATFORM_PATHS = Object.values({
   moodle: /^(?<name>.+)_(?<id>\d+)_assignsubmission_/,
   brightspace: /^(?<id>\d+)-\d+ - (?<name>.+?) ?- /,
   blackboard: /_(?<login>[^_]+)_attempt_\d{4}-/,
-  canvas: /^(?<login>[\p{Ll}-]+)_(?:LATE_|late_)?(?<id>\d+)_(?:\d{3,}_|(?:link|text)\.html$)/u,
+  canvasAnonymous: /^(?:LATE_)?(?<login>anon_[^\W_]{5})_(?:\d+_|link\.html|text\.html)/,
+  canvas: /^(?<login>[^\p{Lu}\s.]+?)_(?:LATE_|late_)?(?<id>\d+)_(?:\d{3,}_[^/]*(?:\.zip\/)?|link\.html|text\.html)$/u,
 })
 
 interface Owner {
@@ -17,7 +18,7 @@ interface Owner {
   /** A name that overrides those in the files, and one for files that have none. */
   readonly name?: string | undefined
   readonly fallback: string
-  readonly login?: string
+  readonly identity?: Pick<Submission, 'login' | 'id' | 'platformId'>
   /** Whether the folder could also hold the files of several learners. */
   readonly isGuess?: boolean
 }
@@ -27,13 +28,12 @@ const splitPath = (path: string): readonly string[] => path.split(/[\\/]/).filte
 export function findPlatformOwner(path: string): Owner | undefined {
   const parts = splitPath(path)
   for (const [depth, part] of parts.entries()) {
-    const {
-      name,
-      login = '',
-      id = '',
-    } = PLATFORM_PATHS.map((pattern) => pattern.exec(part)).find(Boolean)?.groups ?? {}
-    if (name || login)
-      return { scope: parts.slice(0, depth).join('/'), variant: `${name ?? login} ${id}`, name, fallback: login, login }
+    const entry = depth < parts.length - 1 ? `${part}/` : part
+    const { name, login, id = login } = PLATFORM_PATHS.map((pattern) => pattern.exec(entry)).find(Boolean)?.groups ?? {}
+    // Moodle's and Brightspace's numbers appear in no roster, where they could match somebody else's.
+    const identity = { login, id: login && id, platformId: id }
+    const scope = parts.slice(0, depth).join('/')
+    if (id) return { scope, variant: `${name ?? login} ${id}`, name, fallback: login ?? '', identity }
   }
   return undefined
 }
@@ -101,7 +101,7 @@ export function assignOwners(sources: readonly Source[], unit: string | undefine
   return sources.map((file) => {
     const owner = owners.get(file)
     if (!owner) return file
-    const { scope, variant, fallback, login, isGuess } = owner
+    const { scope, variant, fallback, identity, isGuess } = owner
     const own = filesByOwner.get(keyOf(file))!
     const name = owner.name ?? listNames(own)[0] ?? fallback
     const submissions = file.submissions.map((each) => ({
@@ -109,7 +109,7 @@ export function assignOwners(sources: readonly Source[], unit: string | undefine
       name,
       scope,
       variant,
-      login,
+      ...identity,
       ...(each.name !== '' && each.name !== name && { details: `Name in the file: ${each.name}` }),
       // It may be all that another learner handed in.
       ...(isGuess && isBlank(each) && { isUnreadable: true, note: `${each.note} ${GUESS}` }),

@@ -1,211 +1,160 @@
-// Decides which entries are one learner's: first by name, then by address or student number, then by a name's other forms.
+// Decides which entries are one learner's: first by ID or email address, and then by name.
 import { groupBy } from '../../base/group-by.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
-import { listLogins, sortWords, toLogin, toPlainName } from './names.ts'
+import { listSpellings, sortWords } from './names.ts'
 import { isBlank, normalizeName, type Source, type Submission } from './submission.ts'
 
 export interface Learner {
+  readonly name: string
+  /** The identifiers that no other learner has. */
+  readonly ids: readonly string[]
   readonly submissions: readonly Submission[]
   /** The last source with one of the submissions. */
   readonly last: Source
+  readonly isInRoster: boolean
   readonly hasNamesake: boolean
-  /** The name for all rows, if the inputs write it in different ways. */
-  readonly name?: string | undefined
   /** The entry that stands for a learner's missing answers. A roster's row comes last, because the learner did not write it. */
   readonly blank?: Submission | undefined
-  readonly warnings: readonly string[]
 }
 
+/** One submission, with what it says about its learner in a form that can be compared. */
 interface Mention {
   readonly submission: Submission
   readonly source: Source
   readonly isInRoster: boolean
   readonly scope: string | number
-  /** The key or the name. Nameless answers belong together only in their source. */
-  readonly group: string
+  readonly name: string
+  /** The name in any order. It is empty if an ID stands in for the name. */
+  readonly words: string
   readonly ids: readonly string[]
   readonly variant: string
-  readonly words: string
 }
 
-interface Person {
-  readonly mentions: readonly Mention[]
-  readonly hasNamesake: boolean
-  readonly isJoined?: boolean
-  readonly warnings: string[]
-}
-
-/** A way to find one person in several. A person `claims` texts, and matches whoever `holds` one of them. */
-interface Rule {
-  readonly claims: (mention: Mention) => readonly string[]
-  readonly holds: (mention: Mention) => readonly string[]
-  readonly canJoin: (people: readonly Person[]) => boolean
-}
+type Person = readonly Mention[]
 
 export const SETTLE_NAMESAKES = 'If both are one learner’s, use --learner-by with “name” or a column’s heading.'
 
 const differ = <Item>(items: readonly Item[], read: (item: Item) => unknown): boolean =>
-  new Set(items.map(read)).size > 1
+  new Set(items.map(read).filter(Boolean)).size > 1
 
-const kindOf = (id: string): string => (id.includes('@') ? 'address' : /\d/.test(id) ? 'number' : id && 'key')
+function indexBy(mentions: readonly Mention[], textsOf: (mention: Mention) => readonly string[]) {
+  const uses = mentions.flatMap((mention) => textsOf(mention).map((text) => ({ text, mention })))
+  return [...groupBy(uses, ({ text }) => text)].map(([text, own]) => ({ text, holders: own.map((use) => use.mention) }))
+}
 
-function listMentions(sources: readonly Source[]): readonly Mention[] {
-  return sources.flatMap((source, index) => {
-    const read = source.submissions.filter(({ isSkipped }) => !isSkipped)
-    const isInRoster = read.every((each) => isBlank(each) && each.scope === undefined && each.variant)
-    return read.map((submission) => {
-      const { name, key, ids = [], variant = '', scope = index } = submission
-      return {
-        submission,
-        source,
-        isInRoster,
-        scope,
-        group: normalizeName(key || name) || `${index}\n${variant}`,
-        ids: ids.filter(Boolean).map(normalizeName),
-        variant: normalizeName(variant),
-        words: sortWords(name),
-      }
-    })
+function listMentions(source: Source, index: number): readonly Mention[] {
+  const read = source.submissions.filter(({ isSkipped }) => !isSkipped)
+  const isInRoster = read.every((each) => isBlank(each) && each.isRow && each.scope === undefined)
+  return read.map((submission) => {
+    const { id = '', variant = '', scope = index } = submission
+    const name = normalizeName(submission.name)
+    const ids = [...new Set([id, ...(submission.ids ?? [])].filter(Boolean).map(normalizeName))]
+    const words = ids.includes(name) ? '' : sortWords(name)
+    return { submission, source, isInRoster, scope, name, words, ids, variant: normalizeName(variant) }
   })
 }
 
-/**
- * A name is one person, unless it has two addresses or student numbers, or one table or folder has it for different
- * rows or files.
- */
-function groupByName(mentions: readonly Mention[], isByName: boolean): readonly Person[] {
-  const idOf = ({ ids }: Mention): string => ids[0] ?? ''
-  return [...groupBy(mentions, ({ group }) => group).values()].flatMap((named) => {
-    const byScope = [...groupBy(named, ({ scope }) => scope).values()]
-    const byKindOfId = [...groupBy(named, (each) => kindOf(idOf(each))).values()]
-    const hasNamesake =
-      !isByName &&
-      (byScope.some((group) => differ(group, ({ variant }) => variant)) ||
-        byKindOfId.some((group) => differ(group, idOf)))
-    const people = groupBy(named, (each) => hasNamesake && (idOf(each) || each.variant))
-    return [...people.values()].map((own) => ({ mentions: own, hasNamesake, warnings: [] }))
+/** A tutor's address or a course's number comes with several names. So does an ID whose owner spells a name in two ways. */
+function isPersonal(id: string, holders: readonly Mention[], isByName: boolean): boolean {
+  if (!isByName && holders.some(({ submission }) => normalizeName(submission.id ?? '') === id)) return true
+  const listed = holders.filter(({ isInRoster }) => isInRoster)
+  return !differ(listed.length > 0 ? listed : holders, ({ words }) => words)
+}
+
+/** Nobody has two unrelated values of one of these kinds. */
+const ID_KINDS: readonly ((mention: Mention) => readonly string[])[] = [
+  ({ submission: { key, login, id = '' } }) => (key || login ? [normalizeName(id)] : []),
+  ({ ids }) => ids.filter((id) => id.includes('@')),
+  ({ ids, submission: { platformId } }) => ids.filter((id) => !id.includes('@') && id !== platformId?.toLowerCase()),
+]
+
+const haveOtherIds = (people: readonly Person[]): boolean =>
+  ID_KINDS.some((read) => {
+    const [first = [], ...others] = people.map((own) => own.flatMap(read)).filter(({ length }) => length > 0)
+    return others.some((ids) => !ids.some((id) => first.includes(id)))
   })
-}
 
-/** Whether one input lists two of these people separately, or gives them different addresses or student numbers. */
-function areDistinct(people: readonly Person[]): boolean {
-  const idsOf = ({ mentions }: Person, kind: string): readonly string[] =>
-    mentions.flatMap(({ ids }) => ids.filter((id) => kindOf(id) === kind))
-  const contradict = (a: Person, b: Person): boolean =>
-    a.mentions.some((one) =>
-      b.mentions.some(
-        (other) => one.scope === other.scope && (one.variant !== other.variant || one.words !== other.words),
-      ),
-    ) ||
-    ['address', 'number', 'key'].some((kind) => {
-      const left = idsOf(a, kind)
-      const right = idsOf(b, kind)
-      return left.length > 0 && right.length > 0 && !left.some((id) => right.includes(id))
-    })
-  return people.some((a, index) => people.slice(0, index).some((b) => contradict(a, b)))
-}
-
-function matchById(mentions: readonly Mention[]): Rule {
-  // A course platform sends the mail of a whole class from one address.
-  const uses = mentions.flatMap(({ ids, scope, words }) => ids.map((id) => ({ id, scope, words })))
-  const shared = new Set(
-    [...groupBy(uses, ({ id, scope }) => `${scope}\n${id}`).values()].flatMap((group) =>
-      differ(group, ({ words }) => words) ? group[0]!.id : [],
-    ),
+/** Whether one table, list or folder has two of these people in entries that differ. */
+function areListedApart(people: readonly Person[]): boolean {
+  const entries = people.flatMap((person) => person.map((mention) => ({ ...mention, person })))
+  return [...groupBy(entries, ({ scope }) => scope).values()].some(
+    (own) => differ(own, ({ person }) => person) && differ(own, ({ variant, words }) => `${variant}\n${words}`),
   )
-  const own = ({ ids }: Mention): readonly string[] => ids.filter((id) => !shared.has(id))
-  function canJoin(people: readonly Person[]): boolean {
-    const all = people.flatMap((person) => person.mentions)
-    const named = all.filter(({ ids, submission }) => !ids.includes(normalizeName(submission.name)))
-    // A different name is accepted only if a roster shows that the ID is personal, and nobody else has that name.
-    const isConfirmed = all.some(({ isInRoster }) => isInRoster) && !people.some(({ hasNamesake }) => hasNamesake)
-    return (
-      !areDistinct(people) &&
-      (isConfirmed || !differ(named, ({ submission }) => sortWords(toPlainName(submission.name))))
-    )
-  }
-  return { claims: own, holds: own, canJoin }
 }
 
-function listNameRules(isByName: boolean): readonly Rule[] {
-  const canJoin = (people: readonly Person[]): boolean => people.length === 2 && (isByName || !areDistinct(people))
-  return [
-    {
-      claims: ({ submission: { name } }) => (toPlainName(name) === normalizeName(name) ? [] : [toPlainName(name)]),
-      holds: ({ submission: { name } }) => [normalizeName(name)],
-      canJoin,
-    },
-    {
-      claims: ({ submission: { login } }) => (login ? [toLogin(login)] : []),
-      holds: ({ submission: { name } }) => listLogins(name),
-      canJoin,
-    },
-  ]
-}
-
-/** More would make a report too long to read. */
-const MAX_LISTED_MATCHES = 3
-
-/** Joins the people that a rule matches beyond doubt, and leaves a warning where it matches others. */
-function join(people: readonly Person[], { claims, holds, canJoin }: Rule): readonly Person[] {
-  const index = (textsOf: Rule['claims']) =>
-    groupBy(
-      people.flatMap((person) => [...new Set(person.mentions.flatMap(textsOf))].map((text) => ({ text, person }))),
-      ({ text }) => text,
-    )
-  const holders = index(holds)
-  const successors = new Map<Person, Person>()
-  const current = (person: Person): Person => (successors.has(person) ? current(successors.get(person)!) : person)
-  for (const [text, claimants] of index(claims)) {
-    const matched = [...new Set([...claimants, ...(holders.get(text) ?? [])].map(({ person }) => current(person)))]
-    if (!holders.has(text) || matched.length < 2) continue
-    if (canJoin(matched)) {
-      const joined = {
-        mentions: matched.flatMap(({ mentions }) => mentions),
-        hasNamesake: matched.some(({ hasNamesake }) => hasNamesake),
-        isJoined: true,
-        warnings: matched.flatMap(({ warnings }) => warnings),
-      }
-      for (const person of matched) successors.set(person, joined)
-    } else {
-      const [first, ...others] = matched.map(({ mentions }) => mentions[0]!.submission)
-      const places = others.slice(0, MAX_LISTED_MATCHES).map(({ source }) => source)
-      matched[0]!.warnings.push(
-        `${first!.source}: ${quoteUntrusted(first!.name)} may be the learner of ${places.join(' or ')}, ` +
-          `and is kept separate. ${SETTLE_NAMESAKES} Otherwise, match their rows yourself.`,
-      )
+/** Returns each mention's person, and the groups of mentions that matched but could not be joined. */
+function findPeople(mentions: readonly Mention[], isByName: boolean) {
+  const personOf = new Map<Mention, Person>(mentions.map((mention) => [mention, [mention]]))
+  const doubts: (readonly Mention[])[] = []
+  function join(textsOf: (mention: Mention) => readonly string[], canJoin = (_: readonly Person[]) => true): void {
+    for (const { holders } of indexBy(mentions, textsOf)) {
+      const people = [...new Set(holders.map((mention) => personOf.get(mention)!))]
+      const joined = people.flat()
+      if (people.length === 1 || canJoin(people)) for (const mention of joined) personOf.set(mention, joined)
+      else doubts.push(holders)
     }
   }
-  return [...new Set(people.map(current))]
+  const rosters = indexBy(mentions, ({ isInRoster, scope }) => (isInRoster ? [`${scope}`] : []))
+  const rosterNames = rosters.map(({ holders }) => new Set(holders.map(({ words }) => words)))
+  // A learner may type a classmate's address, but cannot mistype a platform's ID.
+  const areClassmates = (all: readonly Mention[]): boolean =>
+    !all.some(({ submission }) => submission.login) &&
+    rosterNames.some((names) => differ(all, ({ words }) => names.has(words) && words))
+  const canJoinById = (people: readonly Person[]): boolean => !haveOtherIds(people) && !areClassmates(people.flat())
+  const canJoinByName = (people: readonly Person[]): boolean =>
+    isByName || !(haveOtherIds(people) || areListedApart(people))
+
+  // The answers of one row or file. Those without a name belong together only in their source.
+  join(({ name, scope, variant, ids }) => [JSON.stringify([name || scope, variant, ids])])
+  join(({ submission: { key } }) => (key ? [normalizeName(key)] : []))
+  join(({ ids }) => ids, canJoinById)
+  join(({ name }) => (name ? [name] : []), canJoinByName)
+  join(({ name }) => listSpellings(name), canJoinByName)
+  return { personOf, doubts: doubts.filter((holders) => differ(holders, (mention) => personOf.get(mention))) }
 }
 
-/** Finds the learner of each submission. */
-export function identifyLearners(sources: readonly Source[], isByName: boolean): ReadonlyMap<Submission, Learner> {
-  const all = listMentions(sources)
-  const order = new Map(all.map((mention, index) => [mention, index]))
-  const people = [matchById(all), ...listNameRules(isByName)].reduce(join, groupByName(all, isByName))
+function describeDoubt([first, ...others]: readonly Mention[], personOf: ReadonlyMap<Mention, Person>): string {
+  const other = others.find(({ name }) => name !== first!.name)!
+  const subject = `${first!.submission.source}: ${quoteUntrusted(first!.submission.name)}`
+  return personOf.get(first!) === personOf.get(other)
+    ? `${subject} has the address of ${other.submission.source}. If they are two learners, use --learner-by name.`
+    : `${subject} may be the learner of ${other.submission.source}, and is kept separate. ${SETTLE_NAMESAKES}`
+}
+
+/** Finds the learner of each submission, and warns about each match that stays in doubt. */
+export function identifyLearners(sources: readonly Source[], isByName: boolean) {
+  const written = sources.flatMap(listMentions)
+  const byId = indexBy(written, ({ ids }) => ids)
+  const personal = new Set(byId.flatMap(({ text, holders }) => (isPersonal(text, holders, isByName) ? text : [])))
+  const mentions = written.map((each) => ({ ...each, ids: each.ids.filter((id) => personal.has(id)) }))
+  const { personOf, doubts } = findPeople(mentions, isByName)
+  const areRespelled = (holders: readonly Mention[]): boolean => differ(holders, ({ name }) => name)
+  const namesakes = new Set(doubts.filter((holders) => !areRespelled(holders)).flat())
   const learners = new Map<Submission, Learner>()
-  for (const { mentions, hasNamesake, isJoined, warnings } of people) {
-    const own = mentions.toSorted((a, b) => order.get(a)! - order.get(b)!)
+  for (const own of groupBy(mentions, (mention) => personOf.get(mention)).values()) {
     const blanks = own.filter(({ submission }) => isBlank(submission))
-    const named = own.filter(
-      ({ submission: { name, login }, ids }) => name !== login && !ids.includes(normalizeName(name)),
-    )
+    const named = own.filter(({ words, submission: { name, login } }) => words !== '' && name !== login)
     const learner = {
+      name: (named.find(({ isInRoster }) => isInRoster) ?? named[0] ?? own[0]!).submission.name,
+      ids: [...new Set(own.flatMap(({ ids }) => ids))],
       submissions: own.map(({ submission }) => submission),
       last: own.at(-1)!.source,
-      hasNamesake,
-      name: isJoined ? (named.find(({ isInRoster }) => isInRoster) ?? named[0])?.submission.name : undefined,
+      isInRoster: own.some(({ isInRoster }) => isInRoster),
+      hasNamesake: own.some((mention) => namesakes.has(mention)),
       blank: (blanks.findLast(({ isInRoster }) => !isInRoster) ?? blanks.at(-1))?.submission,
-      warnings,
     }
     for (const submission of learner.submissions) learners.set(submission, learner)
   }
-  return learners
+  // Only a roster or an option can say whether rows with one ID and two names are one learner's.
+  const unsettled = indexBy(mentions, ({ submission: { isRow, key, ids = [] }, ids: own, isInRoster }) =>
+    isByName || key || !isRow || isInRoster ? [] : own.length > 0 ? own : ids,
+  ).flatMap(({ holders }) => (holders.every(({ submission }) => learners.get(submission)!.isInRoster) ? [] : [holders]))
+  const warnings = [...doubts, ...unsettled].filter(areRespelled).map((holders) => describeDoubt(holders, personOf))
+  return { learners, warnings: [...new Set(warnings)] }
 }
 
 /** Returns the name and details of a submission's row. A name that was written differently moves to the details. */
-export function labelRow({ name, details = '' }: Submission, learner?: Learner): { name: string; details: string } {
-  if (learner?.name === undefined || normalizeName(learner.name) === normalizeName(name)) return { name, details }
+export function labelRow({ name, key, details = '' }: Submission, learner?: Learner) {
+  if (!learner || key || normalizeName(learner.name) === normalizeName(name)) return { name, details }
   return { name: learner.name, details: [`Name as given: ${name}`, details].filter(Boolean).join('; ') }
 }

@@ -1,6 +1,9 @@
 // Finds the links in a text that has passed through a mail program, a course platform or a word processor.
 import { decodeText } from '../../scenario/encoding.ts'
 import { decompressText } from '../../scenario/sharing/packing.ts'
+import { repairLink } from '../../scenario/sharing/repair.ts'
+import { DESIGN_START, DESIGN_WORDS, UNFENCED } from './designs.ts'
+import { FENCED_BLOCK } from './submission.ts'
 
 /** A link ends at a space, or at the punctuation of a sentence, a spreadsheet, Markdown or HTML. */
 const WORD = /[^\s"'“”<>()[\],;|]+/g
@@ -10,12 +13,11 @@ const MARK = /\uE000(\d+)\uE001/g
 
 /** Undoes the escaping of HTML, and of mail filters that wrap each link in one of their own. */
 export const unwrap = (text: string): string =>
-  text
-    .replaceAll('&amp;', '&')
+  repairLink(text)
     .replace(/%(?:25){0,3}(23|26|2F|3D|3F)/gi, (_, code) => decodeURIComponent(`%${code}`))
     .replace(/\*(?=\/[\w-]+\?)/, '#')
 
-export const isLink = (text: string): boolean => LINK.test(unwrap(text.trim()))
+export const isLink = (text: string): boolean => /[#?&%]/.test(text) && LINK.test(unwrap(text))
 
 /** Proofpoint's URL Defense has an encoding of its own in each of its versions. */
 const undoUrlDefense = (text: string): string =>
@@ -96,25 +98,42 @@ function joinWrappedLinks(text: string): string {
   return lines.join('\n')
 }
 
-/** Plain text with a short mark in place of each link, so that no reader splits a link or takes it for a name. */
+const QUOTED_CELL = /(?<=^|[,;\t])"([^"]*(?:""[^"]*)*)"(?=[,;\t]|$)/gm
+/** The first line of a design, also in a cell without quotes. */
+const DESIGN_IN_LINE = new RegExp(`(?:^[ \\t]*|(?<=[,;\\t]))(?:${DESIGN_WORDS})[^,;\\t\\n]*`, 'gm')
+
+export const toPlainText = (text: string): string => decodeEntities(removeMarkup(decodeQuotedPrintable(text)))
+
+/** Plain text with a short mark in place of each link, diagram or class, so that no reader splits one or takes it for a name. */
 export interface MarkedText {
   readonly text: string
-  /** Lists the distinct links in a part of the text. */
+  /** Whether a diagram or code stands outside the cells of a table. */
+  readonly hasOwnDesign: boolean
+  /** Lists the distinct links, diagrams and classes in a part of the text. */
   linksIn(part: string): readonly string[]
 }
 
 export function markLinks(raw: string): MarkedText {
   const links: string[] = []
+  const mark = (link: string): string => `\uE000${links.push(link) - 1}\uE001`
+  // The line breaks of a design stay, so that line numbers do too.
+  const markDesign = (whole: string, design: string): string =>
+    DESIGN_START.test(design) && !design.includes('#/') ? `"${mark(design)}${whole.replace(/[^\n]+/g, '')}"` : whole
   const lines = raw.replace(/\r\n?/g, '\n').replace(/[\uE000\uFEFF\u200B]/g, '')
-  const plain = undoUrlDefense(joinWrappedLinks(decodeEntities(removeMarkup(decodeQuotedPrintable(lines)))))
-  const text = plain.replace(WORD, (word) => {
-    if (!isLink(word)) return word
-    const link = unwrap(word)
-    // Without its site and a filter's additions, a link equals its other spellings.
-    const fragment = link.slice(Math.max(0, link.indexOf('#/'))).replace(/&(end|data=).*/, '')
-    return `${word.slice(0, Math.max(0, word.search(/https?:/)))}\uE000${links.push(fragment) - 1}\uE001`
-  })
-  return { text, linksIn: (part) => [...new Set([...part.matchAll(MARK)].map(([, index]) => links[Number(index)]!))] }
+  const rows = lines.replace(QUOTED_CELL, (whole, cell: string) => markDesign(whole, cell.replaceAll('""', '"')))
+  const blocks = rows.replace(FENCED_BLOCK, markDesign)
+  const plain = toPlainText(blocks)
+  const text = undoUrlDefense(joinWrappedLinks(plain))
+    .replace(DESIGN_IN_LINE, () => mark(UNFENCED))
+    .replace(WORD, (word) => {
+      if (!isLink(word)) return word
+      const link = unwrap(word)
+      // Without its site and a filter's additions, a link equals its other spellings.
+      const fragment = link.slice(Math.max(0, link.indexOf('#/'))).replace(/&(end|data=).*/, '')
+      return word.slice(0, Math.max(0, word.search(/https?:/))) + mark(fragment)
+    })
+  const linksIn = (part: string) => [...new Set([...part.matchAll(MARK)].map(([, index]) => links[Number(index)]!))]
+  return { text, hasOwnDesign: blocks !== rows || DESIGN_START.test(plain), linksIn }
 }
 
 export const hasMark = (text: string): boolean => text.includes('\uE000')

@@ -9,14 +9,10 @@ import { describeUnknownTask, type Origin, type Submission, unreadable } from '.
 
 const TASK_LINK = /(?:#\/?|^\/)([\w-]+)\/?\?(.*)/
 
-function splitLink(link: string): { readonly id: string; readonly query: URLSearchParams } {
-  const [, id = '', rest] = TASK_LINK.exec(unwrap(link.trim())) ?? []
-  return { id, query: new URLSearchParams(rest) }
-}
-
 /** Reads one link. `course` has only those challenges that are assigned. */
 export function readLink(course: Course, origin: Origin, link: string): Submission {
-  const { id, query } = splitLink(link)
+  const [, id = '', rest] = TASK_LINK.exec(unwrap(link)) ?? []
+  const query = new URLSearchParams(rest)
   if (id === DRILL) return readDrill(origin, query.get('d') ?? '')
   const challenge = query.get('challenge')
   const key = challenge === null ? query.get('task') : challengeTaskKey(challenge)

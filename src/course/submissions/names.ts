@@ -9,18 +9,12 @@ export const sortWords = (name: string): string => listWords(name).toSorted().jo
 /** Removes a final remark in parentheses, such as “(late)”. */
 export const removeRemark = (name: string): string => name.replace(/ \([^()]*\)$/, '')
 
-/** Removes a remark, and turns “Hamilton, Margaret” into “margaret hamilton”. */
-export const toPlainName = (name: string): string =>
-  removeRemark(normalizeName(name)).replace(/^([^,]+), ?([^,]+)$/, '$2 $1')
-
-export const toLogin = (text: string): string => text.normalize('NFKD').replace(/[^\p{L}\d]/gu, '')
-
 /** A longer text is not a name. */
 const MAX_WORDS = 10
 
-/** Canvas joins the surname and the given names, as in `backusjohn`. Any word but the first may start the surname. */
-export function listLogins(name: string): readonly string[] {
-  const words = toPlainName(name).split(' ')
-  if (words.length > MAX_WORDS) return []
-  return words.slice(1).map((_, at) => toLogin([...words.slice(at + 1), ...words.slice(0, at + 1)].join('')))
+/** Writes a name from each of its words onward, without spaces or accents, so that `Kay, Alan` and `kayalan` match `Alan Kay`. */
+export function listSpellings(name: string): readonly string[] {
+  const unaccented = name.normalize('NFKD').replace(/[\u0300-\u036F]/g, '')
+  const words = listWords(removeRemark(unaccented)).slice(0, MAX_WORDS)
+  return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(''))
 }

@@ -13,8 +13,12 @@ export interface Origin {
   readonly details?: string
   /** The cells that the teacher chose to identify a learner by, whatever the name. */
   readonly key?: string
-  /** The key, email addresses and student numbers, in that order. */
+  /** The key, a platform's user ID or the learner's own email address. It holds under any spelling of the name. */
+  readonly id?: string | undefined
+  /** Addresses and numbers that may also be those of a tutor or a course. */
   readonly ids?: readonly string[]
+  readonly platformId?: string | undefined
+  readonly isRow?: boolean
   /** What a course platform put in the file's name instead of the learner's. */
   readonly login?: string | undefined
   /** Tells namesakes apart within a scope, which is the source unless it is set. */
@@ -84,17 +88,13 @@ export const isBlank = ({ about, drill, isUnreadable, isSkipped }: Submission): 
 
 export const normalizeName = (name: string): string => name.normalize('NFKC').replace(/\s+/g, ' ').trim().toLowerCase()
 
-/** Returns the first fenced block of a Markdown text that matches a pattern. Empty lines before it keep its line numbers. */
-export function findFencedBlock(text: string, pattern: RegExp): string | undefined {
-  const parts = text.split(/^ {0,3}(?:```|~~~).*$/m)
-  const index = parts.findIndex((part, at) => at % 2 === 1 && pattern.test(part))
-  return index < 0
-    ? undefined
-    : parts
-        .slice(0, index)
-        .join('')
-        .replace(/[^\n]+/g, '') + parts[index]
-}
+export const FENCED_BLOCK = /^ {0,3}(?:```|~~~).*$([\s\S]*?)(?:^ {0,3}(?:```|~~~).*$|(?![\s\S]))/gm
+
+/** Lists the fenced blocks of a Markdown text that match a pattern. Empty lines before each keep its line numbers. */
+export const listFencedBlocks = (text: string, pattern: RegExp): readonly string[] =>
+  [...text.matchAll(FENCED_BLOCK)]
+    .filter(([, block]) => pattern.test(block!))
+    .map(({ 1: block, index }) => text.slice(0, index).replace(/[^\n]+/g, '') + block)
 
 export const unreadable = (origin: Origin, note: string, about?: LabTask): Submission => ({
   ...origin,
@@ -110,8 +110,8 @@ export const describeUnknownTask = (lab: string, task: string): string =>
 /** Reads a source as the page's editor does when it is pasted. The marker comes last, so that line numbers stay. */
 function asPasted({ task }: LabTask, source: string): string {
   const whole = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
-  const text =
-    findFencedBlock(whole, task.kind === 'code' ? /\bclass / : /^[ \t]*(stateDiagram|flowchart|graph)\b/m) ?? whole
+  const start = task.kind === 'code' ? /\bclass / : /^[ \t]*(stateDiagram|flowchart|graph)\b/m
+  const [text = whole] = listFencedBlocks(whole, start)
   return task.kind === 'diagram' && declaredVersionOf(text) === undefined ? `${text}\n${VERSION_MARKER}` : text
 }
 

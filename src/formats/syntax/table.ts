@@ -20,6 +20,8 @@ const separators = ['\t', ';', ',', '|'] as const
 const SAMPLE_LINES = 40
 /** Maximum lines in a quoted cell. A quote that is not closed by then is a literal character. */
 const MAX_QUOTED = 50
+/** A form's response may hold a whole program. */
+const MAX_QUOTED_FREE_TEXT = 1000
 
 const isOpen = (line: string): boolean => (line.match(/"/g)?.length ?? 0) % 2 === 1
 
@@ -32,7 +34,7 @@ function* wholeLines(text: string, hasFreeText: boolean): Generator<readonly [li
       yield [line, at + 1]
       continue
     }
-    const closing = lines.slice(at + 1, at + 1 + MAX_QUOTED).findIndex(isOpen)
+    const closing = lines.slice(at + 1, at + 1 + (hasFreeText ? MAX_QUOTED_FREE_TEXT : MAX_QUOTED)).findIndex(isOpen)
     const more = hasFreeText && !/" *([,;\t|]|$)/.test(lines[at + 1 + closing]!) ? -1 : closing
     yield [[line, ...lines.slice(at + 1, at + 2 + more)].join('\n'), at + 1]
     at += more + 1

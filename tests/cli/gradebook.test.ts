@@ -1,0 +1,285 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, sep } from 'node:path'
+import { zipSync } from 'fflate'
+import { afterAll, describe, expect, test } from 'vitest'
+import { loadCourse, requireTask } from '../../src/api/answers/course.ts'
+import { checkAnswers, createGradebook, type GradebookRow } from '../../src/api/index.ts'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
+import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
+import { solveTable } from '../../src/course/check/table-check.ts'
+import { listInputCells } from '../../src/course/model/table-cells.ts'
+import type { LabTask } from '../../src/course/model/task-kinds.ts'
+
+type Files = Readonly<Record<string, string | Uint8Array>>
+
+const root = mkdtempSync(join(tmpdir(), 'setpoint-gradebook-'))
+afterAll(() => rmSync(root, { recursive: true }))
+
+const course = await loadCourse()
+// Tables are the cheapest tasks to check.
+const [first, second] = course.flatMap(({ lab, task }): LabTask | [] => {
+  if (task.kind !== 'table') return []
+  const cells = listInputCells(solveTable(lab, task.table)).map(({ key, value }) => [key, String(value)])
+  return { lab, task: { ...task, reference: Object.fromEntries(cells) } }
+}) as [LabTask, LabTask]
+const columnOf = ({ lab, task }: LabTask): string => `${lab.id}/${task.key}`
+const linkTo = ({ lab, task }: LabTask, answer = task.reference): string =>
+  `https://example.org/setpoint/#${encodeAnswerLink(lab.id, task.key, answer)}`
+const RIGHT = linkTo(first)
+const WRONG = linkTo(first, first.task.starter)
+const OTHER = linkTo(second)
+const ONE = ['--task', columnOf(first)]
+const BOTH = [...ONE, '--task', columnOf(second)]
+
+/** Passes each file or folder at the top as an input of its own. */
+async function sim(files: Files, args: readonly string[]) {
+  const folder = mkdtempSync(join(root, 'class-'))
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), content)
+  }
+  const inputs = [...new Set(Object.keys(files).map((name) => join(folder, name.split('/')[0]!)))]
+  const { status, stdout, stderr } = await runSimCommand(['--check', ...inputs, '--gradebook', ...args, '--jobs', '1'])
+  const shorten = (text: string): string => text.replaceAll(folder + sep, '')
+  return { status, stdout: shorten(stdout), stderr: shorten(stderr) }
+}
+
+async function grade(files: Files, args = ONE) {
+  const { stdout, ...rest } = await sim(files, [...args, '--json'])
+  const rows: GradebookRow[] = JSON.parse(stdout)
+  return { ...rest, sheet: rows.map(({ key, name, items }) => [key, name, ...Object.values(items)].join('|')) }
+}
+
+describe('a gradebook', () => {
+  const files = {
+    'roster.csv': 'Name,Email\nAda,Ada@example.org\n=Bea,bea@example.org\nCy,cy@example.org',
+    'form.csv': [
+      'Email,Name,Answer',
+      ...[WRONG, RIGHT, WRONG, OTHER].map((link) => `ada@example.org,Ada,${link}`),
+      ...[WRONG, RIGHT.slice(0, -20)].map((link) => `bea@example.org,=Bea,${link}`),
+    ].join('\n'),
+  }
+
+  test('has one row per learner, with the best attempt at each item', async () => {
+    const { stdout, status } = await sim(files, BOTH)
+    expect(stdout.split('\r\n')).toEqual([
+      `key,name,email,${columnOf(first)},${columnOf(second)},total`,
+      'Ada@example.org,Ada,Ada@example.org,solved,solved,2',
+      "bea@example.org,'=Bea,bea@example.org,failed,unanswered,0",
+      'cy@example.org,Cy,cy@example.org,unanswered,unanswered,0',
+      '',
+    ])
+    expect(status).toBe(2)
+    expect((await sim(files, [...BOTH, '--csv'])).stdout).toBe(stdout)
+  })
+
+  test('is the same in JSON and in the API, and without an assignment has the items that were handed in', async () => {
+    const sources = Object.entries(files).map(([name, text]) => ({ name, text }))
+    const rows = await createGradebook(sources, { tasks: [first, second].map(columnOf), jobs: 1 })
+    expect(JSON.parse((await sim(files, [...BOTH, '--json'])).stdout)).toEqual(rows)
+    expect(await createGradebook(sources, { jobs: 1 })).toEqual(rows)
+  })
+
+  test('exits with 0 if every best attempt passes', async () => {
+    expect(await grade({ 'links.txt': `Ada\n${WRONG}\n${RIGHT}` })).toEqual({
+      sheet: ['Ada|Ada|solved'],
+      status: 0,
+      stderr: '',
+    })
+    expect(await grade({ 'links.txt': `Ada ${RIGHT}` }, BOTH)).toMatchObject({ status: 5 })
+  })
+
+  test('gives namesakes different keys, and names the option that joins them', async () => {
+    const namesakes = { 'form.csv': `Name,Group,Link\nAda,A,${RIGHT}\nAda,B,${WRONG}` }
+    expect(await grade(namesakes)).toMatchObject({
+      sheet: ['Ada (form.csv:2)|Ada|solved', 'Ada (form.csv:3)|Ada|failed'],
+      stderr: expect.stringMatching(/“Ada” has 2 rows.*--learner-by/),
+    })
+    expect(await grade(namesakes, [...ONE, '--learner-by', 'name'])).toMatchObject({ sheet: ['Ada|Ada|solved'] })
+    expect((await grade(namesakes, [...ONE, '--learner-by', 'Group'])).sheet).toEqual(['A|Ada|solved', 'B|Ada|failed'])
+  })
+
+  test('does not call an item unanswered beside a file that cannot be read', async () => {
+    const files = {
+      'all/Ada_7_assignsubmission_file/a.txt': RIGHT,
+      'all/Ada_7_assignsubmission_file/b.pdf': '%PDF-1.7',
+    }
+    expect((await grade(files, BOTH)).sheet).toEqual(['7|Ada|solved|unreadable'])
+  })
+
+  test('needs --check', async () => {
+    expect(await runSimCommand(['--gradebook'])).toMatchObject({ status: 2, stderr: '--gradebook needs --check.\n' })
+  })
+})
+
+describe('an email address', () => {
+  const ROSTER = 'Name,Email\nStudent One,s1@example.org\nStudent Two,s2@example.org'
+  const RESUBMISSION = `s2@example.org,Student Two,${WRONG}\ns2@example.org,S. Two,${RIGHT}`
+  const form = { 'form.csv': `Email,Name,Answer\ns1@example.org,S. One,${RIGHT}\n${RESUBMISSION}` }
+  const TWO = 's2@example.org|Student Two|solved'
+
+  test('joins every learner although one resubmits under another spelling', async () => {
+    const { sheet, stderr } = await grade({ ...form, 'roster.csv': ROSTER })
+    expect(sheet).toEqual(['s1@example.org|Student One|solved', TWO])
+    expect(stderr).not.toContain('--learner-by')
+  })
+
+  test('joins two spellings without a roster, and says so', async () => {
+    expect(await grade(form)).toMatchObject({
+      sheet: ['s1@example.org|S. One|solved', TWO],
+      stderr: expect.stringMatching(/form.csv:3: .* has the address of form.csv:4.*--learner-by name/),
+    })
+    expect((await grade(form, [...ONE, '--learner-by', 'name'])).sheet).toHaveLength(3)
+  })
+
+  test('that is the only one in a form needs a roster or an option', async () => {
+    const alone = { 'form.csv': `Email,Name,Answer\n${RESUBMISSION}` }
+    expect((await grade(alone)).stderr).toMatch(/kept separate.*--learner-by/)
+    expect((await grade({ ...alone, 'roster.csv': ROSTER })).sheet[0]).toBe(TWO)
+    expect((await grade(alone, [...ONE, '--learner-by', 'Email'])).sheet).toEqual([TWO])
+  })
+
+  test.each<Files>([
+    { 'links.txt': `s1@example.org ${RIGHT}\nS. Two <s2@example.org> ${RIGHT}` },
+    { 'form.csv': `Email,Name,Link\ns1@example.org,S. One,${RIGHT}\nanonymous,Student Two,${RIGHT}` },
+    { 'form.csv': `Email,Name,Link\nanonymous,Student One,${RIGHT}\nanonymous,Student Two,${RIGHT}` },
+  ])('is known by its shape in input %#, and in a roster of any language', async (files) => {
+    const { sheet } = await grade({ 'roster.csv': ROSTER.replace('Name,Email', 'Nimi,Sähköposti'), ...files })
+    expect(sheet).toEqual(['s1@example.org|Student One|solved', TWO])
+  })
+
+  test('of a tutor joins nobody', async () => {
+    const rows = ['Ada', 'Bea', 'Cy'].map((name, at) => `${name},t${at % 2}@example.org,${name}@example.org,${RIGHT}`)
+    expect(await grade({ 'form.csv': `Name,Tutor,Email,Link\n${rows.join('\n')}` })).toMatchObject({
+      sheet: ['Ada', 'Bea', 'Cy'].map((name) => `${name}@example.org|${name}|solved`),
+      stderr: '',
+    })
+  })
+})
+
+describe('a diagram or class that is handed in as text', () => {
+  const lock = requireTask(course, undefined, '3.2')
+  const bucket = requireTask(course, 'rate-limiting', 'code')
+  const diagram = designOf(lock.task.reference)
+  const code = `${'// A comment, with "quotes"; and <br>\n'.repeat(60)}${designOf(bucket.task.reference)}`
+  const cell = (text: string): string => `"${text.replaceAll('"', '""')}"`
+  const fence = (text: string): string => `\`\`\`\n${text}\n\`\`\``
+
+  test('is checked wherever its end is marked, and is otherwise unreadable', async () => {
+    const html = diagram.replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('\n', '<br>')
+    const files = {
+      'form.csv': `Name,Diagram,Code\r\nAda,${cell(diagram)},${cell(code)}\r\nBea,,${cell(fence(code))}\r\nCy,${RIGHT},`,
+      'all/Di.md': `# Answers\n${fence(diagram)}\nAnd the class:\n${fence(code)}`,
+      'all/Ed.txt': `${RIGHT}\n${fence(diagram)}`,
+      'all/Flo.txt': `${RIGHT}\n${diagram}`,
+      'all/Gil_7_assignsubmission_onlinetext/onlinetext.html': `<p>${html}</p>`,
+    }
+    const { sheet, stderr } = await grade(files, ['--task', 'rate-limiting/code,3.2'])
+    expect(sheet).toEqual([
+      'Ada|Ada|solved|solved',
+      'Bea|Bea|solved|unanswered',
+      'Cy|Cy|unanswered|unanswered',
+      'Di|Di|solved|solved',
+      'Ed|Ed|unanswered|solved',
+      'Flo|Flo|unreadable|unreadable',
+      '7|Gil|unanswered|solved',
+    ])
+    expect(stderr).toContain(`form.csv:${files['form.csv'].split('\n').length}: Skipped`)
+  }, 60_000)
+
+  test('in a list is unreadable for the name above it, and its lines are no learners', async () => {
+    expect((await grade({ 'links.txt': `Ada ${RIGHT}\nBea\n${diagram}\nCy\n${WRONG}` })).sheet).toEqual([
+      'Ada|Ada|solved',
+      'Bea|Bea|unreadable',
+      'Cy|Cy|failed',
+    ])
+  })
+
+  test('is unreadable if two assigned tasks could be meant', async () => {
+    const rows = await checkAnswers([{ name: 'form', text: `Name,Answer\nAda,${cell(diagram)}` }], {
+      tasks: ['1.1', '3.2'],
+    })
+    expect(rows).toMatchObject([{ name: 'Ada', verdict: 'unreadable', reason: expect.stringContaining('--task') }])
+  })
+})
+
+describe('Canvas', () => {
+  const GRADEBOOK = [
+    'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (77)',
+    ',,,,,Manual Posting',
+    '    Points Possible,,,,,10.00',
+    '"Li, Ming",101,20261,ming,A,',
+    '"Kay, Alan",102,20262,kay1,A,',
+    '"Kay, Alan",103,20263,kay2,B,',
+  ].join('\n')
+
+  test('files join the gradebook by user ID', async () => {
+    const files = {
+      'all/李明_101_5003_a.txt': RIGHT,
+      'all/kayalan_LATE_102_link.html': WRONG,
+      'all/group1_103_5005_a.txt': RIGHT,
+    }
+    expect((await grade({ 'grades.csv': GRADEBOOK, ...files })).sheet).toEqual([
+      '101|Li, Ming|solved',
+      '102|Kay, Alan|failed',
+      '103|Kay, Alan|solved',
+    ])
+  })
+
+  test('anonymous files are one learner’s, who is reported as not in the roster', async () => {
+    const files = { 'all/anon_Qx7Tb_5007_a.txt': WRONG, 'all/anon_Qx7Tb_5008_b.txt': RIGHT }
+    const { sheet, stderr } = await grade({ 'grades.csv': GRADEBOOK, ...files })
+    expect(sheet.slice(3)).toEqual(['anon_Qx7Tb|anon_Qx7Tb|solved'])
+    expect(stderr).toContain('“anon_Qx7Tb” matches nobody in the roster')
+  })
+
+  test('a Moodle participant is not the Canvas user of the same number', async () => {
+    const { sheet } = await grade({ 'grades.csv': GRADEBOOK, 'all/Ada_101_assignsubmission_file/a.txt': RIGHT })
+    expect(sheet.filter((row) => row.endsWith('|solved'))).toEqual([expect.stringContaining('|Ada|')])
+  })
+})
+
+describe('encodings and archives', () => {
+  const zip = (name: string, text = RIGHT): Buffer => Buffer.from(zipSync({ [name]: Buffer.from(text) }))
+  const replace = (bytes: Buffer, from: string, to: string): Buffer =>
+    Buffer.from(bytes.toString('latin1').replaceAll(from, to), 'latin1')
+
+  test('a Windows-1252 roster keeps its letters', async () => {
+    const roster = Buffer.from('Name;Group\r\n\x8Aimon \x8Ei\x9Eka;1\r\n', 'latin1')
+    expect((await grade({ 'roster.csv': roster, 'links.txt': `Šimon Žižka ${RIGHT}` })).sheet).toEqual([
+      'Šimon Žižka|Šimon Žižka|solved',
+    ])
+  })
+
+  test.each([
+    ['code page 437', replace(zip('Ren1 M1ller.txt'), 'Ren1 M1', 'Ren\x82 M\x81')],
+    ['UTF-8', zip('René Müller.txt')],
+    ['UTF-8 without its flag', replace(zip('Ren12 M12ller.txt'), 'Ren12 M12', 'Ren\xC3\xA9 M\xC3\xBC')],
+  ])('a file name in %s keeps its letters', async (_, archive) => {
+    expect((await grade({ 'class.zip': archive })).sheet).toEqual(['René Müller|René Müller|solved'])
+  })
+
+  test('Zip64 sizes need no Zip64 end record', async () => {
+    const archive = Buffer.from(zipSync({ 'Ada.txt': [Buffer.from(RIGHT), { extra: { 1: new Uint8Array(16) } }] }))
+    const entry = archive.indexOf('PK\u0001\u0002')
+    for (const [index, field] of [24, 20].entries()) {
+      archive.writeUInt32LE(archive.readUInt32LE(entry + field), entry + 46 + 'Ada.txt'.length + 4 + 8 * index)
+      archive.writeUInt32LE(0xffffffff, entry + field)
+    }
+    expect((await grade({ 'class.zip': archive })).sheet).toEqual(['Ada|Ada|solved'])
+  })
+
+  test('an entry that unpacks to more than it declares is damaged', async () => {
+    const archive = zip('Ada.txt')
+    archive.writeUInt32LE(100, archive.indexOf('PK\u0001\u0002') + 24)
+    expect((await grade({ 'class.zip': archive })).stderr).toContain('is damaged')
+  })
+
+  test('a very long text without a link gets one unreadable row', async () => {
+    expect(await checkAnswers([{ name: 'essay', text: `Name,Text\nAda,${'word '.repeat(500_000)}` }])).toMatchObject([
+      { verdict: 'unreadable', reason: expect.stringContaining('too long for a roster') },
+    ])
+  })
+})
