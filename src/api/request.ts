@@ -176,8 +176,17 @@ function resolveVersus(
 /** Returns the warnings and notes that explain how a design runs. */
 const describeDesign = ({ designSlot, project }: AnyLab, text: string): readonly string[] =>
   (text === '' || project?.isRunning ? [] : (designSlot?.review(text).diagnostics ?? [])).map(
-    ({ line, message, severity }) =>
-      `Line ${line} of the design${severity === 'note' ? ':' : ' is ignored.'} ${message}`,
+    ({ fix, isWarning, line, message, severity }) => {
+      const offer =
+        isWarning && fix
+          ? ` To complete it, add: ${fix.lines
+              .split('\n')
+              .slice(1)
+              .map((added) => `“${added.trim()}”`)
+              .join(', ')}.`
+          : ''
+      return `Line ${line} of the design${severity === 'note' ? ':' : ' is ignored.'} ${isWarning ? 'Warning: ' : ''}${message}${offer}`
+    },
   )
 
 /**

@@ -32,6 +32,13 @@ export const flowchartCorrection = <P extends Params>(semantics: number): Correc
   affects: (run) => run.hasDesign,
 })
 
+/** The correction to the reading of informal diagrams, shared by the labs whose conventions it concerns. */
+export const readingCorrection = <P extends Params>(semantics: number): Correction<P> => ({
+  semantics,
+  description: 'In an informal diagram, what is drawn now takes precedence over the names of states and steps.',
+  affects: (run) => run.hasDesign && run.ever((params) => !isCode(designOf(params))),
+})
+
 /** The correction to the sandbox, shared by the labs that run code. `settings` are those that reach the constructor. */
 export const codeCorrection = <P extends Params>(
   semantics: number,

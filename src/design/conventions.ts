@@ -10,7 +10,12 @@ export interface InformalArrow {
   readonly resetsOnSuccess: boolean
   /** The duration that the diagram grants a lease for, as in `acquire(owner, 30s)`. */
   readonly lease?: string | undefined
+  /** The conventional states that a flowchart names. */
+  readonly drawn?: readonly string[]
 }
+
+/** Transitions between conventional states, starting with one from the initial state. Each starts where an earlier one has been. */
+export type StateGraph = readonly (readonly [from: string, to: string])[]
 
 /** The meaning of an informal flowchart condition. */
 export interface FlowCondition {
@@ -47,7 +52,13 @@ export interface Conventions {
    * The conventional transitions, starting with one from the initial state. If set, a flowchart that names
    * conventional states runs as a state machine.
    */
-  readonly lifecycle?: readonly (readonly [from: string, to: string])[]
+  readonly lifecycle?: StateGraph
+  /** The usual forms of the state diagram. In an informal diagram of such a form, a state's place gives its role. */
+  readonly graphs?: readonly StateGraph[]
+  /** Returns the role that its arrows give a state without a conventional name. */
+  findRole?(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined
+  /** True if a flowchart whose paths all end in states classifies each result, whatever the state was before. */
+  readonly classifies?: boolean
   /** Words in a flowchart node that make a decision, in matching order. */
   readonly decisions?: Readonly<Record<string, RegExp>>
   /** Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes. */

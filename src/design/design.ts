@@ -45,6 +45,8 @@ export interface DesignReading<World = unknown, Values = unknown> {
   read(context: EvalContext<World, Values>): number
   /** Computes the value from a part of the history, for `failures within 10 s`. */
   readonly within?: ((events: readonly number[]) => number) | undefined
+  /** Set if the value stays between 0 and a number, or between 0 and a setting with the default `usually`. */
+  readonly atMost?: number | { readonly name: string; readonly usually: number }
 }
 
 /** A decision that a design can make, such as allowing or rejecting a call. */
@@ -65,13 +67,17 @@ export interface DesignVocabulary<World = unknown, Values = unknown> {
   readonly component: string
   /**
    * Events that the design receives. The first is the decision event, which requires a decision. `count` names the
-   * event's per-state counter.
+   * event's per-state counter. `follows` is the decision without which the event cannot occur in a state.
    */
-  readonly events: Readonly<Record<string, { readonly description: string; readonly count?: string }>>
+  readonly events: Readonly<
+    Record<string, { readonly description: string; readonly count?: string; readonly follows?: string }>
+  >
   /** The possible decisions. The first is the default. */
   readonly answers: Readonly<Record<string, DecisionSpec>>
   /** Default decision of a transition on the decision event. If unset, the target state decides. */
   readonly transitionDecision?: string
+  /** Set if the decision `freedFor` must become possible again without a message. `expiry` is a rule that does that. */
+  readonly lease?: { readonly freedFor: string; readonly expiry: string }
   readonly readings: Readonly<Record<string, DesignReading<World, Values>>>
   /** Names of the parameters that a design may read. */
   readonly sliders: readonly string[]
@@ -87,6 +93,9 @@ export interface DesignVocabulary<World = unknown, Values = unknown> {
   readonly initialValues?: Readonly<Record<string, string>>
 }
 
+/** Values by name, for which a guard is tried without a run. */
+export type SupposedValues = Readonly<Record<string, number>>
+
 /** A compiled expression. Conditions evaluate to 1 or 0. */
 export interface CompiledValue {
   /** Undefined is compatible with any unit: the literal 0, or a variable that was only assigned 0. */
@@ -94,10 +103,12 @@ export interface CompiledValue {
   readonly read: (context: EvalContext) => number
   /** The values that a whole expression refers to. */
   readonly names?: readonly NamedValue[]
+  /** Set for a whole expression without arithmetic, whose truth depends only on the order of its names and constants. */
+  readonly comparisons?: { readonly constants: readonly number[]; holdFor(values: SupposedValues): boolean }
 }
 
 /** A value that a design can refer to by name: a lab metric, a parameter or one of its own variables. */
-export interface NamedValue extends CompiledValue, Pick<DesignReading, 'within'> {
+export interface NamedValue extends CompiledValue, Pick<DesignReading, 'within' | 'atMost'> {
   readonly name: string
   readonly kind: 'reading' | 'slider' | 'variable'
   readonly description: string

@@ -55,6 +55,12 @@ export const createUnknownNameError = (
 export const joinWithAnd = (words: readonly string[]): string =>
   words.length > 1 ? `${words.slice(0, -1).join(', ')} and ${words.at(-1)}` : words.join('')
 
+/** The lines that would fill a gap in a design, and the label of the button that adds them. */
+export interface Completion {
+  readonly label: string
+  readonly lines: readonly string[]
+}
+
 /** Maximum number of diagnostics for a design that cannot run. */
 const MAX_DIAGNOSTICS = 50
 
@@ -87,6 +93,12 @@ export class DiagnosticCollector {
   /** Adds a note about one of the design's variables. */
   addVariableNote(line: number, message: string, variable: string): void {
     this.#note({ ...this.#create('note', line, message, variable), variable })
+  }
+
+  /** Adds a warning about a line that runs as written, but cannot be meant. */
+  warn(line: number, message: string, words = '', completion?: Completion): void {
+    const fix = completion && { fix: this.#insertAfter(line, completion) }
+    this.#note({ ...this.#create('note', line, message, words), isWarning: true, ...fix })
   }
 
   /** Asks for a rule to replace an unclear label. */
@@ -136,9 +148,15 @@ export class DiagnosticCollector {
   /** Adds a diagnostic whose quick fix inserts a line after `line`. */
   addMissingLine(severity: Diagnostic['severity'], line: number, message: string, added: string): void {
     const source = this.#lines[line - 1] ?? ''
-    const indent = source.slice(0, source.length - source.trimStart().length)
-    const fix = { label: `Add ${added}`, lines: `${source}\n${indent || '  '}${added}` }
-    this.#note({ line, column: indent.length, length: source.trim().length, severity, message, fix })
+    const fix = this.#insertAfter(line, { label: `Add ${added}`, lines: [added] })
+    const column = source.length - source.trimStart().length
+    this.#note({ line, column, length: source.trim().length, severity, message, fix })
+  }
+
+  #insertAfter(line: number, { label, lines }: Completion): NonNullable<Diagnostic['fix']> {
+    const source = this.#lines[line - 1] ?? ''
+    const indent = source.slice(0, source.length - source.trimStart().length) || '  '
+    return { label, lines: [source, ...lines.map((added) => indent + added)].join('\n') }
   }
 
   /** Reports a fatal error at the first item that exceeds the limit. */

@@ -1,5 +1,12 @@
 import type { Unit } from '../base/units.ts'
-import { type CompiledValue, DESIGN_LIMITS, type NamedValue, normalizeName } from './design.ts'
+import {
+  type CompiledValue,
+  DESIGN_LIMITS,
+  type EvalContext,
+  type NamedValue,
+  normalizeName,
+  type SupposedValues,
+} from './design.ts'
 import { createUnknownNameError, RuleError } from './diagnostics.ts'
 
 /** Values that expressions can refer to, keyed by normalized name. */
@@ -128,6 +135,14 @@ class Parser {
     this.#tokens = text.match(TOKEN) ?? []
     this.#signs = this.#tokens.map((token) => spellings.get(token) ?? token.toLowerCase())
     this.#scope = scope
+  }
+
+  /** Returns the numbers in an expression that computes nothing, and undefined for any other. */
+  listComparedConstants(): readonly number[] | undefined {
+    if (this.#signs.some((sign) => /^(?:[-+*/]|min|max)$/.test(sign) || WITHIN.test(sign))) return undefined
+    return this.#tokens
+      .filter((token) => /^\.?\d/.test(token))
+      .map((token) => parseNumber(token).read({} as EvalContext))
   }
 
   parse(): CompiledValue {
@@ -266,6 +281,19 @@ function parse(parser: Parser, text: string, scope: ValueScope): CompiledValue {
   }
 }
 
+/** Returns a function that evaluates an expression for supposed values. It compiles the text again on first use. */
+function supposing(text: string, scope: ValueScope): (values: SupposedValues) => boolean {
+  const suppose = (named: NamedValue): NamedValue => ({
+    ...named,
+    read: ({ world }) => (world as SupposedValues)[named.name]!,
+  })
+  let compiled: CompiledValue | undefined
+  return (values) => {
+    compiled ??= new Parser(text, new Map([...scope].map(([key, named]) => [key, suppose(named)]))).parse()
+    return compiled.read({ world: values } as EvalContext) !== 0
+  }
+}
+
 /** Compiles an expression into closures, without using `eval`. Throws `RuleError`. */
 export function compileExpression(source: string, scope: ValueScope): Expression {
   const text = source.replace(/(?<!\p{L})\p{L}+(?:-\p{L}+)+/gu, (name) =>
@@ -277,5 +305,7 @@ export function compileExpression(source: string, scope: ValueScope): Expression
     const named = scope.get(normalizeName(token))
     return named ? `{${toPlaceholder(named)}}` : token.replace('>=', '≥').replace('<=', '≤')
   })
-  return { read, unit, template, names: [...parser.names] }
+  const constants = parser.listComparedConstants()
+  const plain = constants && { comparisons: { constants, holdFor: supposing(text, scope) } }
+  return { read, unit, template, names: [...parser.names], ...plain }
 }

@@ -20,6 +20,8 @@ interface Trail {
   readonly condition?: { readonly text: string; readonly isNegated: boolean; readonly line?: number } | undefined
   /** The last edge label that is neither an outcome nor a condition. */
   readonly prose?: string | undefined
+  /** In a flowchart that classifies results: the label that gave the outcome. */
+  readonly result?: string | undefined
   readonly decision?: string | undefined
 }
 
@@ -73,14 +75,23 @@ class PathFinder {
     return this.#steps > MAX_STEPS
   }
 
+  /** True if the flowchart maps each result to a state, so that its paths apply in every state. */
+  get #classifies(): boolean {
+    return this.#conventions.classifies === true && !this.#edges.some(({ from }) => this.#roles.get(from))
+  }
+
   search(initial: string): void {
     const starts = [...this.#flow.boxes.keys()].filter(
       (name) =>
         !this.#roles.get(name) && (name === this.#flow.start!.from || !this.#edges.some(({ to }) => to === name)),
     )
-    for (const state of this.hasStateTest ? this.states.keys() : [initial])
+    for (const state of this.hasStateTest || this.#classifies ? this.states.keys() : [initial])
       for (const name of starts) this.#visit(name, { state, visited: [], isAnchored: false })
-    for (const [name, state] of this.#roles) if (state) this.#visit(name, { state, visited: [], isAnchored: true })
+    // Where a branch shows what a state decides, the steps after a switch to that state are only side effects.
+    const tested = [...this.#tests.values()].flat()
+    for (const [name, state] of this.#roles)
+      if (state)
+        this.#visit(name, { state, visited: [], isAnchored: true, decision: tested.includes(state) ? '' : undefined })
   }
 
   /** Returns the state that a node stands for or switches to. In "Open to Half-open", that is the second one. */
@@ -169,7 +180,8 @@ class PathFinder {
       const { line: skippedLine = 0, text: skipped = '' } = trail.condition ?? {}
       if (trail.isAnchored && !trail.outcome && readWords(skipped).quantities.length > 0)
         this.skipped.set(skippedLine, skipped)
-      return { ...trail, outcome: result, condition: undefined }
+      const named = this.#classifies && branch === undefined ? text : undefined
+      return { ...trail, outcome: result, result: named, condition: undefined }
     }
     // A call that is made after the wait is a probe, even if the flowchart has no node for that state.
     const [, to] = this.#conventions.lifecycle!.find(([state]) => state === trail.state)!
@@ -196,7 +208,9 @@ class MachineBuilder {
 
   /** Adds the transitions between two states. An edge that is labeled with a rule answers the unclear paths. */
   connect(paths: readonly Path[]): void {
-    const textOf = ({ condition, outcome, prose }: Path): string => {
+    const drawn = [...this.machine.boxes.keys()]
+    const textOf = ({ condition, outcome, prose, result }: Path): string => {
+      if (result && !condition) return result
       const measures = condition && readWords(condition.text).measured
       return [measures ? undefined : outcome, condition?.text ?? (outcome ? undefined : prose)]
         .filter(Boolean)
@@ -207,7 +221,7 @@ class MachineBuilder {
     for (const path of paths) {
       const { line, state: from, to } = path
       const text = isRule(path) ? path.direct! : textOf(path)
-      const ends = { from, to, isLoop: false, resetsOnSuccess: this.#resetsOnSuccess }
+      const ends = { from, to, isLoop: false, resetsOnSuccess: this.#resetsOnSuccess, drawn }
       const { rules, unclear } = isRule(path)
         ? { rules: [text], unclear: [] }
         : interpretLabel(text, ends, this.#context, { isNegated: path.condition?.isNegated ?? false })

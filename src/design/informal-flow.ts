@@ -49,8 +49,10 @@ class FlowInterpreter {
   run(): void {
     const flow = this.#flow
     const isFormal = isFormalFlowchart(flow, this.#context)
-    const steps = [...flow.boxes.keys()].flatMap((name) => this.#readDecision(name))
     const edges = flow.labels.map((label) => (label.to === undefined || isFormal ? label : this.#readEdge(label)))
+    // A branch that is never taken decides nothing, even if it says "Drop the extra token".
+    const isEntered = (name: string): boolean => edges.some(({ inert, to }) => to === name && inert !== 'no effect')
+    const steps = [...flow.boxes.keys()].filter(isEntered).flatMap((name) => this.#readDecision(name))
     const listed = (part: 'setup' | 'before') => [
       ...new Set([...this.#conditions.values()].flatMap((item) => item[part] ?? [])),
     ]
@@ -148,7 +150,7 @@ class FlowInterpreter {
     if (isSkip && this.#findDecisionAt(name) === this.#defaultDecision) return []
     const implied = entering.length === 1 ? this.#conditions.get(entering[0]!)?.implies?.[0] : undefined
     const decision = this.#findDecisionAt(name) ?? (implied === this.#defaultDecision ? undefined : implied)
-    if (decision === undefined || entering.length === 0) return []
+    if (decision === undefined) return []
     const { count } = readWords(label)
     const rule = count && decision.includes(' ') ? decision.replace(/ .*/, ` ${count}`) : decision
     this.#diagnostics.addReading(line, `“${label}” is interpreted as “${rule}”.`, rule, label)

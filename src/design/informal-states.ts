@@ -1,31 +1,29 @@
-import { findConventionalState, saysSuccessResets } from './conventions.ts'
+import { saysSuccessResets } from './conventions.ts'
 import { type DesignVocabulary, normalizeName } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
 import { type DiagramOutline, findNoteLines, type OutlineLabel, type OutlineState } from './outline.ts'
+import { assignRoles, roleOf } from './roles.ts'
 import { type CompileContext, findTrigger, getRuleHead, parseAssignment, resolveAlias, splitActions } from './rule.ts'
 import { readWords } from './words.ts'
-
-const roleOf = ({ label, name }: OutlineState, { conventions }: DesignVocabulary): string | undefined =>
-  findConventionalState(conventions, name, label)
 
 /**
  * Moves conventional states to the top level. People wrap a whole machine in one composite state, or first mention a
  * state inside another one.
  */
-function liftConventionalStates(outline: DiagramOutline, vocabulary: DesignVocabulary): void {
+function liftConventionalStates(outline: DiagramOutline, { conventions }: DesignVocabulary): void {
   const boxes = [...outline.boxes.values()]
-  const topRoles = boxes.flatMap((box) => (box.outer ? [] : [roleOf(box, vocabulary)]))
+  const topRoles = boxes.flatMap((box) => (box.outer ? [] : [roleOf(box, conventions)]))
   for (const parent of boxes.filter(({ initial }) => initial !== undefined)) {
     const children = boxes.filter(({ outer }) => outer === parent.name)
-    const strays = children.filter((box) => ![undefined, ...topRoles].includes(roleOf(box, vocabulary)))
+    const strays = children.filter((box) => ![undefined, ...topRoles].includes(roleOf(box, conventions)))
     const isLinked = outline.labels.some(({ from, to }) => to !== undefined && [from, to].includes(parent.name))
-    if (strays.length > 1 && !isLinked && !roleOf(parent, vocabulary)) {
+    if (strays.length > 1 && !isLinked && !roleOf(parent, conventions)) {
       for (const child of children) delete child.outer
       if (outline.start?.from === parent.name) outline.start = { ...outline.start, from: parent.initial! }
       outline.boxes.delete(parent.name)
       outline.labels = outline.labels.filter(({ from }) => from !== parent.name)
-    } else if (roleOf(parent, vocabulary))
+    } else if (roleOf(parent, conventions))
       for (const child of strays) {
         const isLinkedOutside = outline.labels.some(
           ({ from, to }) => from === child.name && to && outline.boxes.get(to)!.outer !== parent.name,
@@ -88,7 +86,7 @@ class StateInterpreter {
   }
 
   #role(box: OutlineState): string | undefined {
-    return roleOf(box, this.#context.vocabulary)
+    return roleOf(box, this.#context.vocabulary.conventions)
   }
 
   /** A bare comparison of a lab value with a number, such as "failure rate > 50%", is read by its words. */
@@ -228,13 +226,14 @@ export function addConventionalRules(
   vocabulary: DesignVocabulary,
   diagnostics: DiagnosticCollector,
 ): void {
+  const { conventions } = vocabulary
   const decides = ({ inert, text }: OutlineLabel): boolean =>
     !inert &&
     splitActions(resolveAlias(getRuleHead(text), vocabulary) ?? text).some((action) => !parseAssignment(action))
   for (const box of outline.boxes.values()) {
     const { label, line, name, outer } = box
-    const rule = vocabulary.conventions.states[roleOf(box, vocabulary) ?? '']?.rule
-    if (rule === undefined || box.choice || (outer && roleOf(outline.boxes.get(outer)!, vocabulary))) continue
+    const rule = conventions.states[roleOf(box, conventions) ?? '']?.rule
+    if (rule === undefined || box.choice || (outer && roleOf(outline.boxes.get(outer)!, conventions))) continue
     const isInside = (other = ''): boolean => other === name || outline.boxes.get(other)?.outer === name
     const declared = outline.labels.filter(({ from, to, note, text }) => {
       if (rule.startsWith('entry') && isInside(to)) return true
@@ -243,7 +242,10 @@ export function addConventionalRules(
     })
     if (declared.some(decides)) continue
     outline.labels.push({ line, from: name, text: rule, isImplied: true })
-    const message = `${label} has no rule of its own, so it behaves as that name usually does: “${rule}”.`
+    const model = box.role
+      ? `but has the arrows of ${box.role}, so it behaves as that state`
+      : 'so it behaves as that name'
+    const message = `${label} has no rule of its own, ${model} usually does: “${rule}”.`
     if (outline.isDerived) diagnostics.add('note', line, message)
     else diagnostics.addMissingLine('note', line, message, `${box.initial ? 'note right of ' : ''}${name} : ${rule}`)
   }
@@ -256,6 +258,7 @@ export function interpretStateDiagram(
   diagnostics: DiagnosticCollector,
 ): void {
   liftConventionalStates(outline, context.vocabulary)
+  assignRoles(outline, context)
   const interpreter = new StateInterpreter(outline, context, diagnostics)
   outline.labels = outline.labels.flatMap((label) => interpreter.interpret(label))
   const { lease } = interpreter

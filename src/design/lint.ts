@@ -1,6 +1,6 @@
 import { searchBreadthFirst } from '../base/graph.ts'
 import { findConventionalState } from './conventions.ts'
-import { DECISION_EVENT, type Design, type DesignState, type DesignVocabulary, NEVER } from './design.ts'
+import { DECISION_EVENT, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { type DiagnosticCollector, joinWithAnd } from './diagnostics.ts'
 
 /** Returns the indices of the states that are reachable from the initial state. */
@@ -21,7 +21,7 @@ export function lintStateDiagram(
   { answers, conventions, events }: DesignVocabulary,
   diagnostics: DiagnosticCollector,
 ): void {
-  const { arrows, states } = design
+  const { states } = design
   const reached = findReachableStates(design)
   const [decisionEvent] = Object.keys(events)
   const [defaultDecision] = Object.keys(answers)
@@ -33,11 +33,6 @@ export function lintStateDiagram(
   for (const [index, state] of states.entries()) {
     if (state.outer !== index) continue
     const { line, name } = state
-    const inside = (other: number | undefined): boolean => states[other ?? -1]?.outer === index
-    const leaves = arrows.some(({ from, to, trigger }) => trigger !== NEVER && inside(from) && !inside(to))
-    const isOnlyState = states.every(({ outer }) => outer === index)
-    if (reached.has(index) && !leaves && !isOnlyState)
-      diagnostics.add('note', line, `${name} has no outgoing transition, so the machine can never leave it.`, name)
     const suggestedRule = conventions.states[findConventionalState(conventions, name) ?? '']?.rule
     const rules = states.filter(({ outer }) => outer === index).flatMap((item) => [...item.arrows, ...item.rules])
     if (

@@ -18,6 +18,8 @@ export interface OutlineState {
   outer?: string
   initial?: string
   choice?: boolean
+  /** The conventional state that its arrows show it to be, if its name does not say so. */
+  role?: string | undefined
   shape?: NodeShape
   group?: SourceLine | undefined
 }

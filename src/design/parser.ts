@@ -9,6 +9,7 @@ import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
 import { interpretOutline, toTaskVocabulary } from './informal.ts'
 import { lintFlowchart, lintStateDiagram } from './lint.ts'
+import { checkMachine } from './machine-check.ts'
 import {
   type DiagramOutline,
   findSlotDirective,
@@ -28,7 +29,8 @@ export interface ParsedDesign {
 }
 
 /** Sort order: errors, warnings and notes. Within each, those that the user can act on come first. */
-function getPriority({ fix, question, runsAs, severity }: Diagnostic): number {
+function getPriority({ fix, isWarning, question, runsAs, severity }: Diagnostic): number {
+  if (isWarning) return 2
   if (severity === 'note') return runsAs ? 5 : fix?.lines.includes('\n') ? 3 : 4
   return severity === 'stops' ? 0 : fix || question ? 1 : 2
 }
@@ -74,6 +76,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   const toNode = (state: DesignState): DesignState => asNode(state, outline, vocabulary, isInformal)
   const design = tables && outline.flowchart ? { ...tables, states: tables.states.map(toNode) } : tables
   if (design) (outline.flowchart ? lintFlowchart : lintStateDiagram)(design, vocabulary, diagnostics)
+  if (design) checkMachine(design, outline, vocabulary, diagnostics)
   if (design) lintVariables(design, vocabulary.wording, diagnostics)
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
   const parts =

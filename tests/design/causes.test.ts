@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { TASK_MARKER } from '../../src/contract/design/task-marker.ts'
 import { diagnoseDesign } from '../../src/course/check/explain-design.ts'
 import { stateDiagram } from '../../src/design/design-slot.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
@@ -21,7 +22,7 @@ test('a state that allows calls during an outage is named, with the first call t
     'Testing --> Healthy : call works',
     'Testing --> Blocked : call fails',
   )
-  const { cause, failsAt, scenario } = check('circuit-breaker', 'stop', design)
+  const { cause, failsAt, scenario } = check('circuit-breaker', 'stop', design + TASK_MARKER)
   expect(cause).toBe(
     'Blocked allows calls, so the backend still receives them while it is down. Its only exit is the arrow from ' +
       'Blocked to Testing (the recovery timeout ends).',

@@ -1,8 +1,9 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { formatTimestamp } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { findViolatedInvariant } from '../../src/course/check/run.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { withSettings } from '../../src/scenario/scenario.ts'
 import { testDerivedFile } from '../derived-files.ts'
 import { applyAllQuickFixes, designed, exerciseOf, play } from './running.ts'
 
@@ -41,3 +42,42 @@ function reportExercises(lab: AnyLab): string {
 }
 
 for (const lab of labs) testDerivedFile(`tests/design/exercises/${lab.id}.txt`, () => reportExercises(lab), lab.id)
+
+const MECHANISMS = [
+  ['circuit-breaker', 1],
+  ['circuit-breaker', 2],
+  ['rate-limiting', 2],
+  ['distributed-lock', 2],
+  ['backpressure', 1],
+  ['backpressure', 2],
+  ['autoscaling', 1],
+  ['autoscaling', 2],
+  ['health-checks', 1],
+  ['health-checks', 2],
+] as const
+
+const labNamed = (id: string): AnyLab => labs.find((lab) => lab.id === id)!
+
+test.each(MECHANISMS)(
+  '%s, diagram %i, is read whole, and offers a completion for whatever it leaves open',
+  (id, number) => {
+    const lab = labNamed(id)
+    const listFaults = (text: string) =>
+      lab.designSlot!.review(text).diagnostics.filter(({ isWarning, severity }) => isWarning || severity !== 'note')
+    expect(listFaults(exerciseOf(lab, number)).filter(({ fix }) => !fix)).toEqual([])
+    expect(listFaults(applyAllQuickFixes(lab, exerciseOf(lab, number)))).toEqual([])
+  },
+)
+
+test('the sample queue is Rejecting when it is full', () => {
+  const lab = labNamed('backpressure')
+  const scenario = withSettings(designed(lab, exerciseOf(lab, 1), 'disobedient'), { offered: 400 })
+  const { run, designSlot } = play(lab, scenario, 0)
+  const signals = new Set<string>()
+  for (let time = 0; time < 3000; time += 10) {
+    run.advance({ time, event: Infinity })
+    signals.add(designSlot.answer)
+  }
+  expect(signals).toContain('red')
+  expect(designSlot.difference).toBeUndefined()
+})

@@ -22,6 +22,8 @@ export interface Diagnostic {
   /** `stops`: the design cannot run. `left out`: the line is ignored. `note`: information only. */
   readonly severity: 'stops' | 'left out' | 'note'
   readonly message: string
+  /** Set for a note about behavior that cannot be meant, such as an arrow that never fires. */
+  readonly isWarning?: true
   /** A quick fix: its button label and the replacement for the line. */
   readonly fix?: { readonly label: string; readonly lines: string }
   /** The rule that an informal label on this line runs as. */

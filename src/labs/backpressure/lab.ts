@@ -23,7 +23,7 @@ const lab = defineLab({
   number: 4,
   title: 'Backpressure',
   question: 'What should a queue do when producers send faster than consumers can process?',
-  semantics: 5,
+  semantics: 6,
   corrections,
   params,
   acts,

@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 3,
   title: 'Distributed lock',
   question: 'Who holds the lock, and who may write?',
-  semantics: 6,
+  semantics: 7,
   corrections,
   params,
   acts,

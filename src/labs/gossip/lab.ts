@@ -22,7 +22,7 @@ const lab = defineLab({
   number: 6,
   title: 'Gossip membership',
   question: 'How does an update reach every node without a leader?',
-  semantics: 9,
+  semantics: 10,
   corrections,
   params,
   acts,

@@ -23,7 +23,7 @@ const lab = defineLab({
   number: 7,
   title: 'Health checks',
   question: 'Is this service healthy, and what should happen when it is not?',
-  semantics: 6,
+  semantics: 7,
   corrections,
   params,
   acts,

@@ -24,7 +24,7 @@ const lab = defineLab({
   number: 2,
   title: 'Rate limiting',
   question: 'Which requests get through, and what does each algorithm do to a burst?',
-  semantics: 7,
+  semantics: 8,
   corrections,
   params,
   acts,

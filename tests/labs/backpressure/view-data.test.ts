@@ -70,3 +70,14 @@ test('the thresholds of a user’s diagram are marked, unless they depend on ano
     { size: 85, label: '≥ 85' },
   ])
 })
+
+test.each([
+  ['[size > 45]\n%% my high watermark', true],
+  ['[size > high mark]', false],
+  ['Above the high watermark', false],
+])('a diagram with the condition %j ignores the watermarks: %s', (condition, ignoresMarks) => {
+  const design = `stateDiagram-v2\n[*] --> Accepting\nAccepting --> Pressuring : ${condition}`
+  const lab = labOf(backpressure, { design }) as typeof backpressure
+  const run = runnerOf(lab, lab.model).play(0)
+  expect(readQueueView(run.world, run.params, run.now)).toMatchObject({ ignoresMarks })
+})

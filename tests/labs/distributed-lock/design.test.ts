@@ -20,9 +20,7 @@ test('static checks report that the sample lock is stuck after a release', () =>
     yours: 'deny',
     reference: 'grant',
   })
-  expect(
-    play(lab, designed(lab, `${exercise}\nReleased --> Available : At once`), 12_000).designSlot.difference,
-  ).toBeUndefined()
+  expect(play(lab, designed(lab, applyAllQuickFixes(lab, exercise)), 12_000).designSlot.difference).toBeUndefined()
 })
 
 test('the search finds stale writes even with a correct lock, unless fencing is on', () => {

@@ -16,7 +16,10 @@ function depthGuard({ comparison, count, percent, text }: Words, rises: boolean 
   const isMark = /\bhigh|hwm/.test(text) ? 'high mark' : /\blow\b|lwm/.test(text) ? 'low mark' : undefined
   const named = isCapacity ? 'capacity' : /empty/.test(text) ? '1' : (isMark ?? (goesUp ? 'high mark' : 'low mark'))
   if (!(comparison || isFalling || isRising || count || percent || text === '')) return undefined
-  return `size ${comparison ?? (goesUp ? '>=' : '<')} ${percent ? `${percent} * capacity` : (count ?? named)}`
+  const bound = percent ? `${percent} * capacity` : (count ?? named)
+  // A queue never exceeds its capacity, so a label that says so means that it is full.
+  const isOverflow = comparison === '>' && (bound === 'capacity' || percent === '100%')
+  return `size ${isOverflow ? '>=' : (comparison ?? (goesUp ? '>=' : '<'))} ${bound}`
 }
 
 function transition({ from = '', isLoop, to = '', words }: InformalArrow): readonly string[] | undefined {
@@ -42,6 +45,13 @@ export const conventions: Conventions = {
     Accepting: { names: /accept|normal|flowing|^(?:green|healthy|running|open)$/ },
   },
   transition,
+  graphs: [
+    [
+      ['Accepting', 'Pressuring'],
+      ['Pressuring', 'Rejecting'],
+      ['Pressuring', 'Accepting'],
+    ],
+  ],
   condition(words) {
     const guard = depthGuard(words, undefined)
     return guard === undefined ? undefined : { guard }

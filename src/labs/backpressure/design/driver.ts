@@ -23,7 +23,11 @@ export const designDriver = new DesignDriver<PressureWorld, PressureParams>(para
     red: { description: 'Producers should stop, and new items are rejected.', tone: 'failed' },
   },
   readings: {
-    size: { description: 'Current queue depth.', read: ({ world }) => world.queue.fifo.size },
+    size: {
+      description: 'Current queue depth.',
+      atMost: { name: 'capacity', usually: params.capacity.default },
+      read: ({ world }) => world.queue.fifo.size,
+    },
     waited: {
       description: 'Wait time of the last dequeued item.',
       unit: 'ms',
@@ -39,8 +43,9 @@ export const designDriver = new DesignDriver<PressureWorld, PressureParams>(para
     '[size > high mark]': ['Above the high mark', 'Size > High Watermark (80%)', '> 800'],
     '[size < low mark]': ['Below the low mark', 'Size < Low Watermark (60%)', '< 600'],
     '[size >= low mark and size <= high mark]': ['Between the marks', '600-800'],
-    '[size >= capacity]': ['Full', 'Size ≥ Max (100%)'],
-    '[size > capacity]': ['Size > Max (100%)'],
+    '[size >= capacity]': ['Full', 'Size ≥ Max (100%)', 'Size > Max (100%)'],
+    // Releases listed this rule as a term.
+    '[size > capacity]': [],
     '[size < capacity]': ['Not full', 'Size < Max'],
     'item / green': ['Green signal'],
     'item / yellow': ['Yellow signal'],
@@ -57,6 +62,19 @@ export const currentSignal = ({ queue, designSlot }: PressureWorld): Signal =>
 
 /** The readings that keep their value while the queue's size changes. */
 const FIXED_READINGS = ['high mark', 'low mark', 'capacity']
+
+/** The values through which a diagram follows the watermark sliders. */
+const WATERMARKS = ['high mark', 'low mark', 'high', 'low']
+
+/** Whether a diagram runs whose conditions read neither watermark. */
+export function ignoresWatermarks(world: PressureWorld): boolean {
+  if (!world.designSlot || world.designSlot.code) return false
+  const { arrows, setup, states } = designDriver.getDesign(world)
+  const rules = [...arrows, ...states.flatMap((state) => state.rules)]
+  const assigned = [...setup, ...rules.flatMap(({ actions }) => actions)].map(({ value }) => value)
+  const values = [...rules.map(({ guard }) => guard), ...assigned]
+  return !values.some((value) => value?.names?.some(({ name }) => WATERMARKS.includes(name)))
+}
 
 /** A queue size at which the user's diagram takes an arrow. `label` is its comparison: "> 45". */
 export interface DesignThreshold {

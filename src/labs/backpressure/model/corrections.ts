@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 
@@ -23,4 +24,5 @@ export const corrections: readonly Correction<typeof params>[] = [
   dependentLimitCorrection(3),
   flowchartCorrection(4),
   codeCorrection(5, ['capacity', 'bounded', 'high', 'low']),
+  readingCorrection(6),
 ]

@@ -9,7 +9,7 @@ import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../en
 import { readFlows } from '../../../kits/activity-log.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { MIN_OVERDUE_AGE } from '../../../kits/overdue.ts'
-import { currentSignal, type DesignThreshold, listDesignThresholds } from '../design/driver.ts'
+import { currentSignal, type DesignThreshold, ignoresWatermarks, listDesignThresholds } from '../design/driver.ts'
 import {
   baseRateOf,
   effectiveCapacity,
@@ -158,7 +158,7 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     pressureAt: pressureThreshold(config),
     resumeAt: resumeThreshold(config),
     rejectAt: rejectThreshold(config),
-    ignoresMarks: world.designSlot !== undefined && !world.designSlot.code && !/mark/i.test(world.designSlot.text),
+    ignoresMarks: ignoresWatermarks(world),
     ownMarks: listDesignThresholds(world, params, now),
     peakDepth: queue.peakDepth,
     headWait: depth > 0 ? now - arrivalTimeAt(queue.fifo, 0) : NaN,

@@ -1,4 +1,4 @@
-import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
+import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
 import { anyOf, type Outcome, type Words } from '../../../design/words.ts'
 import { params } from '../params/index.ts'
 
@@ -87,6 +87,18 @@ function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
   return rules?.[0] === 'after openWait' && !isTimer && !/^$|window/.test(text) ? undefined : rules
 }
 
+const lifecycle: StateGraph = [
+  ['Closed', 'Open'],
+  ['Open', 'HalfOpen'],
+  ['HalfOpen', 'Closed'],
+  ['HalfOpen', 'Open'],
+]
+
+const withoutProbes: StateGraph = [
+  ['Closed', 'Open'],
+  ['Open', 'Closed'],
+]
+
 /** How people draw circuit breakers. */
 export const conventions: Conventions = {
   states: {
@@ -100,12 +112,8 @@ export const conventions: Conventions = {
   },
   transition,
   inTask: { transition: taskTransition },
-  lifecycle: [
-    ['Closed', 'Open'],
-    ['Open', 'HalfOpen'],
-    ['HalfOpen', 'Closed'],
-    ['HalfOpen', 'Open'],
-  ],
+  lifecycle,
+  graphs: [lifecycle, withoutProbes],
   decisions: {
     reject: anyOf(
       /reject|refuse|\bden(?:y|ied)|block|fall ?back|fail(?:s|ing)? (?:fast|immediately)/,

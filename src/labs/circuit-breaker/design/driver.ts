@@ -58,8 +58,8 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
     subject: (call) => `call ${call}`,
     events: {
       call: { description: 'A call arrives at the breaker.', count: 'calls' },
-      success: { description: 'A call allowed in this state succeeded.', count: 'successes' },
-      failure: { description: 'A call allowed in this state failed.', count: 'failures' },
+      success: { description: 'A call allowed in this state succeeded.', count: 'successes', follows: 'allow' },
+      failure: { description: 'A call allowed in this state failed.', count: 'failures', follows: 'allow' },
       reset: { description: 'The Reset action is triggered.' },
     },
     answers: {
@@ -74,6 +74,7 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
       'failure rate': {
         description: 'The failure rate over the last N results in this state.',
         unit: 'share',
+        atMost: 1,
         read: (sight) => recent(sight).bad / Math.max(1, recent(sight).seen),
         within: (events) => events.filter((event) => event === FAILURE_EVENT).length / Math.max(1, events.length),
       },

@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 
@@ -48,4 +49,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     affects: (run) => run.hasDesign,
   },
   codeCorrection(7, ['windowCalls', 'failuresToOpen', 'minimumCalls', 'openWait', 'probes', 'probesToClose']),
+  readingCorrection(8),
 ]

@@ -53,6 +53,15 @@ function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
   return lockTransition(arrow)?.map((rule) => (checksOwner ? rule : rule.replace(' [valid]', '')))
 }
 
+/** A state that a heartbeat enters, and that leads only back unless the heartbeat fails, is a step of the renewal. */
+function findRole(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined {
+  const isRenewal = entering.length > 0 && entering.every((arrow) => lockTransition(arrow)?.[0] === 'extend [valid]')
+  const returns = ({ to, words }: InformalArrow): boolean => to === 'Held' && !EXPIRY.test(words.text)
+  const onlyReturns =
+    leaving.some(returns) && leaving.every((arrow) => returns(arrow) || arrow.words.outcome === 'failure')
+  return isRenewal && onlyReturns ? 'Passing' : undefined
+}
+
 const states = {
   Free: { names: /^(?:lock )?(?:free|available|unlocked|idle|no lock|unheld|unowned|vacant)$/ },
   Ended: { names: /^(?:lock )?(?:expired|released|stale)$/ },
@@ -70,6 +79,7 @@ export const conventions: Conventions = {
       ? arrow.words.duration
       : undefined,
   lifecycle: [['Free', 'Held']],
+  findRole,
   inTask: {
     states: {
       ...states,

@@ -34,6 +34,7 @@ export const designDriver = new DesignDriver<LockWorld, LockParams>(params, {
     },
   },
   transitionDecision: 'grant',
+  lease: { freedFor: 'grant', expiry: 'after ttl' },
   readings: {
     'in line': {
       description: 'The number of denied clients waiting to retry.',

@@ -1,4 +1,4 @@
-import { type Correction, codeCorrection } from '../../../contract/correction.ts'
+import { type Correction, codeCorrection, readingCorrection } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 
 /** Model changes that can alter the results of older links, oldest first. */
@@ -19,4 +19,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     affects: (run) => run.hasDesign,
   },
   codeCorrection(6, ['ttl']),
+  readingCorrection(7),
 ]

@@ -1,4 +1,4 @@
-import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
+import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
 
 const SILENCE =
   /\bno (?:\w+ )?(?:ack|response|reply|heartbeat|answer)|silen|time(?:s|d)? ?out|unresponsive|\bnot\b|suspect|suspicion/
@@ -22,6 +22,12 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
   return count ? [`silent [silences >= ${count}]`] : ['silent', 'accused']
 }
 
+const lifecycle: StateGraph = [
+  ['Alive', 'Suspect'],
+  ['Suspect', 'Alive'],
+  ['Suspect', 'Dead'],
+]
+
 /** How people draw failure detectors. */
 export const conventions: Conventions = {
   states: {
@@ -31,9 +37,6 @@ export const conventions: Conventions = {
     Alive: { names: /\balive\b|^(?:healthy|up|active|online|live)$/ },
   },
   transition,
-  lifecycle: [
-    ['Alive', 'Suspect'],
-    ['Suspect', 'Alive'],
-    ['Suspect', 'Dead'],
-  ],
+  lifecycle,
+  graphs: [lifecycle],
 }

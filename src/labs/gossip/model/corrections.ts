@@ -1,4 +1,9 @@
-import { type Correction, codeCorrection, dependentLimitCorrection } from '../../../contract/correction.ts'
+import {
+  type Correction,
+  codeCorrection,
+  dependentLimitCorrection,
+  readingCorrection,
+} from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 
 /** Model changes that can alter the results of older links, oldest first. */
@@ -45,4 +50,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'The predicted curve now ends where duplicated messages made it diverge.',
     affects: (run) => run.ever(({ duplication }) => duplication > 0),
   },
+  readingCorrection(10),
 ]

@@ -1,10 +1,13 @@
-import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
+import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/words.ts'
 
 /** A probe that times out has failed too, so a failure runs as two rules. */
-function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
+function transition({ drawn = [], from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
   const { comparison = '>=', count, duration, isConsecutive, isManual, isThreshold, text } = words
   if (isLoop || isManual || to === 'Removed' || from === 'Removed') return []
+  // An endpoint returns 200 while only non-critical checks fail, so the probe passes.
+  if (to === 'Degraded' && /non ?critical/.test(text)) return ['pass [degraded]']
+  if (to === 'Healthy' && /critical/.test(text) && drawn.includes('Degraded')) return ['pass [not degraded]']
   if (words.isRate || (words.isBelow && !words.outcome)) return undefined
   if (/slow|latency|response time/.test(text) && (duration || !words.outcome))
     return duration ? [`pass [took ${comparison} ${duration}]`] : undefined
@@ -26,6 +29,11 @@ function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
   return transition(arrow)?.filter((rule) => !isFailOnly || !rule.startsWith('timeout'))
 }
 
+const lifecycle: StateGraph = [
+  ['Healthy', 'Unhealthy'],
+  ['Unhealthy', 'Healthy'],
+]
+
 /** How people draw health checks. */
 export const conventions: Conventions = {
   states: {
@@ -46,8 +54,7 @@ export const conventions: Conventions = {
   },
   transition,
   inTask: { transition: taskTransition },
-  lifecycle: [
-    ['Healthy', 'Unhealthy'],
-    ['Unhealthy', 'Healthy'],
-  ],
+  lifecycle,
+  graphs: [lifecycle],
+  classifies: true,
 }

@@ -1,6 +1,6 @@
 import { DesignDriver, incrementDesignCounter } from '../../../design/driver.ts'
 import { isAvailable, isHealthy } from '../model/rotation.ts'
-import { getServiceIndex, hostName, SERVICE_COUNT } from '../model/topology.ts'
+import { BALANCER_CHECK, getServiceIndex, hostName, SERVICE_COUNT } from '../model/topology.ts'
 import { type HealthContext, type HealthWorld, hasBooted, NOT_FAULTY } from '../model/world.ts'
 import { type HealthParams, params } from '../params/index.ts'
 import { code } from './code.ts'
@@ -32,6 +32,11 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
       description: 'How long the last probe took.',
       unit: 'ms',
       read: ({ world, member }) => world.replicas[member]!.balancer.duration,
+    },
+    degraded: {
+      description: '1 if the last probe returned 200 with the status “degraded”, else 0.',
+      read: ({ world, member }) =>
+        Number(world.replicas[member]!.probeRuns[BALANCER_CHECK]?.at(-1)?.isDegraded === true),
     },
     serving: {
       description: 'Replicas of this service that are in rotation.',

@@ -11,6 +11,8 @@ export const wording: DesignWording = {
   conditions: {
     'in a row >= {2}': 'that happened {} [time|times] in a row',
     'took > {500 ms}': 'the check took {}',
+    degraded: 'the replica is degraded',
+    'not degraded': 'the replica is not degraded',
     'serving > {1}': '{} [replica is|replicas are] in rotation',
   },
   actions: {

@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 import { SERVICE_COUNT } from './topology.ts'
@@ -41,4 +42,5 @@ export const corrections: readonly Correction<typeof params>[] = [
   },
   flowchartCorrection(5),
   codeCorrection(6, ['lbRise', 'lbFall']),
+  readingCorrection(7),
 ]

@@ -118,7 +118,11 @@ export function handleProbeResponse(world: HealthWorld, event: ProbeResponse, ct
   const passed = outcome === HEALTHY || outcome === DEGRADED
   const { startedAt } = check
   recordResult(world.results, sourceIndex(host, source), ctx.number, ctx.now, passed ? PASSED : FAILED)
-  keepRun(replica, source, { sentAt: startedAt, outcome: passed ? 'passed' : 'failed' })
+  keepRun(replica, source, {
+    sentAt: startedAt,
+    outcome: passed ? 'passed' : 'failed',
+    isDegraded: outcome === DEGRADED,
+  })
   let deferredRun = 0
   if (source === BALANCER_CHECK) completeRun(replica.balancer, world.rules.balancer, run, passed, ctx.now)
   else {

@@ -34,6 +34,8 @@ export const GRAY_FAILURE = 3
 export interface ProbeRun {
   readonly sentAt: Millis
   readonly outcome: 'pending' | 'passed' | 'failed' | 'timedOut'
+  /** True if it passed although a non-critical check failed. */
+  readonly isDegraded?: boolean
 }
 
 /** How many runs of each probe the picture can show. */

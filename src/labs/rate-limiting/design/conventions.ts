@@ -34,6 +34,8 @@ function condition(words: Words, question: Words, steps: readonly Words[]): Flow
   )
     return undefined
   if (/(?:auth|jwt|valid|exists?|enabled|config)/.test(text)) return undefined
+  // A full leaky bucket has no room for a request. A full token bucket only stops the refill.
+  if (/\bfull\b/.test(text) && steps.some((each) => /\btokens?\b/.test(each.text))) return undefined
   const isExhausted = EXHAUSTED.test(text)
   if (!isExhausted && !AVAILABLE.test(text) && !(words === question && /limit|token/.test(text))) return undefined
   const isWindow = !/token|bucket/.test(subject) && (count !== undefined || /count|window|requests/.test(subject))

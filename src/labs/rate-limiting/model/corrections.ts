@@ -1,4 +1,9 @@
-import { type Correction, codeCorrection, flowchartCorrection } from '../../../contract/correction.ts'
+import {
+  type Correction,
+  codeCorrection,
+  flowchartCorrection,
+  readingCorrection,
+} from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 import { statsResetParams } from './config.ts'
 
@@ -26,4 +31,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     affects: (run) => run.hasDesign,
   },
   codeCorrection(7, ['capacity', 'refill']),
+  readingCorrection(8),
 ]

@@ -45,8 +45,12 @@ function useSettled(text: string, isDrawn: boolean): string {
 }
 
 /** True for a diagnostic that someone who only draws has to act on. */
-const needsAction = ({ severity, fix, question, runsAs, variable }: Diagnostic): boolean =>
-  severity !== 'note' || question !== undefined || variable !== undefined || (fix !== undefined && runsAs === undefined)
+const needsAction = ({ severity, fix, isWarning, question, runsAs, variable }: Diagnostic): boolean =>
+  severity !== 'note' ||
+  isWarning ||
+  question !== undefined ||
+  variable !== undefined ||
+  (fix !== undefined && runsAs === undefined)
 
 /** Edits a design on its diagram or as Mermaid source. The diagram is live while this text runs. */
 export function DesignWorkspace({

@@ -9,6 +9,8 @@ const severityStyles = {
   note: { tone: 'idle', words: '' },
 } as const
 
+const toneOf = ({ isWarning, severity }: Diagnostic) => (isWarning ? 'caution' : severityStyles[severity].tone)
+
 interface Props {
   readonly diagnostics: readonly Diagnostic[]
   /** The source that the diagnostics refer to. Undefined while it is being edited. */
@@ -40,8 +42,8 @@ export function DiagnosticList({ diagnostics, text, showsLines, onChange, onAsk 
         tabIndex={diagnostics.length > 0 ? 0 : -1}
       >
         {diagnostics.map((diagnostic) => (
-          <li key={`${diagnostic.line} ${diagnostic.message}`} data-tone={severityStyles[diagnostic.severity].tone}>
-            <ToneShape tone={severityStyles[diagnostic.severity].tone} />
+          <li key={`${diagnostic.line} ${diagnostic.message}`} data-tone={toneOf(diagnostic)}>
+            <ToneShape tone={toneOf(diagnostic)} />
             <p>
               {(showsLines || diagnostic.severity !== 'note') && (
                 <b>

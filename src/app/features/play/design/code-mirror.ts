@@ -43,7 +43,7 @@ function diagnostics({ state: { doc } }: EditorView, { onChange, designSlot }: E
     return {
       from,
       to: from + diagnostic.length,
-      severity: severities[diagnostic.severity],
+      severity: diagnostic.isWarning ? 'warning' : severities[diagnostic.severity],
       message: diagnostic.message,
       actions,
     }

@@ -1,0 +1,142 @@
+import {
+  AFTER,
+  ALWAYS,
+  type CompiledValue,
+  DECISION_EVENT,
+  type Design,
+  type DesignRule,
+  type DesignVocabulary,
+  type EvalContext,
+  type NamedValue,
+  NEVER,
+  type SupposedValues,
+} from './design.ts'
+
+/** A guard that needs more trials than this is assumed to be able to hold. */
+const MAX_TRIALS = 2000
+
+/** The highest value of a name in one state, and the reason for it. */
+interface Limit {
+  readonly name: string
+  /** A number, or the name of another value. */
+  readonly atMost: number | string
+  readonly reason: string
+}
+
+/** Returns the constants, and enough values around them to put `count` names in every possible order. */
+function listTrialValues(constants: readonly number[], count: number): readonly number[] {
+  const sorted = [...new Set([0, ...constants])].sort((a, b) => a - b)
+  const bounds = [-1, ...sorted, sorted.at(-1)! + 1]
+  return bounds.slice(1).flatMap((upper, index) => {
+    const gap = (upper - bounds[index]!) / (count + 1)
+    return Array.from({ length: count + 1 }, (_, steps) => upper - steps * gap)
+  })
+}
+
+/** Whether some values within the limits make `guard` true and all of `rivals` false. True if that cannot be decided. */
+function canHold(
+  guard: CompiledValue | undefined,
+  rivals: readonly CompiledValue[],
+  limits: readonly Limit[],
+): boolean {
+  if (guard && !guard.comparisons) return true
+  const known = rivals.filter(({ comparisons }) => comparisons)
+  const tested = guard ? [guard, ...known] : known
+  const names = [...new Set(tested.flatMap((each) => each.names!.map(({ name }) => name)))]
+  const applying = limits.filter(({ name }) => names.includes(name))
+  const constants = [
+    ...tested.flatMap(({ comparisons }) => comparisons!.constants),
+    ...applying.flatMap(({ atMost }) => (typeof atMost === 'number' ? atMost : [])),
+  ]
+  const trials = listTrialValues(constants, names.length)
+  if (trials.length ** names.length > MAX_TRIALS) return true
+  const isWithin = (values: SupposedValues, { name, atMost }: Limit): boolean =>
+    values[name]! >= 0 && values[name]! <= (typeof atMost === 'number' ? atMost : (values[atMost] ?? Infinity))
+  const fires = (values: SupposedValues): boolean =>
+    applying.every((limit) => isWithin(values, limit)) &&
+    (guard?.comparisons?.holdFor(values) ?? true) &&
+    !known.some(({ comparisons }) => comparisons!.holdFor(values))
+  const search = (values: SupposedValues, [name, ...rest]: readonly string[]): boolean =>
+    name === undefined ? fires(values) : trials.some((value) => search({ ...values, [name]: value }, rest))
+  return search({}, names)
+}
+
+const makes = ({ actions }: DesignRule, decision: string): boolean =>
+  actions.some((action) => 'answer' in action && action.answer === decision)
+
+/** Whether a decision can be made in a top-level state, or while the machine enters it. */
+function canDecide({ arrows, states }: Design, outer: number, decision: string): boolean {
+  const inside = states.filter((state) => state.outer === outer)
+  if (inside.some(({ answers, rules }) => answers.includes(decision) || rules.some((rule) => makes(rule, decision))))
+    return true
+  const isExplicit = [...arrows, ...states.flatMap(({ rules }) => rules)].some((rule) => makes(rule, decision))
+  // An eventless arrow can fire between a rule that handles the decision event and the decision's effect.
+  const canFollow = ({ from, trigger }: DesignRule): boolean =>
+    trigger === ALWAYS && (isExplicit || states[from]!.rules.some((rule) => rule.trigger === DECISION_EVENT))
+  return arrows.some((arrow) => states[arrow.to!]!.outer === outer && (makes(arrow, decision) || canFollow(arrow)))
+}
+
+/** Explains why an event cannot occur in a state, such as the result of a call in a state that allows none. */
+function explainAbsence(design: Design, { events }: DesignVocabulary, from: number, event: number): string | undefined {
+  const [name, { follows } = { follows: undefined }] = Object.entries(events)[event] ?? []
+  const { label, outer } = design.states[from]!
+  if (follows === undefined || design.flowchart || canDecide(design, outer, follows)) return undefined
+  return `${label} never decides “${follows}”, so no “${name}” occurs there`
+}
+
+/** Returns the limits of a state's event counters. Entering a state resets them, even through a self-transition. */
+function listCounterLimits(design: Design, vocabulary: DesignVocabulary, from: number): readonly Limit[] {
+  const { arrows, initial, outer } = design.states[from]!
+  const isSimple = !design.flowchart && initial === from && outer === from
+  return Object.entries(vocabulary.events).flatMap(([event, { count }], index) => {
+    const absence = explainAbsence(design, vocabulary, from, index)
+    const reset = isSimple ? arrows.find(({ guard, trigger }) => trigger === index && !guard) : undefined
+    const reason = absence ?? (reset && `the arrow in line ${reset.line} resets “${count}” after every “${event}”`)
+    if (count === undefined || reason === undefined) return []
+    return [count, `${count} in a row`].map((name) => ({ name, atMost: absence ? 0 : 1, reason }))
+  })
+}
+
+function toLimit({ atMost, name, unit }: NamedValue): readonly Limit[] {
+  if (atMost === undefined) return []
+  const bound = typeof atMost === 'object' ? `“${atMost.name}”` : unit === 'share' ? `${atMost * 100}%` : atMost
+  const reason = `“${name}” stays between 0 and ${bound}`
+  return [{ name, atMost: typeof atMost === 'object' ? atMost.name : atMost, reason }]
+}
+
+/** Returns a timeout's duration if it is a constant. */
+const fixedDelayOf = ({ delay }: DesignRule): number | undefined =>
+  delay?.names?.length === 0 ? delay.read({} as EvalContext) : undefined
+
+/** Returns the arrows that are tried before this one, on the same occasions. */
+function listRivals({ arrows }: Design, arrow: DesignRule): readonly DesignRule[] {
+  const siblings = arrows.filter(({ from, trigger }) => from === arrow.from && trigger === arrow.trigger)
+  if (arrow.trigger !== AFTER) return siblings.filter(({ index }) => index < arrow.index)
+  return siblings.filter((other) => !other.guard && (fixedDelayOf(other) ?? Infinity) < (fixedDelayOf(arrow) ?? 0))
+}
+
+/** Explains why an arrow can never fire. Returns undefined if it can, or if that cannot be decided. */
+export function explainDeadArrow(design: Design, vocabulary: DesignVocabulary, arrow: DesignRule): string | undefined {
+  const { from, guard, trigger } = arrow
+  // In a flowchart, an edge without a condition may only illustrate.
+  if (trigger === NEVER || (design.flowchart && !guard)) return undefined
+  const absence = explainAbsence(design, vocabulary, from, trigger)
+  if (absence) return absence
+  if (!canHold(guard, [], [])) return 'its condition is never true'
+  const limits = [...(guard?.names ?? []).flatMap(toLimit), ...listCounterLimits(design, vocabulary, from)]
+  const exceeded = limits.find((limit) => !canHold(guard, [], [limit]))
+  if (exceeded) return exceeded.reason
+  // An alternative way to the same state loses nothing by coming second.
+  const rivals = listRivals(design, arrow).filter(({ to }) => to !== arrow.to)
+  const winner = rivals.find((rival) => !rival.guard || !canHold(guard, [rival.guard], limits))
+  return winner && `the arrow to ${design.states[winner.to!]!.label} in line ${winner.line} always fires first`
+}
+
+/** Explains that an arrow needs a setting above its default, such as a queue that holds 1000 items. */
+export function explainUnusualBound({ guard }: DesignRule): string | undefined {
+  for (const { atMost, name } of guard?.names ?? []) {
+    if (typeof atMost === 'object' && !canHold(guard, [], [{ name, atMost: atMost.usually, reason: '' }]))
+      return `“${atMost.name}” is above its default of ${atMost.usually}`
+  }
+  return undefined
+}

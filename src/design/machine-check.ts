@@ -1,0 +1,169 @@
+import { searchBreadthFirst } from '../base/graph.ts'
+import { explainDeadArrow, explainUnusualBound } from './dead-arrows.ts'
+import { AFTER, ALWAYS, DECISION_EVENT, type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
+import type { Completion, DiagnosticCollector } from './diagnostics.ts'
+import type { DiagramOutline } from './outline.ts'
+import { roleOf } from './roles.ts'
+import { splitActions } from './rule.ts'
+import { readWords } from './words.ts'
+
+/** Tests a compiled machine for behavior that its author cannot have meant, whatever words it was written in. */
+class MachineCheck {
+  readonly #design: Design
+  readonly #outline: DiagramOutline
+  readonly #vocabulary: DesignVocabulary
+  readonly #diagnostics: DiagnosticCollector
+  /** True if labels were interpreted. A diagram of rules is often still being drawn, so its gaps are only notes. */
+  readonly #isInformal: boolean
+  /** The arrows that can fire. */
+  readonly #live: DesignRule[] = []
+
+  constructor(design: Design, outline: DiagramOutline, vocabulary: DesignVocabulary, diagnostics: DiagnosticCollector) {
+    this.#design = design
+    this.#outline = outline
+    this.#vocabulary = vocabulary
+    this.#diagnostics = diagnostics
+    this.#isInformal = diagnostics.all.some(({ runsAs }) => runsAs)
+  }
+
+  run(): void {
+    for (const arrow of this.#design.arrows) this.#checkArrow(arrow)
+    if (this.#design.flowchart) return
+    const { initial, states } = this.#design
+    const reached = searchBreadthFirst([states[initial]!.outer], (outer) => this.#listTargets(outer))
+    for (const outer of reached) {
+      this.#checkDecision(outer)
+      if (this.#listTargets(outer).length === 0) this.#reportDeadEnd(outer)
+      else this.#checkExpiry(outer)
+    }
+    if (reached.size > 1) this.#checkEffect()
+  }
+
+  #checkArrow(arrow: DesignRule): void {
+    const { states } = this.#design
+    const subject = `The arrow from ${states[arrow.from]!.label} to ${states[arrow.to!]!.label}`
+    const reason = explainDeadArrow(this.#design, this.#vocabulary, arrow)
+    if (reason) this.#diagnostics.warn(arrow.line, `${subject} can never fire, because ${reason}.`)
+    if (reason || arrow.trigger === NEVER) return
+    this.#live.push(arrow)
+    const condition = explainUnusualBound(arrow)
+    if (condition) this.#diagnostics.warn(arrow.line, `${subject} can fire only if ${condition}.`)
+  }
+
+  /** Returns the other top-level states that a top-level state's arrows lead to. */
+  #listTargets(outer: number, arrows: readonly DesignRule[] = this.#live): readonly number[] {
+    const { states } = this.#design
+    return arrows
+      .filter(({ from }) => states[from]!.outer === outer)
+      .map(({ to }) => states[to!]!.outer)
+      .filter((target) => target !== outer)
+  }
+
+  /** Returns the decisions that a top-level state or its substates can make. */
+  #listDecisions(outer: number): readonly string[] {
+    const active = this.#design.states.filter((state, index) => state.outer === outer && state.initial === index)
+    return active.flatMap(({ answers }) => answers)
+  }
+
+  #roleOf(index: number): string | undefined {
+    return roleOf(this.#outline.boxes.get(this.#design.states[index]!.name)!, this.#vocabulary.conventions)
+  }
+
+  /** Reports a state that does the opposite of its role, such as an open breaker that allows every call. */
+  #checkDecision(outer: number): void {
+    const { answers, conventions, events } = this.#vocabulary
+    const { label, rules } = this.#design.states[outer]!
+    const [event] = Object.keys(events)
+    const [usual] = Object.keys(answers)
+    const expected = conventions.states[this.#roleOf(outer) ?? '']?.rule ?? ''
+    const own = rules.find(({ actions }) => actions.some((action) => 'answer' in action))
+    if (!own || !expected.startsWith(`${event} /`) || this.#listDecisions(outer).some((each) => each !== usual)) return
+    const message = `${label} always decides “${usual}”, although such a state exists to decide “${splitActions(expected)}”.`
+    this.#diagnostics.warn(own.line, message)
+  }
+
+  /** Reports a machine whose states all behave alike. */
+  #checkEffect(): void {
+    const { arrows, initial, states } = this.#design
+    const rules = [...arrows, ...states.flatMap((state) => state.rules)]
+    if (!this.#isInformal || rules.some(({ actions }) => actions.some((action) => 'answer' in action))) return
+    const [event] = Object.keys(this.#vocabulary.events)
+    const [usual, ...others] = Object.keys(this.#vocabulary.answers)
+    this.#diagnostics.warn(
+      states[initial]!.line,
+      `No state makes a decision, so the result is always “${usual}”. Give a state a rule such as “${event} / ${others.at(-1)}”.`,
+    )
+  }
+
+  #reportDeadEnd(outer: number): void {
+    const { arrows, states } = this.#design
+    if (states.every((state) => state.outer === outer)) return
+    const { line, name } = states[outer]!
+    const isFinal = this.#outline.exits.some(({ from }) => from === name)
+    const isDrawn = this.#listTargets(outer, arrows).length > 0
+    const ending = `${name} leads only to [*], but the ${this.#vocabulary.component} keeps running`
+    const missing = isDrawn ? `No arrow out of ${name} can fire` : `${name} has no outgoing transition`
+    const message = `${isFinal && !isDrawn ? ending : missing}, so the machine can never leave it.`
+    const completion = this.#findConventionalExit(outer) ?? (isFinal ? this.#findRestart(name) : undefined)
+    this.#reportGap(line, message, name, isDrawn ? undefined : completion)
+  }
+
+  /** Returns the arrow by which a state's role is usually left: to the next role if that is drawn, or to the start. */
+  #findConventionalExit(outer: number): Completion | undefined {
+    const { initial, states } = this.#design
+    const { lifecycle = [], transition } = this.#vocabulary.conventions
+    const from = this.#roleOf(outer)
+    const [, next] = lifecycle.find(([role]) => role === from) ?? []
+    const drawn = states.findIndex((_, index) => next !== undefined && this.#roleOf(index) === next)
+    const target = drawn < 0 ? initial : drawn
+    if (from === undefined || target === outer) return undefined
+    const arrow = { words: readWords(''), from, to: this.#roleOf(target), isLoop: false, resetsOnSuccess: false }
+    const lines = (transition(arrow) ?? []).map(
+      (rule) => `${states[outer]!.name} --> ${states[target]!.name} : ${rule}`,
+    )
+    return lines.length > 0 ? { label: `Add ${lines[0]}`, lines } : undefined
+  }
+
+  /** A diagram that ends describes one round, so the next round begins with the arrows of the initial state. */
+  #findRestart(name: string): Completion | undefined {
+    const first = this.#design.states[this.#design.initial]!.name
+    const lines = this.#outline.labels
+      .filter(({ from, inert, to }) => from === first && !inert && to !== undefined && to !== name)
+      .map(({ text, to }) => `${name} --> ${to} : ${text}`)
+    return lines.length > 0 ? { label: `Continue from ${name} as from ${first}`, lines } : undefined
+  }
+
+  /** Reports a state that waits for a message from a holder who may have crashed. */
+  #checkExpiry(outer: number): void {
+    const { lease } = this.#vocabulary
+    if (!lease) return
+    const { states } = this.#design
+    const isFree = (index: number): boolean => this.#listDecisions(index).includes(lease.freedFor)
+    const withoutHolder = this.#live.filter(({ trigger }) => [AFTER, ALWAYS, DECISION_EVENT].includes(trigger))
+    const later = searchBreadthFirst([outer], (index) => this.#listTargets(index, withoutHolder))
+    const free = states.find((state, index) => state.outer === index && isFree(index))
+    // A dead end is reported by itself.
+    if (!free || [...later].some((index) => isFree(index) || this.#listTargets(index).length === 0)) return
+    const { line, name } = states[outer]!
+    const added = `${name} --> ${free.name} : ${lease.expiry}`
+    const message = `The lease cannot expire in ${name}, so a holder that crashes there keeps the lock forever.`
+    this.#reportGap(line, message, name, { label: `Add ${added}`, lines: [added] })
+  }
+
+  /** A task does not supply what it tests, and a flowchart has no place for a transition's line. */
+  #reportGap(line: number, message: string, name: string, completion: Completion | undefined): void {
+    const isOffered = !this.#vocabulary.isTask && !this.#outline.isDerived
+    if (this.#isInformal) this.#diagnostics.warn(line, message, name, isOffered ? completion : undefined)
+    else this.#diagnostics.add('note', line, message, name)
+  }
+}
+
+/** Warns about arrows that can never fire, states that cannot be left, and states that defeat their mechanism. */
+export function checkMachine(
+  design: Design,
+  outline: DiagramOutline,
+  vocabulary: DesignVocabulary,
+  diagnostics: DiagnosticCollector,
+): void {
+  new MachineCheck(design, outline, vocabulary, diagnostics).run()
+}
