@@ -105,7 +105,7 @@ describe('what is drawn wins', () => {
     )
     const withAlert = countersOf('circuit-breaker', `${text} --> N[Send an alert]`, 'outage')
     expect(withAlert).toEqual(countersOf('circuit-breaker', text, 'outage'))
-    expect(withAlert['refused']).toBeGreaterThan(0)
+    expect(withAlert['fallback']).toBeGreaterThan(0)
   })
 
   test('a full token bucket does not reject, and the question about the tokens decides', () => {
