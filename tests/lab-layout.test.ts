@@ -41,6 +41,7 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   play: 'play',
   warnings: 'warnings',
   caption: 'captions',
+  account: 'captions',
   evidence: 'captions',
   followUpStats: 'captions',
   describeEvent: 'captions',
@@ -71,7 +72,11 @@ function checkFields(source: string): readonly string[] {
     const value = new RegExp(`^  ${field}\\b(?:: )?(.*?),?$`, 'm').exec(definition)?.[1]
     if (value === undefined || value === '[]' || value === '() => undefined') return []
     const identifier = /^\[?(\w+)\]?$/.exec(value || field)?.[1]
-    const isImported = identifier && new RegExp(`\\b${identifier}\\b[^}]*} from './${name}(/index)?.ts'`).test(source)
+    const isImported =
+      identifier &&
+      new RegExp(`\\b${identifier}\\b[^}]*} from './${name}(/${name === 'captions' ? '[\\w-]+' : 'index'})?.ts'`).test(
+        source,
+      )
     return isImported ? [] : [`${field} must be imported from ${name}`]
   })
 }

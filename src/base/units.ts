@@ -98,6 +98,21 @@ export function formatQuantity(value: number, unit: Unit): string {
   return unit === '' ? formatNumber(value) : formatCount(value, unit)
 }
 
+/** Beyond this, a difference is floating-point error. */
+const MAX_DECIMALS = 6
+
+/** Like `formatQuantity`, but with the decimals that tell a value from another: "12.004 s" beside 12 s. */
+export function formatApart(value: number, other: number, unit: Unit): string {
+  const usual = formatQuantity(value, unit)
+  if (value === other || usual !== formatQuantity(other, unit)) return usual
+  const isSeconds = unit === 'ms' && Math.abs(value) >= 1000
+  const scale = unit === 'share' ? 100 : isSeconds ? 0.001 : 1
+  const print = (number: number, digits: number): string => groupThousands(toTrimmedFixed(number * scale, digits))
+  let digits = 1
+  while (digits < MAX_DECIMALS && print(value, digits) === print(other, digits)) digits += 1
+  return isSeconds ? `${print(value, digits)} s` : usual.replace(formatNumber(value * scale), print(value, digits))
+}
+
 /** Like `formatQuantity`, but keeps three significant digits below 1, so that a small setting is not shown as 0. */
 export function formatSetting(value: number, unit: Unit): string {
   const shown = unit === 'share' ? value * 100 : value

@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Drawable, PartRegistry } from '../machine/part.ts'
 import type { Model } from '../sim/model.ts'
+import type { Caption, Inquiry } from './caption.ts'
 import type { Challenge } from './challenge.ts'
 import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
@@ -10,7 +11,9 @@ import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Playground } from './play.ts'
 import type { Condition, PlannedAct, Preset } from './preset.ts'
+import type { RunState } from './run-state.ts'
 import type { Solution } from './solution.ts'
+import type { Move, MoveDetails } from './step.ts'
 import type { LabTools } from './tools.ts'
 
 /** A user action, such as injecting a fault. The scenario records it with its virtual time. */
@@ -79,6 +82,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
   readonly omits?: (params: Values<P>, taken: (part: string) => boolean, inStep?: boolean) => readonly string[]
   /** Omitted parts that some lesson steps show. Every step keeps their place, so that the layout stays the same. */
   readonly reserves?: readonly string[]
+  /** Names the actor of a step, and can give its reason. */
+  readonly describeMove?: (move: Move<P, World>) => MoveDetails
   /** Keys of parts that belong to an alternative that runs but is not selected. They stay hidden when they occur. */
   readonly unselected?: (params: Values<P>) => readonly string[]
   /** True while the whole diagram belongs to such an alternative. The page's log and causal chains then omit it. */
@@ -127,30 +132,6 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly sweepTabs?: readonly { readonly key: string; readonly label: string; readonly kind: 'map' | 'curve' }[]
   /** Tabs that run only under some settings, by diagram or view key. */
   readonly inactive?: Readonly<Record<string, InactiveRule<P>>>
-}
-
-/** The number of characters that fit in the caption bar. */
-export const MAX_CAPTION_LENGTH = 220
-
-/** The sentence under the diagram that explains the current state. It may contain one `**bold**` span. */
-export interface Caption {
-  readonly tone: 'fine' | 'caution' | 'failed' | 'idle' | 'suspect'
-  readonly text: string
-  /** The text without its note on guessed values, for a page that has a notice of its own. */
-  readonly unqualified?: string
-}
-
-/** Read-only access to a run at one position, for captions and explanations. */
-export interface RunState<P extends Params, World> {
-  readonly world: World
-  readonly params: Values<P>
-  readonly now: Millis
-  /** Returns how many times a part has occurred. */
-  readonly count: (part: number) => number
-  /** Returns when a part last occurred, or NaN if it never has. */
-  readonly last: (part: number) => Millis
-  /** Returns the values recorded at the part's last occurrence, by name. */
-  readonly numbers: (part: number) => Readonly<Record<string, number>>
 }
 
 /** The inputs to a decision, shown as a row of badges in the Why panel. */
@@ -240,7 +221,13 @@ export interface Lab<
   readonly firstSweep?: { readonly param: keyof P & string; readonly probe?: string }
   /** Sampling period of probes in virtual time. */
   readonly sampleInterval: Millis
+  /** Chooses what to say about this instant. Each kind must last long enough to be read. */
   readonly caption: (run: RunState<P, World>) => Caption
+  /**
+   * Returns up to three sentences from the cause to the result, with the deciding values. Why puts the user's actions
+   * before them. Without an account, it uses the arrow's reason.
+   */
+  readonly account?: (inquiry: Inquiry<P, World, Event>) => string | undefined
   /** Returns the data that caused the diagram transition `part`, such as recent failures, for the Why panel. */
   readonly evidence?: (part: number, run: RunState<P, World>) => DecisionEvidence | undefined
   /** Returns label and value pairs for the Why panel that summarise the run since the transition `part` fired. */

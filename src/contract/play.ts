@@ -55,3 +55,10 @@ export interface Playground<P extends Params, World> {
   /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
   readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
 }
+
+/** Returns the virtual time per wall-clock time at which a lab's Play opens. */
+export const playSpeedOf = ({
+  presets,
+}: {
+  readonly presets: readonly { readonly key: string; readonly speed?: number }[]
+}): number => presets.find(({ key }) => key === PLAY)?.speed ?? 1

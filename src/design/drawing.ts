@@ -60,6 +60,9 @@ function toEdge(design: Design, arrow: DesignRule, vocabulary: DesignVocabulary)
         : `Line ${arrow.line} of your design${never ? ' never fires' : ''}.`,
     message: oneLine(`${from.label} → ${to.label}${arrow.label && `: ${arrow.label}`}`),
     numbers: arrow.compared.map((named) => `${toPlaceholder(named)}:${named.unit ?? ''}`),
+    reason:
+      oneLine([arrow.label, arrow.condition && `(${arrow.condition})`].filter(Boolean).join(' ')) ||
+      'It has no condition',
     ...(arrow.condition !== '' && { rule: arrow.condition }),
     quiet: from.outer === to.outer,
     tone: never ? 'idle' : getStateTone(to, vocabulary),

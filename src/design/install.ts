@@ -221,6 +221,8 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     charts: lab.charts.filter(shown),
     probes: { ...lab.probes, ...probes },
     caption: presenters.caption,
+    // The lab's account would give the built-in mechanism's reasons.
+    account: () => undefined,
     evidence: (part, runState) => (isOwn(part) ? lab.evidence?.(part, runState) : undefined),
     followUpStats: (part, runState) => (isOwn(part) && lab.followUpStats?.(part, runState)) || [],
     invariants: invariantsOf(lab, declared),

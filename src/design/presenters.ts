@@ -1,8 +1,12 @@
 import { formatTimestamp, type Millis } from '../base/units.ts'
+import type { Caption } from '../contract/caption.ts'
+import { type CaptionTone, defineCaption } from '../contract/caption.ts'
 import type { DesignReport } from '../contract/design/design-slot.ts'
 import { nameVariable } from '../contract/design/design-wording.ts'
 import { formatTemplateValue } from '../contract/display/text.ts'
-import type { Caption, Highlight } from '../contract/lab.ts'
+import type { Highlight } from '../contract/lab.ts'
+import type { Params } from '../contract/param.ts'
+import type { RunState } from '../contract/run-state.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type EvalContext, type NamedValue } from './design.ts'
 import { describeDecisions, getStateTone, stateKey } from './drawing.ts'
 import type { DesignDriver, HasDesignSlot } from './driver.ts'
@@ -61,6 +65,47 @@ function createHighlighter(driver: AnyDriver, design: Design, isCode: boolean): 
   }
 }
 
+// Captions use asterisks for emphasis, and the message can quote the user's text.
+const codeFailure = defineCaption('codeFailure', 'failed', ({ message }: { readonly message: string }) =>
+  message.replaceAll('*', '∗'),
+)
+
+const infiniteLoop = defineCaption(
+  'infiniteLoop',
+  'failed',
+  ({ component, maxSteps }: { readonly component: string; readonly maxSteps: number }) =>
+    `Your ${component} has an **infinite loop**: it was stopped after ${maxSteps} transitions in one event.`,
+)
+
+type RunningFigures = Readonly<{
+  component: string
+  tone: CaptionTone
+  /** The instance that is shown, if there are several. */
+  member: string | undefined
+  isCode: boolean
+  /** Undefined for a flowchart. */
+  state: string | undefined
+  since: Millis
+  decision: string | undefined
+  variables: string
+}>
+
+const running = defineCaption(
+  'design',
+  ({ tone }) => tone,
+  ({ component, member, isCode, state, since, decision, variables }: RunningFigures) => {
+    const subject = member === undefined ? '' : ` for ${member}`
+    const flowchart = isCode ? `**Your code** is the ${component}.` : `Your ${component} runs as a **flowchart**.`
+    const position =
+      state === undefined
+        ? flowchart
+        : `Your ${component}${subject} has been in **${state}** since ${formatTimestamp(since)}.`
+    const decided =
+      decision === undefined ? '' : ` Its last decision${state === undefined ? subject : ''} was “${decision}”.`
+    return position + decided + variables
+  },
+)
+
 /** Creates the highlight, report and caption functions for the displayed instance. */
 export function createPresenters(driver: AnyDriver, design: Design, isCode: boolean) {
   const { adapter, scope } = driver
@@ -78,34 +123,28 @@ export function createPresenters(driver: AnyDriver, design: Design, isCode: bool
       difference: world.designSlot?.difference && { ...world.designSlot.difference },
       values: Object.fromEntries(valuesOf([...scope.values(), ...design.variables], world, params, now)),
     }),
-    caption({ world, params, now }: Pick<EvalContext<HasDesignSlot>, 'world' | 'params' | 'now'>): Caption {
-      const { answer, code, loop } = world.designSlot!
-      // Captions use asterisks for emphasis, and the message can quote the user's text.
-      if (code?.failure) return { tone: 'failed', text: code.failure.replaceAll('*', '∗') }
-      const yours = `Your ${adapter.component}`
-      if (loop)
-        return {
-          tone: 'failed',
-          text: `${yours} has an **infinite loop**: it was stopped after ${DESIGN_LIMITS.steps} transitions in one event.`,
-        }
-      const state = design.states[instanceIn(world).state]!
+    caption({ world, params, now, latest }: RunState<Params, HasDesignSlot>): Caption {
+      const { answer, code, firstPart, loop } = world.designSlot!
+      if (code?.failure) return codeFailure({ message: code.failure })
+      const { component } = adapter
+      if (loop) return infiniteLoop({ component, maxSteps: DESIGN_LIMITS.steps })
+      const instance = instanceIn(world)
+      const state = design.states[instance.state]!
       const tone = getStateTone(state, adapter)
-      const subject = adapter.drawn ? ` for ${adapter.drawn.name}` : ''
-      const since = formatTimestamp(instanceIn(world).since)
-      const sentences = [
-        design.flowchart
-          ? code
-            ? `**Your code** is the ${adapter.component}.`
-            : `${yours} runs as a **flowchart**.`
-          : `${yours}${subject} has been in **${design.states[state.outer]!.label}** since ${since}.`,
-        ...(answer === '' || (isCode && namesDecision(driver, state, answer))
-          ? []
-          : [
-              `Its last decision${design.flowchart ? subject : ''} was “${driver.nameAnswer(world.designSlot!, answer)}”.`,
-            ]),
-        ...valuesOf(design.variables.slice(0, 2), world, params, now).map(([name, value]) => `${name} = ${value}.`),
-      ]
-      return { tone: tone === 'refused' || tone === 'plain' ? 'idle' : tone, text: sentences.join(' ') }
+      const hasDecision = answer !== '' && !(isCode && namesDecision(driver, state, answer))
+      const figures = {
+        component,
+        tone: tone === 'refused' || tone === 'plain' ? 'idle' : tone,
+        member: adapter.drawn?.name,
+        isCode,
+        state: design.flowchart ? undefined : design.states[state.outer]!.label,
+        since: instance.since,
+        decision: hasDecision ? driver.nameAnswer(world.designSlot!, answer) : undefined,
+        variables: valuesOf(design.variables.slice(0, 2), world, params, now)
+          .map(([name, value]) => ` ${name} = ${value}.`)
+          .join(''),
+      } as const
+      return running(figures, latest(...design.arrows.map((_, arrow) => firstPart + 1 + arrow)))
     },
   }
 }

@@ -1,5 +1,6 @@
 import { valuesByName } from '../contract/display/text.ts'
-import type { AnyLab, RunState } from '../contract/lab.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { RunState } from '../contract/run-state.ts'
 import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 
 /** Creates the read-only run state that captions and evidence use. */
@@ -8,12 +9,20 @@ export function createRunState(
   simulation: Simulation<unknown, unknown, unknown>,
 ): RunState<never, unknown> {
   const { tally } = simulation
+  const numbers = (part: number) => valuesByName(lab.partRegistry.texts[part]!, tally.numbers, part * VALUES_PER_PART)
+  const eventOf = (part: number): number => (tally.counts[part] ? (tally.lastEvent[part] ?? 0) : -1)
   return {
     world: simulation.world,
     params: simulation.params as never,
     now: simulation.now,
     count: (part) => tally.counts[part] ?? 0,
     last: (part) => tally.lastTime[part] ?? NaN,
-    numbers: (part) => valuesByName(lab.partRegistry.texts[part]!, tally.numbers, part * VALUES_PER_PART),
+    numbers,
+    latest(...parts) {
+      const part = parts.reduce((newest, each) => (eventOf(each) > eventOf(newest) ? each : newest), -1)
+      return part < 0
+        ? undefined
+        : { part, event: eventOf(part), time: tally.lastTime[part]!, values: numbers(part) as never }
+    },
   }
 }

@@ -8,6 +8,8 @@ export interface FlowNode {
   readonly description: string
   readonly shape: NodeShape
   readonly tone?: Tone
+  /** Ends a step like a node of the shape `end`, for a path that loops or waits here. */
+  readonly endsStep?: true
   /** Key of the subgraph that contains the node. */
   readonly group?: string
 }
@@ -16,6 +18,8 @@ export interface FlowNode {
 export interface FlowEdge<Node extends string> extends PartText {
   readonly from: Node
   readonly to: Node
+  /** Gives the reason of any path that takes it. By default, the answer to the path's last question does. */
+  readonly decides?: true
 }
 
 export interface FlowDeclaration<N extends string, E extends string, G extends string = string> {

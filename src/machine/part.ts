@@ -11,7 +11,9 @@ export interface PartText {
   readonly numbers?: readonly string[]
   /** The guard shown in Why, with `{name}` for values and parameters: "{failures} ≥ {failuresToOpen}". */
   readonly rule?: string
-  /** The sentence for the log and the caption, with `{name}` for values and parameters. */
+  /** The sentence after a step's title, with the value that decided it and `{name}` like `rule`. Defaults to `message`. */
+  readonly reason?: string
+  /** The sentence for the log, with `{name}` for values and parameters. */
   readonly message?: string
   /** Replaces `message` in an occurrence whose fourth value is 1. That value has no name in `numbers`. */
   readonly flaggedMessage?: string

@@ -1,15 +1,21 @@
 import { formatCount, pluralize } from '../base/units.ts'
-import type { AnyLab, Caption } from '../contract/lab.ts'
+import { type Caption, defineCaption, isCalm, joinCaptions } from '../contract/caption.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { Numbers } from '../contract/run-state.ts'
 import { countOverdue } from '../experiment/condition.ts'
+import { createRunState } from '../experiment/run-state.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { createRunState } from './explain.ts'
+
+const hanging = defineCaption(
+  'overdue',
+  'caution',
+  ({ overdueRequests: count }: Numbers<'overdueRequests'>) =>
+    `**${formatCount(count, 'requests')} ${pluralize(count, 'is', 'are')} overdue**, with no response yet.`,
+)
 
 /** Returns the lab's caption. One that reports no trouble while requests are overdue is followed by their number. */
 export function readCaption(lab: AnyLab, simulation: Simulation<unknown, unknown, unknown>): Caption {
   const caption = lab.caption(createRunState(lab, simulation) as never)
-  const overdue = caption.tone === 'fine' || caption.tone === 'idle' ? countOverdue(lab, simulation) : 0
-  if (overdue === 0) return caption
-  const warning = `**${formatCount(overdue, 'requests')} ${pluralize(overdue, 'is', 'are')} overdue**, with no response yet.`
-  const unqualified = caption.unqualified && `${caption.unqualified} ${warning}`
-  return { tone: 'caution', text: `${caption.text} ${warning}`, ...(unqualified && { unqualified }) }
+  const overdueRequests = isCalm(caption) ? countOverdue(lab, simulation) : 0
+  return overdueRequests === 0 ? caption : joinCaptions(caption, hanging({ overdueRequests }))
 }

@@ -31,7 +31,7 @@ export interface ActiveRun {
 }
 
 /** The command-specific fields of a response frame. */
-export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace'> {
+export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace' | 'step'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -74,6 +74,7 @@ export function buildFrame(
     ...(request.view === undefined ? {} : viewOf(running, request.view)),
     ...(request.kind === 'inspect' && request.log ? { log: recorder.log(position, Infinity) } : {}),
     ...(done.stop ? { stop: done.stop } : {}),
+    ...(done.step ? { step: done.step } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(done.requests ? { requests: done.requests } : {}),
     ...(done.trace ? { trace: done.trace } : {}),

@@ -1,10 +1,12 @@
 import type { Millis } from '../base/units.ts'
+import type { Caption } from '../contract/caption.ts'
 import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
-import type { Caption, DecisionEvidence, Highlight } from '../contract/lab.ts'
+import type { DecisionEvidence, Highlight } from '../contract/lab.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { TrackedStop } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import type { Step } from '../contract/step.ts'
 import type {
   CausalChainEntry,
   RecentRequests,
@@ -63,7 +65,11 @@ export type Command =
       readonly budget: Millis
       readonly back?: boolean
       readonly diagram?: VisibleDiagram | undefined
+      /** Stops at repeats of the current step too, instead of passing over them. */
+      readonly stopsAtRepeats?: boolean
     }
+  /** Tells the event at the current position as a step of a diagram. Frames carry it until the run moves. */
+  | { readonly kind: 'step'; readonly diagram?: VisibleDiagram | undefined }
   /** Performs an act or sets parameters at the current position. */
   | { readonly kind: 'act'; readonly act: Omit<PlannedAct, 'at'> }
   /** Replaces the breakpoints. See `contract/condition.ts` for their format. */
@@ -72,8 +78,8 @@ export type Command =
   | { readonly kind: 'positions'; readonly text: string }
   /** Restores the branch that was abandoned by acting in the past. */
   | { readonly kind: 'restore' }
-  /** Explains why a transition fired at `event`, or at its latest occurrence. */
-  | { readonly kind: 'why'; readonly part: string; readonly event?: number }
+  /** Explains a part at `event` or at its latest occurrence. Without one, it explains the frame's step, or else its caption. */
+  | { readonly kind: 'why'; readonly part?: string; readonly event?: number; readonly isScripted?: boolean }
   /** Lists the requests that completed shortly before the current position, if the lab has a tracer. */
   | { readonly kind: 'requests' }
   /** Traces one request up to the furthest position played, if the lab has a tracer. */
@@ -161,9 +167,16 @@ export interface Samples {
   }
 }
 
-/** The Why panel's explanation of one occurrence of a transition. */
+/** The Why panel's explanation of a caption, a step or one occurrence of a part. */
 export interface WhyExplanation {
-  readonly part: string
+  /** The sentence that was asked about, and when. Undefined for a part that the user selected. */
+  readonly subject?: { readonly time: Millis; readonly step?: Step; readonly caption?: Caption } | undefined
+  /** Undefined for a caption without an event. */
+  readonly part: string | undefined
+  /** Sentences from the user's action to the result. */
+  readonly account?: readonly string[]
+  /** The indices of the acts that it names: the last use of each control without which this does not happen. */
+  readonly causalActs?: readonly number[]
   /** Details of the occurrence. Absent if the transition has not fired yet. */
   readonly taken?: {
     readonly position: Position
@@ -184,8 +197,10 @@ export interface StopReason {
   readonly what: string
   /** Set if the user's code failed. The caption then has the same message. */
   readonly isCodeFailure?: true
-  /** Set if a step found nowhere to go. The message then holds only until the run moves. */
+  /** Set if a step found nowhere to go, or only a repeat. The message then holds only until the run moves. */
   readonly stays?: true
+  /** Set if a fault would give the diagram something new to show. */
+  readonly offersFault?: true
   /** The line at which the user's code failed, if it is known. */
   readonly line?: number | undefined
 }
@@ -236,6 +251,8 @@ export interface Frame {
   /** The part index of the main diagram's latest top-level transition, or −1 if there has been none. */
   readonly latest: number
   readonly caption: Caption
+  /** The step at which the run is paused, after a `transition` or `step` command. */
+  readonly step?: Step
   /** The path so far of the latest request or message that the user sent by hand. */
   readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */

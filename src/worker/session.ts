@@ -1,9 +1,11 @@
 import { formatDuration, formatNumber, formatTimestamp, type Millis } from '../base/units.ts'
 import { labOf, specOf } from '../contract/derive.ts'
-import { listVisibleParts, type VisibleDiagram } from '../contract/display/visible-parts.ts'
+import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValues } from '../contract/param.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import type { Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
@@ -14,12 +16,15 @@ import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
-import { explainPart, type WhyQuery } from './explain.ts'
+import { readCaption } from './caption.ts'
+import { explain, type WhyQuery } from './explain.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
-import type { Command, CommandProgress, Frame, Request } from './protocol.ts'
+import type { Command, CommandProgress, Frame, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
-import { findNextTransition, findPreviousTransition } from './transition-search.ts'
+import { describeStep } from './step.ts'
+import { listStepParts, type StepParts } from './step-parts.ts'
+import { findNextStep, findPreviousStep } from './transition-search.ts'
 
 /** Default wall-clock time that a command may run before it reports progress. */
 const SLICE: Millis = 50
@@ -29,6 +34,25 @@ const START: Position = { time: 0, event: 0 }
 const staysBecause = (what: string): CommandOutcome => ({ digest: false, stop: { by: 'limit', what, stays: true } })
 
 const nothingLeft = staysBecause('This run has no more scheduled events.')
+
+const noPreviousStep = staysBecause('No previous transition. This diagram took none earlier in the run.')
+
+const needsFault = (what: string): StopReason => ({ by: 'limit', what, stays: true, offersFault: true })
+
+const noNextStep = (searched: Millis): CommandOutcome => ({
+  digest: false,
+  stop: needsFault(
+    `No next transition. This diagram takes none in the next ${formatDuration(searched)} of simulated time. ` +
+      'Change a setting or inject a fault to cause one.',
+  ),
+})
+
+const onlyRepeats = needsFault(
+  'The next steps only repeat this one. Change a setting or inject a fault to see another.',
+)
+
+/** Repeats of a step are passed over for this much playback at Play's speed. */
+const REPEAT_REACH: Millis = 60_000
 
 const findingCause: CommandProgress = { what: 'Looking for the setting that makes this run too large' }
 
@@ -51,6 +75,7 @@ export class Session {
   #acts: readonly PlannedAct[] = []
   #abandoned: readonly PlannedAct[] = []
   #breakpoints: readonly string[] = []
+  #step: Step | undefined
   /** A stack of unfinished commands, so that a Why query can interrupt a long seek. */
   #unfinished: { readonly work: Work; readonly underway: CommandProgress }[] = []
 
@@ -63,7 +88,14 @@ export class Session {
   handle(request: Request): Frame {
     this.#until = this.#clock() + ('budget' in request ? request.budget : SLICE)
     const done = this.#execute(request)
-    const frame = buildFrame(this.#current, this.#acts, request, done, this.#unfinished.at(-1)?.underway)
+    const step = this.#currentStep
+    const frame = buildFrame(
+      this.#current,
+      this.#acts,
+      request,
+      { ...done, ...(step && { step }) },
+      this.#unfinished.at(-1)?.underway,
+    )
     // The simulation keeps the text that it was opened with.
     return withSpec(frame, specOf(frame.scenario.params))
   }
@@ -75,9 +107,9 @@ export class Session {
       case 'go':
         return this.#go(command.to, command.jump === true)
       case 'transition':
-        return this.#begin(
-          command.back ? this.#toPreviousTransition(command.diagram) : this.#toNextTransition(command.diagram),
-        )
+        return this.#begin(this.#toTransition(command))
+      case 'step':
+        return this.#resume(this.#tellStep(command.diagram))
       case 'act':
         return this.#act(command.act)
       case 'breakpoints':
@@ -127,6 +159,7 @@ export class Session {
     this.#running = { lab, scenario, run, recorder }
     this.#acts = scenario.acts
     this.#abandoned = []
+    this.#step = undefined
     this.#stopAt(breakpoints)
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
     return yield* this.#finish({ digest: true })
@@ -179,38 +212,41 @@ export class Session {
     return recorder.hit ? 'stopped' : outcome
   }
 
-  #visibleParts(diagram: VisibleDiagram | undefined): readonly number[] {
+  #stepParts(diagram: VisibleDiagram | undefined): StepParts {
     const { lab, run } = this.#current
-    const names = listVisibleParts(lab, run.simulation.params as ParamValues, diagram)
-    const indices = new Map(lab.partRegistry.names.map((name, index) => [name, index]))
-    return names.map((name) => indices.get(name) ?? -1)
+    return listStepParts(lab, run.simulation.params as ParamValues, diagram)
   }
 
-  *#toNextTransition(diagram: VisibleDiagram | undefined): Work {
-    const { run } = this.#current
+  *#toTransition({ back, diagram, stopsAtRepeats }: Extract<Command, { kind: 'transition' }>): Work {
+    const { lab, run } = this.#current
     const { simulation } = run
-    if (simulation.next === Infinity) return nothingLeft
-    const search = findNextTransition(run, this.#visibleParts(diagram), this.#budget)
-    const { found, position } = yield* mapProgress(search, findingTransition)
+    if (!back && simulation.next === Infinity) return nothingLeft
     const from = simulation.position
-    if (!found) {
-      return staysBecause(
-        `No next transition. This diagram takes none in the next ${formatDuration(position.time - from.time)} of ` +
-          'simulated time. Change a setting or inject a fault to cause one.',
-      )
-    }
-    while (this.#play(position) === 'behind') {
+    const reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
+    const search = (back ? findPreviousStep : findNextStep)(run, this.#stepParts(diagram), reach, this.#budget)
+    const { found, position, skipped } = yield* mapProgress(search, findingTransition)
+    if (found === 'nothing') return back ? noPreviousStep : noNextStep(position.time - from.time)
+    if (back) yield* this.#seek(position)
+    while (!back && this.#play(position) === 'behind') {
       yield { what: 'Advancing to the next transition', share: progressRatio(from, simulation.position, position) }
     }
-    return yield* this.#finish({ digest: true })
+    const done = yield* this.#finish({ digest: true, ...(found === 'repeat' && { stop: onlyRepeats }) })
+    yield* this.#tellStep(diagram, simulation.number === position.event ? skipped : 0)
+    return done
   }
 
-  *#toPreviousTransition(diagram: VisibleDiagram | undefined): Work {
-    const search = findPreviousTransition(this.#current.run, this.#visibleParts(diagram), this.#budget)
-    const position = yield* mapProgress(search, findingTransition)
-    if (!position) return staysBecause('No previous transition. This diagram took none earlier in the run.')
-    yield* this.#seek(position)
-    return yield* this.#finish({ digest: true })
+  *#tellStep(diagram: VisibleDiagram | undefined, skipped = this.#currentStep?.skipped ?? 0): Work {
+    const { lab, run } = this.#current
+    const step = yield* mapProgress(describeStep(lab, run, this.#stepParts(diagram), this.#budget), findingTransition)
+    this.#step = step && skipped > 0 ? { ...step, skipped } : step
+    return { digest: false }
+  }
+
+  /** Forgets the step once the run has left it. */
+  get #currentStep(): Step | undefined {
+    const { time, event } = this.#current.run.simulation.position
+    if (this.#step?.position.event !== event || this.#step.position.time !== time) this.#step = undefined
+    return this.#step
   }
 
   /**
@@ -294,13 +330,23 @@ export class Session {
     return { digest: true }
   }
 
-  *#why(question: WhyQuery): Work {
-    const { lab, run, recorder } = this.#current
-    const answer = explainPart(lab, run, this.#acts, recorder.actEvents, question, this.#budget)
-    const why = yield* mapProgress(answer, tracingCauses)
+  *#why({ part, event, isScripted }: Extract<Command, { kind: 'why' }>): Work {
+    const { lab, run, recorder, scenario } = this.#current
+    const { names } = lab.partRegistry
+    if (part !== undefined && !names.includes(part)) return { digest: false, why: { part } }
+    const step = part === undefined ? this.#currentStep : undefined
+    const caption = part === undefined && !step ? readCaption(lab, run.simulation) : undefined
+    const query: WhyQuery = caption
+      ? { part: caption.event?.part, event: caption.event?.event, caption }
+      : { part: names.indexOf(part ?? step!.part), event: event ?? step?.event, numbers: step?.numbers }
+    const subject =
+      part === undefined ? { time: run.simulation.now, ...(step ? { step } : { caption: caption! }) } : undefined
+    const acts = { acts: this.#acts, events: recorder.actEvents, params: scenario.params }
+    const answer = yield* mapProgress(explain(lab, run, acts, { ...query, isScripted }, this.#budget), tracingCauses)
+    const why = { ...answer, ...(subject && { subject }) }
     if (!isSystem(lab) || !why.taken) return { digest: false, why }
     const history = createRunHistory(this.#current, this.#acts, this.#budget)
-    const traced = yield* mapProgress(lab.tracer.explain(history, why.part, why.taken.position.event), tracingCauses)
+    const traced = yield* mapProgress(lab.tracer.explain(history, why.part!, why.taken.position.event), tracingCauses)
     return { digest: false, why: traced ? { ...why, taken: { ...why.taken, traced } } : why }
   }
 

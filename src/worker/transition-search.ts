@@ -1,13 +1,16 @@
 import type { Millis } from '../base/units.ts'
 import type { Budget } from '../sim/budget.ts'
-import type { Position } from '../sim/model.ts'
+import type { Observer, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
+import type { StepParts } from './step-parts.ts'
 
-/** The search for the next transition ends after this much virtual time. */
+/** The search for the next step ends after this much virtual time. */
 const MAX_LOOKAHEAD_TIME: Millis = 3_600_000
 /** It also ends after this many events, so that a search that finds nothing takes less than a second. */
 const MAX_LOOKAHEAD_EVENTS = 300_000
+/** Going back, repeats are passed over for at most this many events. */
+const MAX_LOOKBACK_EVENTS = 30_000
 
 type AnyTimeline = Timeline<unknown, unknown, unknown>
 type AnySimulation = Simulation<unknown, unknown, unknown>
@@ -15,46 +18,99 @@ type AnySimulation = Simulation<unknown, unknown, unknown>
 /** Searches run on a copy of the simulation, so they never move the run. They yield their progress from 0 to 1. */
 type Search<Result> = Generator<number, Result>
 
-/** Returns the position just after the next event that takes one of `parts`, or else where the search ended. */
-export function* findNextTransition(
-  run: AnyTimeline,
-  parts: readonly number[],
-  budget: Budget,
-): Search<{ readonly found: boolean; readonly position: Position }> {
-  const from = run.simulation.position
-  const copy = yield* copyAt(run, from.event, budget)
-  const wanted = new Set(parts)
-  let found = false
-  copy.observer = {
-    onPart(part: number): void {
-      if (!wanted.has(part)) return
-      found = true
-      copy.stop()
+/** An event that completes a step. */
+interface Stop {
+  readonly position: Position
+  /** The parts that it took. Two steps with the same parts are repeats. */
+  readonly signature: string
+}
+
+/** Where a search for a step ended. */
+export interface SearchResult {
+  /** `repeat`: only repeats of the current step are within reach, so this is the nearest of them. */
+  readonly found: 'step' | 'repeat' | 'nothing'
+  readonly position: Position
+  /** The number of repeats that were passed over. */
+  readonly skipped: number
+}
+
+/** Returns an observer that reports each event that completes a step. */
+function watchSteps(copy: AnySimulation, { drawn, final }: StepParts, onStop: (stop: Stop) => void): Observer<unknown> {
+  let taken: number[] = []
+  return {
+    onPart(part) {
+      if (drawn.has(part) && !taken.includes(part)) taken.push(part)
+    },
+    handled() {
+      if (taken.length === 0) return
+      if (taken.some((part) => final.has(part))) onStop({ position: copy.position, signature: taken.toSorted().join() })
+      taken = []
     },
   }
+}
+
+/** Returns the signature of the step at which the run is paused, if it is at one. */
+function findCurrentSignature({ tally, number, now }: AnySimulation, { drawn, final }: StepParts): string | undefined {
+  const taken = [...drawn].filter((part) => tally.lastEvent[part] === number && tally.lastTime[part] === now)
+  return taken.some((part) => final.has(part)) ? taken.toSorted().join() : undefined
+}
+
+/** Finds the next step. Repeats of the current one are passed over for `reach` of virtual time. */
+export function* findNextStep(run: AnyTimeline, parts: StepParts, reach: Millis, budget: Budget): Search<SearchResult> {
+  const from = run.simulation.position
+  const current = reach > 0 ? findCurrentSignature(run.simulation, parts) : undefined
+  const copy = yield* copyAt(run, from.event, budget)
+  let firstRepeat: Position | undefined
+  let skipped = 0
+  let different: Position | undefined
+  copy.observer = watchSteps(copy, parts, ({ position, signature }) => {
+    const isRepeat = signature === current
+    if (isRepeat) {
+      firstRepeat ??= position
+      skipped += 1
+    } else different = position
+    if (!isRepeat || position.time > from.time + reach) copy.stop()
+  })
   const last = { time: from.time + MAX_LOOKAHEAD_TIME, event: from.event + MAX_LOOKAHEAD_EVENTS }
   while (copy.advance(last, budget) === 'behind') {
     yield Math.max((copy.now - from.time) / MAX_LOOKAHEAD_TIME, (copy.number - from.event) / MAX_LOOKAHEAD_EVENTS)
   }
   // Stepping to a failure of the user's code reports it.
-  return { found: found || copy.halted !== undefined, position: copy.position }
+  if (different || copy.halted) return { found: 'step', position: different ?? copy.position, skipped }
+  return { found: firstRepeat ? 'repeat' : 'nothing', position: firstRepeat ?? copy.position, skipped: 0 }
 }
 
-/** Returns the position just after the latest event before the run's position that took one of `parts`, if any. */
-export function* findPreviousTransition(
+/** Finds the previous step. Repeats of the current one are passed over for `reach` of virtual time. */
+export function* findPreviousStep(
   run: AnyTimeline,
-  parts: readonly number[],
+  parts: StepParts,
+  reach: Millis,
   budget: Budget,
-): Search<Position | undefined> {
-  const { time, event } = run.simulation.position
-  const latest = findLatest(run.simulation, parts)
-  const isHere = latest?.event === event && latest.time === time
-  return isHere ? findLatest(yield* copyAt(run, event - 1, budget), parts) : latest
+): Search<SearchResult> {
+  const here = run.simulation.position
+  const current = findCurrentSignature(run.simulation, parts)
+  if (current === undefined) return toResult(findLatest(run.simulation, parts), here)
+  const copy = run.replay(Math.max(0, here.event - (reach > 0 ? MAX_LOOKBACK_EVENTS : 1)))
+  let different: Position | undefined
+  let skipped = 0
+  copy.observer = watchSteps(copy, parts, ({ position, signature }) => {
+    skipped = signature === current ? skipped + 1 : 0
+    if (signature !== current) different = position
+  })
+  while (copy.advance({ time: here.time, event: here.event - 1 }, budget) === 'behind') yield 0
+  if (different && here.time - different.time < reach) return { found: 'step', position: different, skipped }
+  return toResult(findLatest(copy, parts), here)
 }
 
-function findLatest({ tally }: AnySimulation, parts: readonly number[]): Position | undefined {
+const toResult = (position: Position | undefined, here: Position): SearchResult => ({
+  found: position ? 'step' : 'nothing',
+  position: position ?? here,
+  skipped: 0,
+})
+
+function findLatest({ tally }: AnySimulation, { final }: StepParts): Position | undefined {
   let latest: Position | undefined
-  for (const part of parts) {
+  for (const part of final) {
     const event = tally.lastEvent[part] ?? 0
     if (event > (latest?.event ?? 0)) latest = { time: tally.lastTime[part] ?? 0, event }
   }

@@ -4,10 +4,14 @@ import { loadLab } from '../../src/labs/catalog.ts'
 import { withTools } from '../labs/with-tools.ts'
 import { behaviourRules } from './behaviour.ts'
 import { presetCaptionRules } from './captions/claims.ts'
+import type { CaptionFacts } from './captions/figures.ts'
 import { randomCaptionRules } from './captions/random-settings.ts'
 import { declarationRules } from './declarations.ts'
 import { testLabFiles } from './derived-files.ts'
 import { determinismRules } from './determinism.ts'
+import { captionRules } from './explaining/captions.ts'
+import { stepRules } from './explaining/steps.ts'
+import { whyRules } from './explaining/why.ts'
 import { fuzzRules } from './fuzzing.ts'
 import { layoutRules } from './layout.ts'
 import { mapRules } from './maps.ts'
@@ -40,6 +44,9 @@ const quickRules: readonly ContractRule[] = [
   ...quickPlayRules,
 ]
 
+/** Rules on captions, steps and Why. */
+export const explainingRules: readonly ContractRule[] = [...captionRules, ...stepRules, ...whyRules]
+
 /** Rules that simulate many scenarios. */
 const slowRules: readonly ContractRule[] = [
   ...determinismRules,
@@ -54,6 +61,7 @@ const slowRules: readonly ContractRule[] = [
   ...presetCaptionRules,
   ...randomCaptionRules,
   ...slowPlayRules,
+  ...explainingRules,
 ]
 
 /** The rules that every lab must satisfy. */
@@ -76,12 +84,16 @@ export function testContract(subject: LabUnderTest, rules: readonly ContractRule
   })
 }
 
+export const loadCaptionFacts = async (id: string): Promise<CaptionFacts | undefined> =>
+  existsSync(`tests/labs/${id}/caption-facts.ts`) ? (await import(`../labs/${id}/caption-facts.ts`)).facts : undefined
+
 /** Registers the contract tests for a catalog lab. Each lab has its own test file so that they run in parallel. */
 export async function testLabContract(id: string): Promise<void> {
   const lab = await loadLab(id)
   if (!lab) throw new Error(`The catalog has no lab called ${id}.`)
   const path = `src/labs/${id}/about.md`
   const complete = await withTools(lab)
-  testContract({ lab: complete, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
+  const facts = await loadCaptionFacts(id)
+  testContract({ lab: complete, facts, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
   if (!inject('isSlowTier')) testLabFiles(complete)
 }

@@ -23,17 +23,20 @@ export const playPreset = (lab: AnyLab) => lab.presets.find(({ key }) => key ===
 export const playParams = (lab: AnyLab, set: ParamValues = {}) => ({ ...presetScenario(lab, PLAY).params, ...set })
 
 /** The virtual time after `seconds` of playback at the opening speed. */
-function virtualTime(lab: AnyLab, seconds: number) {
+export function virtualTime(lab: AnyLab, seconds: number) {
   const { from = 0, speed = 1 } = playPreset(lab)
   return from + Math.round(seconds * 1000 * speed)
 }
 
 /** Opens Play with other settings, and schedules each gesture at a second of playback. */
-export function openPlay(lab: AnyLab, set: ParamValues = {}, ...gestures: readonly (readonly [number, Gesture])[]) {
+export const openPlay = (lab: AnyLab, set: ParamValues = {}, ...gestures: readonly (readonly [number, Gesture])[]) =>
+  startRun(lab, playScenario(lab, set, ...gestures))
+
+export function playScenario(lab: AnyLab, set: ParamValues = {}, ...gestures: readonly (readonly [number, Gesture])[]) {
   const scenario = presetScenario(lab, PLAY)
   const planned = gestures.map(([second, { name: _, ...act }]) => ({ ...act, at: virtualTime(lab, second) }))
   const acts = [...scenario.acts, ...planned].sort((a, b) => a.at - b.at)
-  return startRun(lab, { ...scenario, params: playParams(lab, set), acts })
+  return { ...scenario, params: playParams(lab, set), acts }
 }
 
 export function playUntil(lab: AnyLab, run: AnyRun, second: number, event = Infinity): AnyRun {

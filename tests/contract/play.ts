@@ -32,21 +32,21 @@ const NOTICEABLE = 0.05
 /** Bounds the cost of a run at the end of a slider. */
 const MAX_EVENTS = 50_000
 
-const listButtons = (lab: AnyLab) => [playPreset(lab).fault!, ...(lab.play?.buttons ?? [])]
+export const listButtons = (lab: AnyLab) => [playPreset(lab).fault!, ...(lab.play?.buttons ?? [])]
 
-const listStresses = (lab: AnyLab): readonly Gesture[] => [
+export const listStresses = (lab: AnyLab): readonly Gesture[] => [
   ...lab.dials.toReversed().map((dial) => drag(lab, dial, FAR)),
   ...listButtons(lab).map(([act]) => press(lab, act)),
 ]
 
-const listShown = (lab: AnyLab, values: ParamValues) =>
+export const listShown = (lab: AnyLab, values: ParamValues) =>
   listMainSettings(lab, values).filter((name) => lab.params[name].shownWhen?.(values) ?? true)
 
-const listSliders = (lab: AnyLab, values: ParamValues) =>
+export const listSliders = (lab: AnyLab, values: ParamValues) =>
   listShown(lab, values).filter((name) => lab.params[name].kind === 'number')
 
 /** The opening settings, and every other option of each choice or switch on the first screen. */
-function listVariants(lab: AnyLab): readonly { name: string; set: ParamValues }[] {
+export function listVariants(lab: AnyLab): readonly { name: string; set: ParamValues }[] {
   const values = playParams(lab)
   const others = listShown(lab, values).flatMap((name) => {
     const { kind, options = {} } = lab.params[name]
@@ -84,7 +84,7 @@ function sliderMatters(lab: AnyLab, set: ParamValues, slider: string, stress: Ge
 }
 
 /** Moves a slider back, or presses the button that reverts a fault. */
-function undo(lab: AnyLab, gesture: Gesture): Gesture {
+export function undo(lab: AnyLab, gesture: Gesture): Gesture {
   const back = listButtons(lab).find(([act]) => act === gesture.do)?.[1]
   const values = playParams(lab)
   const set = Object.fromEntries(Object.keys(gesture.set ?? {}).map((name) => [name, values[name]!]))

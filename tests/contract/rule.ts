@@ -1,10 +1,12 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
+import type { CaptionFacts } from './captions/figures.ts'
 
 /** The lab under test and its lesson. */
 export interface LabUnderTest {
   readonly lab: AnyLab
   /** Markdown. */
   readonly lesson: string
+  readonly facts?: CaptionFacts | undefined
 }
 
 /** A contract rule that lists a lab's violations. */

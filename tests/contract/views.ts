@@ -1,20 +1,14 @@
+import { MAX_CAPTION_LENGTH } from '../../src/contract/caption.ts'
 import { fillTemplate, formatParams, formatPartValues, markerLabel } from '../../src/contract/display/text.ts'
-import {
-  type Act,
-  type AnyLab,
-  type Diagram,
-  type Highlight,
-  MAX_CAPTION_LENGTH,
-  type View,
-} from '../../src/contract/lab.ts'
+import type { Act, AnyLab, Diagram, Highlight, View } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import type { Exporter } from '../../src/contract/tools.ts'
+import { createRunState } from '../../src/experiment/run-state.ts'
 import type { Flow } from '../../src/machine/flow.ts'
 import { leafStates, type Machine } from '../../src/machine/machine.ts'
 import type { PartText } from '../../src/machine/part.ts'
 import type { Sequence } from '../../src/machine/sequence.ts'
 import { VALUES_PER_PART } from '../../src/sim/simulation.ts'
-import { createRunState } from '../../src/worker/explain.ts'
 import type { ContractRule } from './rule.ts'
 import {
   type AnyRun,

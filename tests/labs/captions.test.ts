@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Caption } from '../../src/contract/lab.ts'
+import type { Caption } from '../../src/contract/caption.ts'
+import { createRunState } from '../../src/experiment/run-state.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
-import { createRunState } from '../../src/worker/explain.ts'
 import { openPlay, playUntil } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
 

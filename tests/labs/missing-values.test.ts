@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../src/experiment/run-state.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
-import { createRunState } from '../../src/worker/explain.ts'
 import { runBriefly } from '../contract/running.ts'
 
 const [autoscaling, shaper] = await Promise.all(['autoscaling', 'traffic-shaper'].map(loadLab))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { formatDuration } from '../../src/base/units.ts'
+import { MAX_CAPTION_LENGTH } from '../../src/contract/caption.ts'
 import { formatGuard } from '../../src/contract/display/text.ts'
-import { MAX_CAPTION_LENGTH } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import type { RequestPathData } from '../../src/labs/api-gateway/view/data.ts'

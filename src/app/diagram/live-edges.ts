@@ -51,6 +51,8 @@ export function createLiveEdges(
   const moveDot = createTransitionDot(graphics.overlay)
   const last = createTransitionHighlight(graphics, definition, labelOf)
   let before = ''
+  let shownSignature = ''
+  let isStepping = false
   let travels = false
   let hasPlacedBadges = false
   const newest = (frame: DiagramFrame, among: (edge: LiveEdge) => boolean) =>
@@ -67,11 +69,14 @@ export function createLiveEdges(
     latest: () => last.keys.at(-1),
     show(frame, settings, now) {
       const { playing, showCounts } = settings
-      if (heat.update(frame.counts, now, playing)) {
+      const arrows = !playing && frame.step?.diagram === settings.diagram ? frame.step.arrows : undefined
+      if (heat.update(frame.counts, now, playing) || isStepping !== (arrows !== undefined)) {
+        isStepping = arrows !== undefined
         const justTaken = playing ? [] : newest(frame, ({ inner }) => inner)
         for (const edge of edges) {
           const isLatest = edge.parts.some((part) => justTaken.includes(keys[part] ?? ''))
-          showHeat(edge, sumOverParts(edge, heat.rates, 0), isLatest)
+          // Only a step's own arrows are lit.
+          showHeat(edge, arrows ? 0 : sumOverParts(edge, heat.rates, 0), isLatest && !arrows)
           count(edge, sumOverParts(edge, frame.counts, offset))
           relabel(edge, (key) => (frame.counts[offset + keys.indexOf(key)] ?? 0) > 0, labelOf)
         }
@@ -79,16 +84,20 @@ export function createLiveEdges(
       if (showCounts && !hasPlacedBadges) placeCountBadges(graphics)
       hasPlacedBadges ||= showCounts
       if (showCounts) for (const edge of edges) writeCounts(edge)
-      const wanted = newest(frame, (edge) =>
-        playing
-          ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
-          : !edge.inner || isCurrentEvent(edge, frame, offset),
-      )
-      const signature = wanted.join(' ')
+      const wanted =
+        arrows?.map(({ key }) => key) ??
+        newest(frame, (edge) =>
+          playing
+            ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
+            : !edge.inner || isCurrentEvent(edge, frame, offset),
+        )
+      const signature = [...wanted, ...(arrows?.flatMap(({ from }) => from ?? []) ?? [])].join(' ')
       let wait = 0
-      if (signature !== last.keys.join(' ')) {
+      if (signature !== shownSignature) {
         if (limiter.tryShow(signature, now)) {
-          last.show(wanted, (key) => sourceOf(key, frame, settings, options) ?? before)
+          const stepSource = (key: string) => arrows?.find((arrow) => arrow.key === key)?.from
+          last.show(wanted, (key) => stepSource(key) ?? sourceOf(key, frame, settings, options) ?? before)
+          shownSignature = signature
           travels = playing
         } else wait = limiter.wait(now)
       }

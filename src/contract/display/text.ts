@@ -1,4 +1,6 @@
 import {
+  capitalize,
+  formatApart,
   formatCount,
   formatDuration,
   formatNumber,
@@ -209,6 +211,48 @@ export function summaryValues(
   return { ...formatParams(lab.params, params), ...formatProbes(lab.probes, here), ...Object.fromEntries(other) }
 }
 
+/** Fills a part's template. Two values that differ, but would be printed alike, get the decimals that tell them apart. */
+export function fillComparison(
+  lab: AnyLab,
+  part: PartText,
+  template: string,
+  values: ArrayLike<number>,
+  params: ParamValues,
+): string {
+  const settings = mentionedIn<Param>(template, lab.params)
+  const texts = { ...formatParams(settings, params), ...formatPartValues(part, values, 0) }
+  const quantities = [
+    ...(part.numbers ?? []).map((declared, index) => ({
+      ...parseValueDeclaration(declared),
+      value: values[index] ?? NaN,
+    })),
+    ...Object.entries(settings).flatMap(([name, param]) =>
+      param.kind === 'number' ? [{ name, unit: param.unit, value: Number(params[name] ?? param.default) }] : [],
+    ),
+  ].filter(({ name }) => template.includes(`{${name}}`))
+  const precise = quantities.flatMap(({ name, unit, value }) => {
+    const twin = quantities.find(
+      (other) =>
+        other.value !== value &&
+        formatQuantity(other.value, unit) === formatQuantity(value, unit) &&
+        other.unit === unit,
+    )
+    const isCounted = name in settings && !['ms', 'share', '/s'].includes(unit)
+    return twin ? [[name, formatApart(value, twin.value, isCounted ? '' : unit)]] : []
+  })
+  return fillTemplate(template, { ...texts, ...Object.fromEntries(precise) })
+}
+
+/** Returns the sentence that gives the reason for one occurrence of a part. */
+export function formatReason(lab: AnyLab, index: number, values: readonly number[], params: ParamValues): string {
+  const part = partTextFor(lab, index, params)
+  const message = values[3] === 1 ? (part.flaggedMessage ?? part.message) : part.message
+  const text = capitalize(
+    fillComparison(lab, part, part.reason ?? message ?? part.rule ?? part.description, values, params),
+  )
+  return text.endsWith('.') ? text : `${text}.`
+}
+
 /**
  * Formats a part's guard with the values of one occurrence, and a formula also with the names of its operands. A guard
  * in words, such as "{failed} of {total} requests failed" or "token {token} > {highest}", already says what its values are.
@@ -220,10 +264,7 @@ export function formatGuard(
   params: ParamValues,
 ): { readonly names?: string; readonly numbers: string } | undefined {
   if (!part.rule) return undefined
-  const numbers = fillTemplate(part.rule, {
-    ...formatParams(mentionedIn(part.rule, lab.params), params),
-    ...formatPartValues(part, values, 0),
-  })
+  const numbers = fillComparison(lab, part, part.rule, values, params)
   const isFormula = /[<>=≤≥≠]/.test(part.rule) && !/^[a-z]+ /.test(part.rule)
   if (!isFormula && /[a-z]{4}/i.test(part.rule.replace(PLACEHOLDER, ''))) return { numbers }
   const labels = Object.entries(lab.params as Params).map(([name, { label }]) => [name, label.toLowerCase()])

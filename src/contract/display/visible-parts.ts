@@ -21,16 +21,23 @@ export function listVisibleParts(
   visible: VisibleDiagram | undefined,
 ): readonly string[] {
   const { names, texts } = lab.partRegistry
-  if (!visible && isSystem(lab)) return names.filter((_, index) => !texts[index]?.quiet)
-  const { key, compact } = visible ?? {
-    key: lab.main === DESIGN ? DESIGN : lab.layout.overviewDiagram(params as never),
-    compact: true,
-  }
+  const shown = visible ?? findDefaultDiagram(lab, params)
+  if (!shown) return names.filter((_, index) => !texts[index]?.quiet)
+  const { key, compact } = shown
   const drawable: Drawable | undefined = lab.partRegistry.diagrams[key]
   const isDrawn = (part: string): boolean =>
     !compact || drawable?.kind !== 'machine' || hasOuterArrow(drawable as Machine, part)
-  return (drawable?.partKeys ?? []).filter(isDrawn).map((part) => `${key}.${part}`)
+  const unselected = lab.diagrams.find((diagram) => diagram.key === key)?.unselected?.(params as never) ?? []
+  return (drawable?.partKeys ?? [])
+    .filter((part) => isDrawn(part) && !unselected.includes(part))
+    .map((part) => `${key}.${part}`)
 }
+
+/** Returns the diagram that is stepped when none is on screen. A system has none. */
+export const findDefaultDiagram = (lab: AnyLab, params: ParamValues): VisibleDiagram | undefined =>
+  isSystem(lab)
+    ? undefined
+    : { key: lab.main === DESIGN ? DESIGN : lab.layout.overviewDiagram(params as never), compact: true }
 
 function hasOuterArrow(machine: Machine, part: string): boolean {
   const edge = machine.edges[part]

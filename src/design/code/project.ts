@@ -119,7 +119,7 @@ function wrapModel<World extends HasCode, Values>(
 function rewordParts({ diagrams, partRegistry }: AnyLab, parts: ProjectOptions<unknown>['parts'] = {}) {
   const texts = partRegistry.texts.map((text, index): PartText => {
     const own = parts[partRegistry.names[index]!]
-    const { rule: _, ...rest } = text
+    const { rule: _rule, reason: _reason, ...rest } = text
     return own ? { ...rest, ...own } : text
   })
   const labelsOf = (diagram: string): Record<string, string> =>
@@ -133,6 +133,10 @@ function rewordParts({ diagrams, partRegistry }: AnyLab, parts: ProjectOptions<u
     diagrams: diagrams.map((each): typeof each => ({
       ...each,
       labels: (values) => ({ ...each.labels?.(values), ...labelsOf(each.key) }),
+      describeMove(move) {
+        const details = each.describeMove?.(move) ?? {}
+        return `${each.key}.${move.key}` in parts ? { ...details, reason: undefined } : details
+      },
     })),
   }
 }
@@ -158,6 +162,7 @@ function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): A
     invariants: lab.invariants.map((each) => (unchecked.includes(each.key) ? { ...each, ...off } : each)),
     ...(lab.play && { play: { ...lab.play, off: () => undefined } }),
     warnings: [],
+    account: () => undefined,
     async loadTools() {
       const { maps = [], curves = [], loadTheory: _, ...tools } = await lab.loadTools()
       return { ...tools, maps: maps.filter(isShown), curves: curves.filter(isShown) }

@@ -1,5 +1,7 @@
 import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
-import { type Caption, type DecisionEvidence, MAX_CAPTION_LENGTH, type RunState } from '../../contract/lab.ts'
+import { type Caption, MAX_CAPTION_LENGTH } from '../../contract/caption.ts'
+import type { DecisionEvidence } from '../../contract/lab.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { canEject } from '../../engines/health/outlier.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { GatewayRequest, GatewayStage } from './model/request.ts'

@@ -8,7 +8,9 @@ import {
   type Millis,
   pluralize,
 } from '../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { DecisionEvidence } from '../../contract/lab.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { type BufferChain, bufferedCount } from '../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../engines/backpressure/chain/config.ts'
 import { currentLimit } from '../../engines/backpressure/limit/limiter.ts'

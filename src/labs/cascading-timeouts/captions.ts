@@ -7,7 +7,9 @@ import {
   formatRoundedDuration,
   pluralize,
 } from '../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { DecisionEvidence } from '../../contract/lab.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { addFailureNotice, isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'

@@ -1,5 +1,6 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { addFailureNotice, isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
 import { partRegistry } from './diagrams/parts.ts'

@@ -7,7 +7,9 @@ import {
   type Millis,
   pluralize,
 } from '../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { DecisionEvidence } from '../../contract/lab.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { addFailureNotice } from '../../kits/failure-notice.ts'
 import { describeReplicaEvent } from '../../kits/replicas/observability.ts'
 import type { Part } from '../../machine/part.ts'

@@ -1,5 +1,6 @@
 import { formatNumber, pluralize } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { addFailureNotice, isRecentFailure } from '../../kits/failure-notice.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate } from './model/index.ts'

@@ -1,5 +1,7 @@
 import { formatCount, formatQuantity } from '../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { DecisionEvidence } from '../../contract/lab.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { isSparePoolNeeded, type SwitchingEvent, type SwitchingWorld } from './model/index.ts'

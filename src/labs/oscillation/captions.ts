@@ -1,5 +1,7 @@
 import { formatDuration, formatNumber, formatQuantity } from '../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { DecisionEvidence } from '../../contract/lab.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from './model/index.ts'

@@ -1,5 +1,6 @@
 import { formatCount, formatNumber, pluralize } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { WATCHING } from '../../engines/reconciliation/watch.ts'
 import { ACK, type FleetEvent, type FleetWorld, PULL, PUSH, WATCH } from './model/world.ts'
 import type { params } from './params.ts'

@@ -1,5 +1,6 @@
 import { formatCount, formatDuration, formatNumber, type Millis, nodeLetter, pluralize } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { pendingReplicaCount } from '../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
 import { isRecentFailure } from '../../kits/failure-notice.ts'

@@ -1,5 +1,6 @@
 import { formatCount, formatNumber, formatRoundedDuration, type Millis, pluralize } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { addFailureNotice } from '../../kits/failure-notice.ts'
 import type { HerdEvent, HerdWorld } from './model/world.ts'
 import { params } from './params.ts'

@@ -1,6 +1,7 @@
 import { sum } from '../../base/math.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { type Bucket, tokensOf } from '../../engines/scheduling/bucket.ts'
 import { queuedPackets } from '../../engines/scheduling/router.ts'
 import { MAX_WINDOW } from '../../engines/window-sender.ts'

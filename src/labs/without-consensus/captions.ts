@@ -1,5 +1,6 @@
 import { formatCount, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
-import type { Caption, RunState } from '../../contract/lab.ts'
+import type { Caption } from '../../contract/caption.ts'
+import type { RunState } from '../../contract/run-state.ts'
 import { describeReplicaEvent } from '../../kits/replicas/observability.ts'
 import {
   evaluateStrategy,

@@ -1,10 +1,11 @@
 import { formatNumber } from '../../../src/base/units.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import type { ContractRule } from '../rule.ts'
 import { presetsOf, startRun } from '../running.ts'
 import { herdClaims } from './caches.ts'
 import { feedbackClaims, hysteresisClaims, oscillationClaims, quotaClaims } from './control.ts'
+import { ungrammatical } from './figures.ts'
 import { gossipClaims, healthClaims, scalingClaims } from './fleets.ts'
 import { shaperClaims } from './flows.ts'
 import { gatewayClaims } from './gateway.ts'
@@ -67,19 +68,11 @@ const removeVerified = (lab: AnyLab, text: string): string =>
     .flatMap(([pattern]) => pattern.exec(text)?.[0] ?? [])
     .reduce((rest, fragment) => rest.replace(fragment, '…'), text)
 
-const pluralNouns =
-  'agents|attempts|backends|calls|clients|consumers|errors|instances|items|messages|nodes|packets|pods|probes|processes|' +
-  'producers|replicas|requests|results|rounds|threads|times|tokens|users|workers'
-/** Detects a count of one with a plural noun or verb. */
-export const ungrammatical = new RegExp(
-  `(?<![\\d.,→] ?)\\b1 (?:(?:${pluralNouns})\\b|` +
-    `of (?:the )?(?:last )?[\\d,]+(?: [a-z]+){0,3}? (?:are|were|have|wait|know|count)\\b)`,
-)
-
 export const presetCaptionRules: readonly ContractRule[] = [
   {
     name: 'every number in the captions of presets matches the run',
-    *violations({ lab }) {
+    *violations({ lab, facts }) {
+      if (facts) return
       for (const { name, scenario } of presetsOf(lab)) {
         const run = startRun(lab, scenario)
         const counted = new RunRecorder(lab, run)

@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import type { Millis } from '../../../src/base/units.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { applyDependentBounds, type Params } from '../../../src/contract/param.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { encodeLink } from '../../../src/scenario/sharing/codec.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { some } from '../../scenario/arbitrary.ts'
 import type { ContractRule } from '../rule.ts'
 import { presetsOf, startRun } from '../running.ts'
@@ -21,7 +21,7 @@ const MAX_EVENTS = 10_000
 const FAILING_STEPS = 2
 
 /** Generates presets with a random seed and random settings. They keep their faults. */
-function varyPresets(lab: AnyLab): readonly Scenario[] {
+export function varyPresets(lab: AnyLab): readonly Scenario[] {
   const params: Params = lab.params
   const variations = fc.tuple(fc.constantFrom(...presetsOf(lab)), fc.nat(999), some(params))
   return fc.sample(variations, { numRuns: RUNS, seed: 30 }).map(([{ scenario }, seed, set]) => ({
@@ -56,6 +56,7 @@ function findFalseCaption(lab: AnyLab, scenario: Scenario): string | undefined {
 export const randomCaptionRules: readonly ContractRule[] = [
   {
     name: 'captions under random settings match the metrics and do not hide failures',
-    violations: ({ lab }) => varyPresets(lab).flatMap((scenario) => findFalseCaption(lab, scenario) ?? []),
+    violations: ({ lab, facts }) =>
+      facts ? [] : varyPresets(lab).flatMap((scenario) => findFalseCaption(lab, scenario) ?? []),
   },
 ]

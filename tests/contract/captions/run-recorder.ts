@@ -57,6 +57,11 @@ export class RunRecorder {
     return parts.flatMap((part) => this.#occurrences.get(part)?.events ?? []).filter((number) => number > event).length
   }
 
+  /** Whether a part occurred in this event. */
+  occurred(part: string, event: number): boolean {
+    return (this.#occurrences.get(part)?.events.lastIndexOf(event) ?? -1) >= 0
+  }
+
   /** The time of a part's latest occurrence, or NaN if there is none. */
   last(part: string): Millis {
     return this.#occurrences.get(part)?.times.at(-1) ?? NaN

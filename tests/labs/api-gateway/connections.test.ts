@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { MAX_CAPTION_LENGTH } from '../../../src/contract/lab.ts'
+import { MAX_CAPTION_LENGTH } from '../../../src/contract/caption.ts'
 import { defaults } from '../../../src/contract/param.ts'
 import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
 import type { GatewayWorld } from '../../../src/labs/api-gateway/model/world.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { autoscaling } from '../../../src/labs/autoscaling/lab.ts'
 import type { ScalingParams } from '../../../src/labs/autoscaling/params/index.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { play, read, type ScalingRun } from './run.ts'
 
 const runState = (run: ScalingRun) => createRunState(autoscaling as never, run as never) as never

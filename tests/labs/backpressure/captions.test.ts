@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { play } from './run.ts'
 
 test.each<readonly [string, Partial<PressureParams>]>([

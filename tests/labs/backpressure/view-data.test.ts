@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { labOf } from '../../../src/contract/derive.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import { overdue } from '../../../src/labs/backpressure/overdue.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
 import { readQueueView } from '../../../src/labs/backpressure/view/data.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { runnerOf } from '../runner.ts'
 
 const { play } = runnerOf(backpressure, backpressure.model)

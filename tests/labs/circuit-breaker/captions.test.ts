@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import type { BreakerParams } from '../../../src/labs/circuit-breaker/params/index.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { type BreakerRun, play } from './run.ts'
 
 const caption = (run: BreakerRun): string =>

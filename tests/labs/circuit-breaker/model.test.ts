@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { machineLabels } from '../../../src/labs/circuit-breaker/diagrams/index.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { type BreakerRun, begin, invariantStatuses, play, taken, transitions } from './run.ts'
 
 const outage: readonly [PlannedAct, PlannedAct] = [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { type BreakerRun, play } from './run.ts'
 
 const quiet = { connectionErrors: 0, arrivals: 'even' } as const

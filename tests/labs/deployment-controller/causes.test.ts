@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
 import { model } from '../../../src/labs/deployment-controller/model/index.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { runnerOf } from '../runner.ts'
 
 const { play } = runnerOf(lab, model)

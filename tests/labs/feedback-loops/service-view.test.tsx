@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { feedbackLoops } from '../../../src/labs/feedback-loops/lab.ts'
 import type { LoopViewData } from '../../../src/labs/feedback-loops/view/data.ts'
 import { Service } from '../../../src/labs/feedback-loops/view/Service.tsx'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { openPlay, playUntil } from '../../contract/play-session.ts'
 
 const play = (set: Record<string, number>) => playUntil(feedbackLoops, openPlay(feedbackLoops, set), 9)

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { healthChecks as health } from '../../../src/labs/health-checks/lab.ts'
 import type { HealthParams } from '../../../src/labs/health-checks/params/index.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { begin, invariantStatus, play, playPreset, read, taken } from './run.ts'
 
 const outage: readonly PlannedAct[] = [

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { type LaneKey, limiterIndex } from '../../../src/labs/rate-limiting/model/lanes.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { admitted, begin, type LimiterRun, play } from './run.ts'
 
 const quiet = { pattern: 'none', background: 0 } as const

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
 import { probes } from '../../../src/labs/rate-limiting/probes.ts'
 import { expectedRejectionRate, hasRejectionFormula } from '../../../src/labs/rate-limiting/theory/expected.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { begin, beginPreset, play } from './run.ts'
 
 const random: Partial<LimiterParams> = {

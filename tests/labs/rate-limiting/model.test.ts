@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { probes } from '../../../src/labs/rate-limiting/probes.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { admitted, begin, beginPreset, type LimiterRun, max, play } from './run.ts'
 
 const read = (run: LimiterRun, probe: keyof typeof probes): number => probes[probe].read(run.world, run.params, run.now)

@@ -4,10 +4,10 @@ import { tryAcquire } from '../../../src/engines/rate-limit/algorithm.ts'
 import { createDecision } from '../../../src/engines/rate-limit/decision.ts'
 import { leakyMeter } from '../../../src/engines/rate-limit/leaky-meter.ts'
 import { referenceLeakyBucket } from '../../../src/engines/rate-limit/reference.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { limiterIndex } from '../../../src/labs/rate-limiting/model/lanes.ts'
 import { readSideBySide } from '../../../src/labs/rate-limiting/view/data.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { admitted, begin, type LimiterRun, play } from './run.ts'
 
 const quiet = { pattern: 'none', background: 0, code: 'both' } as const

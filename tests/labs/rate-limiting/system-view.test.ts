@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { labOf } from '../../../src/contract/derive.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
 import { readSystem } from '../../../src/labs/rate-limiting/view/data.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { runnerOf } from '../runner.ts'
 import { begin, play } from './run.ts'
 

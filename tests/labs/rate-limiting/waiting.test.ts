@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
 import { probes } from '../../../src/labs/rate-limiting/probes.ts'
 import { readSideBySide } from '../../../src/labs/rate-limiting/view/data.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { admitted, begin, type LimiterRun, max, play } from './run.ts'
 
 const waiting = { pattern: 'none', background: 0, capacity: 10, refill: 5, longestWait: 2000 } as const

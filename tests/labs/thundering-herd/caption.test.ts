@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
-import { createRunState } from '../../../src/worker/explain.ts'
 import { startRun } from '../../contract/running.ts'
 
 test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { sortByBottleneck } from '../../../src/app/features/builder/system/service-order.ts'
-import { MAX_CAPTION_LENGTH } from '../../../src/contract/lab.ts'
+import { MAX_CAPTION_LENGTH } from '../../../src/contract/caption.ts'
 import { example } from '../../../src/system/examples/example.ts'
 import { system } from '../../../src/system/lab.ts'
 import type { GraphData } from '../../../src/system/view-data.ts'

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../src/base/units.ts'
-import type { Caption, RunState } from '../../../src/contract/lab.ts'
+import type { Caption } from '../../../src/contract/caption.ts'
+import type { RunState } from '../../../src/contract/run-state.ts'
 import type { BulkheadEvent, BulkheadWorld } from './model/world.ts'
 import type { params } from './params.ts'
 

@@ -1,8 +1,15 @@
 import { useShallow } from 'zustand/react/shallow'
 import type { Millis } from '../../../base/units.ts'
+import type { VisibleDiagram } from '../../../contract/display/visible-parts.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { useLesson } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'
+import { pause } from './playback.ts'
 import { sendCommand } from './simulation-connection.ts'
+
+/** Outside Play and the builder, a lesson or task schedules the acts. */
+const isScripted = (): boolean =>
+  useLesson.getState().active !== undefined || useSession.getState().judged !== undefined
 
 /** Explains a transition in the Why panel, at `event` or at its latest occurrence. */
 export function explainTransition(part: string, event?: number): void {
@@ -11,7 +18,7 @@ export function explainTransition(part: string, event?: number): void {
     pinnedEvent: undefined,
     ...(useSession.getState().why?.part !== part && { why: undefined }),
   })
-  void sendCommand({ kind: 'why', part, ...(event !== undefined && { event }) })
+  void sendCommand({ kind: 'why', part, isScripted: isScripted(), ...(event !== undefined && { event }) })
 }
 
 /** Explains one past occurrence of a transition in the Why panel, and keeps showing it as the run continues. */
@@ -24,10 +31,12 @@ export function clearExplanation(): void {
   useSession.setState({ pinned: undefined, why: undefined })
 }
 
-/** Updates the Why panel to the selected transition's latest occurrence, unless a past occurrence is selected. */
+/** Updates the Why panel to the step or the caption, or to the selected transition unless a past occurrence is selected. */
 export function refreshExplanation(): void {
   const { frame, pinned, pinnedEvent = Infinity } = useSession.getState()
-  if (pinned !== undefined && pinnedEvent > (frame?.position.event ?? 0)) explainTransition(pinned)
+  if (!frame) return
+  if (pinned === undefined) void sendCommand({ kind: 'why', isScripted: isScripted() })
+  else if (pinnedEvent > frame.position.event) explainTransition(pinned)
 }
 
 /** Adds or removes a breakpoint. See `parseCondition` for the syntax. */
@@ -50,3 +59,13 @@ export const followNode = (followed: number | undefined): void => useSession.set
 /** Returns the names of the parts that have occurred. Rerenders only when that list changes. */
 export const useOccurredParts = (lab: AnyLab): readonly string[] =>
   useSession(useShallow(({ frame }) => lab.partRegistry.names.filter((_, i) => frame?.counts[i])))
+
+/** Pauses, and explains the step or the caption that is on screen. */
+export function explainSentence(): void {
+  pause()
+  clearExplanation()
+  refreshExplanation()
+}
+
+/** Asks for the step at the paused position. Without a visible diagram, it is that of the Overview's. */
+export const requestStep = (diagram: VisibleDiagram | undefined): void => void sendCommand({ kind: 'step', diagram })

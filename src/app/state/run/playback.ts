@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Speed } from '../../../contract/preset.ts'
 import type { Frame } from '../../../worker/protocol.ts'
+import { useLesson } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'
 import { useVisibleDiagram } from '../session/visible-diagram.ts'
@@ -50,12 +51,17 @@ export function stepEvents(count: number): void {
 }
 
 function stepTransition(back: boolean): void {
-  // Withdraw the notice of an earlier search that found nothing.
+  // Withdraw the notice of an earlier search that found nothing. Why follows the step, so the selection goes too.
   useSession.setState(({ notices, stop }) => ({
     notices: notices.filter(({ title }) => !stop?.what.startsWith(title)),
+    pinned: undefined,
+    pinnedEvent: undefined,
   }))
   hold()
-  void sendCommand({ kind: 'transition', back, diagram: useVisibleDiagram.getState().diagram, budget: JUMP_BUDGET })
+  const { diagram } = useVisibleDiagram.getState()
+  // A lesson asks the learner to count the steps up to its pause point.
+  const stopsAtRepeats = useLesson.getState().active !== undefined
+  void sendCommand({ kind: 'transition', back, diagram, stopsAtRepeats, budget: JUMP_BUDGET })
 }
 
 /** Goes to the visible diagram's next transition. */

@@ -4,10 +4,9 @@ import type { Params } from '../../../contract/param.ts'
 import type { Preset } from '../../../contract/preset.ts'
 import { serializeActs } from '../../../scenario/act-text.ts'
 import type { PresetResult } from '../../../worker/protocol.ts'
-import { pinCaption } from '../session/displayed-caption.ts'
 import { useLesson } from '../session/lesson.ts'
 import { findMissingAction, findPreset } from '../session/scenario-edits.ts'
-import { type Session, useSession } from '../session/session.ts'
+import { type Session, showNotice, useSession } from '../session/session.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../storage/progress.ts'
 import { seekEvent, setSpeed } from './playback.ts'
 import { openPreset, openPresetWithoutActions } from './run.ts'
@@ -123,16 +122,15 @@ function changeSpeed({ frame, playing, speed }: Session, before: Session): void 
   if (before.frame.position.time < later.from && frame.position.time >= later.from) setSpeed(later.speed)
 }
 
-/** Shows a caption that names the preset's next action, which the user now has to trigger. */
+/** Shows a notice that names the preset's next action, which the user now has to trigger. */
 function remind(): void {
   const { frame, lab, playing } = useSession.getState()
   const { preset } = usePresetPlayback.getState()
   const missing = preset && frame && findMissingAction(preset, frame.scenario)
   if (!missing || !playing) return
-  const text =
-    'You took control, so the scheduled actions were cancelled. To continue the scenario, press ' +
-    `**${lab?.acts[missing]?.label}**.`
-  useSession.setState({ caption: pinCaption(text, performance.now()) })
+  showNotice('You took control, so the scheduled actions were cancelled.', [
+    `To continue the scenario, press “${lab?.acts[missing]?.label}”.`,
+  ])
 }
 
 /** Pauses at the pause point, or clears it if the run no longer matches the preset. */

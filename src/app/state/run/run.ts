@@ -233,7 +233,7 @@ export function setParam(name: string, value: ParamValue): void {
 function replay(frame: Frame, change: Scenario['params']): void {
   const { scenario, position } = getPendingOpenCommand() ?? frame
   const { breakpoints, pinned } = useSession.getState()
-  useSession.setState({ caption: undefined, pinnedEvent: undefined, why: undefined })
+  useSession.setState({ pinnedEvent: undefined, why: undefined })
   void sendOpenCommand({
     kind: 'open',
     scenario: withSettings(scenario, change),

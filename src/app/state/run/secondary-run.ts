@@ -3,7 +3,6 @@ import { designOf } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame } from '../../../worker/protocol.ts'
-import { readCaption, updateCaption } from '../session/displayed-caption.ts'
 import { initialRunState, type Session, showTextNotice, useSession } from '../session/session.ts'
 import { toChartWindow } from '../session/time-range.ts'
 import { DETAIL_INTERVAL, isSameWindow } from './frame-scheduler.ts'
@@ -166,7 +165,7 @@ export class SecondaryRun {
   }
 
   #arrived(frame: Frame): void {
-    const { caption, lab: named } = this.#store.getState()
+    const { lab: named } = this.#store.getState()
     const lab = named && labOf(named, frame.scenario.params)
     if (frame.stop?.by === 'limit') showTextNotice(`${this.#options.name} stopped. ${frame.stop.what}`)
     this.#displayed = this.#shown
@@ -175,7 +174,6 @@ export class SecondaryRun {
       catchingUp: this.#isBehind(frame),
       lab,
       ...(frame.detail && { detail: frame.detail }),
-      caption: updateCaption(caption, readCaption(lab, frame), performance.now(), this.#store.getState().playing),
     })
   }
 }

@@ -7,7 +7,6 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
 import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
 import { createRetryActions } from '../page/history.ts'
-import { readCaption, updateCaption } from '../session/displayed-caption.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import { dismissNoticesByTitle, type Session, showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from '../session/time-range.ts'
@@ -126,7 +125,6 @@ function handleFrame(frame: Frame): void {
     since: trackSlowOperation(frame),
     view: viewAt(frame, before),
     ...(frame.detail && { detail: frame.detail }),
-    caption: updateCaption(before.caption, readCaption(before.lab, frame), now(), before.playing && !frame.stop),
     ...(frame.why && { why: frame.why }),
     ...(frame.stop && { stop: frame.stop, playing: false }),
   })
@@ -138,7 +136,7 @@ function reportLimit({ position: { event }, stop }: Frame): void {
     dismissNoticesByTitle(stayed.title)
     stayed = undefined
   }
-  if (stop?.by !== 'limit' || stop.isCodeFailure) return
+  if (stop?.by !== 'limit' || stop.isCodeFailure || stop.offersFault) return
   const title = showTextNotice(stop.what)
   if (stop.stays) stayed = { title, event }
 }

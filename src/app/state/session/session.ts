@@ -5,7 +5,6 @@ import type { ParamValues } from '../../../contract/param.ts'
 import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
 import type { Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
-import type { DisplayedCaption } from './displayed-caption.ts'
 import type { TimeRange } from './time-range.ts'
 
 /** A message shown until the user dismisses it. */
@@ -46,8 +45,6 @@ export interface Session {
         readonly missedAt: Millis | undefined
       }
     | undefined
-  /** The displayed caption, held long enough to be read. */
-  readonly caption: DisplayedCaption | undefined
   /** A custom message from a shared link, which replaces the preset's description. */
   readonly sentence: string | undefined
   readonly playing: boolean
@@ -89,7 +86,7 @@ export interface Session {
   readonly scopes: readonly string[]
   /** The time under the pointer in the charts and timeline. */
   readonly cursor: Millis | undefined
-  /** The transition explained in the Why panel. */
+  /** The transition that the user selected. Without one, the Why panel explains the step or the caption. */
   readonly pinned: string | undefined
   /** The event explained in the Why panel. If unset, the panel follows the part's latest occurrence. */
   readonly pinnedEvent: number | undefined
@@ -111,7 +108,6 @@ export const initialRunState = {
   frame: undefined,
   detail: undefined,
   judged: undefined,
-  caption: undefined,
   sentence: undefined,
   playing: false,
   catchingUp: false,
@@ -158,10 +154,10 @@ export function showNotice(title: string, lines: readonly string[] = [], actions
 }
 
 /** Shows a notice, using the first sentence of the text as its title. Returns that title. */
-export function showTextNotice(text: string): string {
+export function showTextNotice(text: string, actions: readonly NoticeAction[] = []): string {
   const end = text.indexOf('. ') + 1
   const title = end === 0 ? text : text.slice(0, end)
-  showNotice(title, end === 0 ? [] : [text.slice(end + 1)])
+  showNotice(title, end === 0 ? [] : [text.slice(end + 1)], actions)
   return title
 }
 

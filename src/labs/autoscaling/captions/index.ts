@@ -1,5 +1,7 @@
 import { formatDuration, formatNumber, formatPercent, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'

@@ -8,7 +8,9 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { type BreakerConfig, minCallsToTrip, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { measureTripProgress, openUntil, type TripProgress } from '../../../engines/circuit-breaker/statistics.ts'

@@ -1,5 +1,5 @@
 import { formatCount, formatDuration } from '../../../base/units.ts'
-import type { RunState } from '../../../contract/lab.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { isMissingData } from '../../../engines/rollout/analysis.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ReleaseWorld } from '../model/world.ts'

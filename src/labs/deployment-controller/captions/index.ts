@@ -1,5 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { getRolloutSteps } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'

@@ -1,5 +1,6 @@
-import { formatDuration, formatEventTime, formatNumber, type Millis } from '../../../base/units.ts'
-import type { Caption, RunState } from '../../../contract/lab.ts'
+import { formatDuration, formatEventTime, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isLeader } from '../../../engines/lock/election.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { LockWorld } from '../model/world.ts'
@@ -10,53 +11,80 @@ const { election } = partRegistry.parts
 /** How long the caption reports a leader change. */
 const CAPTION_DURATION: Millis = 6000
 
-/** Formats a duration, rounded to 1 ms below one second and to 10 ms above. */
-export const formatRounded = (time = NaN): string =>
-  formatDuration(time < 1000 ? Math.round(time) : Math.round(time / 10) * 10)
+const twoLeaders = defineCaption(
+  'twoLeaders',
+  'failed',
+  ({ leader, rival, renewDeadline }: Numbers<'leader' | 'rival' | 'renewDeadline'>) =>
+    `Clients ${leader} and ${rival} are **both acting as leader**. The old one stops only at its renew deadline of ` +
+    `${formatDuration(renewDeadline)}, even though it has lost the Lease.`,
+)
+
+const elected = defineCaption(
+  'elected',
+  'fine',
+  ({
+    client,
+    transitions,
+    electedAt,
+    leaseDuration,
+  }: Numbers<'client' | 'transitions' | 'electedAt' | 'leaseDuration'>) =>
+    `Client ${client} **became leader** at ${formatEventTime(electedAt)} because the Lease was free or unchanged for ` +
+    `${formatDuration(leaseDuration)}. leaderTransitions is ${transitions}.`,
+)
+
+const stopped = defineCaption(
+  'stopped',
+  'caution',
+  ({ client, tried, deadline }: Numbers<'client' | 'tried' | 'deadline'>) =>
+    `Client ${client} **stopped** after failing to renew for ${formatRoundedDuration(tried)}; its renew deadline is ` +
+    `${formatDuration(deadline)}. There is no leader until another candidate finds the Lease expired.`,
+)
+
+const leaderless = defineCaption(
+  'leaderless',
+  'idle',
+  () => '**No leader**: candidates wait until the Lease has been unchanged for the lease duration.',
+)
+
+const leaderPaused = defineCaption(
+  'leaderPaused',
+  'suspect',
+  ({ leader, pauseLeft }: Numbers<'leader' | 'pauseLeft'>) =>
+    `Client ${leader} is the leader but is **paused** for another ${formatDuration(Math.ceil(pauseLeft / 100) * 100)}. ` +
+    'Another candidate can take over once the Lease expires.',
+)
+
+const notRenewing = defineCaption(
+  'notRenewing',
+  'caution',
+  ({ leader }: Numbers<'leader'>) =>
+    `Client ${leader} **cannot renew** the Lease. It keeps working until its renew deadline.`,
+)
+
+const leading = defineCaption(
+  'leading',
+  'fine',
+  ({ leader, leaderTransitions, retryPeriod }: Numbers<'leader' | 'leaderTransitions' | 'retryPeriod'>) =>
+    `Client ${leader} **leads** with leaderTransitions ${leaderTransitions}, and renews every ${formatDuration(retryPeriod)}.`,
+)
 
 /** Describes the current leader and the latest election event. */
 export function electionCaption(run: RunState<typeof params, LockWorld>): Caption {
-  const { count, last, now, numbers, params: set, world } = run
-  const leaders = world.actors.filter(({ candidate }) => isLeader(candidate))
-  const [first, second] = leaders
-  if (first && second) {
-    const both = leaders.map(({ lock }) => lock.number).join(' and ')
-    const text = `Clients ${both} are **both acting as leader**. The old one stops only at its renew deadline of`
-    return { tone: 'failed', text: `${text} ${formatDuration(set.renewDeadline)}, even though it has lost the Lease.` }
+  const { latest, now, params: values, world } = run
+  const [first, second] = world.actors.filter(({ candidate }) => isLeader(candidate))
+  if (!first) {
+    const stop = latest<'client' | 'tried' | 'deadline'>(election.stops, election.wins)
+    return stop?.part === election.stops ? stopped(stop.values, stop) : leaderless({})
   }
-  const recent = (part: number): boolean => count(part) > 0 && now - last(part) < CAPTION_DURATION
-  if (recent(election.wins) && last(election.wins) >= (last(election.stops) || 0)) {
-    const { client, transitions } = numbers(election.wins)
-    const text =
-      `Client ${formatNumber(client ?? NaN)} **became leader** at ${formatEventTime(last(election.wins))} ` +
-      'because the Lease was free or'
-    const rest = `unchanged for ${formatDuration(set.leaseDuration)}. leaderTransitions is ${formatNumber(transitions ?? NaN)}.`
-    return { tone: 'fine', text: `${text} ${rest}` }
-  }
-  if (!first && count(election.stops) > 0) {
-    const { client, tried, deadline } = numbers(election.stops)
-    const text = `Client ${formatNumber(client ?? NaN)} **stopped** after failing to renew for ${formatRounded(tried)}; its renew`
-    return {
-      tone: 'caution',
-      text:
-        `${text} deadline is ${formatDuration(deadline ?? NaN)}. ` +
-        'There is no leader until another candidate finds the Lease expired.',
-    }
-  }
-  if (!first)
-    return {
-      tone: 'idle',
-      text: '**No leader**: candidates wait until the Lease has been unchanged for the lease duration.',
-    }
   const { candidate, lock, pausedUntil } = first
-  if (now < pausedUntil) {
-    const text = `Client ${lock.number} is the leader but is **paused** for another ${formatRounded(pausedUntil - now)}.`
-    return { tone: 'suspect', text: `${text} Another candidate can take over once the Lease expires.` }
-  }
-  if (candidate.deadline !== Infinity && candidate.hasRead) {
-    const text = `Client ${lock.number} **cannot renew** the Lease. It keeps working until its renew deadline.`
-    return { tone: 'caution', text }
-  }
-  const text = `Client ${lock.number} **leads** with leaderTransitions ${formatNumber(lock.token)}`
-  return { tone: 'fine', text: `${text}, and renews every ${formatDuration(set.retryPeriod)}.` }
+  const leader = lock.number
+  const { leaseDuration, renewDeadline, retryPeriod } = values
+  if (second) return twoLeaders({ leader, rival: second.lock.number, renewDeadline }, latest(election.wins))
+  const win = findRecent<'client' | 'transitions'>(run, CAPTION_DURATION, election.wins)
+  if (win?.values.client === leader) return elected({ ...win.values, electedAt: win.time, leaseDuration }, win)
+  if (now < pausedUntil)
+    return leaderPaused({ leader, pauseLeft: pausedUntil - now }, latest(election.renewed, election.wins))
+  if (candidate.deadline !== Infinity && candidate.hasRead)
+    return notRenewing({ leader }, latest(election.checks, election.fails))
+  return leading({ leader, leaderTransitions: lock.token, retryPeriod }, latest(election.renewed, election.wins))
 }

@@ -1,12 +1,13 @@
 import { formatDuration, formatNumber } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import type { LockClient } from '../../../engines/lock/client.ts'
 import { leasedLockOf } from '../../../engines/lock/lease.ts'
 import { lockOf } from '../../../engines/lock/service.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { hasTokens } from '../model/config.ts'
 import { arrowByKind } from '../model/network.ts'
-import { actorOf, type LockWorld, tracedClient } from '../model/world.ts'
+import { actorOf, type ClientActor, type LockWorld, tracedClient } from '../model/world.ts'
 import type { LockParams, params } from '../params/index.ts'
 import { partRegistry } from './parts.ts'
 
@@ -127,19 +128,55 @@ const machineLabels = ({ ttl }: LockParams): Readonly<Record<string, string>> =>
   expires: `TTL expired<br/>${formatDuration(ttl)}`,
 })
 
+type LockMove = Move<typeof params, LockWorld>
+
+/** Names the client of a step. `stateOf` reads its state in the machine that all clients share. */
+const describeClient =
+  (stateOf?: (actor: ClientActor) => string) =>
+  ({ values: { client = 0 }, before }: LockMove): MoveDetails => ({
+    actor: `Client ${client}`,
+    object: `client-${client}`,
+    from: stateOf?.(actorOf(before, client)),
+  })
+
+/** The diagram highlights only the first lock, but every lock records its transitions. */
+function describeLock({ values: { lock = 1 }, before, params: values }: LockMove): MoveDetails {
+  const [node] = before.nodes
+  const state =
+    values.service === 'election'
+      ? undefined
+      : (node ? lockOf(node, lock - 1) : leasedLockOf(before.store, lock - 1)).state
+  return { actor: values.resources > 1 ? `Lock ${lock}` : 'The lock', object: 'lock', from: state }
+}
+
+const markClient = ({ values: { client } }: LockMove): MoveDetails => ({ object: `client-${client}` })
+
 /** The lock lab's diagrams, in tab order. */
 export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
-  { key: 'acquisition', tab: 'Acquisition', highlight: sequenceHighlight('acquisition') },
-  { key: 'holding', tab: 'Holding', highlight: sequenceHighlight('holding') },
+  { key: 'acquisition', tab: 'Acquisition', highlight: sequenceHighlight('acquisition'), describeMove: markClient },
+  { key: 'holding', tab: 'Holding', highlight: sequenceHighlight('holding'), describeMove: markClient },
   {
     key: 'life',
     tab: 'Life cycle',
     highlight: lifeHighlight,
     labels: machineLabels,
     omits: lifeOmits,
+    describeMove: describeLock,
     reserves: ['refuses', 'refusesAgain'],
   },
-  { key: 'client', tab: 'Clients', highlight: clientHighlight, omits: clientOmits },
-  { key: 'storage', tab: 'Storage', highlight: storageHighlight, omits: storageOmits },
-  { key: 'election', tab: 'Election', highlight: electionHighlight, omits: electionOmits },
+  {
+    key: 'client',
+    tab: 'Clients',
+    highlight: clientHighlight,
+    omits: clientOmits,
+    describeMove: describeClient(({ lock }) => lock.state),
+  },
+  { key: 'storage', tab: 'Storage', highlight: storageHighlight, omits: storageOmits, describeMove: markClient },
+  {
+    key: 'election',
+    tab: 'Election',
+    highlight: electionHighlight,
+    omits: electionOmits,
+    describeMove: describeClient(({ candidate }) => candidate.state),
+  },
 ]

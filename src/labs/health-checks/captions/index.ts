@@ -7,7 +7,9 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import type { CheckScope } from '../../../engines/health/endpoint.ts'
 import type { Rotation } from '../../../engines/health/rotation.ts'
 import { addFailureNotice, isRecentFailure } from '../../../kits/failure-notice.ts'

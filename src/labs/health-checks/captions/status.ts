@@ -1,5 +1,6 @@
 import { formatCount, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { isAvailable } from '../model/rotation.ts'
 import { CHECK_COUNT, checkLabels, getServiceIndex, hostName, SERVICE_COUNT, serviceNames } from '../model/topology.ts'
 import { GRAY_FAILURE, type HealthWorld, HUNG, LEAKING } from '../model/world.ts'

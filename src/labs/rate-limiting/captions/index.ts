@@ -7,7 +7,9 @@ import {
   formatQuantity,
   type Millis,
 } from '../../../base/units.ts'
-import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { flowchartLimiter } from '../model/buckets.ts'

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Caption, RunState } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { selectedBranch } from '../diagrams/algorithm-flow.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'

@@ -1,5 +1,5 @@
-import type { RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import type { Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
 import { linkName, serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'

@@ -1,4 +1,4 @@
-import type { Caption } from '../../../contract/lab.ts'
+import type { Caption } from '../../../contract/caption.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { findGuesses, findMismatches } from '../../format/guesses.ts'
 import type { SystemSpec } from '../../format/types.ts'

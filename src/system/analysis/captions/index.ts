@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } from '../../../base/units.ts'
-import { type Caption, MAX_CAPTION_LENGTH, type RunState } from '../../../contract/lab.ts'
+import { type Caption, MAX_CAPTION_LENGTH } from '../../../contract/caption.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { describeWaitingClients } from '../../mechanisms/closed-loop/index.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { operationName } from '../../mechanisms/names.ts'

@@ -32,7 +32,7 @@ export function PartList({ lab }: { readonly lab: AnyLab }) {
   return (
     <>
       <section className="panel-section">
-        <h3 className="panel-title">Why did it happen?</h3>
+        <h3 className="panel-title">Transitions</h3>
         <p className="note">Select a transition here or in the diagram to see its guard, values and causes.</p>
         <SwitchControl label="Show all transitions" on={showAll} onChange={setShowAll} />
       </section>

@@ -1,31 +1,16 @@
-import { listVisibleParts } from '../../../../contract/display/visible-parts.ts'
-import type { AnyLab } from '../../../../contract/lab.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
-import { explainTransition } from '../../../state/run/inspection.ts'
-import { useSession } from '../../../state/session/session.ts'
-import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
-import { findCurrentTransition } from './current-transition.ts'
+import { explainSentence } from '../../../state/run/inspection.ts'
 
-function explainLatest(lab: AnyLab): void {
-  const { frame } = useSession.getState()
+/** Opens Why for the step or the caption. */
+export function openWhy(): void {
   showResultsTab('why')
-  if (!frame) return
-  const { diagram } = useVisibleDiagram.getState()
-  const indexes = listVisibleParts(lab, frame.params, diagram).map((name) => lab.partRegistry.names.indexOf(name))
-  const event = Math.max(...indexes.map((index) => (frame.counts[index] ? (frame.lastEvent[index] ?? 0) : 0)))
-  const latest = findCurrentTransition(lab, { ...frame, position: { ...frame.position, event } }, diagram)
-  if (latest) explainTransition(latest.part)
+  explainSentence()
 }
 
-/** Explains the visible diagram's latest transition. */
-export function WhyButton({ lab }: { readonly lab: AnyLab }) {
+/** Explains the sentence beside it. */
+export function WhyButton() {
   return (
-    <button
-      type="button"
-      className="button"
-      data-hint="Explain the diagram’s latest transition"
-      onClick={() => explainLatest(lab)}
-    >
+    <button type="button" className="button" data-hint="Pause and explain this sentence" onClick={openWhy}>
       Why?
     </button>
   )

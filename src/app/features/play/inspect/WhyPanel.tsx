@@ -1,6 +1,8 @@
 import { ArrowRight, PinOff } from 'lucide-react'
 import { useEffect } from 'react'
+import { formatEventTime } from '../../../../base/units.ts'
 import type { AnyLab, DecisionEvidence } from '../../../../contract/lab.ts'
+import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { WhyExplanation as Answer } from '../../../../worker/protocol.ts'
 import { openTrace } from '../../../state/page/traces.ts'
@@ -8,6 +10,7 @@ import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../..
 import { seekEvent } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { PartList } from './PartList.tsx'
 import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels.ts'
@@ -15,19 +18,37 @@ import { TimeLink } from './TimeLink.tsx'
 import { findSource } from './transition-sources.ts'
 
 /** Time between refreshes of the explanation during playback, in milliseconds. */
-const REFRESH_INTERVAL = 1000
+const REFRESH_INTERVAL = 3000
 
-/** Explains the pinned transition: its guard and values, its causes and its effects. */
+/** Explains the selected transition, or else the step or the caption: a short account, then the guard and the causes. */
 export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
   const pinned = useSession((state) => state.pinned)
   const source = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
   const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, source)
+  const why = useSession((state) => state.why)
   useExplanationRefresh()
-  if (pinned === undefined || !labels) return <PartList lab={lab} />
+  if (pinned === undefined || !labels)
+    return (
+      <>
+        {why?.subject && (
+          <>
+            <Sentence subject={why.subject} part={why.part} />
+            <Account why={why} />
+            <Reasons why={why} />
+          </>
+        )}
+        <PartList lab={lab} />
+      </>
+    )
   return (
     <>
       <Subject name={pinned} labels={labels} />
-      <Reasons labels={labels} />
+      {why?.part === pinned && (
+        <>
+          <Account why={why} />
+          <Reasons why={why} />
+        </>
+      )}
       <section className="panel-section">
         <BreakpointSwitch name={pinned} />
       </section>
@@ -35,17 +56,50 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
   )
 }
 
+/** Asks again whenever the sentence or the selection changes, and now and then during playback. */
 function useExplanationRefresh(): void {
   const playing = useSession((state) => state.playing)
-  const event = useSession((state) => (state.playing ? -1 : (state.frame?.position.event ?? -1)))
+  const question = useSession(({ frame, pinned }) => {
+    if (!frame) return undefined
+    const { caption, position, step } = frame
+    return [pinned, playing ? caption.kind : [position.event, position.time, step?.part]].join()
+  })
   useEffect(() => {
-    if (!playing) return undefined
-    const timer = setInterval(refreshExplanation, REFRESH_INTERVAL)
+    if (question === undefined) return undefined
+    refreshExplanation()
+    const timer = playing ? setInterval(refreshExplanation, REFRESH_INTERVAL) : undefined
     return () => clearInterval(timer)
-  }, [playing])
-  useEffect(() => {
-    if (event >= 0) refreshExplanation()
-  }, [event])
+  }, [playing, question])
+}
+
+interface SentenceProps {
+  readonly subject: NonNullable<Answer['subject']>
+  readonly part: string | undefined
+}
+
+/** Quotes the step or the caption that the answer is about. */
+function Sentence({ subject: { caption, step, time }, part }: SentenceProps) {
+  return (
+    <section className="panel-section" data-part={part}>
+      <h3 className="panel-title">
+        {step ? formatStepTitle(step) : 'Why?'} <span className="head-note">at {formatEventTime(time)}</span>
+      </h3>
+      {caption && (
+        <blockquote className="why-description">
+          <Emphasis text={caption.unqualified ?? caption.text} />
+        </blockquote>
+      )}
+    </section>
+  )
+}
+
+function Account({ why: { account = [] } }: { readonly why: Answer }) {
+  if (account.length === 0) return null
+  return (
+    <p className="panel-section why-account" data-testid="account">
+      {account.join(' ')}
+    </p>
+  )
 }
 
 function Subject({ name, labels }: { readonly name: string; readonly labels: PartLabels }) {
@@ -98,9 +152,8 @@ function EndBadge({ end: { label, tone } }: { readonly end: PartEndpoint }) {
   )
 }
 
-function Reasons({ labels }: { readonly labels: PartLabels }) {
-  const why = useSession((state) => state.why)
-  if (!why?.taken || labels.number < 0) return null
+function Reasons({ why }: { readonly why: Answer }) {
+  if (!why.taken) return null
   const { rule, evidence, chain, traced, followUpStats } = why.taken
   const path = traced?.failurePath ?? []
   return (

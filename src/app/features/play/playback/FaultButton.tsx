@@ -1,11 +1,14 @@
+import { useEffect } from 'react'
 import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { Act, AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
 import type { Preset } from '../../../../contract/preset.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
+import { nextTransition } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useLesson } from '../../../state/session/lesson.ts'
+import { dismissNoticesByTitle, type Session, showTextNotice, useSession } from '../../../state/session/session.ts'
 import { getActionIcon } from '../../../ui/controls/icons.ts'
 import { ACTION_DRAG_TYPE } from '../plan/drag-type.ts'
 
@@ -44,6 +47,23 @@ function currentFaultAction(
   return isActive && revert !== undefined ? revert : inject
 }
 
+/** Returns the action of the main fault button. */
+const findMainAction = (lab: AnyLab, { frame, preset }: Session, selection?: string): string | undefined =>
+  frame?.highlight[lab.main ?? '']?.act ?? currentFaultAction(lab, findMainFault(lab, preset), frame, selection)
+
+/** When stepping finds nothing new, says so and offers the main fault, until the run moves on. */
+export function useFaultOffer(lab: AnyLab): void {
+  const stop = useSession((state) => (state.stop?.offersFault ? state.stop : undefined))
+  useEffect(() => {
+    if (!stop) return undefined
+    const name = useLesson.getState().active ? undefined : findMainAction(lab, useSession.getState())
+    const act = lab.acts[name ?? '']
+    const run = (): void => void triggerAction(name!).then(nextTransition)
+    const title = showTextNotice(stop.what, act ? [{ label: qualifiedLabel(act), run }] : [])
+    return () => dismissNoticesByTitle(title)
+  }, [lab, stop])
+}
+
 /** The scenario's main fault, followed by Play's further buttons. */
 export function FaultButtons({ lab }: { readonly lab: AnyLab }) {
   const main = useSession(({ preset }) => findMainFault(lab, preset)[0])
@@ -61,10 +81,9 @@ export function FaultButtons({ lab }: { readonly lab: AnyLab }) {
 /** Injects or reverts a fault, by default the scenario's main one. */
 export function FaultButton({ lab, fault }: { readonly lab: AnyLab; readonly fault?: Fault }) {
   const selection = useSelectedScope()
-  const name = useSession(({ preset, frame }) => {
-    const offered = fault ? undefined : frame?.highlight[lab.main ?? '']?.act
-    return offered ?? currentFaultAction(lab, fault ?? findMainFault(lab, preset), frame, selection)
-  })
+  const name = useSession((state) =>
+    fault ? currentFaultAction(lab, fault, state.frame, selection) : findMainAction(lab, state, selection),
+  )
   const declared = name === undefined ? undefined : (lab.acts[name] as Act<Params, unknown> | undefined)
   if (name === undefined || !declared) return null
   const { help, icon, key } = declared

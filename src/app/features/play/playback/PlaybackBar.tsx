@@ -9,7 +9,7 @@ import { workbenchOf } from '../../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { lazyComponent } from '../../../ui/lazy.tsx'
-import { FaultButton } from './FaultButton.tsx'
+import { FaultButton, useFaultOffer } from './FaultButton.tsx'
 import { RunProgress } from './RunProgress.tsx'
 import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './Transport.tsx'
 
@@ -32,6 +32,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   const [isUnfolded, setUnfolded] = useState(false)
   const isFull = !simple && isUnfolded
+  useFaultOffer(lab)
   const hasSteps = simple ? hasDiagram && steps : isFull || workbenchOf(lab).explainsSteps
   const hasFault = !simple && compact && workbenchOf(lab).hasFaultInBar
   return (

@@ -1,13 +1,13 @@
 import { Pause } from 'lucide-react'
 import { useContext, useEffect, useState } from 'react'
-import { formatEventTime } from '../../../../base/units.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
+import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { describeBreakpoint } from '../inspect/part-labels.ts'
-import { TransitionGuard } from '../inspect/TransitionGuard.tsx'
+import { StepLine } from '../inspect/StepLine.tsx'
 import { useScenarioSummary } from '../summary/Headline.tsx'
 
 /** Minimum time between screen reader announcements, in milliseconds. */
@@ -27,7 +27,9 @@ interface CaptionBarProps {
 /** Explains the current state of the run. */
 export function CaptionBar({ tab, withSummary = false, children }: CaptionBarProps) {
   const diagram = useSession(({ lab, frame }) => lab && findTabDiagram(lab, tab, frame?.params))
-  const live = useDisplayedRun((state) => state.caption)
+  const tone = useDisplayedRun(({ frame }) => frame?.caption.tone)
+  const text = useDisplayedRun(({ frame }) => frame?.caption.unqualified ?? frame?.caption.text)
+  const live = tone && text !== undefined ? { tone, text } : undefined
   const first = useContext(DisplayedRunContext) === useSession
   const summary = useScenarioSummary()
   const caption = summary && withSummary ? { tone: live?.tone ?? 'fine', text: summary[1] } : live
@@ -36,11 +38,8 @@ export function CaptionBar({ tab, withSummary = false, children }: CaptionBarPro
       {caption && <ToneShape tone={caption.tone} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <div className="caption-text" tabIndex={0}>
-        {first && caption === live && <TransitionGuard diagram={diagram} />}
-        <p>
-          {caption && <Emphasis text={caption.text} />}
-          {caption === live && live?.outdated && <small> (as of {formatEventTime(live.time)})</small>}
-        </p>
+        {first && caption === live && <StepLine diagram={diagram} />}
+        <p>{caption && <Emphasis text={caption.text} />}</p>
       </div>
       {first && <StopNote />}
       {children}
@@ -70,16 +69,23 @@ export function StopNote() {
   )
 }
 
+/** Announces a step at once, and a caption when its kind changes, so that live figures do not interrupt the reader. */
 function CaptionAnnouncer() {
   const [text, setText] = useState('')
+  const step = useSession(({ frame }) => frame?.step && `${formatStepTitle(frame.step)}. ${frame.step.reason}`)
   useEffect(() => {
-    const speak = (): void => setText(useSession.getState().caption?.text.replaceAll('**', '') ?? '')
-    const timer = setInterval(speak, ANNOUNCE_INTERVAL)
+    let spoken: string | undefined
+    const timer = setInterval(() => {
+      const { frame, playing } = useSession.getState()
+      if (!frame || (playing && frame.caption.kind === spoken)) return
+      spoken = frame.caption.kind
+      setText((frame.caption.unqualified ?? frame.caption.text).replaceAll('**', ''))
+    }, ANNOUNCE_INTERVAL)
     return () => clearInterval(timer)
   }, [])
   return (
     <p className="unseen" role="status" aria-live="polite">
-      {text}
+      {step ?? text}
     </p>
   )
 }

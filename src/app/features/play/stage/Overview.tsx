@@ -7,7 +7,7 @@ import { useSize } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { TrackedMarker } from '../tracking/TrackedMarker.tsx'
+import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { LabView } from './LabView.tsx'
 
 export const DEFAULT_SYSTEM_HEIGHT = 200
@@ -83,6 +83,7 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
               <LabView lab={lab} view={tab.key} maps={maps} compact={isCompact} />
             </div>
           )}
+          <ActorMarker />
           {!isRunB && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
         </div>
       )}

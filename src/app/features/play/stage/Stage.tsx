@@ -61,7 +61,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
   )
   const caption = (
     <CaptionBar tab={tab} withSummary={!hasSummary}>
-      {explainsSteps && <WhyButton lab={lab} />}
+      {explainsSteps && <WhyButton />}
     </CaptionBar>
   )
   // In the single-column layout, put the caption right under the graph so that it stays on screen.

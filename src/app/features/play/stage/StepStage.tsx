@@ -78,7 +78,7 @@ interface PictureProps extends Pick<StepPicturesProps, 'lab' | 'tab' | 'controls
 function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
   const pausedAt = useDisplayedRun(({ frame, playing }) => (playing ? undefined : frame?.position.time))
   const isBaseline = useContext(DisplayedRunContext) !== useSession
-  const caption = useDisplayedRun((state) => (isBaseline ? state.caption?.text : undefined))
+  const caption = useDisplayedRun((state) => (isBaseline ? state.frame?.caption.text : undefined))
   const isBehind = useDisplayedRun((state) => state.catchingUp)
   return (
     <figure

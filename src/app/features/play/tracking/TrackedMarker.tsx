@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import type { TrackedStop } from '../../../../contract/play.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { useSize } from '../../../../view/use-width.ts'
+import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useTrackedPath } from '../../../state/session/tracked-path.ts'
 import { paceTrackedPath } from './pace.ts'
 
@@ -12,7 +12,7 @@ export function TrackedMarker({ noun }: { readonly noun: string }) {
   const stop = useTrackedPath(({ stops }) => stops.at(-1))
   useEffect(paceTrackedPath, [])
   useLayoutEffect(() => {
-    if (layer.current && stop && width > 0 && height > 0) placeMarker(layer.current, stop)
+    if (layer.current && stop && width > 0 && height > 0) placeMarker(layer.current, stop.object)
   }, [stop, width, height])
   return (
     <div ref={layer} className="tracked-layer" aria-live="polite">
@@ -29,8 +29,29 @@ export function TrackedMarker({ noun }: { readonly noun: string }) {
   )
 }
 
-/** Sets the bounds of the stop's object as percentages, which also hold on a scaled slide. */
-function placeMarker(layer: HTMLElement, { object }: TrackedStop): void {
+/** Rings the actor of the step at which the run is paused. It covers its parent like `TrackedMarker`. */
+export function ActorMarker() {
+  const layer = useRef<HTMLDivElement>(null)
+  const [width, height] = useSize(layer)
+  const step = useDisplayedRun(({ frame }) => frame?.step)
+  useEffect(() => {
+    const element = layer.current
+    if (!element || !step?.object || width === 0 || height === 0) return undefined
+    // The picture draws the step's frame after this component has.
+    const request = requestAnimationFrame(() =>
+      element.toggleAttribute('data-found', placeMarker(element, step.object!)),
+    )
+    return () => cancelAnimationFrame(request)
+  }, [step, width, height])
+  return (
+    <div ref={layer} className="tracked-layer actor-layer">
+      {step?.object && <i className="tracked-ring" data-actor={step.object} />}
+    </div>
+  )
+}
+
+/** Sets an object's bounds as percentages, which also hold on a scaled slide. Returns false if it is not drawn. */
+function placeMarker(layer: HTMLElement, object: string): boolean {
   const area = layer.getBoundingClientRect()
   const found = layer.parentElement?.querySelector(`[data-object~="${object}"]`)?.getBoundingClientRect()
   // A phone hides some objects.
@@ -42,4 +63,5 @@ function placeMarker(layer: HTMLElement, { object }: TrackedStop): void {
     height: box.height / area.height,
   }
   for (const [name, share] of Object.entries(shares)) layer.style.setProperty(`--object-${name}`, `${share * 100}%`)
+  return box !== area
 }

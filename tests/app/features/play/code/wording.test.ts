@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { labelFirstRun } from '../../../../../src/app/features/play/compare/run-label.ts'
 import { describeDifference } from '../../../../../src/app/features/play/design/difference-text.ts'
-import { findCurrentTransition } from '../../../../../src/app/features/play/inspect/current-transition.ts'
 import { labOf } from '../../../../../src/contract/derive.ts'
 import { designOf } from '../../../../../src/contract/design/design-slot.ts'
 import { formatMetrics } from '../../../../../src/contract/display/text.ts'
@@ -81,8 +80,8 @@ test('the caption of a transition does not repeat its states', () => {
   session.handle({ id: 0, kind: 'open', scenario })
   const event = go(1000, Infinity).lastEvent[lab.partRegistry.texts.findIndex(({ label }) => label === 'Trips')]!
   expect(event).toBeGreaterThan(0)
-  const frame = go(Infinity, event)
-  expect(findCurrentTransition(lab, frame, undefined)).toMatchObject({ title: 'Closed → Open', reason: 'Trips' })
+  go(Infinity, event)
+  expect(session.handle({ id: 0, kind: 'step' }).step).toMatchObject({ states: ['Closed', 'Open'], reason: 'Trips.' })
 })
 
 test('Compare calls code a baseline only beside a variation of itself', () => {

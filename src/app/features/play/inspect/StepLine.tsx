@@ -1,0 +1,61 @@
+import { useContext, useEffect } from 'react'
+import { formatCount } from '../../../../base/units.ts'
+import { designOf } from '../../../../contract/design/design-slot.ts'
+import { listViewTabs } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { isCode } from '../../../../contract/param.ts'
+import { formatStepTitle, type Step } from '../../../../contract/step.ts'
+import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { requestStep } from '../../../state/run/inspection.ts'
+import { useLesson } from '../../../state/session/lesson.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
+import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
+import { openWhy } from './WhyButton.tsx'
+
+/** Returns the event at which the run is paused, if it recorded any part. */
+function selectPausedEvent({ frame, playing }: Session): number | undefined {
+  if (playing || !frame || frame.underway) return undefined
+  const { event, time } = frame.position
+  return frame.lastEvent.some((last, part) => last === event && frame.lastTime[part] === time) ? event : undefined
+}
+
+/** Returns the step at which the run is paused. It is requested if the run got there by a link, a seek or a breakpoint. */
+function useStep(): Step | undefined {
+  const diagram = useVisibleDiagram((state) => state.diagram)
+  const event = useSession(selectPausedEvent)
+  const opened = useSession((state) => state.opened)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a reopened run has forgotten its step
+  useEffect(() => {
+    if (event !== undefined) requestStep(diagram)
+  }, [diagram, event, opened])
+  return useSession(({ frame }) => (event === undefined ? undefined : frame?.step))
+}
+
+/** Names the tab that shows a diagram. The design tab has the Mermaid editor, so the diagram of code is on the Overview. */
+function findTabLabel(lab: AnyLab, diagram: string, design: string): string | undefined {
+  const home = listViewTabs(lab).find(({ key }) => key === diagram)
+  return home?.kind === 'design' && isCode(design) ? 'Overview' : home?.label
+}
+
+/** Tells the step at which the run is paused: who moved, between which states, and why. */
+export function StepLine({ diagram }: { readonly diagram: string | undefined }) {
+  const step = useStep()
+  const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined) || diagram !== undefined
+  const tab = useSession(({ lab, frame }) =>
+    lab && step && !hasDiagram ? findTabLabel(lab, step.diagram, designOf(frame?.params)) : undefined,
+  )
+  const readOnly = useContext(ReadOnlyContext)
+  const lessonStep = useLesson((state) => state.active?.step)
+  // A lesson names transitions only while the learner steps through them.
+  if (!step || (lessonStep && lessonStep.stepThrough === undefined)) return null
+  return (
+    <p className="transition-guard" data-testid="guard">
+      <button type="button" disabled={readOnly} onClick={openWhy}>
+        {formatStepTitle(step)}
+      </button>
+      {tab !== undefined && ` (${tab} tab)`}
+      {`. ${lessonStep?.captionExplains ? '' : step.reason}`}
+      {step.skipped !== undefined && <small> Passed over {formatCount(step.skipped, 'repeats')}.</small>}
+    </p>
+  )
+}

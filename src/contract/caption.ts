@@ -1,0 +1,87 @@
+import type { Millis } from '../base/units.ts'
+import type { Params } from './param.ts'
+import type { Occurrence, RunState } from './run-state.ts'
+
+/** The number of characters that fit in the caption bar. */
+export const MAX_CAPTION_LENGTH = 220
+
+/** From least to most severe. `failed` means that most work fails or is late, or that a guarantee is broken. */
+const TONES = ['idle', 'fine', 'caution', 'suspect', 'failed'] as const
+
+export type CaptionTone = (typeof TONES)[number]
+
+/**
+ * What a sentence is made from. Quantities are numbers, and strings are names. A number that is named like a value of the
+ * caption's event, a probe or a parameter must equal it.
+ */
+export type Figures = Readonly<Record<string, number | string | boolean | undefined>>
+
+/** What is happening at one instant, and the sentence under the diagram that says so. */
+export interface Caption {
+  /** Identifies the sentence within its lab. Code decides from this, never from `text`. */
+  readonly kind?: string
+  readonly tone: CaptionTone
+  readonly figures?: Figures
+  /** The event that it reports or, for a lasting condition, the latest one that shows it. Why explains this event. */
+  readonly event?: Occurrence | undefined
+  /** It may contain one `**bold**` span. */
+  readonly text: string
+  /** The text without its note on guessed values, for a page that has a notice of its own. */
+  readonly unqualified?: string
+}
+
+/**
+ * Declares a kind of caption, and returns the function that makes one. `write` sees only the figures. It describes a
+ * lasting condition in the present tense, and an event in the past tense, which stays true.
+ */
+export const defineCaption =
+  <Given extends Figures>(
+    kind: string,
+    tone: CaptionTone | ((figures: Given) => CaptionTone),
+    write: (figures: Given) => string,
+  ) =>
+  (figures: Given, event?: Occurrence): Caption => ({
+    kind,
+    tone: typeof tone === 'function' ? tone(figures) : tone,
+    figures,
+    event,
+    text: write(figures),
+  })
+
+/** Whether a caption reports no trouble. */
+export const isCalm = ({ tone }: Pick<Caption, 'tone'>): boolean => tone === 'fine' || tone === 'idle'
+
+/** Returns both sentences as one caption of the kind `first+second`. The more severe one gives the tone and the event. */
+export function joinCaptions(first: Caption, second: Caption | undefined): Caption {
+  if (!second) return first
+  const [main, other] = TONES.indexOf(second.tone) > TONES.indexOf(first.tone) ? [second, first] : [first, second]
+  return {
+    kind: `${first.kind}+${second.kind}`,
+    tone: main.tone,
+    figures: { ...first.figures, ...second.figures },
+    event: main.event ?? (isCalm(other) ? undefined : other.event),
+    text: `${first.text} ${second.text}`,
+    ...(first.unqualified && { unqualified: `${first.unqualified} ${second.text}` }),
+  }
+}
+
+/** Whether a caption is of this kind, or joins it with another. */
+export const hasKind = (caption: Caption | undefined, kind: string): boolean =>
+  caption?.kind?.split('+').includes(kind) === true
+
+/** What Why asks a lab to account for: a caption, a step or an arrow. The run is just after the event, if there is one. */
+export interface Inquiry<P extends Params, World, Event> extends RunState<P, World> {
+  /** Set if the user asked about the caption. */
+  readonly caption: Caption | undefined
+  /** Undefined only for a caption without an event. */
+  readonly occurrence: Occurrence | undefined
+  /** Returns the latest recent occurrence of these parts that `accepts`, up to and including the event. */
+  readonly findEarlier: <Name extends string = string>(
+    parts: number | readonly number[],
+    accepts?: (occurrence: Occurrence<Name>) => boolean,
+  ) => Occurrence<Name> | undefined
+  /** Returns the latest recent event of the model that `accepts`, for a cause that records no part. */
+  readonly findEvent: (
+    accepts: (event: Event) => boolean,
+  ) => { readonly time: Millis; readonly event: Event } | undefined
+}

@@ -1,0 +1,52 @@
+import type { Position } from '../sim/model.ts'
+import type { Params } from './param.ts'
+import type { Numbers, RunState } from './run-state.ts'
+
+/** One event as a diagram shows it: who moved, between which states, and why. */
+export interface Step {
+  readonly position: Position
+  /** Key of the diagram. */
+  readonly diagram: string
+  /** The name of the part that decided it, which Why explains, and the event in which that part occurred. */
+  readonly part: string
+  readonly event: number
+  /** The values that the part recorded. */
+  readonly numbers: readonly number[]
+  /** The arrows to light, by key, in order. In a state machine, `from` is the state that each left. */
+  readonly arrows: readonly { readonly key: string; readonly from?: string | undefined }[]
+  /** Undefined only for the one instance of a state machine, which the diagram's title names. */
+  readonly actor: string | undefined
+  /** The actor's `data-object` in the picture. */
+  readonly object: string | undefined
+  /** The labels of the states that it passed through, the participants of a message, or the end of a flowchart's path. */
+  readonly states: readonly string[]
+  /** A sentence with the deciding value. */
+  readonly reason: string
+  /** How many repeats of the previous step were passed over to get here. */
+  readonly skipped?: number
+}
+
+/** One arrow that an event took. The run is just after the event. */
+export interface Move<P extends Params, World> extends RunState<P, World> {
+  /** Key of the arrow within its diagram. */
+  readonly key: string
+  readonly values: Numbers
+  /** The world just before the event. */
+  readonly before: World
+}
+
+/** What a diagram adds to the declaration of an arrow, to tell it as a step. */
+export interface MoveDetails {
+  /** Who moved: "orders-1". Required if several share the state machine. A flowchart's default is "Call 52". */
+  readonly actor?: string | undefined
+  /** The actor's `data-object` in the picture. */
+  readonly object?: string | undefined
+  /** The actor's state before the event. Required if several share the machine and the arrow has several sources. */
+  readonly from?: string | undefined
+  /** Replaces the part's `reason`, where that needs more than its recorded values and the parameters. */
+  readonly reason?: string | undefined
+}
+
+/** Returns the bold part of a step's line: "orders-1: NotReady → Stopping". */
+export const formatStepTitle = ({ actor, states }: Step): string =>
+  `${actor === undefined ? '' : `${actor}: `}${states.join(' → ')}`

@@ -1,0 +1,132 @@
+import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
+import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
+import type { PlannedAct } from '../contract/preset.ts'
+import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
+import type { PartText, Tone } from '../machine/part.ts'
+import type { Journal, JournalEntry } from './journal.ts'
+import type { CausalChainEntry } from './protocol.ts'
+import { isUnlogged } from './unlogged.ts'
+
+/** Causal chains longer than this have their repeated entries collapsed. */
+const MAX_LINKS = 9
+
+const kindOf = (event: unknown): unknown => (event as { readonly type?: unknown } | undefined)?.type
+
+/**
+ * Collects an event's transitive causes: those that it declares, and the event that scheduled it. Earlier ticks of the
+ * same periodic timer are skipped.
+ */
+function ancestors(from: JournalEntry, journal: Journal, actEvents: readonly number[]): Set<number> {
+  const found = new Set<number>([from.number])
+  const open = [from]
+  for (let next = open.pop(); next; next = open.pop()) {
+    const scheduler = journal.events.get(next.cause)
+    const causes = [...next.because]
+    if (scheduler && kindOf(scheduler.event) !== kindOf(next.event)) causes.push(next.cause)
+    for (const cause of causes) {
+      if (found.has(cause)) continue
+      const entry = journal.events.get(cause)
+      if (entry || actEvents.includes(cause)) found.add(cause)
+      // When several failures add up, trace only the first one back to its origin.
+      const counts = next === from && next.because.indexOf(cause) > 0
+      if (entry && !counts) open.push(entry)
+    }
+  }
+  return found
+}
+
+/** Lists the causes of an event, oldest first. `causalActs` are the events of the acts that a replay found to be causes. */
+export function chainOf(
+  lab: AnyLab,
+  journal: Journal,
+  target: JournalEntry,
+  evidence: DecisionEvidence | undefined,
+  acts: readonly PlannedAct[],
+  actEvents: readonly number[],
+  causalActs: readonly number[],
+  params: Parameters<typeof markerLabel>[2],
+): CausalChainEntry[] {
+  const numbers = new Set([...ancestors(target, journal, actEvents), ...causalActs])
+  const failed = (evidence?.items ?? []).filter((item) => item.tone === 'failed' || item.tone === 'caution')
+  failed.forEach(({ event }, i) => {
+    const entry = journal.events.get(event)
+    if (!entry) return
+    if (i > 0) numbers.add(event)
+    else for (const number of ancestors(entry, journal, actEvents)) numbers.add(number)
+  })
+  const links = [...numbers]
+    .sort((a, b) => a - b)
+    .flatMap((number): Link[] => {
+      const entry = journal.events.get(number)
+      const act = entry ? entry.act : actEvents.indexOf(number)
+      const planned = acts[act]
+      if (planned) {
+        const text = markerLabel(lab, planned, params)
+        return [{ kind: `act ${act}`, cause: { time: planned.at, event: number, act: true, tone: 'plain', text } }]
+      }
+      if (!entry) return []
+      const kind = `${kindOf(entry.event)} ${entry.parts.map(({ part }) => part)}`
+      return describeWithDecisions(lab, entry, params).map((cause, index) => ({ kind: `${kind} ${index}`, cause }))
+    })
+  return collapseRepeats(links)
+}
+
+/** A project has no diagram of its own, so its calls follow their event, or precede what the event only resulted in. */
+function describeWithDecisions(
+  lab: AnyLab,
+  entry: JournalEntry,
+  params: Parameters<typeof markerLabel>[2],
+): CausalChainEntry[] {
+  const cause = describeCause(lab, entry, params)
+  if (!lab.project) return cause
+  const calls = entry.decisions.map(
+    (call): CausalChainEntry => ({
+      time: call.time,
+      event: call.event,
+      act: false,
+      tone: 'plain',
+      text: `${formatCall(call)} returned ${formatCodeValue(call.result)}`,
+    }),
+  )
+  return lab.describeEvent(entry.event as never) === undefined ? [...calls, ...cause] : [...cause, ...calls]
+}
+
+/** Describes an event in a causal chain, with the log message of the part that it triggered as a note. */
+function describeCause(
+  lab: AnyLab,
+  entry: JournalEntry,
+  params: Parameters<typeof markerLabel>[2],
+): CausalChainEntry[] {
+  const parts = entry.parts.filter(({ part }) => !isUnlogged(lab, part, params))
+  const logged = parts.findLast(
+    ({ part }) => !(lab.partRegistry.texts[part] as PartText).quiet && lab.partRegistry.texts[part]?.message,
+  )
+  const note =
+    logged && partMessage(partTextFor(lab, logged.part, params), logged.numbers, formatParams(lab.params, params))
+  const toned = parts.findLast(({ part }) => lab.partRegistry.texts[part]?.tone)
+  const tone: Tone = (toned && lab.partRegistry.texts[toned.part]?.tone) ?? 'plain'
+  const text = lab.describeEvent(entry.event as never) ?? note
+  if (text === undefined) return []
+  const link = { time: entry.time, event: entry.number, act: false, tone, text }
+  return [note === undefined || note === text ? link : { ...link, note }]
+}
+
+/** An entry of a chain. Two of the same kind are the same type of event with the same arrows. */
+interface Link {
+  readonly kind: string
+  readonly cause: CausalChainEntry
+}
+
+/** Shortens a long chain by collapsing runs of one kind, and then its middle. The user's actions always stay. */
+function collapseRepeats(links: readonly Link[]): CausalChainEntry[] {
+  if (links.length <= MAX_LINKS) return links.map(({ cause }) => cause)
+  const runs: CausalChainEntry[][] = []
+  for (const [index, { kind, cause }] of links.entries()) {
+    if (kind === links[index - 1]?.kind) runs.at(-1)!.push(cause)
+    else runs.push([cause])
+  }
+  const result = runs.flatMap((run) =>
+    run.length < 3 ? run : [run[0]!, { ...run[1]!, text: `${run.length - 2} more like it` }, run.at(-1)!],
+  )
+  return result.filter(({ act }, index) => act || index < 3 || index >= result.length - (2 * MAX_LINKS - 3))
+}

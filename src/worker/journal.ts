@@ -1,0 +1,61 @@
+import type { Millis } from '../base/units.ts'
+import type { CodeCall } from '../contract/check.ts'
+import type { ModelNote, Observer } from '../sim/model.ts'
+import type { Simulation } from '../sim/simulation.ts'
+
+export interface JournalEntry {
+  readonly number: number
+  readonly time: Millis
+  readonly cause: number
+  readonly event: unknown
+  /** The index of the act, or −1 for an ordinary event. */
+  readonly act: number
+  readonly because: number[]
+  /** The calls in which a user's class decided something. */
+  readonly decisions: CodeCall[]
+  readonly parts: { readonly part: number; readonly numbers: readonly number[] }[]
+}
+
+/** Records every replayed event and its causes. */
+export class Journal implements Observer<unknown> {
+  readonly events = new Map<number, JournalEntry>()
+  readonly #simulation: Simulation<unknown, unknown, unknown>
+  #now: JournalEntry | undefined
+  #acted: number
+
+  constructor(simulation: Simulation<unknown, unknown, unknown>) {
+    this.#simulation = simulation
+    this.#acted = simulation.acted
+  }
+
+  handling(number: number, time: Millis, cause: number, event: unknown): void {
+    const acting = this.#simulation.acted > this.#acted
+    this.#acted = this.#simulation.acted
+    const act = acting ? this.#acted - 1 : -1
+    this.#now = { number, time, cause, event, act, because: [], decisions: [], parts: [] }
+    this.events.set(number, this.#now)
+  }
+
+  onPart(part: number, a: number, b: number, c: number, d: number): void {
+    this.#now?.parts.push({ part, numbers: [a, b, c, d] })
+  }
+
+  onNote(note: ModelNote): void {
+    // The sandbox passes only plain data.
+    if (note.kind === 'call' && note.isDecision)
+      this.#now?.decisions.push({ ...note, ...this.#simulation.position } as CodeCall)
+  }
+
+  because(number: number): void {
+    this.#now?.because.push(number)
+  }
+
+  /** Returns the first result of `read` that is defined, going back from the latest event. */
+  findLast<Found>(read: (entry: JournalEntry) => Found | undefined): Found | undefined {
+    for (let entry = this.#now; entry; entry = this.events.get(entry.number - 1)) {
+      const found = read(entry)
+      if (found !== undefined) return found
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,215 @@
+import { formatNumber } from '../base/units.ts'
+import { formatReason, valuesByName } from '../contract/display/text.ts'
+import type { AnyLab, Diagram } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
+import type { MoveDetails, Step } from '../contract/step.ts'
+import { createRunState } from '../experiment/run-state.ts'
+import type { Flow } from '../machine/flow.ts'
+import { isNestedTransition, type Machine, topLevelState } from '../machine/machine.ts'
+import type { Drawable } from '../machine/part.ts'
+import type { Sequence } from '../machine/sequence.ts'
+import type { Budget } from '../sim/budget.ts'
+import { deepCopy } from '../sim/copy.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import type { Timeline } from '../sim/timeline.ts'
+import type { StepParts } from './step-parts.ts'
+
+/** How many events before its end a flowchart's path may begin. */
+const PATH_LOOKBACK_EVENTS = 5000
+
+type AnySimulation = Simulation<unknown, unknown, unknown>
+type AnyTimeline = Timeline<unknown, unknown, unknown>
+
+/** One occurrence of a part. */
+export interface Taken {
+  readonly part: number
+  readonly event: number
+  readonly numbers: readonly number[]
+}
+
+/** A copy of the run just after an event, and its world just before. */
+export interface Replayed {
+  readonly simulation: AnySimulation
+  readonly before: unknown
+}
+
+/** An arrow that was taken, with what its diagram says about it. */
+interface DescribedMove extends Taken, MoveDetails {
+  readonly diagram: string
+  readonly key: string
+  readonly reason: string
+}
+
+/** Advances a copy of the run through an event. */
+export function* replayThrough(simulation: AnySimulation, event: number, budget: Budget): Generator<number, Replayed> {
+  const from = simulation.number
+  while (simulation.advance({ time: Infinity, event: event - 1 }, budget) === 'behind')
+    yield (simulation.number - from) / (event - from)
+  const before = deepCopy(simulation.world)
+  simulation.advance({ time: Infinity, event })
+  return { simulation, before }
+}
+
+/** Splits a part's name into its diagram and its key. */
+function locate(lab: AnyLab, part: number): { readonly diagram: string; readonly key: string } {
+  const name = lab.partRegistry.names[part]!
+  const dot = name.indexOf('.')
+  return { diagram: name.slice(0, dot), key: name.slice(dot + 1) }
+}
+
+const findDiagram = (lab: AnyLab, key: string): Diagram<never, unknown> | undefined =>
+  lab.diagrams.find((diagram) => diagram.key === key)
+
+/** Describes an arrow that the replayed event took. */
+export function describeMove(lab: AnyLab, taken: Taken, { simulation, before }: Replayed): DescribedMove {
+  const { diagram, key } = locate(lab, taken.part)
+  const values = valuesByName(lab.partRegistry.texts[taken.part]!, taken.numbers, 0)
+  const details = findDiagram(lab, diagram)?.describeMove?.({ ...createRunState(lab, simulation), key, values, before })
+  const reason = details?.reason ?? formatReason(lab, taken.part, taken.numbers, simulation.params as ParamValues)
+  return { ...taken, ...details, diagram, key, reason }
+}
+
+/** Tells the event at which the run is paused as a step. Returns undefined if it took no arrow of the diagram. */
+export function* describeStep(
+  lab: AnyLab,
+  run: AnyTimeline,
+  parts: StepParts,
+  budget: Budget,
+): Generator<number, Step | undefined> {
+  const { position, tally } = run.simulation
+  const isNow = (part: number): boolean =>
+    tally.lastEvent[part] === position.event && tally.lastTime[part] === position.time
+  if (position.event === 0 || ![...parts.drawn].some(isNow)) return undefined
+  const flow: Drawable | undefined = parts.diagram && lab.partRegistry.diagrams[parts.diagram.key]
+  const isPath = flow?.kind === 'flow'
+  const copy = run.replay(Math.max(0, position.event - (isPath ? PATH_LOOKBACK_EVENTS : 1)))
+  const recent: Taken[] = []
+  copy.observer = {
+    onPart(part, ...numbers) {
+      if (parts.drawn.has(part) && (isPath || copy.number === position.event))
+        recent.push({ part, event: copy.number, numbers })
+    },
+  }
+  const replayed = yield* replayThrough(copy, position.event, budget)
+  if (isPath) return yield* tellPath(lab, run, flow as Flow, parts, recent, replayed, budget)
+  const moves = recent.map((taken) => describeMove(lab, taken, replayed))
+  const main = pickMain(lab, moves)
+  const own = moves.filter(({ actor, diagram }) => actor === main.actor && diagram === main.diagram)
+  // A chain of states gets the reasons of its first and its last logged arrow.
+  const told = own.filter((move) => move === main || !lab.partRegistry.texts[move.part]!.quiet)
+  const reason = [...new Set([main, told.at(-1)!].map((move) => move.reason))].join(' ')
+  const drawable: Drawable = lab.partRegistry.diagrams[main.diagram]
+  const route =
+    drawable.kind === 'machine'
+      ? traceStates(lab, drawable as Machine, own, replayed, parts.diagram?.compact ?? false)
+      : traceArrow(drawable as Flow | Sequence, main.key)
+  return { ...toStep(lab, main, replayed), ...route, reason }
+}
+
+function toStep(
+  lab: AnyLab,
+  { actor, diagram, event, numbers, object, part, reason }: DescribedMove,
+  { simulation }: Replayed,
+) {
+  const named = actor ?? findDiagram(lab, diagram)?.scopeTitle
+  return {
+    position: simulation.position,
+    diagram,
+    part: lab.partRegistry.names[part]!,
+    event,
+    numbers,
+    actor: named,
+    object,
+    reason,
+  }
+}
+
+/** Of several arrows in one event, picks the first that is logged, or else the first that states a condition. */
+function pickMain<Each extends Taken>(lab: AnyLab, moves: readonly Each[]): Each {
+  const textOf = ({ part }: Each) => lab.partRegistry.texts[part]!
+  return moves.find((move) => !textOf(move).quiet) ?? moves.find((move) => textOf(move).rule) ?? moves[0]!
+}
+
+const plain = (label: string): string => label.replace(/<br\s*\/?>|\n/g, ' ')
+
+type Route = Pick<Step, 'arrows' | 'states'>
+
+/** Follows one actor through a state machine. A compact diagram draws only top-level states. */
+function traceStates(
+  lab: AnyLab,
+  machine: Machine,
+  moves: readonly DescribedMove[],
+  { simulation, before }: Replayed,
+  compact: boolean,
+): Route {
+  const [first] = moves as [DescribedMove]
+  const shown = findDiagram(lab, first.diagram)?.highlight(before, simulation.params as never, simulation.now)
+  let state = first.from ?? (shown?.population ? undefined : shown?.current[0])
+  const arrows: Route['arrows'][number][] = []
+  const states: string[] = []
+  const labelOf = (name: string, isNested: boolean): string => {
+    const outer = machine.states[topLevelState(name)]!
+    const inner = isNested && !compact ? outer.inner?.[name.slice(topLevelState(name).length + 1)] : undefined
+    return plain(inner?.label ?? outer.plainLabel ?? outer.label)
+  }
+  for (const { key } of moves) {
+    const { from, to } = machine.edges[key]!
+    const sources = [from].flat()
+    // An arrow that is not drawn may have moved the actor within its top-level state.
+    const source =
+      sources.find((each) => each === state) ??
+      sources.find((each) => state !== undefined && topLevelState(each) === topLevelState(state)) ??
+      (sources.length === 1 ? sources[0] : undefined)
+    const isNested = source !== undefined && isNestedTransition(machine, source, to)
+    if (states.length === 0)
+      states.push([...new Set((source ? [source] : sources).map((each) => labelOf(each, isNested)))].join(' or '))
+    states.push(labelOf(isNested ? machine.enter(to) : to, isNested))
+    arrows.push({ key, from: source })
+    state = machine.enter(to)
+  }
+  return { arrows, states: states.filter((label, index) => label !== states[index - 1]) }
+}
+
+/** Names the two ends of a message or a single edge. */
+function traceArrow(drawable: Flow | Sequence, key: string): Route {
+  const [{ from, to }, ends] =
+    drawable.kind === 'flow' ? [drawable.edges[key]!, drawable.nodes] : [drawable.messages[key]!, drawable.participants]
+  return { arrows: [{ key }], states: [...new Set([from, to])].map((end) => plain(ends[end]!.label)) }
+}
+
+/** Tells one subject's whole path through a flowchart by its outcome and its deciding question. */
+function* tellPath(
+  lab: AnyLab,
+  run: AnyTimeline,
+  flow: Flow,
+  { final }: StepParts,
+  recent: readonly Taken[],
+  replayed: Replayed,
+  budget: Budget,
+): Generator<number, Step> {
+  const keyOf = ({ part }: Taken): string => locate(lab, part).key
+  const edgeOf = (taken: Taken) => flow.edges[keyOf(taken)]!
+  const now = recent.filter(({ event }) => event === replayed.simulation.number)
+  const outcomes = now.filter(({ part }) => final.has(part))
+  const [subject] = pickMain(lab, outcomes.length > 0 ? outcomes : now).numbers
+  const own = recent.filter(({ numbers }) => numbers[0] === subject)
+  // A subject's number can be reused, so its path begins after its previous outcome.
+  const path = own.slice(own.findLastIndex((taken) => final.has(taken.part) && !now.includes(taken)) + 1)
+  const last = path.findLast(({ part }) => final.has(part)) ?? path.at(-1)!
+  const deciding =
+    path.findLast((taken) => edgeOf(taken).decides) ??
+    path.findLast(
+      (taken) => flow.nodes[edgeOf(taken).from]!.shape === 'question' && flow.nodes[edgeOf(taken).to]!.shape !== 'cell',
+    ) ??
+    last
+  const decided = now.includes(deciding)
+    ? replayed
+    : yield* replayThrough(run.replay(deciding.event - 1), deciding.event, budget)
+  const step = toStep(lab, describeMove(lab, deciding, decided), replayed)
+  return {
+    ...step,
+    actor: step.actor ?? `${flow.subject} ${formatNumber(subject!)}`,
+    arrows: [...new Set(path.map(keyOf))].map((key) => ({ key })),
+    states: [plain(flow.nodes[edgeOf(last).to]!.label)],
+  }
+}

@@ -1,0 +1,25 @@
+import { isHolding } from '../../../src/engines/lock/client.ts'
+import { isLeader } from '../../../src/engines/lock/election.ts'
+import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
+import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
+
+const worldOf = (run: RunRecorder) => run.world as LockWorld
+const leaders = (run: RunRecorder) => worldOf(run).actors.filter(({ candidate }) => isLeader(candidate))
+const user = (run: RunRecorder) => worldOf(run).actors.find(({ lock }) => isHolding(lock) && lock.resource === 0)
+
+export const facts: CaptionFacts = {
+  figures: {
+    owner: (run) => worldOf(run).groundTruth.holder[0]!,
+    user: (run) => user(run)?.lock.number ?? 0,
+    userToken: (run) => (run.params['fencing'] === 'none' ? 0 : (user(run)?.lock.token ?? 0)),
+    pauseLeft: (run, figures) =>
+      Math.max(0, (worldOf(run).actors[(figures['user'] ?? figures['leader']!) - 1]?.pausedUntil ?? 0) - run.now),
+    'holding.waiting': (run) => run.probe('waiting'),
+    leader: (run) => leaders(run)[0]!.lock.number,
+    rival: (run) => leaders(run)[1]!.lock.number,
+    electedAt: (run) => run.last('election.wins'),
+    leaderTransitions: (run) => run.number('election.wins', 'transitions'),
+  },
+  countHarm: (run) => run.probe('conflicts') + run.probe('rejected') + run.probe('gaveUp'),
+}
