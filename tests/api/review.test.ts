@@ -107,7 +107,7 @@ test('a review of guesses alone fits on a page, has no numbered risk, and propos
 test('an answer turns a question into a risk, even if it repeats the guess', async () => {
   const answers = ['--set', 'web.calls.db.timeout=0', '--set', 'traffic.rate=5']
   const { stdout } = await sim(await toLink({ system: guessed }), '--review', ...answers)
-  expect(listNumbered(stdout)).toEqual([expect.stringMatching(/^web → db has no timeout: when it hangs/)])
+  expect(listNumbered(stdout)).toEqual(['web → db has no timeout: when it hangs, requests to web are lost'])
   expect(stdout).toMatch(/## Questions\s+- Do calls from web to jobs time out in less than 5 s\?/)
 })
 
@@ -122,12 +122,13 @@ services: { api: { workers: 2, serviceTime: 500ms, distribution: constant, ${ser
   expect(stdout).toContain(`- ${question} If so, all its 2 workers are busy, and callers wait for up to 5 s.`)
 })
 
-test('a few workers behind a timeout that outlasts the clients are a risk', async () => {
-  const text = `traffic: { to: edge, rate: 3, timeout: 5s }\nservices: { edge: { workers: 6, calls: { app: { timeout: 10s } } }, app: {} }`
+test('a few workers behind a timeout of a day are a risk, which takes no longer faults', async () => {
+  const text = `traffic: { to: edge, rate: 3, timeout: 5s }\nservices: { edge: { workers: 6, calls: { app: { timeout: 24h } } }, app: {} }`
   const { stdout } = await sim(await toLink({ system: text }), '--review')
   expect(listNumbered(stdout)).toEqual([
-    'edge → app times out only after 10 s: when it hangs, edge runs out of workers',
+    'edge → app times out only after 24 h: when it hangs, edge runs out of workers',
   ])
+  expect(stdout).toContain('held for 30 s')
 })
 
 test('the title, advice and fix of a risk come from one diagnosis', async () => {
@@ -163,4 +164,12 @@ test('the text of a search has the weaknesses, the bound and the strength of eac
   const { stdout } = await sim(link, '--weak-points', '--screen', '--seeds=1')
   expect(stdout).toMatch(/db runs as a single instance.*withstands 20× traffic.*up to 20×/s)
   expect(stdout).toMatch(/^ +\w+\.errors .* 50% errors$/m)
+})
+
+test('a long timeout is only on the checklist if a shorter one saves no work and the workers are guessed', async () => {
+  const text = `traffic: { to: edge, rate: 3 }
+services: { edge: { workers: 6, guessed: { workers: 6 }, calls: { app: { timeout: 1m } } }, app: {} }`
+  const { stdout } = await sim(await toLink({ system: text }), '--review')
+  expect(listNumbered(stdout)).toEqual([])
+  expect(stdout).toMatch(/## Checklist.*- edge → app times out only after 1 min\./s)
 })

@@ -11,8 +11,8 @@ export interface Diagnosis {
   readonly service: string
   /** A clause without figures: "the rate limit of provider rejects requests". */
   readonly summary: string
-  /** If a service's workers all wait for the cause, a clause that says so: "web runs out of workers". */
-  readonly effect?: string | undefined
+  /** The name of the service whose workers all wait for the cause, if there is one. */
+  readonly exhausted?: string | undefined
   /** The caption's sentence about the cause, alone and with those about what sustains it. */
   readonly statement: string
   readonly text: string

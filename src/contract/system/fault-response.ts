@@ -29,6 +29,8 @@ export interface FaultResponse {
   readonly slowest: string
   /** How long a fault must last for every mechanism to react to it. */
   readonly reactionTime: Millis
+  /** The same two values without the calls whose timeout is so long that their work is lost before it expires. */
+  readonly brief: Pick<FaultResponse, 'reactionTime' | 'slowest'>
   readonly workloads: readonly WorkSource[]
   /** How long a run must last, after its last fault, to measure the harm to every workload. */
   readonly observationTime: Millis

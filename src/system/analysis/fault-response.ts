@@ -114,16 +114,21 @@ const stallEffect: SideEffect = {
 /** Derives from the settings how long the system needs to react to a fault, and which reactions to watch for. */
 export function describeFaultResponse(plan: Plan): FaultResponse {
   const { edges, services } = plan
-  const reactions = [
-    ...services.flatMap((service) => serviceReactions(plan, service)),
-    ...edges.flatMap((edge) => edgeReactions(plan, edge)),
-    ...plan.queues.flatMap((queue) => queueReactions(plan, queue)),
-  ]
-  const [reactionTime, slowest] = reactions.reduce((longest, next) => (next[0] > longest[0] ? next : longest))
+  const workloads = listWorkloads(plan)
+  const longestBound = Math.max(...workloads.map(({ bound }) => bound))
+  function findSlowest(awaited: readonly EdgePlan[]): FaultResponse['brief'] {
+    const reactions = [
+      ...services.flatMap((service) => serviceReactions(plan, service)),
+      ...awaited.flatMap((edge) => edgeReactions(plan, edge)),
+      ...plan.queues.flatMap((queue) => queueReactions(plan, queue)),
+    ]
+    const [reactionTime, slowest] = reactions.reduce((longest, next) => (next[0] > longest[0] ? next : longest))
+    return { reactionTime, slowest }
+  }
   return {
-    reactionTime,
-    slowest,
-    workloads: listWorkloads(plan),
+    ...findSlowest(edges),
+    brief: findSlowest(edges.filter(({ timeout }) => timeout <= longestBound || timeout === Infinity)),
+    workloads,
     observationTime: observationTime(plan),
     redundantScopes: listRedundantScopes(plan),
     inapplicableFaults: services.flatMap(({ name, spec }) =>

@@ -1,7 +1,7 @@
 import type { Params } from '../../../contract/param.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import type { Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
-import { linkName, serviceName } from '../../mechanisms/names.ts'
+import { linkName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { storedIn, sumQueues } from '../../mechanisms/queue/state.ts'
 import type { Origin } from '../../model/diagnosis-state.ts'
@@ -47,7 +47,7 @@ function diagnose(run: Observed): Diagnosis | undefined {
     kind: first.kind,
     ...place,
     summary,
-    effect: exhausted === undefined ? undefined : `${serviceName(plan, exhausted)} runs out of workers`,
+    exhausted: plan.services[exhausted ?? -1]?.name,
     statement,
     text: [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter(Boolean).join(' '),
     // A cause that has just ended has no sentence of its own, so an earlier moment describes it better.

@@ -19,6 +19,8 @@ import { isBaselineUnhealthy } from '../weak-points/text.ts'
 import { describeUnhealthy, survivesGuesses } from './risks.ts'
 
 const MAX_RISKS = 5
+/** A timeout fails the calls that the end of a hang would have let through, so a fix may lose this many times the work. */
+const MAX_ADDED_LOSS = 1.5
 /** The usual number of runs for one fix. It is used only for the progress total. */
 const RUNS_PER_FIX = 25
 
@@ -72,6 +74,17 @@ async function confirmAnswers(named: AnyLab, scenario: Scenario, keys: readonly 
   return { ...scenario, params: { ...scenario.params, [SPEC]: confirm(specOfLab(lab), keys) } }
 }
 
+/**
+ * Whether the simulation of a hang added nothing to what the files show: it exhausts no workers, and either a shorter
+ * timeout saves no work, or a missing one only delays messages.
+ */
+function isMoot({ point, report: { fixes, incident }, weakness }: Risk): boolean {
+  if (weakness.shownBy !== 'hang' || point?.diagnosis?.exhausted) return false
+  const [fix] = fixes
+  if (weakness.kind === 'long-timeout') return !fix || fix.outcome.lostWork > NOTICEABLE * incident!.lostWork
+  return !fix && incident!.hung <= incident!.lateMessages + incident!.waitingMessages
+}
+
 function linkTo(site: string, named: AnyLab, spec: string, seed: number, time: Millis): string | undefined {
   const lab = requireSystem(named).derive(spec).lab!
   const shared = { scenario: { ...specScenario(lab), seed }, position: { time, event: LAST_EVENT }, breakpoints: [] }
@@ -88,7 +101,7 @@ export async function reviewSystem(
 ): Promise<Review> {
   const scenario = await confirmAnswers(named, given, answered)
   const lab = requireSystem(labOf(named, scenario.params))
-  const search = createWeakPointSearch(lab, scenario, { ...DEFAULT_WEAK_POINT_TRIAL, screen: true })
+  const search = createWeakPointSearch(lab, scenario, { ...DEFAULT_WEAK_POINT_TRIAL, screen: true, isBrief: true })
   let progress: ReviewProgress = { activity: '', completed: 0, total: 0 }
   function begin(activity: string, remaining: number): void {
     progress = { ...progress, activity, total: progress.completed + remaining }
@@ -117,8 +130,8 @@ export async function reviewSystem(
     const [point] = weakness.findings
     const run = point?.worst.scenario ?? search.sweep.scenarios[0]!
     const tested = await findOneFix(lab, run, runAll, { ...weakness, ...options })
-    // The judge also accepts a change that only fails faster, which a review does not recommend if it loses more.
-    const limit = tested.incident!.lostWork / NOTICEABLE
+    // The judge also accepts a change that only fails faster, which a review does not recommend if it loses far more.
+    const limit = MAX_ADDED_LOSS * tested.incident!.lostWork
     const found = { ...tested, fixes: tested.fixes.filter(({ outcome }) => outcome.lostWork <= limit) }
     const [fix] = found.fixes
     const time = Math.min(found.until, point?.worstTime ?? Infinity)
@@ -130,7 +143,6 @@ export async function reviewSystem(
   const others: Risk[] = []
   const candidates = weaknesses.filter(({ section }) => section === 'risk')
   const doubtful: FoundWeakness[] = []
-  const unfixable: FoundWeakness[] = []
   for (const [index, weakness] of candidates.entries()) {
     if (risks.length === MAX_RISKS) break
     begin(`Testing weakness ${index + 1} of ${candidates.length}.`, (MAX_RISKS - risks.length) * RUNS_PER_FIX)
@@ -139,11 +151,10 @@ export async function reviewSystem(
       continue
     }
     const risk = await testFix(weakness)
-    // If a hang does not spread and a timeout would save nothing, its absence is only something that the files show.
-    const isMoot = weakness.shownBy === 'hang' && risk.report.fixes.length === 0 && !risk.point?.diagnosis?.effect
-    if (isMoot) unfixable.push(weakness)
-    ;(isMoot ? others : risks).push(risk)
+    if (isMoot(risk)) others.push(risk)
+    else risks.push(risk)
   }
+  const moot = others.map(({ weakness }) => weakness)
   const untested = weaknesses.filter(
     (weakness) =>
       weakness.prevalence !== 'inherent' && [...risks, ...others].every((risk) => risk.weakness !== weakness),
@@ -161,7 +172,7 @@ export async function reviewSystem(
     risks,
     others: others.slice(0, MAX_RISKS - risks.length),
     omitted: candidates.filter((weakness) => untested.includes(weakness) && !doubtful.includes(weakness)),
-    checklist: weaknesses.filter((weakness) => weakness.section === 'checklist' || unfixable.includes(weakness)),
+    checklist: weaknesses.filter((weakness) => weakness.section === 'checklist' || moot.includes(weakness)),
     questions: rules.listQuestions(open),
     mismatches: lab.mismatches,
   }

@@ -49,6 +49,6 @@ export async function survivesGuesses(
   const { point, usual } = assessRun({ ...search, sweep }, worst, scenario, result!, baseline!)
   const hasSameCause = !worst.diagnosis || !point.diagnosis || worst.diagnosis.part === point.diagnosis.part
   const spreads =
-    !hasRecovered(point) || point.diagnosis?.effect !== undefined || point.diagnosis?.kind === 'overloaded'
+    !hasRecovered(point) || point.diagnosis?.exhausted !== undefined || point.diagnosis?.kind === 'overloaded'
   return doesHarm(point, usual) && hasSameCause && (prevalence !== 'common' || spreads)
 }

@@ -22,6 +22,8 @@ export interface WeakPointTrial {
    * it has settled, and repeats only the worst faults on further seeds.
    */
   readonly screen?: boolean | undefined
+  /** Does not wait for timeouts that expire only after the work is lost. */
+  readonly isBrief?: boolean
 }
 
 export const DEFAULT_WEAK_POINT_TRIAL: WeakPointTrial = { seeds: 3 }
@@ -99,7 +101,8 @@ function chooseTimes(response: FaultResponse, { duration: wanted, screen, until 
 /** Plans the search with the scenario's current settings. Its own faults are removed, so that each run has one. */
 export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: WeakPointTrial): WeakPointSearch {
   const lab = labOf(named, scenario.params)
-  const response = requireSystem(lab).faultResponse(trialScenario(lab, scenario, { fromStart: true }).params as never)
+  const full = requireSystem(lab).faultResponse(trialScenario(lab, scenario, { fromStart: true }).params as never)
+  const response = trial.isBrief ? { ...full, ...full.brief } : full
   const { at, duration, until } = chooseTimes(response, trial)
   const excluded = new Set([...Object.values(lab.acts).map(({ endedBy }) => endedBy), ...response.inapplicableFaults])
   const releases = trial.screen ? response.riskyReleases : []

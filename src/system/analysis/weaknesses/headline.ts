@@ -2,7 +2,7 @@ import type { Finding } from '../../../contract/system/weakness.ts'
 import { linkName } from '../../mechanisms/names.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { listWorkloads } from '../../model/run-length.ts'
-import { operationTitle } from '../../model/titles.ts'
+import { operationTitle, plainTitle } from '../../model/titles.ts'
 
 /** Splits the key of a fault into its last step and the call or operation on which it acts, if any. */
 export function locateFault({ edges, operations }: Plan, fault: string) {
@@ -43,7 +43,9 @@ function describeCondition(plan: Plan, { fault, label }: Finding): string {
 
 /** Returns what the diagnosis found beyond the injected fault, as a clause. */
 export function findConsequence(plan: Plan, { diagnosis, fault }: Finding): string | undefined {
-  return diagnosis && (diagnosis.kind === injected[locateFault(plan, fault).act] ? diagnosis.effect : diagnosis.summary)
+  if (diagnosis?.kind !== injected[locateFault(plan, fault).act]) return diagnosis?.summary
+  const exhausted = plan.services.find(({ name }) => name === diagnosis?.exhausted)
+  return exhausted && `${plainTitle(exhausted)} runs out of workers`
 }
 
 export const nameHarmed = (plan: Plan, { mostHarmed }: Finding): string => mostHarmed ?? listWorkloads(plan)[0]!.name

@@ -9,6 +9,7 @@ import type { System } from '../../model/system.ts'
 import { type Explanation, explain } from './explain.ts'
 import { describeHarm, describeOutcome, findConsequence, locateFault } from './headline.ts'
 import { kinds } from './kinds.ts'
+import { findGuess } from './limits.ts'
 import { createOutline } from './outline.ts'
 import { relaxGuesses } from './plausible.ts'
 import { listQuestions } from './questions.ts'
@@ -108,11 +109,16 @@ export function createWeaknessRules({ planOf, spec }: System, params: ParamValue
     const bottleneck = /(?:^|\.)(?:spike|burst)$/.test(fault) ? diagnosis?.service : undefined
     return all.length > 0 ? findGuessesBehind(spec, params, fault, bottleneck) : []
   }
+  /** That guessed workers ran out says nothing about the real system. */
+  const withoutGuessedLimit = <Found extends Finding>(finding: Found): Found =>
+    finding.diagnosis?.exhausted && findGuess(all, `${finding.diagnosis.exhausted}.workers`)
+      ? { ...finding, diagnosis: { ...finding.diagnosis, exhausted: undefined } }
+      : finding
   return {
     outline: createOutline(plan, all),
     listAssumptions: (finding) => guessesBehind(finding).map(describeGuess),
     group(findings) {
-      const members = findings.flatMap((finding) => {
+      const members = findings.map(withoutGuessedLimit).flatMap((finding) => {
         const guesses = guessesBehind(finding)
         return explain(plan, finding, guesses).map((explanation) => ({ ...explanation, finding, guesses }))
       })

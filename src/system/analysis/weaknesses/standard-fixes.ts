@@ -75,7 +75,7 @@ export function addGenerousTimeout(plan: Plan, edge: EdgePlan): Remedy {
   const { noun, set } = limitTime(plan, edge, timeout)
   const caller = plan.services[edge.from]!
   const waiting = (ratesOf(plan).operations[edge.fromOperation]! * timeout) / 1000
-  const reason = 'A call that hangs then fails, and frees its caller.'
+  const reason = 'A call that hangs then fails, and frees its caller. Check the value against measured latencies.'
   if (edge.breaker || waiting < caller.workers * caller.spec.replicas)
     return { label: `Set ${noun} ${linkName(plan, edge)}`, reason, set }
   return {
