@@ -57,10 +57,13 @@ export interface JudgedRun<P extends Params, World> {
   readonly isEnd: boolean
 }
 
-/** A wrong call, or what has gone wrong in the system, with the measured value and its limit. */
-export type Objection = RuleViolation | string
+/**
+ * A wrong call, or what has gone wrong in the system, with the measured value and its limit. A function lets the run continue,
+ * and writes the text at its end, so that it can say by how much the limit was missed.
+ */
+export type Objection = RuleViolation | string | (() => string)
 
-/** Judges a run of the learner's class. The run ends, and opens, at the first objection. */
+/** Judges a run of the learner's class after every event. The failing run opens at the first objection. */
 export type Judge<P extends Params, World> = (run: JudgedRun<P, World>) => Objection | undefined
 
 /**

@@ -62,12 +62,12 @@ export async function describeCodingTask(lab: AnyLab, { answers, bugs }: TestCod
       expect(sources.flatMap((source) => findUnknownSetting(source, designOf(task.starter)) ?? [])).toEqual([])
     })
 
-    test.each(Object.entries({ solution: designOf(task.reference), ...answers }))('passes %s', (_, source) => {
+    test.each(Object.entries(answers))('passes %s', (_, source) => {
       const { passed, text, failed = -1 } = check(source)
       expect(passed, `${task.requirements[failed]?.key}: ${text}`).toBe(true)
     })
 
-    test('changes no setting of the class during a rule, so it may copy them', () => {
+    test('passes the solution, and changes none of its settings during a run, so a class may copy them', () => {
       const solution = designOf(task.reference)
       const refusing = solution.replace(
         'constructor(',

@@ -4,7 +4,7 @@ import { findChallengeTask } from '../../course/model/challenge-task.ts'
 import type { TaskAnswer } from '../../course/model/course-task.ts'
 import type { LabTask } from '../../course/model/task-kinds.ts'
 import { toRunnable } from '../../course/model/task-run.ts'
-import { describeMissedGoal } from '../../course/model/verdict-text.ts'
+import { describeVerdict } from '../../course/model/verdict-text.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
@@ -44,10 +44,7 @@ async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<Ch
   await loadSandboxFor([lab], answer)
   try {
     const verdict = await checkAnswer(lab, task, answer)
-    const { passed, text, evidence = [], readings = [] } = verdict
-    const missed = describeMissedGoal(task, verdict)
-    const reason = [missed ? `${missed}. ${text}` : text].concat(evidence, readings).join(' ')
-    return { verdict: passed ? 'solved' : 'failed', reason }
+    return { verdict: verdict.passed ? 'solved' : 'failed', reason: describeVerdict(task, verdict) }
   } catch (error) {
     return toFailure(error)
   }

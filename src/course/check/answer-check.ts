@@ -1,3 +1,5 @@
+import { isSameJson } from '../../base/json.ts'
+import type { Check } from '../../contract/check.ts'
 import { specOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
@@ -5,10 +7,11 @@ import type { ParamValues } from '../../contract/param.ts'
 import { isSystem } from '../../contract/system/lab.ts'
 import { challengeScenario } from '../answers/challenge-answer.ts'
 import type { ChallengeTask } from '../model/challenge-task.ts'
-import type { TaskAnswer } from '../model/course-task.ts'
+import type { DiagramTask, TaskAnswer } from '../model/course-task.ts'
 import type { CourseTask } from '../model/task-kinds.ts'
-import type { TaskVerdict } from '../model/task-run.ts'
+import { type TaskVerdict, toRunnableDiagram } from '../model/task-run.ts'
 import { endOf } from './attempt.ts'
+import { measureGoals } from './requirements.ts'
 import { checkTask } from './task-check.ts'
 
 /** Returns the YAML of a challenge's system and its faults, with the settings of the starter, the reference and an answer. */
@@ -65,11 +68,22 @@ async function checkSystem(
   }
 }
 
+/** The reference's figures never change, so each challenge's are measured once. */
+const referenceFigures = new Map<string, readonly string[]>()
+
+function measureReference(lab: AnyLab, task: ChallengeTask | DiagramTask, check: Check): readonly string[] {
+  const key = `${lab.id}/${task.key}`
+  const answer = task.kind === 'diagram' ? toRunnableDiagram(lab, task.reference) : task.reference
+  if (!referenceFigures.has(key)) referenceFigures.set(key, measureGoals({ lab, task, answer }, check))
+  return referenceFigures.get(key)!
+}
+
 /** Checks an answer to any task. */
 export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
-  const verdict = checkTask(lab, task, answer)
-  if (task.kind === 'code' && !verdict.passed && verdict.run) return await leadWithUnknownSetting(verdict, task, answer)
-  return task.kind === 'challenge' && isSystem(lab) && verdict.passed
-    ? await checkSystem(lab, task, answer, verdict)
-    : verdict
+  const first = checkTask(lab, task, answer)
+  if (task.kind === 'code' && !first.passed && first.run) return await leadWithUnknownSetting(first, task, answer)
+  if (!first.passed || !('challenge' in task) || !task.challenge) return first
+  const verdict = task.kind === 'challenge' && isSystem(lab) ? await checkSystem(lab, task, answer, first) : first
+  if (!verdict.passed || isSameJson(answer, task.reference)) return verdict
+  return { ...verdict, reference: measureReference(lab, task, task.challenge) }
 }

@@ -1,8 +1,11 @@
 import type { CodeCall, RuleViolation } from '../../contract/check.ts'
+import { describeViolatedInvariant } from '../../contract/design/design-slot.ts'
+import type { Position } from '../../sim/model.ts'
 import { endTimeOf } from '../model/check.ts'
 import type { ShownCall } from '../model/course-task.ts'
 import { endOf, type Failure } from './attempt.ts'
 import { formatCall, formatCodeValue } from './call-text.ts'
+import { findFailureTime } from './explain-design.ts'
 import type { CheckResult } from './run.ts'
 
 /** The number of calls that a verdict lists. */
@@ -30,24 +33,27 @@ function listCalls(calls: readonly CodeCall[], violation?: RuleViolation): reado
     }))
 }
 
-/** Explains a run in which the learner's class was stopped, or in which the judge objected. */
-export function explainCode({ calls, check, objection, run, scenario }: CheckResult): Failure {
-  if (objection === undefined) {
-    const { line, message } = run.halted!
+/** Explains a run in which the learner's class was stopped, the judge objected or an invariant was violated. */
+export function explainCode(result: CheckResult): Failure {
+  const { broken, calls, check, objection, run, scenario } = result
+  const describeOutcome = (text: string, position: Position): Failure => ({
+    text: check.situation ? `${check.situation} ${text}` : text,
+    calls: listCalls(calls.filter(({ event, time }) => event <= position.event && time <= position.time)),
+    run: { scenario, position },
+  })
+  if (objection === undefined && run.halted) {
+    const { line, message } = run.halted
     const shown = { scenario, position: endOf(run.now) }
     return { text: message, isHalted: true, calls: listCalls(calls), run: shown, ...(line !== undefined && { line }) }
   }
-  if (typeof objection === 'string')
-    return {
-      text: `${check.situation} ${objection}`,
-      calls: listCalls(calls),
-      run: { scenario, position: run.position },
-    }
-  const { call, expected, reason } = objection
+  if (objection === undefined)
+    return describeOutcome(describeViolatedInvariant(broken!), endOf(findFailureTime(result, []) ?? run.now))
+  if (typeof objection.what === 'string') return describeOutcome(objection.what, objection.position)
+  const { call, expected, reason } = objection.what
   const happened = `${formatCall(call)} ${call.isProperty ? 'was' : 'returned'} ${formatCodeValue(call.result)}`
   return {
     text: `${happened}. Expected ${expected}. ${reason}`,
-    calls: listCalls(calls, objection),
+    calls: listCalls(calls, objection.what),
     run: { scenario, position: positionOf(call), ...(!run.halted && { end: endTimeOf(check) }) },
   }
 }

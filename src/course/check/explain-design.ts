@@ -12,7 +12,7 @@ import { type CheckResult, findViolatedInvariant, type MissedExpectation } from 
 const MIN_AFTERMATH: Millis = 60_000
 
 /** Returns the time from which a run misses a goal until its end, or from which it violates an invariant. */
-function findFailureTime({ check, lab, scenario }: CheckResult, goals: readonly Goal[]): Millis | undefined {
+export function findFailureTime({ check, lab, scenario }: CheckResult, goals: readonly Goal[]): Millis | undefined {
   const run = startRun(lab, scenario)
   let since: Millis | undefined
   run.observer = {

@@ -18,7 +18,7 @@ function* runSeeds(attempt: Attempt, check: Check): Generator<CheckResult> {
 }
 
 function explainFailure({ lab, task, answer }: Attempt, result: CheckResult): Failure {
-  if (result.objection !== undefined || result.run.halted) return explainCode(result)
+  if (task.kind === 'code' || result.run.halted) return explainCode(result)
   if (task.kind === 'diagram') return explainDesign(result)
   if (task.kind === 'challenge') return explainSettings({ lab, task, answer }, result)
   const { run, scenario } = result
@@ -83,6 +83,10 @@ const formatRanges = (check: Check, results: readonly CheckResult[]): readonly s
       results.map(({ goals }) => goals[index]!),
     ),
   )
+
+/** Returns each goal's range of values for an answer, without judging it. */
+export const measureGoals = (attempt: Attempt, check: Check): readonly string[] =>
+  formatRanges(check, [...runSeeds(attempt, check)])
 
 /** Judges each goal of a challenge or a design challenge on all seeds, and then its further requirements. */
 export function checkGoals(attempt: Attempt, check: Check): TaskVerdict {

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Check, CodeCall, Expectation, Objection } from '../../contract/check.ts'
+import type { Check, CodeCall, Expectation, Objection, RuleViolation } from '../../contract/check.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
@@ -8,6 +8,7 @@ import { isSystem } from '../../contract/system/lab.ts'
 import { type AnyRun, isWithinGoal, readProbe, startRun, watchGoals } from '../../experiment/condition.ts'
 import { explainExceededLimitSync, ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import type { Position } from '../../sim/model.ts'
 import { claimHolds } from '../model/claim.ts'
 import { measureRun } from './demonstration.ts'
 
@@ -24,6 +25,12 @@ export interface MissedExpectation {
   readonly after: Millis
 }
 
+/** A judge's first objection, and the event at which it was raised. */
+interface RaisedObjection<What = RuleViolation | string> {
+  readonly what: What
+  readonly position: Position
+}
+
 /** The result of one run of a check. */
 export interface CheckResult {
   readonly check: Check
@@ -37,7 +44,7 @@ export interface CheckResult {
   /** The label of an invariant that a design violated. */
   readonly broken: string | undefined
   readonly missed: MissedExpectation | undefined
-  readonly objection: Objection | undefined
+  readonly objection: RaisedObjection | undefined
   /** Every call into the learner's class, if the check has a judge. */
   readonly calls: readonly CodeCall[]
   /** Whether a system's run was stopped at `MAX_SYSTEM_EVENTS`. */
@@ -48,29 +55,35 @@ export interface CheckResult {
 export const findViolatedInvariant = (lab: AnyLab, { world, params, now }: AnyRun): string | undefined =>
   labOf(lab, params).invariants.find(({ holds }) => holds(world, params as never, now) === false)?.label
 
-/** Lets a check's judge see every event, and stop the run. Returns a function that asks for its last word. */
-function watchCalls(run: AnyRun, { createJudge }: Check, calls: CodeCall[]): () => Objection | undefined {
+/** Shows every event of a run to a check's judge, and stops the run once the first objection has its text. */
+function watchCalls(run: AnyRun, { createJudge }: Check) {
   const judge = createJudge?.()
-  if (!judge) return () => undefined
-  const ask = (isEnd: boolean) =>
-    judge({ world: run.world as never, params: run.params as never, now: run.now, calls, isEnd })
-  let objection: Objection | undefined
-  run.observer = {
-    ...run.observer,
+  const calls: CodeCall[] = []
+  let first: RaisedObjection<Objection> | undefined
+  const ask = (isEnd: boolean): void => {
+    const what = judge?.({ world: run.world as never, params: run.params as never, now: run.now, calls, isEnd })
+    // After an error, the decisions are not the code's. Only a call that broke a rule earlier can be the cause.
+    const counts = !run.halted || (typeof what === 'object' && what.call !== calls.at(-1))
+    if (what !== undefined && counts) first ??= { what, position: run.position }
+  }
+  const observer: AnyRun['observer'] = {
     onNote(note) {
       // The sandbox passes only plain data.
       if (note.kind === 'call') calls.push({ ...note, ...run.position } as CodeCall)
     },
     handled() {
-      // The default decision that follows an error is not the code's.
-      if (!run.halted) objection ??= ask(false)
-      if (objection !== undefined) run.stop()
+      ask(false)
+      if (first && typeof first.what !== 'function') run.stop()
     },
   }
-  return () => {
-    const last = objection ?? ask(true)
-    // A call that broke a rule earlier is the cause of whatever stopped the code later.
-    return !run.halted || (typeof last === 'object' && last.call !== calls.at(-1)) ? last : undefined
+  if (judge) run.observer = { ...run.observer, ...observer }
+  return {
+    calls,
+    hasObjected: (): boolean => first !== undefined,
+    conclude(): RaisedObjection | undefined {
+      ask(true)
+      return first && { ...first, what: typeof first.what === 'function' ? first.what() : first.what }
+    },
   }
 }
 
@@ -98,25 +111,23 @@ function findMiss(
 export function runCheck(base: AnyLab, check: Check, scenario: Scenario): CheckResult {
   const lab = labOf(base, scenario.params)
   const run = startRun(base, scenario)
+  const measureGoals = watchGoals(lab, run, check.goals ?? [])
+  const { calls, conclude, hasObjected } = watchCalls(run, check)
   const event = isSystem(base) ? MAX_SYSTEM_EVENTS : Infinity
   const advance = (time: Millis): void => {
     run.advance({ time, event })
-    if (run.excess !== undefined && !run.halted)
+    if (run.excess !== undefined && !run.halted && !hasObjected())
       throw new ResourceLimitError(explainExceededLimitSync(base, scenario, run, run.excess))
   }
   // Settings may break an invariant on purpose, which is what a challenge's goals measure.
-  const findBroken = () =>
-    designOf(scenario.params) === '' || check.createJudge ? undefined : findViolatedInvariant(lab, run)
-  const calls: CodeCall[] = []
-  const measureGoals = watchGoals(lab, run, check.goals ?? [])
-  const askJudge = watchCalls(run, check, calls)
+  const findBroken = () => (designOf(scenario.params) === '' ? undefined : findViolatedInvariant(lab, run))
   let missed: MissedExpectation | undefined
   for (const expectation of check.expects ?? []) {
     missed = findMiss(lab, expectation, run, advance)
     if (missed || findBroken() !== undefined) break
   }
   if (check.until !== undefined && !missed) advance(check.until)
-  const found = { goals: measureGoals(), objection: askJudge(), broken: findBroken(), missed }
+  const found = { goals: measureGoals(), objection: conclude(), broken: findBroken(), missed }
   const isRunaway = run.number >= event
   const passed =
     !(isRunaway || run.halted || found.objection || found.broken || missed) &&

@@ -40,6 +40,19 @@ export function createDraw(seed: number): Between {
   return (min, max) => min + random.below(max - min + 1)
 }
 
+/**
+ * Draws several runs of one story, each from a fixed seed. With so few runs, chance would not spread a setting over its
+ * range, so `turn` counts the runs and can select the range.
+ */
+export const drawChecks = <P extends Params = Params, World = never>(
+  count: number,
+  draw: (between: Between, turn: number) => Check<P, World>,
+): readonly Check<P, World>[] =>
+  Array.from({ length: count }, (_, turn) => {
+    const between = createDraw(turn)
+    return { seeds: [between(1, 10_000)], ...draw(between, turn) }
+  })
+
 /** Judges the calls that a whole run made into the learner's class, in order. */
 export const judgeCalls =
   <P extends Params>(findViolation: (calls: readonly CodeCall[], params: Values<P>) => RuleViolation | undefined) =>
@@ -51,7 +64,7 @@ export const judgeCalls =
 export const allOf =
   <P extends Params, World>(judges: readonly Judge<P, World>[]): Judge<P, World> =>
   (run) =>
-    judges.reduce<ReturnType<Judge<P, World>>>((objection, judge) => objection ?? judge(run), undefined)
+    judges.map((judge) => judge(run)).find((objection) => objection !== undefined)
 
 /** Returns a design slot's task as a check. */
 export function checkOfDesignTask({ tasks }: { readonly tasks: readonly DesignTask[] }, key: string): Check {

@@ -80,6 +80,8 @@ export interface Verdict<Run> {
   readonly explained?: number
   /** Challenges and design challenges only: each goal's range of values over all runs, as text. */
   readonly measured?: readonly string[]
+  /** Solved challenges and design challenges only: the same for the reference. */
+  readonly reference?: readonly string[]
   /** Challenges and design challenges only: the value that missed its goal, and the run that it comes from. */
   readonly evidence?: string
   /** The failing run at the moment that shows the cause, or a passing run at its end. `end` is when it was judged. */

@@ -10,3 +10,14 @@ export function describeMissedGoal(task: CourseTask, verdict: TaskVerdict): stri
   const missed = task.kind === 'table' ? undefined : task.requirements[findMissedGoal(verdict)]
   return missed && `${verdict.isHalted ? 'Stopped while checking' : 'Missed'} “${missed.title}”`
 }
+
+/** Writes a verdict as one paragraph, with what the page shows in and beside it. */
+export function describeVerdict(task: CourseTask, verdict: TaskVerdict): string {
+  const { evidence = [], measured = [], readings = [], reference = [], text } = verdict
+  const missed = describeMissedGoal(task, verdict)
+  const titles = task.kind === 'table' ? [] : task.requirements.map(({ title }) => title)
+  const figures = reference.flatMap((theirs, index) =>
+    theirs && measured[index] ? `“${titles[index]}”: ${measured[index]} (reference: ${theirs}).` : [],
+  )
+  return [missed ? `${missed}. ${text}` : text].concat(evidence, figures, readings).join(' ')
+}

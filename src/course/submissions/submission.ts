@@ -1,3 +1,4 @@
+import { SPEC } from '../../contract/derive.ts'
 import { DESIGN, declaredVersionOf, designOf, VERSION_MARKER } from '../../contract/design/design-slot.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import { readSavedValues } from '../answers/saved-answer.ts'
@@ -119,7 +120,9 @@ function asPasted({ task }: LabTask, source: string): string {
 export function readWrittenAnswer(about: LabTask, source: string, values: TaskAnswer): Submission {
   const design = values[DESIGN]
   const pasted = typeof design === 'string' ? { ...values, [DESIGN]: asPasted(about, design) } : values
-  const { answer, problems: unread } = readSavedValues(about.lab, about.task, pasted)
+  // As on the page, an answer changes the starting settings. An edited system has its own.
+  const start = SPEC in values ? {} : about.task.starter
+  const { answer, problems: unread } = readSavedValues(about.lab, about.task, { ...start, ...pasted })
   // Saved work may hold settings that a challenge fixes, but a written answer must not seem to change them.
   const problems = about.task.kind === 'challenge' ? validateAnswer(about.lab, about.task, pasted).problems : unread
   if (!answer || problems.length > 0) return unreadable({ source, name: '' }, problems.join(' '), about)

@@ -313,6 +313,10 @@ export const params = defineParams({
       ...more(1, 30, when('mislabelled', 'camera')),
       limits: rateLimits,
     }),
+    cameraPacket: numberParam(1000, 'bytes', 'Camera packet size', 'Mean size of the faulty camera’s packets.', {
+      ...more(100, 1000, when('mislabelled', 'camera')),
+      step: 100,
+    }),
     lostOnWay: ratioParam(0, 'Packet loss', 'Percentage of packets lost after the bottleneck link.', {
       max: 0.2,
       step: 0.001,

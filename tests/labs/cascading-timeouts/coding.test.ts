@@ -19,7 +19,11 @@ await describeCodingTask(cascadingTimeouts, {
     },
     'it retries at once': { replace: ['? 200', '? 0'], rule: 'error', says: /outlast/ },
     'one attempt takes all the time': { replace: ['5 * this', '500 * this'], rule: 'loss', says: /lost call/ },
-    'it always retries': { replace: ['this.failures > 15', 'false'], rule: 'outage', says: /301 calls/ },
+    'it always retries': {
+      replace: ['this.failures > 15', 'false'],
+      rule: 'outage',
+      says: /received \d{4} calls.*had not stopped/,
+    },
     'it stops calling for good': {
       replace: [
         'return Math.min',

@@ -11,8 +11,12 @@ await describeCodingTask(deploymentController, {
       says: /canary from 0 to/,
     },
     'it stops pods too early': { replace: ['> minReady', '>= minReady'], rule: 'release', says: /minReady is 9/ },
-    'it starts with half of the pods': { replace: ['45000, 2', '45000, 5'], rule: 'gradual', says: /limit is 25%/ },
-    'it never reads the errors': { replace: ['> errorLimit', '> 1'], rule: 'rollback', says: /abort: true/ },
+    'it starts with half of the pods': { replace: ['45000, 0.2', '45000, 0.5'], rule: 'gradual', says: /limit is 25%/ },
+    'it never reads the errors': {
+      replace: ['> errorLimit', '> 1'],
+      rule: 'rollback',
+      says: /not returned abort: true/,
+    },
     'it judges single seconds': { replace: ['[20, 100', '[1, 1'], rule: 'noise', says: /aborted this good release/ },
     'the deadline is too short': {
       replace: ['> progressDeadline', '> 10000'],

@@ -10,7 +10,11 @@ await describeCodingTask(thunderingHerd, {
       rule: 'hits',
       says: /needs no refresh/,
     },
-    'it takes no lock': { replace: ['now + 5 * queryTime', 'now'], rule: 'crowd', says: /11 queries/ },
+    'it takes no lock': {
+      replace: ['now + 5 * queryTime', 'now'],
+      rule: 'crowd',
+      says: /received \d{3} queries, and the limit is 10/,
+    },
     'it refreshes only after the grace period': {
       replace: ['expiresAt - queryTime', 'expiresAt + grace'],
       rule: 'crowd',
@@ -35,6 +39,10 @@ await describeCodingTask(thunderingHerd, {
       rule: 'grace',
       says: /more than the grace period/,
     },
-    'it repeats a failed query at once': { replace: ['now + 500', 'now'], rule: 'outage', says: /26 queries/ },
+    'it repeats a failed query at once': {
+      replace: ['now + 500', 'now'],
+      rule: 'outage',
+      says: /received \d{2,} queries, and the limit is 25/,
+    },
   },
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkTask } from '../../../src/course/check/task-check.ts'
+import { checkRequirements } from '../../../src/course/check/requirements.ts'
 import { createRandom, shuffle } from '../mutant.ts'
 import { builderChallenges, challenges, designChallenges } from './subjects.ts'
 import { listSweeps } from './sweeps.ts'
@@ -17,6 +17,8 @@ const extended = [...challenges, ...builderChallenges, ...designChallenges].filt
   task.requirements.some(({ checks }) => checks.length > 0),
 )
 
+// The contracts of labs and design slots test the references against the goals.
 test.each(extended)('the reference of $name ($task.kind) passes its further runs', ({ lab, task }) => {
-  expect(checkTask(lab, task, task.reference).text).toMatch(/met every goal/)
+  const { text } = checkRequirements({ lab, task, answer: task.reference }, task.requirements)
+  expect(text).toMatch(/met every requirement/)
 })

@@ -59,9 +59,6 @@ export const soundCode: Readonly<Record<string, SoundMutants>> = {
       /⇒ .*drop: flow\.packets\.pop/,
       /^dequeue: flow\.bytes -= packet\.bytes ⇒/,
     ],
-    'Only a flood of small packets could exploit it, and the model has no such sender.': [
-      /⇒ flow\.priorityAt = Math\.min/,
-    ],
   },
   'thundering-herd': {
     [INSTANT]: [/⇒ .*(staleFor|now) <= /, /⇒ if \(staleFor < 1\)/],

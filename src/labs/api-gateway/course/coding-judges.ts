@@ -7,7 +7,7 @@ import type { params } from '../params/index.ts'
 export type Judge = AnyJudge<typeof params, GatewayWorld>
 
 /** Judges each request when it gets its response. */
-function eachResponse(judge: (request: GatewayRequest, now: Millis) => string | undefined): Judge {
+function eachResponse(judge: (request: GatewayRequest, now: Millis) => ReturnType<Judge>): Judge {
   const seen = { ok: 0, denied: 0, limited: 0, failed: 0 }
   const kinds = Object.keys(seen) as (keyof typeof seen)[]
   return ({ world: { counts, recent }, now }) => {
@@ -38,7 +38,8 @@ export const admitsCorrectly = (allowedLimit?: string): Judge =>
     if (token !== 'valid') {
       const expected = token === 'noScope' ? 'forbidden' : 'unauthenticated'
       // Limiting a forger before authentication is sound, as long as nobody else pays for it.
-      if (answer === expected || (sender === 'forged' && answer === 'user-limit')) return undefined
+      if (answer === expected || (answer === 'user-limit' && token !== 'noScope' && sender !== 'noisy'))
+        return undefined
       return `Request ${number} had ${flaws[token] ?? 'a token that is not verified'}, ${returned} Expected "${expected}".`
     }
     if (answer === 'allow' || answer === allowedLimit) return undefined
@@ -57,6 +58,7 @@ const MIN_ALLOWANCE = 0.85
 export function keepsLimit(scope: 'user' | 'global', from: Millis): Judge {
   const read = (counts: GatewayCounters): number => (scope === 'user' ? counts.abusiveForwarded : counts.firstAttempts)
   let before = 0
+  let worst = { distance: 0, text: '' }
   return ({ world, params: values, now, isEnd }) => {
     if (now <= from) before = read(world.counts)
     const forwarded = read(world.counts) - before
@@ -65,43 +67,62 @@ export function keepsLimit(scope: 'user' | 'global', from: Millis): Judge {
     const allowance = Math.ceil(burst + (rate * Math.max(0, now - from)) / 1000)
     const required = isEnd ? Math.floor(MIN_ALLOWANCE * allowance) : 0
     if (forwarded <= allowance && forwarded >= required) return undefined
-    return (
+    const distance = Math.max(forwarded - allowance, required - forwarded)
+    const text =
       `In ${formatDuration(now - from)}, the gateway forwarded ${formatCount(forwarded, 'requests')} of ` +
       `${scope === 'user' ? 'that user' : 'all users'}. A ${scope}Burst of ${burst} and a ${scope}Rate of ${rate} allow ` +
       `${allowance}${forwarded < required ? `, and at least ${required} must pass` : ''}.`
-    )
+    if (distance > worst.distance) worst = { distance, text }
+    return () => worst.text
   }
 }
 
-export const respondsWithin = (limit: Millis): Judge =>
-  eachResponse(({ at, number, tried }, now) =>
-    now - at > limit
-      ? `Request ${number} took ${formatDuration(now - at)}, because it queued at ${nameBackend(tried[0]!)}. ` +
-        `The limit is ${formatDuration(limit)}.`
-      : undefined,
-  )
+export function respondsWithin(limit: Millis): Judge {
+  let longest = 0
+  return eachResponse(({ at, number, tried: [backend] }, now) => {
+    longest = Math.max(longest, now - at)
+    if (now - at <= limit) return undefined
+    return () =>
+      `Request ${number} took more than ${formatDuration(limit)}, because it queued at ${nameBackend(backend!)}. ` +
+      `The slowest took ${formatDuration(Math.ceil(longest))}.`
+  })
+}
 
 const nameBackend = (index: number): string => `backend ${index + 1} (index ${index})`
 
-/** A backend's percentage of the requests from `from` to the end is within the bounds. */
-export function sendsShare(index: number, from: Millis, { min = 0, max = 100 }): Judge {
+/** A backend's percentage of the requests from `from` to the end, or to `until`, is within the bounds. */
+export function sendsShare(index: number, from: Millis, { min = 0, max = 100, until = Infinity }): Judge {
   let before = { own: 0, all: 0 }
+  let isJudged = false
   return ({ world: { counts }, now, isEnd }) => {
     if (now <= from) before = { own: counts.sent[index]!, all: counts.attempts }
+    if (isJudged || !(isEnd || now >= until)) return undefined
+    isJudged = true
     const own = counts.sent[index]! - before.own
     const all = counts.attempts - before.all
-    if (!isEnd || (100 * own >= min * all && 100 * own <= max * all)) return undefined
+    if (100 * own >= min * all && 100 * own <= max * all) return undefined
     const bound = 100 * own < min * all ? `at least ${min}%` : `at most ${max}%`
     return `From ${formatDuration(from)} on, ${nameBackend(index)} got ${own} of ${all} requests. It must get ${bound}.`
   }
 }
 
-export const failsAtMost =
-  (limit: number): Judge =>
-  ({ world: { counts } }) =>
-    counts.stopped.backend > limit
-      ? `${counts.stopped.backend} requests have been sent there and failed. The limit is ${limit}.`
-      : undefined
+/** Limits the requests that fail at a backend in a period. */
+export function failsAtMost(limit: number, from: Millis = 0, until: Millis = Infinity): Judge {
+  let before = 0
+  let failed = 0
+  const describe = () =>
+    `${failed} requests were sent there and failed${from > 0 ? ` from ${formatDuration(from)} on` : ''}. The limit is ${limit}.`
+  return ({ world: { counts }, now }) => {
+    if (now < from) before = counts.stopped.backend
+    if (now < until) failed = counts.stopped.backend - before
+    return failed > limit ? describe : undefined
+  }
+}
+
+export const alwaysRoutes: Judge = ({ world: { counts }, params: { errorsInRow } }) =>
+  counts.stopped.balancer > 0
+    ? `route() returned undefined after ${formatCount(counts.stopped.backend, 'failures')}, but failureThreshold is ${errorsInRow}.`
+    : undefined
 
 /** How long the gateway may take to notice that a backend has recovered. */
 const RECOVERY_TIME: Millis = 5000

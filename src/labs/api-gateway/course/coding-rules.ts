@@ -1,10 +1,11 @@
-import type { Millis } from '../../../base/units.ts'
+import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { Check } from '../../../contract/check.ts'
-import { allOf, type Requirement } from '../../../course/model/check.ts'
+import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { GatewayWorld } from '../model/world.ts'
 import type { GatewayParams, params } from '../params/index.ts'
 import {
   admitsCorrectly,
+  alwaysRoutes,
   failsAtMost,
   type Judge,
   keepsLimit,
@@ -57,6 +58,88 @@ function run(
   }
 }
 
+/** Many ordinary users, so that none of them reaches a low limit by chance. */
+const otherUserLimits = drawChecks(2, (between, turn) => {
+  const limits =
+    turn === 0
+      ? { userRate: between(1, 3), userBurst: between(5, 7) }
+      : { userRate: between(9, 12), userBurst: between(18, 22) }
+  const at = 100 * between(2, 8)
+  const story = { fixed: { ...ample, ...limits, arrivalRate: 4, users: 100 }, acts: [{ at, set: { noisyRate: 35 } }] }
+  return run(`From ${formatDuration(at)} on, one user sends 35 requests per second.`, at + 2000, story, () => [
+    admitsCorrectly(),
+    keepsLimit('user', at),
+  ])
+})
+
+const otherGlobalLimits = drawChecks(1, (between) => {
+  const at = 100 * between(20, 30)
+  const fixed = { ...ample, arrivalRate: 2, globalRate: between(15, 25), globalBurst: between(8, 12) }
+  const story = { fixed, acts: [{ at, set: { accountsRate: 60 } }] }
+  return run(`From ${formatDuration(at)} on, 40 accounts send 60 requests per second.`, at + 1500, story, () => [
+    admitsCorrectly('global-limit'),
+    keepsLimit('global', at),
+  ])
+})
+
+const impersonations = drawChecks(1, (between) => {
+  const fixed = { ...ample, users: 1, arrivalRate: between(26, 34), badTokens: 0.9 }
+  const situation =
+    'Nine in ten requests that name one user have an invalid token. Only the valid ones may count towards that user’s limit.'
+  return run(situation, 3000, { fixed }, () => [admitsCorrectly()])
+})
+
+const otherPools = drawChecks(2, (between, turn) => {
+  const backends = turn === 0 ? between(5, 6) : 2
+  const arrivalRate = 15 * backends
+  const fixed = { backends, arrivalRate, users: 100, globalRate: 200 }
+  return run(`${arrivalRate} requests per second need all ${backends} backends.`, 3000 - 1500 * turn, { fixed }, () => [
+    admitsCorrectly(),
+    respondsWithin(500),
+  ])
+})
+
+const setBackend = (at: Millis, index: number, condition: GatewayParams['backend1']) => ({
+  at,
+  set: { [`backend${index + 1}`]: condition },
+})
+
+const eagerBreakers = drawChecks(1, (between) => {
+  const openWait = 1000 * between(8, 12)
+  const at = 100 * between(3, 9)
+  const story = {
+    fixed: { backends: 2, workers: 4, arrivalRate: 16, errorsInRow: 1, openWait },
+    acts: [setBackend(at, 0, 'fails')],
+  }
+  const situation = `failureThreshold is 1, and recoveryTimeout is ${formatDuration(openWait)}. Backend 1 (index 0) is down for almost that long.`
+  return run(situation, openWait, story, () => [admitsCorrectly(), failsAtMost(4)])
+})
+
+const patientBreakers = drawChecks(1, (between) => {
+  const at = 100 * between(3, 9) + 50
+  const fixed = { ...ample, backends: 1, arrivalRate: 10, errorsInRow: between(11, 14) }
+  const acts = [setBackend(at, 0, 'fails'), setBackend(at + 700, 0, 'healthy')]
+  return run('The only backend fails seven requests in a row.', at + 1500, { fixed, acts }, () => [alwaysRoutes])
+})
+
+const relapses = drawChecks(1, (between) => {
+  const index = between(0, 1)
+  const first = 100 * between(3, 9)
+  const second = first + 7500
+  const acts = [first, second].flatMap((at) => [
+    setBackend(at, index, 'fails'),
+    setBackend(at + 2000, index, 'healthy'),
+  ])
+  const fixed = { backends: 2, workers: 4, errorsInRow: 3, openWait: 1000 }
+  const situation = `Backend ${index + 1} of 2 is down for 2 s at ${formatDuration(first)}, and again at ${formatDuration(second)}. recoveryTimeout is 1 s.`
+  return run(situation, second + 7500, { fixed, acts }, () => [
+    admitsCorrectly(),
+    sendsShare(index, first + 6000, { min: 15, until: second }),
+    failsAtMost(9, second),
+    sendsShare(index, second + 6000, { min: 15 }),
+  ])
+})
+
 export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
   {
     key: 'authentication',
@@ -82,6 +165,7 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         { fixed: { ...ample, arrivalRate: 8, noisyRate: 30 } },
         () => [admitsCorrectly(), keepsLimit('user', 0)],
       ),
+      ...otherUserLimits,
     ],
   },
   {
@@ -94,11 +178,12 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         { fixed: { ...ample, arrivalRate: 4 }, acts: [{ at: 1000, set: { accountsRate: 100 } }] },
         () => [admitsCorrectly('global-limit'), keepsLimit('global', 1000)],
       ),
+      ...otherGlobalLimits,
     ],
   },
   {
     key: 'order',
-    title: 'Rejected requests do not use up the global limit',
+    title: 'Rejected requests do not use up the global limit, nor invalid tokens a user’s limit',
     checks: [
       run(
         'A greedy user and a token forger each send 80 requests per second.',
@@ -106,6 +191,7 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         { fixed: { ...ample, noisyRate: 80, forgedRate: 80 } },
         () => [admitsCorrectly()],
       ),
+      ...impersonations,
     ],
   },
   {
@@ -124,11 +210,13 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
           () => [admitsCorrectly(), sendsShare(index, 2000, { max: 20 })],
         ),
       ),
+      ...otherPools,
     ],
   },
   {
     key: 'breaker',
-    title: 'A backend that is down for 6 s fails at most 15 requests, and scattered errors cause no 503',
+    title:
+      'A backend that is down fails at most failureThreshold requests per recoveryTimeout, plus 3. Fewer failures in a row cause no 503',
     checks: [
       run(
         'From 1 s on, backend 1 (index 0) fails in 2 ms, so it looks idle.',
@@ -139,11 +227,13 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
       run('Every backend fails 10% of its requests at random.', 8000, { fixed: { flaky: 0.1 } }, () => [
         admitsCorrectly(),
       ]),
+      ...eagerBreakers,
+      ...patientBreakers,
     ],
   },
   {
     key: 'recovery',
-    title: 'Five seconds after it recovers, a backend gets at least 15% again',
+    title: 'From recoveryTimeout + 3 s after it recovers, a backend gets at least 15% again',
     checks: [
       run(
         'Backend 2 is down for the first 3 s.',
@@ -157,6 +247,7 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         { fixed: allBackends('fails'), acts: [{ at: 1000, set: { ...allBackends('healthy'), arrivalRate: 8 } }] },
         () => [admitsCorrectly()],
       ),
+      ...relapses,
     ],
   },
 ]

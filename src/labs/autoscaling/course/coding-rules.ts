@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
-import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
+import type { Check, CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { params, ScalingParams } from '../params/index.ts'
 
 const percent = (share: number): string => `${formatNumber(Math.round(share * 1000) / 10)}%`
@@ -70,21 +70,44 @@ const base: Partial<ScalingParams> = {
   cooldownDown: 0,
 }
 
-/** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (
-  key: string,
-  title: string,
-  until: Millis,
-  set: Partial<ScalingParams>,
-  acts: readonly PlannedAct[] = [],
-): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'morning',
-    fixed: { ...base, ...set },
-    acts,
-    until,
-    createJudge: judgeCalls(findWrongCount),
-  })
+/** Every check has the same judge. Its scenario decides which mistake can show. */
+const check = (until: Millis, set: Partial<ScalingParams>, acts: readonly PlannedAct[] = []): Check<typeof params> => ({
+  preset: 'morning',
+  fixed: { ...base, ...set },
+  acts,
+  until,
+  createJudge: judgeCalls(findWrongCount),
+})
+
+const rule = (key: string, title: string, ...story: Parameters<typeof check>) =>
+  requirement(key, title, check(...story))
+
+/** The load rises and falls twice. Readings go missing once, in or after a cooldown. */
+const drawn = drawChecks(3, (between, turn) => {
+  const minInstances = between(1, 3)
+  const [short, long] = [between(0, 1), between(2, 3)].map((periods) => 10_000 * periods + 5000)
+  const blindAt = 1000 * between(20, 150)
+  const rates = [BUSY, between(400, 1200), IDLE, BUSY, between(400, 1200), IDLE]
+  return check(
+    220_000,
+    {
+      upper: between(55, 90) / 100,
+      lower: between(15, 45) / 100,
+      addStep: 1 + ((turn + 2) % 4),
+      removeStep: 1 + turn,
+      minInstances,
+      startInstances: minInstances + between(0, 2),
+      maxInstances: minInstances + between(4, 9),
+      cooldownUp: turn === 1 ? short! : long!,
+      cooldownDown: turn === 1 ? long! : short!,
+    },
+    [
+      ...rates.map((rate, index) => rateAt(35_000 * index + 1000 * between(0, 10), rate)),
+      { at: blindAt, do: 'blind' },
+      { at: blindAt + 25_000, do: 'heal' },
+    ],
+  )
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('add', 'High CPU adds one step of instances', 35_000, { rate: BUSY, addStep: 2 }),
@@ -137,4 +160,5 @@ export const rules: readonly Requirement<typeof params>[] = [
     { rate: BUSY, startInstances: 4, minInstances: 3, maxInstances: 4, cooldownUp: 35_000, cooldownDown: 35_000 },
     [rateAt(20_000, IDLE), rateAt(80_000, BUSY)],
   ),
+  requirement('settings', 'It works with other settings, through two peaks', ...drawn),
 ]

@@ -1,5 +1,5 @@
 import type { Check } from '../../../contract/check.ts'
-import { checkOfDesignTask, requirement } from '../../../course/model/check.ts'
+import { checkOfDesignTask, drawChecks, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 const MINUTE = 60_000
@@ -29,27 +29,36 @@ export const scalesDown = requirement(
 const instancesAt = (minute: number) =>
   ({ from: minute * MINUTE, until: minute * MINUTE, probe: 'desired', measures: 'level' }) as const
 
-export const scalesAgain = requirement('again', 'Follow a second, higher peak up and down, each within 30 minutes', {
+/** The second peak starts at minute `again`, and lasts 30 minutes. */
+const twoPeaks = (first: number, again: number, second: number): Check => ({
   fixed: steady,
   acts: [
-    { at: MINUTE, set: { rate: 700 } },
+    { at: MINUTE, set: { rate: first } },
     { at: 7 * MINUTE, set: { rate: 120 } },
-    { at: 30 * MINUTE, set: { rate: 1100 } },
-    { at: 60 * MINUTE, set: { rate: 120 } },
+    { at: again * MINUTE, set: { rate: second } },
+    { at: (again + 30) * MINUTE, set: { rate: 120 } },
   ],
   expects: [
     {
-      ...instancesAt(60),
+      ...instancesAt(again + 30),
       atLeast: 5,
       text: 'The second peak has needed five instances for 30 minutes, but the autoscaler has reached only {value}.',
     },
     {
-      ...instancesAt(90),
+      ...instancesAt(again + 60),
       atMost: 2,
       text: 'The second peak ended 30 minutes ago, but {value} instances still run although one would do.',
     },
   ],
 })
+
+export const scalesAgain = requirement(
+  'again',
+  'Follow a second, higher peak up and down, each within 30 minutes',
+  twoPeaks(700, 30, 1100),
+  // This peak arrives while the instances of the first are still being removed.
+  ...drawChecks(1, (between) => twoPeaks(10 * between(55, 90), between(8, 12), 10 * between(102, 118))),
+)
 
 export const waits = requirement(
   'cooldown',

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import { queueConfigOf } from '../model/config.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { findWrongResult, type Zone } from './coding-judge.ts'
@@ -32,14 +33,35 @@ interface Case {
   readonly until?: Millis
 }
 
-const rule = (key: string, title: string, { acts, zones = [], set, until = 900 }: Case): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'slow-consumer',
-    fixed: { ...scripted, ...set },
-    acts,
-    until,
-    createJudge: judgeCalls<typeof params>((calls, values) => findWrongResult(calls, queueConfigOf(values), zones)),
+const check = ({ acts, zones = [], set, until = 900 }: Case): Check<typeof params> => ({
+  preset: 'slow-consumer',
+  fixed: { ...scripted, ...set },
+  acts,
+  until,
+  createJudge: judgeCalls<typeof params>((calls, values) => findWrongResult(calls, queueConfigOf(values), zones)),
+})
+
+const rule = (key: string, title: string, story: Case, ...drawn: readonly Check<typeof params>[]) =>
+  requirement(key, title, check(story), ...drawn)
+
+/** The queue overflows and drains twice. The first time, it is refilled while it drains. */
+const drawn = drawChecks(3, (between, turn) => {
+  const capacity = [between(5, 8), between(12, 20), between(40, 60)][turn]!
+  const drainTime = 20 * capacity
+  const refillAt = drain.at + Math.round((drainTime * between(30, 60)) / 100)
+  const againAt = refillAt + drainTime + 100
+  return check({
+    set: { capacity, high: between(55, 75) / 100, low: between(15, 40) / 100, producers: 1 + turn, reaction: 'ignore' },
+    acts: [
+      fill(100, capacity + 2),
+      drain,
+      fill(refillAt, between(1, Math.ceil(capacity / 4))),
+      fill(againAt, capacity + 3),
+    ],
+    zones: allZones,
+    until: againAt + drainTime + 200,
   })
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('order', 'Items leave in the order of arrival', { acts: [fill(100, 3), drain] }),
@@ -62,20 +84,25 @@ export const rules: readonly Requirement<typeof params>[] = [
     zones: ['empty', 'rising', 'falling'],
   }),
   rule('full', 'The state is “rejecting” while it is full', { acts: [fill(100, 11), drain], zones: allZones }),
-  rule('traffic', 'It works in traffic with other settings', {
-    set: {
-      capacity: 25,
-      high: 0.9,
-      low: 0.5,
-      producers: 3,
-      offered: 90,
-      arrivals: 'poisson',
-      serviceDistribution: 'exponential',
-      consumerState: 'up',
-      feedbackDelay: 200,
+  rule(
+    'traffic',
+    'It works in traffic with other settings',
+    {
+      set: {
+        capacity: 25,
+        high: 0.9,
+        low: 0.5,
+        producers: 3,
+        offered: 90,
+        arrivals: 'poisson',
+        serviceDistribution: 'exponential',
+        consumerState: 'up',
+        feedbackDelay: 200,
+      },
+      acts: [],
+      zones: allZones,
+      until: 8000,
     },
-    acts: [],
-    zones: allZones,
-    until: 8000,
-  }),
+    ...drawn,
+  ),
 ]

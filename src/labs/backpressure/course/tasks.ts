@@ -2,7 +2,7 @@ import type { Check } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
 import type { Miss, StepScreen } from '../../../contract/lesson-step.ts'
-import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
+import { checkOfDesignTask, drawChecks, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import { designSlot } from '../design/index.ts'
@@ -47,6 +47,19 @@ const stoppedConsumer = (capacity: number): Check => ({
     },
   ],
 })
+
+/** The consumer stops twice, and the queue has time to drain in between. */
+const repeatedStops = (capacity: number): readonly Check[] =>
+  drawChecks(1, (between) => {
+    const stopped = stoppedConsumer(capacity)
+    const healAt = between(7000, 9000)
+    const acts = [
+      { at: between(100, 1000), do: 'stop' },
+      { at: healAt, do: 'heal' },
+      { at: healAt + between(2000, 5000), do: 'stop' },
+    ]
+    return { ...stopped, fixed: { ...stopped.fixed, arrivals: 'even' }, acts }
+  })
 
 /** Light load is followed by a rogue producer from 10 s to 16 s, and then by light load again. */
 export const staysGreen = (capacity: number): Requirement =>
@@ -134,6 +147,7 @@ export const tasks: readonly CourseTask<P>[] = [
           misses: [textbookHeadroom, tooLittleHeadroom],
         },
         stoppedConsumer(100),
+        ...repeatedStops(100),
       ),
       withRogueProducer(100, 90),
       requirement('calm', 'Change the signal at most 50 times in 40 s', {
@@ -199,6 +213,7 @@ export const tasks: readonly CourseTask<P>[] = [
           misses: [tooLittleHeadroom],
         },
         stoppedConsumer(LARGE_QUEUE),
+        ...repeatedStops(LARGE_QUEUE),
       ),
       withRogueProducer(LARGE_QUEUE, 850),
       requirement('absorb', 'Absorb a burst of 500 items and stay green', {

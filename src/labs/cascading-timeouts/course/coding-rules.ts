@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
-import type { Judge as AnyJudge, Check } from '../../../contract/check.ts'
+import type { Judge as AnyJudge, Check, CodeCall } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { allOf, type Requirement } from '../../../course/model/check.ts'
+import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { ChainWorld } from '../model/world.ts'
 import type { ChainParams, params } from '../params/index.ts'
 
@@ -11,14 +11,19 @@ type Run = Check<typeof params, ChainWorld>
 /** Allows a class to round its times up. */
 const ROUNDING: Millis = 1
 
-/** Objects once a counter has grown by more than `limit` since `from`. */
+/** Objects once a counter has grown by more than `limit` since `from`. `explain` gets its growth in the whole run. */
 const limitGrowth =
-  (read: (world: ChainWorld) => number, limit: number, from: Millis, explain: (count: number) => string) =>
+  (
+    read: (world: ChainWorld) => number,
+    limit: number,
+    from: Millis,
+    explain: (count: number, calls: readonly CodeCall[]) => string,
+  ) =>
   (): Judge => {
     let before = 0
-    return ({ now, world }) => {
+    return ({ calls, now, world }) => {
       if (now < from) before = read(world)
-      return read(world) - before > limit ? explain(read(world) - before) : undefined
+      return read(world) - before > limit ? () => explain(read(world) - before, calls) : undefined
     }
   }
 
@@ -27,11 +32,29 @@ const maxFailures = (limit: number, advice: string, from: Millis = 0) =>
     ({ requests: { served } }) => served.failed + served.rejected,
     limit,
     from,
-    (count) => {
-      const when = from > 0 ? ` after ${formatDuration(from)}` : ''
-      const what =
-        limit === 0 ? `A user’s request failed${when}` : `${count} requests failed${when}, and the limit is ${limit}`
-      return `${what}. ${advice}`
+    (count) =>
+      `${formatCount(count, 'requests')} failed${from > 0 ? ` after ${formatDuration(from)}` : ''}, and ` +
+      `${limit === 0 ? 'none may' : `the limit is ${limit}`}. ${advice}`,
+  )
+
+/** An outage in the checks lasts this long, and 200 requests arrive in it. */
+const OUTAGE_TIME: Millis = 10_000
+/** A class that retries at most this often in the outage's last second has a limit that works by then. */
+const MAX_LATE_RETRIES = 10
+
+const limitsRetries = (from: Millis) =>
+  limitGrowth(
+    ({ requests }) => requests.services.reached.at(-1)!,
+    300,
+    from,
+    (count, calls) => {
+      const retries = calls.filter(({ method, result }) => method === 'onFailure' && result !== undefined)
+      const late = retries.filter(({ time }) => time > from + OUTAGE_TIME - 1000)
+      const advice =
+        late.length <= MAX_LATE_RETRIES
+          ? `Your retries do stop, but only after ${retries.length}. Cap the retries that earlier successes can save up.`
+          : 'The retries of A and B multiply, and had not stopped by the end. Limit them across all calls, as a retry budget with a small cap does.'
+      return `C received ${count} calls in the outage, and the limit is 300. ${advice}`
     },
   )
 
@@ -90,6 +113,53 @@ const errors = (from: Millis, to: Millis): readonly PlannedAct[] => [
   { at: to, set: { errorShare: 0 } },
 ]
 
+const otherServiceTimes = drawChecks(2, (between, turn) => {
+  const serviceTime = 100 * (turn === 0 ? between(3, 5) : between(10, 15))
+  const set = { ...slowChain, serviceTime, patience: 20 * serviceTime, service: 'slow' } as const
+  return run(
+    `C takes ${formatDuration(3 * serviceTime)} instead of ${formatDuration(serviceTime)}, and users wait ${formatDuration(set.patience)}.`,
+    { set, traffic: 3000 },
+    maxFailures(0, 'Derive the timeouts of A and B from normalTime, and allow for a slow response.'),
+  )
+})
+
+const otherDeadlines = drawChecks(2, (between, turn) => {
+  const patience = 10 * between(25, 90)
+  const fault = turn === 0 ? ({ service: 'stopped' } as const) : { errorShare: 1 }
+  return run(
+    `C ${turn === 0 ? 'does not respond' : 'fails every call'}, and users wait ${formatDuration(patience)}.`,
+    { set: { ...fastChain, ...fault, patience }, traffic: 250 },
+    withinDeadline,
+  )
+})
+
+const laterOutages = drawChecks(1, (between) => {
+  const from = 1000 * between(32, 36)
+  return run(
+    `After ${from / 50} successful requests, C fails every call while another 200 arrive.`,
+    {
+      set: { ...fastChain, arrivalRate: 20 },
+      acts: [{ at: from, set: { errorShare: 1 } }],
+      traffic: from + OUTAGE_TIME,
+    },
+    limitsRetries(from),
+  )
+})
+
+const repeatedOutages = drawChecks(1, (between) => {
+  const second = 100 * between(40, 60)
+  const last = second + 4000 + 15_000
+  return run(
+    `C fails for the first 2 s, and for 4 s from ${formatDuration(second)} on. It serves 150 requests, and then fails for 300 ms.`,
+    {
+      set: fastChain,
+      acts: [...errors(0, 2000), ...errors(second, second + 4000), ...errors(last, last + 300)],
+      traffic: last + 1000,
+    },
+    maxFailures(0, 'Whatever limited the retries in the outages must have recovered by now.', last),
+  )
+})
+
 export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
   {
     key: 'chain',
@@ -105,6 +175,7 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         { set: { ...fastChain, service: 'slow' }, traffic: 2000 },
         maxFailures(0, 'The timeouts of A and B must allow for a slow response.'),
       ),
+      ...otherServiceTimes,
     ],
   },
   {
@@ -121,6 +192,7 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         { set: { ...fastChain, errorShare: 1 }, traffic: 250 },
         withinDeadline,
       ),
+      ...otherDeadlines,
     ],
   },
   {
@@ -147,7 +219,7 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
           20,
           0,
           (count) =>
-            `C has received ${count} retries, and the limit is 20. A longer backoff outlasts the error with fewer attempts.`,
+            `C received ${count} retries, and the limit is 20. A longer backoff outlasts the error with fewer attempts.`,
         ),
       ),
     ],
@@ -173,15 +245,9 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
       run(
         'After 400 successful requests, C fails every call while another 200 arrive.',
         { set: { ...fastChain, arrivalRate: 20 }, acts: errors(20_000, 40_000), traffic: 30_000 },
-        limitGrowth(
-          ({ requests }) => requests.services.reached.at(-1)!,
-          300,
-          20_000,
-          (count) =>
-            `C has received ${count} calls in the outage, and the limit is 300. ` +
-            `The retries of A and B multiply, so limit them across all calls, as a retry budget does.`,
-        ),
+        limitsRetries(20_000),
       ),
+      ...laterOutages,
     ],
   },
   {
@@ -215,6 +281,7 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         { set: fastChain, acts: [...errors(0, 5000), ...errors(20_000, 20_300)], traffic: 21_000 },
         maxFailures(0, 'Whatever limited the retries in the outage must have recovered by now.', 20_000),
       ),
+      ...repeatedOutages,
     ],
   },
 ]

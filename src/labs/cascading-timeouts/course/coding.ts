@@ -66,7 +66,7 @@ export const codingTask: CodingTask<typeof params, ChainWorld> = {
   title: 'Call policy',
   problem:
     'A calls B, and B calls C. Write the **call policy** that sets each timeout, and decides when to retry or give up. ' +
-    'It must suit a C that takes 4 s, and one that takes 100 ms while users wait 2 s. The skeleton always waits 5 s and ' +
+    'It must suit any C that takes from 100 ms to 4 s, however long users wait. The skeleton always waits 5 s and ' +
     'never retries. Its first lines describe the chain.',
   starter: { design: skeleton },
   scenario: { preset: 'document', keepActs: false },

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import { OK, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import type { BreakerParams, params } from '../params/index.ts'
 import { findWrongStep } from './coding-judge.ts'
@@ -36,15 +37,43 @@ interface Case {
   readonly until: Millis
 }
 
-/** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (key: string, title: string, { acts, set, until }: Case): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'outage',
-    fixed: { ...scripted, ...set },
-    acts,
-    until,
-    createJudge: judgeCalls(findWrongStep),
+/** Every check has the same judge. Its scenario decides which mistake can show. */
+const check = ({ acts, set, until }: Case): Check<typeof params> => ({
+  preset: 'outage',
+  fixed: { ...scripted, ...set },
+  acts,
+  until,
+  createJudge: judgeCalls(findWrongStep),
+})
+
+const rule = (key: string, title: string, story: Case, ...drawn: readonly Check<typeof params>[]) =>
+  requirement(key, title, check(story), ...drawn)
+
+/** Two spells of errors with a reset between them. Calls overlap, so results arrive late and out of order. */
+const drawn = drawChecks(4, (between, turn) => {
+  const windowCalls = 3 + 3 * turn + between(0, 2)
+  const spell = (at: Millis): readonly PlannedAct[] => [
+    { at, set: { serverErrors: between(60, 95) / 100 } },
+    { at: at + between(900, 1400), set: { serverErrors: 0.05 } },
+  ]
+  return check({
+    set: {
+      arrivalRate: 30,
+      serviceDistribution: 'exponential',
+      serviceTime: between(30, 120),
+      clientErrors: 0.15,
+      countsClientErrors: false,
+      windowCalls,
+      failuresToOpen: between(2, Math.ceil(windowCalls / 2)),
+      minimumCalls: between(1, windowCalls),
+      openWait: between(15, 60) * 10,
+      probes: 1 + ((turn + 2) % 4),
+      probesToClose: 1 + turn,
+    },
+    acts: [...spell(between(100, 700)), { at: between(2200, 2600), do: 'reset' }, ...spell(between(2700, 3200))],
+    until: 5500,
   })
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('trip', 'Enough failures open the breaker', {
@@ -106,24 +135,29 @@ export const rules: readonly Requirement<typeof params>[] = [
     acts: [...trip, { at: 400, do: 'reset' }, ...send(500, 'F'), { at: 600, do: 'reset' }, ...send(700, 'FF')],
     until: 1000,
   }),
-  rule('traffic', 'It works in traffic with ignored errors', {
-    set: {
-      arrivalRate: 30,
-      serviceDistribution: 'exponential',
-      serverErrors: 0.25,
-      clientErrors: 0.2,
-      countsClientErrors: false,
-      windowCalls: 8,
-      failuresToOpen: 4,
-      minimumCalls: 6,
-      openWait: 400,
-      probes: 2,
-      probesToClose: 3,
+  rule(
+    'traffic',
+    'It works in traffic, with ignored errors and other settings',
+    {
+      set: {
+        arrivalRate: 30,
+        serviceDistribution: 'exponential',
+        serverErrors: 0.25,
+        clientErrors: 0.2,
+        countsClientErrors: false,
+        windowCalls: 8,
+        failuresToOpen: 4,
+        minimumCalls: 6,
+        openWait: 400,
+        probes: 2,
+        probesToClose: 3,
+      },
+      acts: [
+        { at: 8000, do: 'kill' },
+        { at: 10_000, set: { backend: 'up' } },
+      ],
+      until: 20_000,
     },
-    acts: [
-      { at: 8000, do: 'kill' },
-      { at: 10_000, set: { backend: 'up' } },
-    ],
-    until: 20_000,
-  }),
+    ...drawn,
+  ),
 ]

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Check, Expectation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
+import { checkOfDesignTask, drawChecks, type Requirement, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 /** While the backend is up, no call fails or times out by chance. */
@@ -87,6 +87,26 @@ const recoveries: Check = {
   ),
 }
 
+/** A wait that grows and is never reset becomes too long only after minutes of outages in all. */
+const manyOutages = drawChecks(1, (between) => {
+  const drawn = Array.from({ length: 16 }, (_, index): Outage => {
+    const from = 62_000 * index + between(1000, 4000)
+    return [from, from + 1000 * between(30, 42)]
+  })
+  return {
+    fixed: { ...reliable, arrivalRate: 5, arrivals: 'even' },
+    acts: toActs(...drawn),
+    expects: drawn.map(([from, until], index) =>
+      rejectsNothing(
+        until + RECOVERY_TIME,
+        62_000 * (index + 1),
+        `{state} still rejects calls more than 12 s after outage ${index + 1}, which lasted ${(until - from) / 1000} s. ` +
+          'If the wait grows, it needs a cap, and must start again after each recovery.',
+      ),
+    ),
+  }
+})
+
 const quietRecovery: Check = {
   fixed: { ...reliable, arrivalRate: 2, arrivals: 'even' },
   acts: toActs([10_000, 15_000]),
@@ -166,6 +186,7 @@ export const requirements: readonly Requirement[] = [
     },
     recoveries,
     quietRecovery,
+    ...manyOutages,
   ),
   requirement(
     'probe',

@@ -68,15 +68,44 @@ export const completesWithin =
       : undefined
   }
 
+/** The release that starts at `from` or later is aborted in time. */
 export const abortsWithin =
-  (limit: Millis): Judge =>
+  (limit: Millis, from: Millis = 0): Judge =>
   ({ world, now }) => {
     const { at, promoted, undone } = world.release
+    if (!(at >= from)) return undefined
     if (promoted >= 0)
       return `Your code completed this bad release after ${formatDuration(promoted - at)}, instead of aborting it.`
     return Number.isNaN(undone) && now - at >= limit
-      ? `Your code has not returned abort: true within ${formatDuration(limit)} of the release.`
+      ? () => describeLateAbort(world, at, limit, 'the release')
       : undefined
+  }
+
+function describeLateAbort(
+  { release: { undone }, seconds }: ReleaseWorld,
+  since: Millis,
+  limit: Millis,
+  event: string,
+): string {
+  const when =
+    undone >= 0
+      ? `returned abort: true only ${formatDuration(undone - since)}`
+      : `had still not returned abort: true ${formatDuration(seconds.at(-1)!.at - since)}`
+  return `Your code ${when} after ${event}. The limit is ${formatDuration(limit)}.`
+}
+
+/** A release that turns bad at `from` is aborted within `limit`. One that was nearly complete may finish within half of that. */
+export const keepsWatching =
+  (from: Millis, limit: Millis): Judge =>
+  ({ world, now }) => {
+    const { promoted, undone } = world.release
+    if (promoted >= from + limit / 2)
+      return (
+        `Your code completed the release ${formatDuration(promoted - from)} after the errors began. ` +
+        'It must watch the canary’s errors until the last stable pod is gone.'
+      )
+    const isLate = !(promoted >= 0 || undone >= 0) && now - from >= limit
+    return isLate ? () => describeLateAbort(world, from, limit, 'the errors began') : undefined
   }
 
 /** A release is aborted once its pods have been starting for `limit` without one becoming ready. */

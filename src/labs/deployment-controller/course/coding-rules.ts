@@ -1,6 +1,6 @@
-import type { Millis } from '../../../base/units.ts'
+import { formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Check } from '../../../contract/check.ts'
-import { allOf, type Requirement } from '../../../course/model/check.ts'
+import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { ReleaseWorld } from '../model/world.ts'
 import type { params, ReleaseParams } from '../params/index.ts'
 import {
@@ -10,6 +10,7 @@ import {
   type Judge,
   keepsPodLimits,
   keepsReplicas,
+  keepsWatching,
   limitsExposure,
   SETTLING_TIME,
 } from './coding-judges.ts'
@@ -50,12 +51,109 @@ const goodRelease = (situation: string, story: Check<typeof params> = {}, limit 
 const badRelease = (situation: string, set: Partial<ReleaseParams>, limit: Millis) =>
   run(situation, release.at + limit + SETTLING_TIME, { fixed: set, acts: [release] }, () => [abortsWithin(limit)])
 
+const percent = (share: number): string => formatQuantity(share, 'share')
+
+const repeatedLosses = drawChecks(1, (between) => {
+  const replicas = between(14, 20)
+  const at = 1000 * between(1, 10)
+  const acts = [kill(at, between(1, 3), 1), kill(at + 35_000, between(4, 6), 1)]
+  return run(
+    `Some of ${replicas} pods are lost at ${formatDuration(at)}, and more 35 s later.`,
+    at + 68_000,
+    { fixed: { replicas }, acts },
+    () => [],
+  )
+})
+
+const smallServices = drawChecks(1, (between) => {
+  const replicas = between(6, 7)
+  const at = 1000 * between(50, 70)
+  const story = { fixed: { replicas }, acts: [{ ...release, at }] }
+  return run(`A version is released at ${formatDuration(at)}, and replicas is ${replicas}.`, at + 30_000, story, () => [
+    limitsExposure(0.25, 30_000),
+  ])
+})
+
+const strictLimits = drawChecks(1, (between) => {
+  const limit = between(5, 10) / 1000
+  return badRelease(
+    `errorLimit is ${percent(limit)}, and the new version fails 4% of its requests.`,
+    { limit, newErrors: 0.04 },
+    40_000,
+  )
+})
+
+/** One spare pod slows the rollout, so the errors find most controllers in it. A rollback is as slow, and is not timed. */
+const lateErrors = drawChecks(3, (between, turn) => {
+  const at = 1000 * (between(48, 54) + 22 * turn)
+  const newErrors = between(60, 80) / 100
+  const situation = `The new version works until ${formatDuration(at)}, and then fails ${percent(newErrors)} of its requests.`
+  const story = { fixed: { surge: 0.1, unavailable: 0 }, acts: [release, { at, set: { newErrors } }] }
+  return {
+    ...run(situation, at + 50_000, story, () => []),
+    createJudge: () => allOf([keepsPodLimits, keepsWatching(at, 40_000)]),
+  }
+})
+
+const looseLimits = drawChecks(1, (between) => {
+  const errors = between(8, 10) / 100
+  const limit = between(28, 35) / 100
+  return goodRelease(
+    `Both versions fail ${percent(errors)} of their requests at random, and errorLimit is ${percent(limit)}.`,
+    {
+      fixed: { limit, oldErrors: errors, newErrors: errors },
+    },
+  )
+})
+
+const otherDeadlines = drawChecks(2, (between, turn) => {
+  const deadline = 1000 * (turn === 0 ? between(10, 13) : between(70, 80))
+  const setting = `progressDeadline is ${formatDuration(deadline)}`
+  if (turn === 0)
+    return badRelease(
+      `The new pods never become ready, and ${setting}.`,
+      { neverReady: true, deadline },
+      deadline + 15_000,
+    )
+  const story = { fixed: { deadline, startUp: 50_000 }, acts: [release] }
+  return run(`Each pod takes about 50 s to start, and ${setting}.`, deadline, story, () => [completesWithin(Infinity)])
+})
+
+/** Only this run has no surge, so pods must stop before others can start. */
+const goodThenBad = drawChecks(1, (between) => {
+  const at = RELEASE_TIME + 1000 * between(5, 15)
+  const fixed = { replicas: between(9, 12), surge: 0, unavailable: 0.25 }
+  const acts = [release, { ...release, at, set: { newErrors: between(15, 25) / 100 } }]
+  return run(
+    `maxPods equals replicas. A good release is followed by a bad one at ${formatDuration(at)}.`,
+    at + 50_000,
+    { fixed, acts },
+    () => [
+      (state) => (state.now < at ? completesWithin(RELEASE_TIME)(state) : undefined),
+      abortsWithin(40_000, at),
+      limitsExposure(0.25, 30_000),
+    ],
+  )
+})
+
+const stalledThenGood = drawChecks(1, (between) => {
+  const at = 1000 * between(80, 90)
+  const acts = [release, { ...release, at, set: { neverReady: false } }]
+  return run(
+    `A release whose pods never become ready is followed by a good one at ${formatDuration(at)}.`,
+    at + 40_000,
+    { fixed: { neverReady: true }, acts },
+    () => [completesWithin(RELEASE_TIME, at)],
+  )
+})
+
 export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   {
     key: 'replicas',
     title: 'Outside a release, return to the replica count within 30 s',
     checks: [
       run('Three of six pods are lost at 2 s.', 35_000, { fixed: { replicas: 6 }, acts: [kill(2000, 3, 1)] }, () => []),
+      ...repeatedLosses,
     ],
   },
   {
@@ -75,11 +173,13 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
       run('A version of unknown quality is released.', 32_000, { acts: [release] }, () => [
         limitsExposure(0.25, 30_000),
       ]),
+      ...smallServices,
     ],
   },
   {
     key: 'rollback',
-    title: 'Abort within 40 s once the canary’s errors exceed errorLimit',
+    title:
+      'Abort within 40 s once the canary’s errors exceed errorLimit, and complete no release that has done so for 20 s',
     checks: [
       badRelease('The new version fails 15% of its requests.', { newErrors: 0.15 }, 40_000),
       badRelease(
@@ -87,21 +187,26 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
         { leakAfter: 30_000, leakTo: 0.4 },
         70_000,
       ),
+      ...strictLimits,
+      ...lateErrors,
     ],
   },
   {
     key: 'noise',
-    title: 'Do not mistake a few random errors for a bad release',
-    checks: [1, 2].map((seed) =>
-      goodRelease('Both versions fail 1.5% of their requests at random, and errorLimit is 5%.', {
-        seeds: [seed],
-        fixed: { oldErrors: 0.015, newErrors: 0.015 },
-      }),
-    ),
+    title: 'Do not mistake random errors below errorLimit for a bad release',
+    checks: [
+      ...[1, 2].map((seed) =>
+        goodRelease('Both versions fail 1.5% of their requests at random, and errorLimit is 5%.', {
+          seeds: [seed],
+          fixed: { oldErrors: 0.015, newErrors: 0.015 },
+        }),
+      ),
+      ...looseLimits,
+    ],
   },
   {
     key: 'readiness',
-    title: 'Abort within 45 s if pods never become ready, but finish in 300 s if they start slowly',
+    title: 'Abort within progressDeadline + 15 s if pods never become ready, but finish in 300 s if they start slowly',
     checks: [
       badRelease('The new pods never become ready, and progressDeadline is 30 s.', { neverReady: true }, 45_000),
       run(
@@ -115,6 +220,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
         { fixed: { startUp: 18_000 } },
         300_000,
       ),
+      ...otherDeadlines,
     ],
   },
   {
@@ -137,6 +243,8 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
         { fixed: { newErrors: 0.5 }, acts: [release, { at: 74_000, do: 'fixVersion' }, { ...release, at: 75_000 }] },
         () => [completesWithin(RELEASE_TIME, 75_000), limitsExposure(0.25, 30_000)],
       ),
+      ...goodThenBad,
+      ...stalledThenGood,
     ],
   },
 ]

@@ -14,6 +14,8 @@ type Cluster = { stable: Pods; canary: Pods; releasedAt?: number }
 
 /** How long a step is observed once its pods are ready, in milliseconds. */
 const STEP_TIME = 12_000
+/** For this long, the canary has at most a quarter of the pods. */
+const TRIAL_TIME = 30_000
 /** Fewer requests say too little about the error rate. */
 const MIN_REQUESTS = 150
 
@@ -46,10 +48,12 @@ export class DeploymentController {
     const { release } = this
     if (canary.ready < release.target) release.stepAt = now
     if (now - release.stepAt >= STEP_TIME) release.target *= 2
+    const isEarly = now - releasedAt < TRIAL_TIME
+    const most = isEarly ? Math.max(1, Math.floor(replicas / 4)) : replicas
     const { start, stop } = this.move(
       stable,
       canary,
-      Math.min(replicas, release.target),
+      Math.min(most, release.target),
     )
     return { stable: -stop, canary: start }
   }

@@ -130,6 +130,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
     controls: ['ttl', 'heartbeat'],
     screen: { chart: 'locks', pictureHeight: 250 },
     explain(missed, { heartbeat, ttl }) {
+      if (missed === 'orphanTime' && ttl <= 4500)
+        return (
+          'A heartbeat that was still in the network renewed the lock after its holder had crashed, so the others waited ' +
+          'for longer than the TTL of {ttl}. The TTL must leave room for that delay.'
+        )
       if (missed === 'orphanTime')
         return 'A crashed client cannot release its lock, so the others had to wait for its TTL of {ttl} to run out.'
       if (heartbeat === 0 || heartbeat >= ttl)

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { LockParams, params } from '../params/index.ts'
 import { findWrongResponse } from './coding-judge.ts'
 
@@ -26,19 +27,44 @@ interface Case {
   readonly checksTokens?: boolean
 }
 
-/** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (
-  key: string,
-  title: string,
-  { acts = [], set, until, checksTokens = false }: Case,
-): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'pause',
-    fixed: { ...scripted, ...set },
-    acts: [{ at: 100, do: 'everybody' }, ...acts],
-    until,
-    createJudge: judgeCalls<typeof params>((calls, { ttl }) => findWrongResponse(calls, ttl, checksTokens)),
+/** Every check has the same judge. Its scenario decides which mistake can show. */
+const check = ({ acts = [], set, until, checksTokens = false }: Case): Check<typeof params> => ({
+  preset: 'pause',
+  fixed: { ...scripted, ...set },
+  acts: [{ at: 100, do: 'everybody' }, ...acts],
+  until,
+  createJudge: judgeCalls<typeof params>((calls, { ttl }) => findWrongResponse(calls, ttl, checksTokens)),
+})
+
+const rule = (key: string, title: string, story: Case, ...drawn: readonly Check<typeof params>[]) =>
+  requirement(key, title, check(story), ...drawn)
+
+/** Each fault happens twice. Jobs last for up to several TTLs, and late messages meet later holders. */
+const drawn = drawChecks(2, (between, turn) => {
+  const ttl = 10 * (turn === 0 ? between(30, 50) : between(130, 180))
+  const late = { late: ttl + between(100, ttl) }
+  const faults = [
+    { do: 'pause', with: { time: 2 * ttl } },
+    { do: 'delayRenewal', with: late },
+    { do: 'crash' },
+    { do: 'loseRelease', with: late },
+  ]
+  return check({
+    set: {
+      clients: between(2, 3) + turn,
+      thinkTime: ttl,
+      workTime: ttl,
+      workDistribution: 'exponential',
+      ttl,
+      heartbeat: 0.4 * ttl,
+      guard: 'service',
+      restartTime: ttl,
+    },
+    acts: [...faults, ...faults].map((fault, index) => ({ ...fault, at: 2 * ttl * index + between(200, ttl) })),
+    until: 18 * ttl,
+    checksTokens: true,
   })
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('exclusive', 'One client holds the lock at a time', { until: 500 }),
@@ -91,18 +117,23 @@ export const rules: readonly Requirement<typeof params>[] = [
     ],
     until: 7500,
   }),
-  rule('traffic', 'It works in traffic with another TTL', {
-    set: {
-      clients: 4,
-      thinkTime: 600,
-      workDistribution: 'exponential',
-      ttl: 700,
-      heartbeat: 300,
-      guard: 'service',
-      restartTime: 1000,
+  rule(
+    'traffic',
+    'It works in traffic with other TTLs',
+    {
+      set: {
+        clients: 4,
+        thinkTime: 600,
+        workDistribution: 'exponential',
+        ttl: 700,
+        heartbeat: 300,
+        guard: 'service',
+        restartTime: 1000,
+      },
+      acts: [pause(3000, 1000), { at: 7000, do: 'crash' }, { at: 10_000, do: 'loseRelease' }, pause(14_000, 2000)],
+      until: 20_000,
+      checksTokens: true,
     },
-    acts: [pause(3000, 1000), { at: 7000, do: 'crash' }, { at: 10_000, do: 'loseRelease' }, pause(14_000, 2000)],
-    until: 20_000,
-    checksTokens: true,
-  }),
+    ...drawn,
+  ),
 ]

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Check, Expectation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
+import { checkOfDesignTask, drawChecks, type Requirement, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 const UNTIL: Millis = 15_000
@@ -45,6 +45,18 @@ const crashes = moments.map(([at, when]) =>
     atMost: 2000,
     text: `A holder crashed ${when}, and {state} still keeps the lock for it 2 s later.`,
   }),
+)
+
+const repeatedCrashes = drawChecks(2, (between, turn) =>
+  script(
+    { clients: 2 + 4 * turn, workTime: 100 * between(8, 40) },
+    [between(100, 4000), between(7000, 11_000)].map((at) => ({ at, do: 'crash' })),
+    {
+      probe: 'orphanTime',
+      atMost: 2000,
+      text: 'One of two holders that crash has been gone for 2 s, and {state} still keeps the lock for it.',
+    },
+  ),
 )
 
 const longWork = script({ workTime: 9000, acquireTimeout: UNTIL }, [], {
@@ -132,6 +144,7 @@ export const requirements: readonly Requirement[] = [
     },
     ...crashes,
     longWork,
+    ...repeatedCrashes,
   ),
   requirement(
     'late',

@@ -1,7 +1,7 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
-import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
+import type { Check, CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { GossipParams, params } from '../params/index.ts'
 
 /** Within this time of the end of a suspicion timeout, a member may be suspect or dead. */
@@ -67,21 +67,30 @@ const isolate: PlannedAct = { at: 0, do: 'partition' }
 /** With 8 nodes, the suspicion timeout is `suspicionMultiplier` seconds. */
 const base: Partial<GossipParams> = { suspicionStretch: 1, localHealth: false, cutShare: 0.1, exchangeInterval: 0 }
 
-/** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (
-  key: string,
-  title: string,
-  until: Millis,
-  set: Partial<GossipParams>,
-  acts: readonly PlannedAct[],
-): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'death',
-    fixed: { ...base, ...set },
-    acts,
-    until,
-    createJudge: judgeCalls(findWrongStatus),
-  })
+/** Every check has the same judge. Its scenario decides which mistake can show. */
+const check = (until: Millis, set: Partial<GossipParams>, acts: readonly PlannedAct[]): Check<typeof params> => ({
+  preset: 'death',
+  fixed: { ...base, ...set },
+  acts,
+  until,
+  createJudge: judgeCalls(findWrongStatus),
+})
+
+const rule = (key: string, title: string, ...story: Parameters<typeof check>) =>
+  requirement(key, title, check(...story))
+
+/** Node 1 crashes or leaves, rejoins, and crashes again. Packet loss makes other members suspect meanwhile. */
+const drawn = drawChecks(2, (between, turn) => {
+  const seconds = between(4, 8) / 2 + 2 * turn
+  const downTime = 1000 * (seconds + 5)
+  const downAt = between(500, 3000)
+  const againAt = downAt + downTime + between(3000, 5000)
+  return check(againAt + downTime, { suspicionMultiplier: seconds, loss: between(10, 25) / 100, streamProbe: false }, [
+    toNode1(downAt, turn === 0 ? 'crash' : 'leave'),
+    toNode1(downAt + downTime, 'restart'),
+    toNode1(againAt, 'crash'),
+  ])
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('suspect', 'A report makes only that member suspect', 6000, { suspicionMultiplier: 10 }, [toNode1(0, 'crash')]),
@@ -108,4 +117,5 @@ export const rules: readonly Requirement<typeof params>[] = [
   rule('loss', 'Every status is right under 30% packet loss', 20_000, { loss: 0.3, streamProbe: false }, [
     toNode1(10_000, 'crash'),
   ]),
+  requirement('relapse', 'A member that has rejoined can fail again', ...drawn),
 ]

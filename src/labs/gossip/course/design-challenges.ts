@@ -39,9 +39,28 @@ const declaresDead: FurtherCheck = {
   misses: [{ when: [], text: 'Node 1 crashed, but 30 s later your detector had not declared it dead.' }],
 }
 
+const staysDoubted: FurtherCheck = {
+  title: 'Never mark a crashed node alive again unless it refutes',
+  // No verdict arrives before the detector's own timers end.
+  fixed: { suspicionMultiplier: 100 },
+  acts: [crash],
+  expects: [
+    {
+      from: crash.at + 12_000,
+      until: crash.at + 80_000,
+      probe: 'trustedDead',
+      measures: 'increase',
+      atMost: 0,
+      text:
+        'Node 1 crashed and was suspected, but {state} marks it alive again although it has sent nothing. Only a ' +
+        'refutation may end a suspicion in its favour.',
+    },
+  ],
+}
+
 export const further: FurtherDesignChecks = {
   notice: [detectsAlone(10)],
-  suspect: [declaresDead, detectsAlone(10)],
+  suspect: [declaresDead, detectsAlone(10), staysDoubted],
   return: [detectsAlone(4), readmits],
   group: [detectsAlone(10), readmits],
 }

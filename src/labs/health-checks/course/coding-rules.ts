@@ -1,7 +1,7 @@
 import { formatCount, type Millis } from '../../../base/units.ts'
-import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
+import type { Check, CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import { hostName } from '../model/topology.ts'
 import type { HealthParams, params } from '../params/index.ts'
 
@@ -58,25 +58,40 @@ const conditions = {
   T: { db: 'up', probeLoss: 1 },
 } as const
 
-/** A rule in which every replica's probes pass (P), fail (F) or time out (T) in the given order. */
-const scripted = (
-  key: string,
-  title: string,
-  results: string,
-  first: readonly PlannedAct[] = [],
-): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'cache-down',
-    fixed: base,
-    acts: [
-      ...first,
-      ...([...results] as (keyof typeof conditions)[]).flatMap((result, index): readonly PlannedAct[] =>
-        result === (results[index - 1] ?? 'P') ? [] : [{ at: index * INTERVAL, set: conditions[result] }],
-      ),
-    ],
-    until: results.length * INTERVAL,
-    createJudge: judgeCalls(findViolation),
-  })
+/** A run in which every replica's probes pass (P), fail (F) or time out (T) in the given order. */
+const check = (results: string, first: readonly PlannedAct[] = []): Check<typeof params> => ({
+  preset: 'cache-down',
+  fixed: base,
+  acts: [
+    ...first,
+    ...([...results] as (keyof typeof conditions)[]).flatMap((result, index): readonly PlannedAct[] =>
+      result === (results[index - 1] ?? 'P') ? [] : [{ at: index * INTERVAL, set: conditions[result] }],
+    ),
+  ],
+  until: results.length * INTERVAL,
+  createJudge: judgeCalls(findViolation),
+})
+
+const scripted = (key: string, title: string, ...story: Parameters<typeof check>) =>
+  requirement(key, title, check(...story))
+
+/** Each streak first stops one short of its threshold, and then reaches or exceeds it. */
+const drawn = drawChecks(2, (between, turn) => {
+  const [lbRise, lbFall] = turn === 0 ? [1, between(4, 5)] : [between(4, 5), 1]
+  const failures = (length: number): string => Array.from({ length }, () => 'FT'[between(0, 1)]).join('')
+  const outage = (): string => failures(lbFall + between(0, 1))
+  const results = [
+    'P'.repeat(lbRise - 1),
+    failures(lbFall - 1),
+    'P',
+    outage(),
+    'P'.repeat(lbRise - 1),
+    'F',
+    'P'.repeat(lbRise),
+    outage(),
+  ]
+  return { ...check(results.join('')), fixed: { ...base, arrivalRate: 1, lbRise, lbFall } }
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   scripted('rise', 'Enough passes make the status pass', 'PPPP'),
@@ -88,10 +103,15 @@ export const rules: readonly Requirement<typeof params>[] = [
   scripted('forgive', 'A pass resets the count of failures', 'PPFFPFFF'),
   scripted('readmit', 'Enough passes readmit a replica', 'FFFFPPP'),
   scripted('relapse', 'A failure resets the count of passes', 'FFFPFPTPPF'),
-  requirement('traffic', 'Both thresholds hold under probe loss', {
-    preset: 'cache-down',
-    fixed: { ...base, replicas: 2, firstRuns: 'spread', lbInterval: 1000, lbRise: 3, lbFall: 2, probeLoss: 0.35 },
-    until: 30_000,
-    createJudge: judgeCalls(findViolation),
-  }),
+  requirement(
+    'traffic',
+    'Other thresholds hold too, also under probe loss',
+    {
+      preset: 'cache-down',
+      fixed: { ...base, replicas: 2, firstRuns: 'spread', lbInterval: 1000, lbRise: 3, lbFall: 2, probeLoss: 0.35 },
+      until: 30_000,
+      createJudge: judgeCalls(findViolation),
+    },
+    ...drawn,
+  ),
 ]

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Check, Expectation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { checkOfDesignTask, type Requirement, requirement } from '../../../course/model/check.ts'
+import { checkOfDesignTask, drawChecks, type Requirement, requirement } from '../../../course/model/check.ts'
 import { designSlot } from '../design/index.ts'
 
 /** Only the checks matter in the scripts, so they have little traffic. */
@@ -90,6 +90,30 @@ const relapse: Check = {
   ],
 }
 
+/** Any replica hangs twice, for a short or a long time. */
+const drawnRelapses = drawChecks(1, (between) => {
+  const replica = between(1, 2)
+  const outages = [0, 85_000].map((start) => {
+    const from = start + between(3000, 9000)
+    return { from, until: from + between(17_000, 40_000) }
+  })
+  return {
+    fixed: quiet,
+    acts: outages.flatMap(({ from, until }) => [
+      { at: from, do: 'hang', with: { replica } },
+      { at: until, do: 'heal' },
+    ]),
+    expects: outages.flatMap(({ from, until }, index) => [
+      isOut(
+        from + 15_000,
+        until,
+        `A replica has hung${index > 0 ? ' again' : ''}, and is in rotation more than 15 s later.`,
+      ),
+      isBack(until + 30_000, until + 35_000, 'The hung replica has recovered, but is kept out more than 30 s later.'),
+    ]),
+  }
+})
+
 /** Shorter than the probe interval, so that no replica loses two probes in a row. */
 const LOSS_TIME: Millis = 1500
 
@@ -143,6 +167,7 @@ export const requirements: readonly Requirement[] = [
     slowRestart,
     failuresAfterTimeouts,
     relapse,
+    ...drawnRelapses,
   ),
   requirement(
     'forgive',

@@ -1,7 +1,7 @@
 import { formatNumber, type Millis } from '../../../base/units.ts'
-import type { CodeCall, RuleViolation } from '../../../contract/check.ts'
+import type { Check, CodeCall, RuleViolation } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
+import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 
 /** Within this many tokens of the cost, rounding may decide either way, unless the number of tokens is whole. */
@@ -10,12 +10,12 @@ const TOLERANCE = 1e-6
 /** Follows each key's bucket through the calls, and returns the first decision that its tokens contradict. */
 function findWrongDecision(
   calls: readonly CodeCall[],
-  { capacity, refill, cost }: LimiterParams,
+  { capacity, refill }: LimiterParams,
   note: string,
 ): RuleViolation | undefined {
   const buckets = new Map<unknown, { readonly tokens: number; readonly at: Millis }>()
   for (const call of calls.filter(({ method }) => method === 'allow')) {
-    const [key] = call.args
+    const [key, , cost] = call.args as readonly [string, Millis, number]
     const before = buckets.get(key) ?? { tokens: capacity, at: call.time }
     const tokens = Math.min(capacity, before.tokens + ((call.time - before.at) * refill) / 1000)
     const isAllowed = tokens >= cost
@@ -40,15 +40,36 @@ interface Case {
   readonly note: string
 }
 
-/** Every rule has the same judge. Its scenario decides which mistake can show. */
-const rule = (key: string, title: string, { acts, set, until = 3000, note }: Case): Requirement<typeof params> =>
-  requirement(key, title, {
-    preset: 'token-bucket',
-    fixed: { pattern: 'none', background: 0, capacity: 4, refill: 2, ...set },
-    acts,
-    until,
-    createJudge: judgeCalls<typeof params>((calls, values) => findWrongDecision(calls, values, note)),
+/** Every check has the same judge. Its scenario decides which mistake can show. */
+const check = ({ acts, set, until = 3000, note }: Case): Check<typeof params> => ({
+  preset: 'token-bucket',
+  fixed: { pattern: 'none', background: 0, capacity: 4, refill: 2, ...set },
+  acts,
+  until,
+  createJudge: judgeCalls<typeof params>((calls, values) => findWrongDecision(calls, values, note)),
+})
+
+const rule = (key: string, title: string, story: Case, ...drawn: readonly Check<typeof params>[]) =>
+  requirement(key, title, check(story), ...drawn)
+
+/** Users overdraw their buckets, pause briefly or for minutes, and return with requests of another cost. */
+const drawn = drawChecks(3, (between, turn) => {
+  const refill = [0.25, 2.5, 8][turn]!
+  const capacity = between(7, 12) + 6 * turn
+  const users = between(2, 4)
+  const back = 4000 + between(1, 5) * (turn === 1 ? 60_000 : 1000)
+  const busy = (at: Millis, cost: number): readonly PlannedAct[] => [
+    { at, set: { background: 6, cost } },
+    burst(at + between(0, 1500), Math.ceil(capacity / cost) + 2, between(1, users)),
+    { at: at + 3000, set: { background: 0 } },
+  ]
+  return check({
+    set: { capacity, refill, users },
+    acts: [...busy(between(100, 900), 1 + turn), ...busy(back, 3 - turn)],
+    until: back + 3000,
+    note: `In this run it gains ${refill} tokens per second.`,
   })
+})
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('burst', 'A burst can take a full bucket, and no more', {
@@ -82,10 +103,15 @@ export const rules: readonly Requirement<typeof params>[] = [
     acts: [burst(100, 3), burst(700, 1)],
     note: 'A request takes its whole cost or nothing.',
   }),
-  rule('traffic', 'The limit holds under random traffic', {
-    set: { capacity: 7, refill: 1.5, background: 6, users: 3 },
-    acts: [burst(10_000, 10)],
-    until: 30_000,
-    note: 'In this run it gains 1.5 tokens per second.',
-  }),
+  rule(
+    'traffic',
+    'The limit holds under random traffic, with other settings',
+    {
+      set: { capacity: 7, refill: 1.5, background: 6, users: 3 },
+      acts: [burst(10_000, 10)],
+      until: 30_000,
+      note: 'In this run it gains 1.5 tokens per second.',
+    },
+    ...drawn,
+  ),
 ]

@@ -1,7 +1,8 @@
+import { formatCount } from '../../../base/units.ts'
 import type { Check, Expectation } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import { checkOfDesignTask, requirement } from '../../../course/model/check.ts'
+import { checkOfDesignTask, drawChecks, requirement } from '../../../course/model/check.ts'
 import { defineTableTask } from '../../../course/model/table-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { designSlot } from '../design/index.ts'
@@ -41,6 +42,23 @@ const partialRefills: Check = {
   acts: [EMPTIED, ...refills.map(({ from }) => from + 1)].map((at) => ({ at, do: 'burst', with: { calls: 15 } })),
   expects: refills,
 }
+
+/** Each burst empties the bucket. A pause earns whole tokens and a small fraction, up to the capacity. */
+const otherPauses = drawChecks(2, (between) => {
+  let at = 500 * between(2, 40) + 50
+  const acts = [{ at, do: 'burst', with: { calls: 15 } }]
+  const expects = [between(1, 4), between(5, 9), between(12, 200), between(1, 9)].map((earned) => {
+    at += 500 * earned + 20
+    acts.push({ ...acts[0]!, at })
+    const tokens = Math.min(10, earned)
+    return allows(
+      at,
+      tokens,
+      `The bucket ran out ${earned / 2} s ago, so it holds ${formatCount(tokens, 'whole tokens')}.`,
+    )
+  })
+  return { fixed: { pattern: 'none', background: 0, cost: 1 }, acts, expects }
+})
 
 /** 100 users behind 20 addresses send 40 calls per second, and user 1 floods. */
 const service = (fixed: Check<P>['fixed']): Check<P> => ({
@@ -119,7 +137,7 @@ export const tasks: readonly CourseTask<P>[] = [
         ...checkOfDesignTask(designSlot, 'border'),
         goals: [{ probe: 'most', atMost: 12 }],
       }),
-      requirement('refill', 'Regain two tokens per second, and spend only whole ones', partialRefills),
+      requirement('refill', 'Regain two tokens per second, and spend only whole ones', partialRefills, ...otherPauses),
     ],
     hints: [
       'A request that reaches no decision is allowed. ' +

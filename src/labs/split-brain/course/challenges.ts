@@ -93,6 +93,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explanation:
       'No other leader can be elected during the lease, so the leader reads locally. Half the election timeout ' +
       'is still safe on a clock that runs at half speed.',
+    further: [
+      {
+        title: 'No stale read when the others elect a leader as early as they can',
+        fixed: { latency: 1, heartbeat: 20, maxElectionJitter: 30, writeRate: 200, readRate: 200 },
+        acts: [{ at: 0, do: 'clock', with: { rate: 0.5 } }, ...partitionBetween(1000, 3000)],
+        until: 3000,
+        goals: [{ probe: 'stale', atMost: 0 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'Elections usually come late, but this one came right after the election timeout. On A’s slow clock, a ' +
+              'lease of {leaseShare} of that timeout had not expired, so A served reads after another leader had committed writes.',
+          },
+        ],
+      },
+    ],
   },
   {
     key: 'timeouts',

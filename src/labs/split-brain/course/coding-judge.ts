@@ -4,7 +4,7 @@ import { majority } from '../../../engines/raft/node.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { params } from '../params.ts'
 
-// Only outcomes fail a run. Raft's rules serve to find the decision that led there.
+// Only outcomes and the lab's invariants fail a run. Raft's rules serve to find the decision that led there.
 
 type Member = {
   readonly id: string
@@ -69,6 +69,7 @@ function findCause(calls: readonly CodeCall[], nodes: number, wasGranted: boolea
 
 function findHarm({ ledger, safety }: ClusterWorld): string | undefined {
   if (safety.duplicateLeaders > 0) return 'Two nodes have won the election of the same term.'
+  if (safety.doubleVotes > 0) return 'A node has voted twice in one term, which can elect two leaders.'
   if (ledger.population.lost > 0) return 'A new leader has overwritten a committed write.'
   return ledger.contradicted > 0 ? 'Two different writes are committed at the same log index.' : undefined
 }

@@ -2,6 +2,8 @@ import type { Millis } from '../../../base/units.ts'
 import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Requirement } from '../../../course/model/check.ts'
+import { drawChecks } from '../../../course/model/check.ts'
+import { majority } from '../../../engines/raft/node.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
 import { createClusterJudge } from './coding-judge.ts'
@@ -61,6 +63,47 @@ const figure8: Case = {
   servesFrom: 6000,
 }
 
+const clusterOf = (nodes: number): Partial<ClusterParams> => ({ nodes, votesNeeded: majority(nodes), writeRate: 10 })
+
+/** Half of an even cluster is no majority, and one node more is. */
+const evenSplits = drawChecks(2, (between, turn) => {
+  const at = between(200, 900)
+  return turn === 0
+    ? run('Two followers of six nodes are cut off.', {
+        set: clusterOf(6),
+        acts: [partition(at, 0b11 << between(1, 4))],
+        servesFrom: at,
+      })
+    : run('Four nodes split in half for 3 s.', {
+        set: clusterOf(4),
+        acts: [partition(at, 0b11), heal(at + 3000)],
+        servesFrom: at + 7000,
+      })
+})
+
+/** With timeouts that are closer together than a message takes, every election has rivals. It need not find a leader. */
+const closeElections = drawChecks(3, (between, turn) => {
+  const nodes = 3 + turn
+  const latency = 10 * between(8, 15)
+  const at = between(0, 600)
+  return run(`The leader of ${nodes} nodes crashes and restarts twice, and a message takes about ${latency} ms.`, {
+    set: { ...clusterOf(nodes), latency, latencyDistribution: 'lognormal', maxElectionJitter: 2 * latency },
+    acts: [0, 2200].flatMap((delay) => [crashLeader(at + delay), { at: at + delay + 100, do: 'restart' }]),
+    servesFrom: at + 2500,
+    share: 0,
+  })
+})
+
+/** Logs diverge in several terms before the cluster is whole again. */
+const repeatedPartitions = drawChecks(1, (between) => {
+  const times = [0, 1, 2].map((index) => 2500 * index + between(200, 800))
+  return run('Three different partitions follow each other, and then the network heals.', {
+    set: clusterOf(5),
+    acts: [...times.map((at, index) => partition(at, 0b11 << index)), heal(8000)],
+    servesFrom: 11_500,
+  })
+})
+
 export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
   {
     key: 'healthy',
@@ -80,8 +123,20 @@ export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
     ],
   },
   {
+    key: 'rivals',
+    title: 'A term has at most one leader',
+    checks: [
+      run('The leader crashes, and two nodes campaign at almost the same time.', {
+        set: { latency: 60 },
+        acts: [crashLeader(0)],
+        servesFrom: 4500,
+      }),
+      ...closeElections,
+    ],
+  },
+  {
     key: 'sizes',
-    title: 'The same holds for three and for seven nodes',
+    title: 'The same holds for three to seven nodes',
     checks: [
       run('At 0.5 s, the leader is cut off from the other two nodes.', {
         set: { nodes: 3, votesNeeded: 2 },
@@ -93,17 +148,7 @@ export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
         acts: [partition(500)],
         servesFrom: 3500,
       }),
-    ],
-  },
-  {
-    key: 'rivals',
-    title: 'A term has at most one leader',
-    checks: [
-      run('The leader crashes, and two nodes campaign at almost the same time.', {
-        set: { latency: 60 },
-        acts: [crashLeader(0)],
-        servesFrom: 4500,
-      }),
+      ...evenSplits,
     ],
   },
   {
@@ -146,6 +191,7 @@ export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
           'A wins term 3, copies some of its old writes to B and crashes. C wins term 4.',
         figure8,
       ),
+      ...repeatedPartitions,
     ],
   },
 ]

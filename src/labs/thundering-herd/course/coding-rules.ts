@@ -2,50 +2,61 @@ import { NONE } from '../../../base/linked-list.ts'
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { Judge as AnyJudge, Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
-import { allOf, type Requirement } from '../../../course/model/check.ts'
+import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { HerdWorld } from '../model/world.ts'
 import type { HerdParams, params } from '../params.ts'
 
 type Judge = AnyJudge<typeof params, HerdWorld>
 
 const maxQueries =
-  (limit: number, advice: string): Judge =>
+  (limit: number, advice: string) =>
+  (): Judge =>
   ({ world: { stats } }) =>
     stats.queries > limit
-      ? `The database has received ${stats.queries} queries, and the limit is ${limit}. ${advice}`
+      ? () => `The database received ${stats.queries} queries, and the limit is ${limit}. ${advice}`
       : undefined
 
-/** Limits the wait of every reader. Time before `from` does not count. */
+/** Limits the wait of every reader. Time before `from` and after `until` does not count. */
 const maxWait =
-  (limit: Millis, advice: string, from: Millis = 0): Judge =>
-  ({ now, world: { queries, readers, waiting } }) => {
-    const row = waiting.first[0]!
-    if (row === NONE || now - Math.max(from, readers.since[row]!) <= limit) return undefined
-    const since = from > 0 ? ' since the database recovered' : ''
-    const idle = queries.used === 0 ? ', and no query is running' : ''
-    return `A reader of key-${readers.key[row]! + 1} has waited more than ${formatDuration(limit)}${since}${idle}. ${advice}`
+  (limit: Millis, advice: string, from: Millis = 0, until: Millis = Infinity) =>
+  (): Judge => {
+    let longest = 0
+    return ({ now, world: { queries, readers, waiting } }) => {
+      const row = waiting.first[0]!
+      const wait = row === NONE || now > until ? 0 : now - Math.max(from, readers.since[row]!)
+      if (wait <= limit) return undefined
+      longest = Math.max(longest, wait)
+      const since = from > 0 ? ` since the database recovered at ${formatDuration(from)}` : ''
+      const idle = queries.used === 0 ? ', and no query is running' : ''
+      const reader = `A reader of key-${readers.key[row]! + 1} has waited more than ${formatDuration(limit)}${since}${idle}.`
+      return () => `${reader} The longest wait reached ${formatDuration(Math.ceil(longest))}. ${advice}`
+    }
   }
 
 /** Only the readers that refresh may wait. */
 const nobodyWaits =
-  (advice: string): Judge =>
-  ({ calls }) =>
-    calls.at(-1)?.result === 'wait'
+  (advice: string, until: Millis = Infinity) =>
+  (): Judge =>
+  ({ calls, now }) =>
+    now < until && calls.at(-1)?.result === 'wait'
       ? `A reader was told to wait, although the cached value could be served. ${advice}`
       : undefined
 
 const isRefreshedBy =
-  (time: Millis): Judge =>
+  (time: Millis) =>
+  (): Judge =>
   ({ now, world: { cache } }) =>
     now >= time && cache.storedAt[0] === 0
       ? `The value has not been replaced by ${formatDuration(time)}. One reader must refresh it without delay.`
       : undefined
 
-const withinGrace: Judge = ({ params: { grace }, world: { violations } }) =>
-  violations.age > 0
-    ? `A reader got a value that had been stale for more than the grace period of ${formatDuration(grace)}. ` +
-      'After that, readers must refresh or wait.'
-    : undefined
+const withinGrace =
+  (): Judge =>
+  ({ params: { grace }, world: { violations } }) =>
+    violations.age > 0
+      ? `A reader got a value that had been stale for more than the grace period of ${formatDuration(grace)}. ` +
+        'After that, readers must refresh or wait.'
+      : undefined
 
 interface Case {
   readonly set?: Partial<HerdParams>
@@ -57,18 +68,76 @@ interface Case {
 const run = (
   situation: string,
   { acts = [], set, until }: Case,
-  ...judges: readonly Judge[]
+  ...factories: readonly (() => Judge)[]
 ): Check<typeof params, HerdWorld> => ({
   situation,
   preset: 'expiry',
   fixed: { clients: 1000, grace: 2000, ...set },
   acts,
   until,
-  createJudge: () => allOf(judges),
+  createJudge: () => allOf(factories.map((create) => create())),
 })
 
 const purge = (at: Millis): PlannedAct => ({ at, do: 'purge' })
 const COALESCE = 'While one reader refreshes a key, the others can wait or take the stale value.'
+
+const otherQueryTimes = drawChecks(1, (between) => {
+  const recomputeTime = 10 * between(40, 70)
+  const first = between(100, 400)
+  const second = first + 3 * recomputeTime
+  return run(
+    `The cache is purged twice, and a query takes ${formatDuration(recomputeTime)}.`,
+    { set: { recomputeTime, clients: 150 }, acts: [purge(first), purge(second)], until: second + 3 * recomputeTime },
+    maxQueries(4, COALESCE),
+    maxWait(2 * recomputeTime, 'One reader must refresh a missing value without delay.'),
+  )
+})
+
+const repeatedCrashes = drawChecks(1, (between) => {
+  const recomputeTime = 10 * between(15, 18)
+  const times = [between(100, 400), between(2000, 2400)]
+  return run(
+    `Twice, the cache is purged and the first reader to refresh crashes. A query takes ${formatDuration(recomputeTime)}.`,
+    { set: { recomputeTime, clients: 200 }, acts: times.flatMap((at) => [{ at, do: 'kill' }, purge(at)]), until: 4200 },
+    maxWait(7 * recomputeTime, 'Derive the time after which another reader takes over from queryTime.'),
+    maxQueries(6, 'Only one of the waiting readers needs to take over.'),
+  )
+})
+
+const otherGracePeriods = drawChecks(2, (between, turn) => {
+  const grace = 100 * (turn === 0 ? between(1, 3) : between(30, 40))
+  const ttl = 100 * between(5, 9)
+  return run(
+    `The value expires at ${formatDuration(ttl)} while the database is down.`,
+    { set: { ttl, grace, database: 'down', clients: 200 }, until: ttl + grace + 500 },
+    withinGrace,
+    nobodyWaits(`The grace period lasts until ${formatDuration(ttl + grace)}.`, ttl + grace - 50),
+  )
+})
+
+/** Few clients keep the waiting readers, and so the time of a check, small. */
+const longOutages = drawChecks(1, (between) => {
+  const firstEnd = 100 * between(70, 80)
+  const second = firstEnd + 3500
+  const secondEnd = second + 100 * between(35, 45)
+  const outage = (from: Millis, to: Millis): readonly PlannedAct[] => [
+    { at: from, set: { database: 'down' } },
+    purge(from),
+    { at: to, set: { database: 'up' } },
+  ]
+  const advice = 'A pause that grows after each failure needs a cap, and must start again after a success.'
+  return run(
+    `The cache is empty while the database is down for ${formatDuration(firstEnd)}, and again from ${formatDuration(second)} on.`,
+    {
+      set: { clients: 40, patience: 3500 },
+      acts: [...outage(0, firstEnd), ...outage(second, secondEnd)],
+      until: secondEnd + 3500,
+    },
+    maxQueries(Math.ceil((25 * (firstEnd + secondEnd - second)) / 2000), 'Pause after a failed refresh.'),
+    maxWait(2000, advice, firstEnd, second),
+    maxWait(2000, advice, secondEnd),
+  )
+})
 
 export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
   {
@@ -128,6 +197,7 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         { acts: [purge(100), purge(420)], until: 1000 },
         maxWait(400, 'A refresh that has succeeded must not delay the next one.'),
       ),
+      ...otherQueryTimes,
     ],
   },
   {
@@ -152,6 +222,7 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         maxWait(1400, 'A crashed reader never calls onRefreshEnd(), so another must take over in time.'),
         maxQueries(3, 'Only one of the waiting readers needs to take over.'),
       ),
+      ...repeatedCrashes,
     ],
   },
   {
@@ -174,13 +245,15 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         'The value expires at 1 s while the database is down.',
         { set: { ttl: 1000, grace: 800, database: 'down', clients: 300 }, until: 2200 },
         withinGrace,
-        (state) => (state.now < 1750 ? nobodyWaits('The grace period lasts until 1.8 s.')(state) : undefined),
+        nobodyWaits('The grace period lasts until 1.8 s.', 1750),
       ),
+      ...otherGracePeriods,
     ],
   },
   {
     key: 'outage',
-    title: 'A 2 s outage causes at most 25 queries, and readers are served within 2 s of its end',
+    title:
+      'An outage causes at most 25 queries per 2 s, and readers are served within 2 s of its end, however long it lasts',
     checks: [
       run(
         'The cache is empty, and the database fails every query at once for the first 2 s.',
@@ -192,6 +265,7 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         maxQueries(25, 'Pause after a failed refresh.'),
         maxWait(2000, 'Try again soon after a failed refresh.', 2000),
       ),
+      ...longOutages,
     ],
   },
 ]

@@ -22,34 +22,45 @@ export const keepsOrder: Judge = ({ world }) =>
     : undefined
 
 /** No selected packet waits longer than `limit`, whether it is still queued or has just been sent. */
-export const waitsAtMost =
-  (limit: Millis, noun = 'Packet', selects: (packet: Packet) => boolean = () => true): Judge =>
-  ({ calls, world, now }) => {
+export function waitsAtMost(limit: Millis, noun = 'Packet', selects: (packet: Packet) => boolean = () => true): Judge {
+  let longest = 0
+  return ({ calls, world, now }) => {
     const sent = world.transmissions.at(-1)
     const isLate = (packet: Packet): boolean => now - packet.arrived > limit && selects(packet)
     const late = sent?.from === now && isLate(sent.packet) ? sent.packet : world.router.queue.packets.find(isLate)
     if (!late) return undefined
-    const others = calls.filter(({ time, result }) => {
-      const id = (result as { readonly send?: number } | undefined)?.send
-      return time >= late.arrived && id !== undefined && id !== late.id
-    })
-    return (
-      `${noun} ${late.id} (flow ${late.connection}) has been queued for more than ${formatDuration(limit)}. ` +
-      `While it waited, your code sent ${others.length > 0 ? `${formatCount(others.length, 'packets')} ahead of it` : 'nothing'}.`
-    )
+    longest = Math.max(longest, now - late.arrived)
+    return () => {
+      const others = calls.filter(({ time, result }) => {
+        const id = (result as { readonly send?: number } | undefined)?.send
+        return time >= late.arrived && time <= now && id !== undefined && id !== late.id
+      })
+      return (
+        `${noun} ${late.id} (flow ${late.connection}) has been queued for more than ${formatDuration(limit)}. ` +
+        `While it waited, your code sent ${others.length > 0 ? `${formatCount(others.length, 'packets')} ahead of it` : 'nothing'}. ` +
+        `The longest such wait in this run was ${formatDuration(Math.ceil(longest))}.`
+      )
+    }
   }
+}
 
-const delaysNoCall = waitsAtMost(40, 'The call’s packet', (packet) => getTrafficType(packet) === CALLS)
-
-export const protectsCalls: Judge = (run) =>
-  run.world.flows.dropped.totals[CALLS]! > 0 ? 'Your code dropped a packet of the call.' : delaysNoCall(run)
+export function protectsCalls(): Judge {
+  const delaysNoCall = waitsAtMost(40, 'The call’s packet', (packet) => getTrafficType(packet) === CALLS)
+  return (run) =>
+    run.world.flows.dropped.totals[CALLS]! > 0 ? 'Your code dropped a packet of the call.' : delaysNoCall(run)
+}
 
 /** A bucket may go into debt by one packet. */
-export const keepsRate: Judge = ({ world: { router }, params: values }) =>
-  router.audit.excess > values.shaperBurst + FULL_PACKET_BYTES + 1
-    ? `Your code has sent ${formatNumber(Math.round(router.audit.excess))} bytes more than the rate allows since it was last ` +
-      `below it, but burst is ${formatNumber(values.shaperBurst)}.`
-    : undefined
+export function keepsRate(): Judge {
+  let worst = 0
+  return ({ world: { router }, params: { shaperBurst } }) => {
+    worst = Math.max(worst, router.audit.excess)
+    if (worst <= shaperBurst + FULL_PACKET_BYTES + 1) return undefined
+    return () =>
+      `Your code sent up to ${formatNumber(Math.round(worst))} bytes more than the rate allows, ` +
+      `but burst is ${formatNumber(shaperBurst)}.`
+  }
+}
 
 /** From `from` to the end, at least 90% of the rate is used. */
 export function usesRate(from: Millis): Judge {

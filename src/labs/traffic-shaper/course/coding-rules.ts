@@ -1,6 +1,6 @@
-import type { Millis } from '../../../base/units.ts'
+import { formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { Check } from '../../../contract/check.ts'
-import { allOf, type Requirement } from '../../../course/model/check.ts'
+import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { ShaperWorld } from '../model/world.ts'
 import type { params, ShaperParams } from '../params.ts'
 import {
@@ -39,15 +39,45 @@ function run(
     until,
     ...story,
     fixed: { ...system, ...story.fixed },
-    createJudge: () => allOf([keepsOrder, keepsRate, protectsCalls, ...judges()]),
+    createJudge: () => allOf([keepsOrder, keepsRate(), protectsCalls(), ...judges()]),
   }
 }
+
+const severalCalls = drawChecks(1, (between) => {
+  const fixed = { calls: between(3, 4), uploads: between(4, 8) }
+  return run(`${fixed.calls} calls share the link with ${fixed.uploads} uploads.`, 800, { fixed }, () => [usesRate(0)])
+})
+
+/** The bucket must fill to `burst`, and no further, in a pause too. */
+const otherLimits = drawChecks(2, (between, turn) => {
+  const rate = [between(5, 7), between(15, 20)][turn]! / 10
+  const shaperBurst = 1000 * [between(6, 10), between(14, 20)][turn]!
+  const at = 100 * between(2, 6)
+  const acts = [
+    { at, set: { uploads: 2 } },
+    { at: at + 500, set: { uploads: 0 } },
+    { at: at + 1600, set: { uploads: 3 } },
+  ]
+  const situation = `rate is ${formatNumber(125_000 * rate)}, and burst is ${formatNumber(shaperBurst)}. Uploads start at ${formatDuration(at)}, stop, and start again.`
+  return run(situation, at + 2400, { fixed: { lineRate: 5, shapedTo: rate / 5, shaperBurst }, acts }, () => [
+    usesRate(at + 1800),
+  ])
+})
+
+const smallPackets = drawChecks(1, (between) => {
+  const fixed = { ...camera, cameraRate: 0.5, cameraPacket: 100, lineRate: 1, uploads: between(3, 4) }
+  const situation = `A camera sends packets of about 100 bytes, marked as voice, beside a call and ${fixed.uploads} uploads. Shares are measured in bytes.`
+  return run(situation, 1300, { fixed }, () => [usesRate(0), sharesFairly(300)])
+})
 
 export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
   {
     key: 'priority',
     title: 'A call’s packets are never dropped, and wait at most 40 ms',
-    checks: [run('A call shares the link with 16 uploads.', 1500, { fixed: { uploads: 16 } }, () => [usesRate(0)])],
+    checks: [
+      run('A call shares the link with 16 uploads.', 1500, { fixed: { uploads: 16 } }, () => [usesRate(0)]),
+      ...severalCalls,
+    ],
   },
   {
     key: 'limit',
@@ -59,6 +89,7 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
         { fixed: { lineRate: 4, shapedTo: 0.25 }, acts: [{ at: 1000, set: { uploads: 2 } }] },
         () => [usesRate(1500)],
       ),
+      ...otherLimits,
     ],
   },
   {
@@ -90,7 +121,7 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
   },
   {
     key: 'greedy',
-    title: 'A greedy flow marked as voice harms neither calls nor uploads, and still gets 20% of a share',
+    title: 'A greedy flow marked as voice harms neither calls nor uploads, and still gets 20% of a share of the bytes',
     checks: [
       run(
         'From 1 s on, a camera floods the link with packets marked as voice, beside a call and two uploads.',
@@ -98,6 +129,7 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
         { fixed: { uploads: 2 }, acts: [{ at: 1000, set: camera }] },
         () => [usesRate(0), sharesFairly(1000)],
       ),
+      ...smallPackets,
     ],
   },
   {

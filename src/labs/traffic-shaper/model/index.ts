@@ -193,14 +193,16 @@ function openPage(world: ShaperWorld, bytes: number, ctx: ShaperContext): void {
   if (free && free.nth < pageConcurrency(ctx.params)) openTransfer(world, free.connection, bytes, ctx)
 }
 
-/** Sources send voice packets, video frames, whole pages, or camera packets averaging 1,000 bytes. */
+/** Sources send voice packets, video frames, whole pages, or camera packets of half to one and a half times their mean size. */
 const kit = new FlowKit<ShaperWorld, ShaperContext>({
   rate(_world, source, { params }) {
     const { kind, nth } = connections[source]!
     if (kind === 'call' && nth < params.calls) return 50
     if (kind === 'film' && nth < params.films) return 30
     if (kind === 'page' && nth === 0) return params.pages
-    return kind === 'camera' && params.mislabelled === kind ? params.cameraRate * MBIT : 0
+    return kind === 'camera' && params.mislabelled === kind
+      ? params.cameraRate * MBIT * (1000 / params.cameraPacket)
+      : 0
   },
   gap: (source, { params, random }) =>
     connections[source]!.kind === 'page' && !params.evenPages ? random.pages.exponential(1) : 1,
@@ -209,7 +211,8 @@ const kit = new FlowKit<ShaperWorld, ShaperContext>({
     const { kind } = connections[source]!
     if (kind === 'call') offer(world, source, VOICE_PACKET_BYTES, ctx)
     else if (kind === 'film') offerBurst(world, source, 5467 + random.film.below(5733), ctx)
-    else if (kind === 'camera') offer(world, source, 500 + random.camera.below(1001), ctx)
+    else if (kind === 'camera')
+      offer(world, source, Math.floor(params.cameraPacket / 2) + random.camera.below(params.cameraPacket + 1), ctx)
     else openPage(world, params.evenPages ? PAGE : random.pages.exponential(PAGE), ctx)
   },
   onTransmitted: handleTransmitted,

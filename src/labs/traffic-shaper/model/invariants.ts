@@ -38,7 +38,11 @@ export const invariants: readonly Invariant<typeof params, ShaperWorld>[] = [
   {
     key: 'bucket',
     label: 'Shaper output in any interval ≤ burst + rate × duration',
-    holds: ({ router }) => (router.shaper ? router.audit.excess <= router.shaper.capacity + ROUNDING : undefined),
+    // A learner's bucket may go into debt by one packet.
+    holds: ({ code, router }) =>
+      router.shaper
+        ? router.audit.excess <= router.shaper.capacity + (code ? FULL_PACKET_BYTES + 1 : ROUNDING)
+        : undefined,
     unchecked: 'the shaper is off',
   },
   {

@@ -13,7 +13,7 @@ const alternative = `export class DeploymentController {
       if (canary.restarts) return { abort: true }
       if (canary.ready === canary.pods || canary.ready !== this.seen.at(-2)?.ready) this.movedAt = now
       if (now - this.movedAt > progressDeadline) return { abort: true }
-      wanted = now - releasedAt < BAKE_TIME ? FIRST_STEP : replicas
+      wanted = now - releasedAt < BAKE_TIME ? Math.floor(replicas * FIRST_STEP) : replicas
     }
     const room = stable.pods + canary.pods < maxPods
     const spare = stable.ready + canary.ready > minReady
@@ -24,7 +24,7 @@ const alternative = `export class DeploymentController {
     return {}
   }
 }
-const [WINDOW, SAMPLE, BAKE_TIME, FIRST_STEP] = [20, 100, 45000, 2]
+const [WINDOW, SAMPLE, BAKE_TIME, FIRST_STEP] = [20, 100, 45000, 0.2]
 const total = (list, key) => list.reduce((sum, each) => sum + each[key], 0)
 `
 

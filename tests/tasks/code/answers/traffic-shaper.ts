@@ -1,4 +1,4 @@
-/** Round robin, priority for voice flows without a backlog, tail drop, and pacing by virtual time. */
+/** Deficit round robin, priority for voice flows without a backlog, tail drop, and pacing by virtual time. */
 const alternative = `export class TrafficShaper {
   flows = new Map()
   due = 0
@@ -22,14 +22,16 @@ const alternative = `export class TrafficShaper {
     const flow = all.find((each) => each.type === 'voice' && each.bytes <= SPARSE) ?? all[0]
     const packet = flow.packets.shift()
     flow.bytes -= packet.bytes
-    this.flows.delete(packet.flow)
+    flow.used += packet.bytes
+    if (flow.used >= QUANTUM || !flow.packets.length) this.flows.delete(packet.flow)
     if (flow.packets.length) this.flows.set(packet.flow, flow)
+    flow.used %= QUANTUM
     this.due = Math.max(this.due, now) + (packet.bytes * 1000) / rate
     return { send: packet.id }
   }
 }
-const SPARSE = 1000
-const createFlow = ({ type }) => ({ type, packets: [], bytes: 0 })
+const [SPARSE, QUANTUM] = [1000, 1500]
+const createFlow = ({ type }) => ({ type, packets: [], bytes: 0, used: 0 })
 `
 
 export const answers = { alternative }

@@ -61,7 +61,12 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
           <span>
             {title}
             <span className="unseen">: {outcomes[toneOf(index)]}</span>{' '}
-            {measured?.[index] && <small data-outdated={!verdict}>Your result: {measured[index]}</small>}
+            {measured?.[index] && (
+              <small data-outdated={!verdict}>
+                Your result: {measured[index]}
+                {verdict?.reference?.[index] && `. Reference: ${verdict.reference[index]}`}
+              </small>
+            )}
           </span>
         </li>
       ))}

@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { findCodeSlot } from '../../src/contract/design/code-slot.ts'
+import { checkTask } from '../../src/course/check/task-check.ts'
+import { describeVerdict } from '../../src/course/model/verdict-text.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { loadCourseTasks } from '../../src/labs/task-catalog.ts'
+
+/** Judges an answer that was written from a task's text, and so does not resemble the reference. */
+async function judge(name: string, file: string): Promise<string> {
+  const [id = '', key] = name.split('/')
+  const lab = (await loadLab(id))!
+  const task = (await loadCourseTasks(lab)).find((each) => each.key === key)!
+  if (task.kind === 'code') await findCodeSlot(lab)!.load()
+  const design = readFileSync(`tests/tasks/learners/${file}${task.kind === 'code' ? '.ts.txt' : '.mmd'}`, 'utf8')
+  return describeVerdict(task, checkTask(lab, task, { design }))
+}
+
+test.each([
+  ['split-brain/code', 'vote-twice', /^Missed “A term has at most one leader”.* after voting for itself/],
+  ['deployment-controller/code', 'stops-watching', /^Missed “Abort within 40 s.* after the errors began/],
+  ['deployment-controller/code', 'fixed-limit', /errorLimit is (?!5%)[\d.]+%/],
+  ['api-gateway/code', 'three-backends', /need all [56] backends.* because it queued/],
+  ['api-gateway/code', 'limit-before-auth', /have an invalid token.* had a valid token.* returned "user-limit"/],
+  ['traffic-shaper/code', 'counts-packets', /packets of about 100 bytes.* must get 20%/],
+  ['thundering-herd/code', 'endless-backoff', /no query is running.* needs a cap/],
+  ['cascading-timeouts/code', 'uncapped-budget', /received 3[2-9]\d calls.* Your retries do stop/],
+  ['gossip/suspect', 'suspicion-expires', /^Missed .* Alive marks it alive again/],
+  ['circuit-breaker/1.1', 'wait-never-reset', /^Missed .* must start again after each recovery/],
+])('%s fails %s for its cause', async (name, file, cause) => {
+  expect(await judge(name, file)).toMatch(cause)
+})
+
+test('a commit on half of an even cluster is safe, and passes', async () => {
+  expect(await judge('split-brain/code', 'half-quorum')).toMatch(/^Your code follows all/)
+})
+
+test.each([
+  ['split-brain/copies', ['votesNeeded=4'], 5, /Missed “/],
+  ['split-brain/reads', ['reads=lease', 'leaseShare=0.6'], 5, /Missed “No stale read when the others elect/],
+  ['distributed-lock/ttl', ['ttl=4s', 'heartbeat=20ms'], 5, /Missed “.*”.* still in the network.*, but it must be /],
+  ['distributed-lock/pauses', ['fencing=published', 'ttl=3s'], 0, /”: .+ \(reference: .+\)\./],
+])('the CLI judges %s with %j as the page does', async (challenge, settings, status, reason) => {
+  const result = await runSimCommand(['--challenge', challenge, ...settings.flatMap((each) => ['--set', each])])
+  expect(result).toMatchObject({ status, stdout: expect.stringMatching(reason) })
+})
