@@ -1,4 +1,5 @@
-// The public types of `checkAnswers` and `createGradebook`. They are published as they are, so this file may import only the other public types.
+// The public types of `checkAnswers` and `createGradebook`. They are published as they are, so this file
+// may import only the other public types.
 import type { ExecutionOptions, Settings } from './types.ts'
 
 /** The text of a backup, or of a file with links to tasks and drills. */

@@ -65,9 +65,15 @@ test('the commands of the Teaching guide run', async () => {
     if (link) save('guide/drill-answers.txt', `Alan Turing: ${link}\n`)
   }
   expect(results.map(({ status, stderr }) => `${status}${stderr}`)).toEqual([
-    ...['0', '0', '0', '5', '5', '5'],
+    '0',
+    '0',
+    '0',
+    '5',
+    '5',
+    '5',
     expect.stringMatching(/^5guide.roster.csv:2: Skipped/),
-    ...['0', '5'],
+    '0',
+    '5',
   ])
   expect(results[4]?.stdout).toMatch(
     /Ada +circuit-breaker +1\.3 +solved +not shown.*\n.*:1 +Grace Hopper .* failed .*\n\n1 solved, 1 failed/,
