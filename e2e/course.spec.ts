@@ -25,7 +25,7 @@ test('a task fails with its cause, is solved, saved and shared, and leads on', a
   const shared = await page.getByRole('dialog').getByLabel('Link').inputValue()
   await page.keyboard.press('Escape')
   await link(page, /^Next challenge/).click()
-  await expect(page.getByRole('heading', { name: /^Challenge: / })).toBeFocused()
+  await expect(page.getByRole('heading', { name: /^Design challenge: / })).toBeFocused()
   await page.goBack()
   await expect(taskHeading(page, '1.3')).toBeVisible()
   await button(page, 'Tools').click()
@@ -118,6 +118,27 @@ test('"Start here" and the course continue at the first unfinished lesson or tas
   await button(page, 'Show reference').click()
   await link(page, 'Watch the built-in mechanism').click()
   await expect(page.getByRole('tabpanel', { name: 'Code' }).locator('.listing')).toBeVisible()
+})
+
+test('the course leads with one evening, and Back reopens the folded challenges', async ({ page }) => {
+  await page.goto('./#/course')
+  await expect(page.getByRole('region', { name: 'One evening' }).getByRole('link')).toHaveCount(8)
+  const challenge = link(page, /Survive a 30 s outage/)
+  await expect(challenge).toBeHidden()
+  await page.getByRole('article').first().getByText('5 optional challenges').click()
+  await challenge.click()
+  await expect(page.getByLabel('Practice 0 of 9 done')).toBeVisible()
+  await page.goBack()
+  await expect(challenge).toBeInViewport()
+})
+
+test('the code editor can be enlarged, and Run shows the output again', async ({ page }) => {
+  await page.goto('./#/api-gateway?task=code')
+  const output = page.getByRole('region', { name: 'Output' })
+  await button(page, 'Enlarge editor').click()
+  await expect(output).toBeHidden()
+  await button(page, 'Run').click()
+  await expect(output).toBeVisible()
 })
 
 test('an answer opens its run paused at the measured moment, and Back returns to it', async ({ page }) => {

@@ -94,12 +94,11 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
   await button(page, 'Slow the backend from 5 s to 10 s').click()
   await expectResult(page, circuitBreaker, storm, { faults: ['slowdown'] })
   await expect(verdict(page)).toContainText('Not yet')
-  const slider = card(page).getByRole('slider', { name: 'Arrival rate' })
-  const box = (await slider.boundingBox())!
-  await page.mouse.move(box.x + box.width * 0.2, box.y + box.height / 2)
-  await page.mouse.down()
-  await page.mouse.move(box.x + box.width, box.y + box.height / 2, { steps: 8 })
-  await page.mouse.up()
+  const slider = page.getByRole('slider', { name: 'Arrival rate' })
+  await expect(slider).toHaveCount(1)
+  const mouse = mouseOf(page)
+  await dragHandleTo(mouse, slider, 120)
+  await mouse.up()
   const move = { set: { arrivalRate: 120 }, faults: ['slowdown'] }
   await expectResult(page, circuitBreaker, storm, move)
   await expect(verdict(page)).toContainText('Goal met')
@@ -235,7 +234,7 @@ test('a new user follows a whole lesson by keyboard and opens the first task', e
     await pressWithKeyboard(page, next(page, step))
   }
   await expect(page.getByRole('heading', { name: 'Task 1.1:' })).toBeFocused()
-  await expect(page.getByLabel(/^Practice 1 of/)).toBeVisible()
+  await expect(page.getByLabel(/^Practice 0 of 9/)).toBeVisible()
   expect(errors).toEqual([])
 })
 
@@ -327,7 +326,7 @@ test(
   extended,
   async ({ page }) => {
     await page.goto(addressOf('parts'))
-    await card(page).getByRole('slider', { name: 'Arrival rate' }).press('End')
+    await page.getByRole('slider', { name: 'Arrival rate' }).press('End')
     await waitForResult(page)
     await expect(card(page)).toContainText('the run with your settings')
     await button(page, 'Restore the step’s settings').click()

@@ -71,22 +71,27 @@ class Outline {
     return isParameterProperty(node) ? [this.keyOf(node), this.#fieldKey(node)] : [this.keyOf(node)]
   }
 
-  /** Returns the annotated type of a variable or field. */
-  typeOf(node: Node): string {
+  /** Returns the name in the declaration of a variable or field. */
+  findDeclaration(node: Node): Node | undefined {
     const key = this.keyOf(node)
-    const annotations = this.select(/^TypeAnnotation$/)
-    return this.text(
-      annotations.find(({ prevSibling }) => prevSibling && this.#declaredKeys(prevSibling).includes(key))?.lastChild,
+    return this.select(/^(Variable|(Private)?Property)Definition$/).find((name) =>
+      this.#declaredKeys(name).includes(key),
     )
   }
 
-  listTypeMembers(type: string): string[] {
+  /** Returns the type that follows a declared name, or an empty string. */
+  annotationOf(name: Node): string {
+    const next = name.nextSibling?.name === 'Optional' ? name.nextSibling.nextSibling : name.nextSibling
+    return next?.name === 'TypeAnnotation' ? this.text(next.lastChild) : ''
+  }
+
+  /** Returns the members of a named type, each with its own type. */
+  findTypeMembers(type: string): ReadonlyMap<string, string> {
     const body = this.select(/^TypeDefinition$/)
       .find((node) => this.text(node) === type)
       ?.parent?.getChild('ObjectType')
-    return this.select(MEMBER).flatMap((node) =>
-      body && node.parent?.parent?.from === body.from ? this.text(node) : [],
-    )
+    const members = this.select(MEMBER).filter((node) => body && node.parent?.parent?.from === body.from)
+    return new Map(members.map((node) => [this.text(node), this.annotationOf(node)]))
   }
 
   /** Lists the fields and methods of the class around a node. */
@@ -149,6 +154,64 @@ class Outline {
   }
 }
 
+/** Bounds the search through declarations, because unfinished code can define a name by itself. */
+const MAX_TYPE_STEPS = 12
+
+/** Follows declarations to the type of an expression. A type is its source text, and empty if it is unknown. */
+class TypeFinder {
+  readonly #code: Outline
+  readonly #skeleton: Outline
+  readonly #settingsHolders: ReadonlySet<string>
+  #steps = 0
+
+  constructor(code: Outline, skeleton: Outline) {
+    this.#code = code
+    this.#skeleton = skeleton
+    this.#settingsHolders = code.listSettingsHolders(skeleton)
+  }
+
+  membersOf(node: Node | null | undefined): ReadonlyMap<string, string> {
+    const type = this.#typeOf(node).replace(/\s*\|\s*(?:undefined|null)\b/g, '')
+    if (type.startsWith('{')) return new Outline(`type Inline = ${type}`).findTypeMembers('Inline')
+    // The skeleton has the members that the simulation really provides.
+    const provided = this.#skeleton.findTypeMembers(type)
+    return provided.size > 0 ? provided : this.#code.findTypeMembers(type)
+  }
+
+  #typeOf(node: Node | null | undefined): string {
+    this.#steps += 1
+    if (!node || this.#steps > MAX_TYPE_STEPS) return ''
+    if (this.#settingsHolders.has(this.#code.keyOf(node))) return SETTINGS
+    if (node.name === 'PostfixExpression') return this.#typeOf(node.firstChild)
+    if (node.name === 'MemberExpression' && node.firstChild?.name !== 'this') {
+      if (node.lastChild?.name === ']') return this.#elementTypeOf(node.firstChild)
+      return this.membersOf(node.firstChild).get(this.#code.text(node.lastChild)) ?? ''
+    }
+    const name = this.#code.findDeclaration(node)
+    return name ? this.#code.annotationOf(name) || this.#infer(name) : this.#findDestructured(node)
+  }
+
+  #elementTypeOf(list: Node | null | undefined): string {
+    return /^(?:readonly )?(.+)\[\]$/s.exec(this.#typeOf(list))?.[1] ?? ''
+  }
+
+  /** Returns the type of the value after `=`, or of an element of the list after `of`. */
+  #infer({ nextSibling: next }: Node): string {
+    if (next?.name === 'of') return this.#elementTypeOf(next.nextSibling)
+    return next?.name === 'Equals' ? this.#typeOf(next.nextSibling) : ''
+  }
+
+  /** Returns the type of `token` after `const { token } = request`. */
+  #findDestructured(variable: Node): string {
+    const name = this.#code.text(variable)
+    const property = this.#code
+      .select(/^PatternProperty$/)
+      .findLast((node) => node.from < variable.from && this.#code.text(node) === name)
+    const equals = property?.parent?.nextSibling
+    return equals?.name === 'Equals' ? (this.membersOf(equals.nextSibling).get(name) ?? '') : ''
+  }
+}
+
 /** What to offer at the caret. */
 export interface Completions {
   /** The offset at which the name that is being typed starts. */
@@ -170,11 +233,7 @@ export function listCompletions(source: string, offset: number, skeleton: string
     const receiver = typed.parent?.name === 'MemberExpression' && typed.parent.firstChild
     if (!receiver) return []
     if (receiver.name === 'this') return code.listClassMembers(typed).filter((name) => name !== code.text(typed))
-    const declared = new Outline(skeleton)
-    const type = code.listSettingsHolders(declared).has(code.keyOf(receiver)) ? SETTINGS : code.typeOf(receiver)
-    // The skeleton has the members that the simulation really provides.
-    const provided = declared.listTypeMembers(type)
-    return provided.length > 0 ? provided : code.listTypeMembers(type)
+    return [...new TypeFinder(code, new Outline(skeleton)).membersOf(receiver).keys()]
   }
   const words = [...identifiers, ...code.select(KEYWORD)].filter((node) => node !== typed)
   const names = isMember ? listMembers() : words.map((node) => code.text(node))
@@ -191,7 +250,7 @@ const MAX_TYPING_ERRORS = 2
 export function findUnknownSetting(source: string, skeleton: string): { message: string; line: number } | undefined {
   const code = new Outline(source)
   const declared = new Outline(skeleton)
-  const settings = declared.listTypeMembers(SETTINGS)
+  const settings = [...declared.findTypeMembers(SETTINGS).keys()]
   const findTypo = (name: string): string | undefined =>
     similarNames(name, settings).find(
       (near) => editDistance(name.toLowerCase(), near.toLowerCase()) <= MAX_TYPING_ERRORS,

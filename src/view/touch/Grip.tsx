@@ -1,4 +1,4 @@
-import { type CSSProperties, type KeyboardEvent, type PointerEvent, useRef } from 'react'
+import { type CSSProperties, type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef } from 'react'
 import { usePictureControls } from './controls.ts'
 import { findNearestStop, findStopAfterKey } from './stops.ts'
 import './touch.css'
@@ -20,6 +20,8 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
   const track = useRef<HTMLSpanElement>(null)
   /** Maps the pointer to a value with the geometry at the start of a drag, because each new value redraws the picture. */
   const drag = useRef<(event: PointerEvent) => number>(undefined)
+  const onHandle = setting?.onHandle
+  useLayoutEffect(() => onHandle?.(param), [onHandle, param])
   if (!setting) return null
   const { stops, text, value } = setting
   const min = stops.valueAt(0)

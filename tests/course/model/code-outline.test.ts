@@ -32,7 +32,27 @@ describe('completion', () => {
     expect(complete('metrics.|', await skeletonOf('autoscaling'))).toEqual(['cpu', 'memory', 'rps'])
   })
 
-  test.each(['// this.config.|', '"this.config.|"', 'unknown.|', 'now.|', 'read().|', '1.|'])(
+  test.each([
+    'request.token.|',
+    'request.token?.ex|',
+    'request.token!.|',
+    'const token = request.token\ntoken.|',
+    'const { token } = request\nif (token.|)',
+    'const all: Request[] = []\nall[0].token.|',
+    'const all: Request[] = []\nfor (const each of all) each.token.|',
+    'const own: { last: Token | undefined } = load()\nown.last.|',
+  ])('lists the members of a nested field in %j', async (body) => {
+    const skeleton = await skeletonOf('api-gateway')
+    const source = skeleton.replace("return 'allow'", body)
+    const { names } = listCompletions(
+      source.replace(body, body.replace(/\|(?! )/, '')),
+      source.indexOf(body) + body.lastIndexOf('|'),
+      skeleton,
+    )
+    expect(names).toEqual(['verified', 'expiresAt', 'scopes'])
+  })
+
+  test.each(['const a = a.b\na.|', '// this.config.|', '"this.config.|"', 'unknown.|', 'now.|', 'read().|', '1.|'])(
     'lists nothing in %j',
     (body) => expect(complete(body)).toEqual([]),
   )

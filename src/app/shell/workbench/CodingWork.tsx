@@ -1,3 +1,4 @@
+import { Maximize2, Minimize2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -31,7 +32,11 @@ export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: 
   useEffect(() => {
     if (hasFailed) reveal('.task-stack .code-problem', 'center')
   }, [hasFailed])
+  const [isEnlarged, setIsEnlarged] = useState(false)
+  const SizeIcon = isEnlarged ? Minimize2 : Maximize2
   const run = (): void => {
+    // The enlarged editor hides the output.
+    setIsEnlarged(false)
     play()
     reveal('.task-stack > .task-output', 'start')
   }
@@ -46,6 +51,15 @@ export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: 
       onChange={(next) => change({ [DESIGN]: next })}
       onRun={run}
     >
+      <button
+        type="button"
+        className="button small task-enlarge"
+        data-enlarged={isEnlarged}
+        onClick={() => setIsEnlarged(!isEnlarged)}
+      >
+        <SizeIcon size={14} aria-hidden />
+        {isEnlarged ? 'Show output' : 'Enlarge editor'}
+      </button>
       {isOutdated && <small>The run shows other code.</small>}
     </CodeEditor>
   )

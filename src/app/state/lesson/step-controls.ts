@@ -1,3 +1,4 @@
+import { create } from 'zustand'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { StepMove } from '../../../contract/lesson-step.ts'
 import type { ParamValue } from '../../../contract/param.ts'
@@ -19,6 +20,16 @@ export function toggleStepFault(move: StepMove, key: string): void {
   makeMove({ ...move, faults: adds ? [...others, key] : others }, { played: adds })
 }
 
+/** The number of handles that the step's picture has for each setting. The step's text then needs no slider for it. */
+export const usePictureHandles = create<Readonly<Record<string, number>>>(() => ({}))
+
+function onHandle(param: string): () => void {
+  const count = (change: number): void =>
+    usePictureHandles.setState((counts) => ({ [param]: (counts[param] ?? 0) + change }))
+  count(1)
+  return () => count(-1)
+}
+
 /** Offers a step's settings and faults on its picture. */
 export function createStepControls(lab: AnyLab, { step, move, scenario }: ActiveStep): PictureControls {
   const settings = createPictureControls(lab, {
@@ -27,7 +38,10 @@ export function createStepControls(lab: AnyLab, { step, move, scenario }: Active
     onSet: (name, value) => changeStepSetting(move, name, value),
   })
   return {
-    ...settings,
+    number(name) {
+      const setting = settings.number(name)
+      return setting && { ...setting, onHandle }
+    },
     action(request) {
       const fault = step.turn?.faults?.find(({ on }) => on !== undefined && on.object === request.object)
       if (!fault?.on) return settings.action(request)

@@ -11,11 +11,13 @@ export interface NumberControlProps {
   readonly value: number
   /** The value that Reset restores. */
   readonly original: number
+  /** False if the setting's slider is elsewhere on the screen, so that only the field is needed. */
+  readonly hasSlider?: boolean
   readonly onChange: (value: number) => void
 }
 
 /** A number field for any valid value, and a slider that extends to hold it. */
-export function NumberControl({ param, limits, value, original, onChange }: NumberControlProps) {
+export function NumberControl({ param, limits, value, original, hasSlider = true, onChange }: NumberControlProps) {
   const id = useId()
   // The value at the start of a drag. It keeps an extended slider from shrinking under the pointer.
   const [held, setHeld] = useState<number>()
@@ -28,7 +30,7 @@ export function NumberControl({ param, limits, value, original, onChange }: Numb
   const at = (point: number): React.CSSProperties => ({ '--at': point / stops.last }) as React.CSSProperties
   return (
     <div className="control" data-changed={changed || undefined} data-hint={param.help}>
-      <label className="control-label" htmlFor={id}>
+      <label className="control-label" htmlFor={hasSlider ? id : `${id}-field`}>
         {param.label}
       </label>
       {changed && <ResetButton label={param.label} onReset={() => onChange(original)} />}
@@ -40,26 +42,28 @@ export function NumberControl({ param, limits, value, original, onChange }: Numb
         onChange={onChange}
         onMessage={setMessage}
       />
-      <span className="slider" style={at(index)}>
-        <span className="slider-track" />
-        <span className="slider-default" style={at(stops.indexOf(original))} />
-        <input
-          id={id}
-          type="range"
-          min={0}
-          max={stops.last}
-          step={1}
-          value={index}
-          aria-valuetext={`${formatFieldValue(param, value)} ${formatFieldUnit(param, value)}`.trim()}
-          aria-describedby={`${id}-help`}
-          onBlur={() => setHeld(undefined)}
-          onChange={(event) => {
-            setMessage(undefined)
-            setHeld(held ?? value)
-            onChange(stops.valueAt(Number(event.target.value)))
-          }}
-        />
-      </span>
+      {hasSlider && (
+        <span className="slider" style={at(index)}>
+          <span className="slider-track" />
+          <span className="slider-default" style={at(stops.indexOf(original))} />
+          <input
+            id={id}
+            type="range"
+            min={0}
+            max={stops.last}
+            step={1}
+            value={index}
+            aria-valuetext={`${formatFieldValue(param, value)} ${formatFieldUnit(param, value)}`.trim()}
+            aria-describedby={`${id}-help`}
+            onBlur={() => setHeld(undefined)}
+            onChange={(event) => {
+              setMessage(undefined)
+              setHeld(held ?? value)
+              onChange(stops.valueAt(Number(event.target.value)))
+            }}
+          />
+        </span>
+      )}
       <span className="control-message" role="status">
         {message}
       </span>

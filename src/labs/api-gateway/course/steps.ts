@@ -222,7 +222,7 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'poison',
-      title: 'A mistake: too many attempts',
+      title: 'One request, many attempts',
       text:
         'If retries help, more may seem better, so each request now gets {tries} attempts. Then one **poison ' +
         'request** arrives: it triggers a bug that crashes the [backend](backends) that processes it.',

@@ -27,6 +27,10 @@ const burst = (prefetch: number): ScenarioRecipe<P> => ({
 
 const utilization = metric('Consumer busy', 'utilisation', 'of the time')
 
+/** In a long queue, the headline metrics also mention the overdue items, which the lesson has not introduced. */
+const turnedAway = metric('Lost', 'rejected', 'at the full queue')
+const depth = metric('Queue depth', 'depth', 'items waiting')
+
 const queueOnly: StepScreen<P> = { diagram: false, pictureHeight: 210, metrics: ['served', 'lost'], chart: 'depth' }
 const withDiagram: StepScreen<P> = { pictureHeight: 190, metrics: ['lost'], chart: 'depth' }
 
@@ -107,10 +111,11 @@ export const lesson: Lesson<P> = {
         '{offered} to a consumer that handles about 50/s. **Latency** is the time from sending an item until ' +
         'it has been processed.',
       scenario: slowdown({ reaction: 'ignore', capacity: 1000 }),
+      from: 2500,
       speed: 10,
       pauseAt: { at: 60_000 },
       baseline: { title: 'with a capacity of 100', set: { capacity: 100 } },
-      screen: { ...queueOnly, compare: 'With a capacity of 1,000', pictureHeight: 150, metrics: ['lost', 'p99'] },
+      screen: { ...queueOnly, compare: 'With a capacity of 1,000', pictureHeight: 150, metrics: [turnedAway, depth] },
       prediction: {
         question: 'What has the larger queue changed after one minute?',
         options: [

@@ -7,10 +7,14 @@ type P = typeof params
 const healthy = { newErrors: 0.005 }
 /** Both versions are equally good, with an error rate just below the default limit. */
 const noisy = { oldErrors: 0.04, newErrors: 0.04 }
+/** A rolling update under a load that needs nine of the ten pods. */
+const busy = { ...healthy, strategy: 'rolling', arrivalRate: 170 } as const
 const rollingUpdate: Baseline<P> = { title: 'with a rolling update', set: { strategy: 'rolling' } }
 const faultyVersion: Baseline<P> = { title: 'with a version that fails 10%', set: { newErrors: 0.1 } }
 
 const failedChecks = { label: 'Failed checks', probe: 'badChecks', note: '' }
+const rejected = { label: 'Rejected requests', probe: 'refused', note: '' }
+const peakPods = { label: 'Pods', probe: 'mostPods', note: 'at peak' }
 const releaseTime = { label: 'Release time', probe: 'untilDone', note: 'until promoted' }
 
 /** The screen of a step that draws the baseline above its own run. */
@@ -18,8 +22,8 @@ const beside = (compare: string) => ({ compare, pictureHeight: 180 })
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain how a canary limits the damage of a bad release, and tune its analysis against ' +
-    'false alarms and late faults.',
+    'Pace a rolling update, explain how a canary limits the damage of a bad release, and tune its analysis ' +
+    'against false alarms and late faults.',
   steps: [
     {
       key: 'parts',
@@ -44,11 +48,105 @@ export const lesson: Lesson<P> = {
       ],
     },
     {
+      key: 'pod-limits',
+      title: 'Keep enough pods serving',
+      text:
+        'Two limits pace a rolling update. **Max surge** allows extra pods above the {replicas} replicas. **Max ' +
+        'unavailable** allows ready pods to be missing, and the rest are the **minimum available**. Today the ' +
+        '[users](users) keep nine pods busy.',
+      scenario: { set: { ...busy, surge: 0.2, unavailable: 0.3 } },
+      from: 5000,
+      speed: 10,
+      pauseAt: { at: 110_000 },
+      screen: { diagram: false, metrics: [rejected, peakPods], chart: 'pods' },
+      controls: [
+        { param: 'surge', min: 0.1, max: 0.5, step: 0.1 },
+        { param: 'unavailable', min: 0, max: 0.5, step: 0.1 },
+      ],
+      turn: {
+        goal: 'Finish the release within 100 s, with at most 13 pods and fewer than 20 rejected requests.',
+        hint: 'A new pod needs about {startUp} to become ready. Make room for it without stopping an old pod first.',
+        solution: { set: { surge: 0.3, unavailable: 0 } },
+        misses: [
+          {
+            when: [{ value: 'refused', atLeast: 20 }],
+            text:
+              '{refused} requests were rejected. The controller stopped {unavailable} of the pods before their ' +
+              'replacements were ready.',
+            example: {},
+          },
+          {
+            when: [{ value: 'mostPods', above: 13 }],
+            text: 'A surge of {surge} ran {mostPods} pods at once, and the cluster must have room for all of them.',
+            example: { set: { surge: 0.5, unavailable: 0 } },
+          },
+          {
+            when: [{ value: 'promoted', equals: 0 }],
+            text: 'The release is still running. With a surge of {surge}, too few pods are replaced at a time.',
+            example: { set: { surge: 0.1, unavailable: 0 } },
+          },
+        ],
+      },
+      result:
+        '**The release took {untilDone} and at most {mostPods} pods.** The controller starts new pods up to the ' +
+        'maximum, and stops an old one only while the minimum stays available.',
+      claims: [
+        { value: 'refused', below: 20 },
+        { value: 'mostPods', atMost: 13 },
+        { value: 'promoted', equals: 1 },
+      ],
+    },
+    {
+      key: 'deadline',
+      title: 'Version 2 never becomes ready',
+      text:
+        'A pod gets traffic only after it passes its **readiness probe**, and those of [version 2](version2) never ' +
+        'do. No request reveals this fault. The **progress deadline**, here {deadline}, limits how long a release ' +
+        'may go without a new pod becoming ready.',
+      scenario: { set: { ...healthy, strategy: 'rolling', neverReady: true, unavailable: 0, deadline: 60_000 } },
+      from: 5000,
+      speed: 10,
+      pauseAt: { at: 100_000 },
+      screen: { diagram: false, metrics: [rejected], chart: 'pods' },
+      prediction: {
+        question: 'What does a Kubernetes rolling update do when the deadline passes?',
+        options: [
+          {
+            label: 'It removes the new pods',
+            claims: [{ value: 'rolledBack', equals: 1 }],
+            feedback: 'Some controllers do, such as Flagger, but a Kubernetes Deployment only changes its status.',
+          },
+          {
+            label: 'It reports the problem and keeps waiting',
+            claims: [
+              { value: 'count.machine.stalls', equals: 1 },
+              { value: 'rolledBack', equals: 0 },
+            ],
+            feedback: 'It sets the condition ProgressDeadlineExceeded, and leaves every pod where it is.',
+          },
+          {
+            label: 'It sends traffic to the new pods anyway',
+            claims: [{ value: 'share', above: 0 }],
+            feedback: 'A pod that is not ready gets no traffic, however long it has been starting.',
+          },
+        ],
+      },
+      result:
+        'The [controller](controller) **reported the stall at {last.machine.stalls}**, and an operator or another ' +
+        'controller must abort the release. The deadline counts from the latest progress, so a slow but steady ' +
+        'release never reaches it.',
+      claims: [
+        { value: 'available1', equals: 'replicas' },
+        { value: 'available2', equals: 0 },
+        { value: 'rolledBack', equals: 0 },
+      ],
+    },
+    {
       key: 'rolling',
       title: 'Version 2 has a bug',
       text:
         'This time [version 2](version2) fails {newErrors} of its requests. Its pods start normally and pass their ' +
-        '**readiness probe**, a test that a pod can accept traffic.',
+        'readiness probe.',
       scenario: { set: { strategy: 'rolling' } },
       from: 5000,
       speed: 10,
@@ -103,44 +201,6 @@ export const lesson: Lesson<P> = {
       ],
     },
     {
-      key: 'weight',
-      title: 'Limit the damage',
-      text:
-        'This canary starts with {weight1} of the [traffic](traffic). The controller needs three failed ' +
-        '[checks](checks) to roll back, and until then the bug reaches that share of the users.',
-      scenario: { set: { weight1: 0.5 } },
-      from: 5000,
-      speed: 10,
-      pauseAt: { at: 49_000 },
-      baseline: rollingUpdate,
-      screen: { ...beside('With a canary at {weight1}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
-      controls: [{ param: 'weight1', min: 0.05, max: 0.5, step: 0.05 }],
-      turn: {
-        goal: 'Drag the [weight](rules) until fewer than 60 users are affected just before the third check.',
-        hint: 'The checks take the same time at any weight, so the number of affected users is proportional to it.',
-        solution: { set: { weight1: 0.05 } },
-        misses: [
-          {
-            when: [{ value: 'hurt', atLeast: 120 }],
-            text: '{hurt} users are affected. At a weight of {weight1}, the trial itself is an outage.',
-            example: {},
-          },
-          {
-            when: [{ value: 'hurt', atLeast: 60 }],
-            text: 'Still {hurt} users. A bug this obvious fails its checks with less than {weight1} of the traffic.',
-            example: { set: { weight1: 0.2 } },
-          },
-        ],
-      },
-      result:
-        '**{hurt} users are affected instead of {against.hurt}.** A weight of {weight1} is enough: {badChecks} ' +
-        'checks have already failed.',
-      claims: [
-        { value: 'hurt', below: 60 },
-        { value: 'badChecks', atLeast: 2 },
-      ],
-    },
-    {
       key: 'cost',
       title: 'The cost is time and capacity',
       text:
@@ -163,7 +223,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'false-alarm',
-      title: 'A mistake: a limit close to normal',
+      title: 'A service with more errors',
       text:
         'This service normally fails {oldErrors} of its requests, and [version 2](version2) is exactly as good. The ' +
         'error limit is still {limit}. At first, each [check](checks) sees only about 50 responses.',
@@ -262,57 +322,12 @@ export const lesson: Lesson<P> = {
       ],
     },
     {
-      key: 'late',
-      title: 'A fault that starts late',
-      text:
-        'Some bugs, such as memory leaks, take time to appear. [Version 2](version2) is healthy at first, and later ' +
-        'fails {leakTo} of its requests. The canary holds each of its three weights for {pause}.',
-      scenario: { preset: 'leak', set: { leakAfter: 30_000 } },
-      from: 5000,
-      speed: 100,
-      pauseAt: { at: 540_000 },
-      screen: { metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
-      controls: [{ param: 'leakAfter', min: 30_000, max: 420_000, step: 30_000 }],
-      turn: {
-        goal:
-          'Drag the [delayed fault onset](rules) later, until the canary misses it and ' +
-          'version 2 gets all the traffic.',
-        hint: '[Checks](checks) run only during the release. Add up its pauses, and the time that pods need to start.',
-        solution: { set: { leakAfter: 300_000 } },
-        misses: [
-          {
-            when: [
-              { value: 'rolledBack', equals: 1 },
-              { value: 'hurt', below: 60 },
-            ],
-            text:
-              'The leak began while the checks were running, so it was rolled back after {untilBack}. Only ' +
-              '{hurt} users were affected.',
-            example: {},
-          },
-          {
-            when: [{ value: 'rolledBack', equals: 1 }],
-            text:
-              'The weight had already risen, so {hurt} users were affected. But the checks were still running, and ' +
-              'rolled back after {untilBack}.',
-            example: { set: { leakAfter: 150_000 } },
-          },
-        ],
-      },
-      result:
-        'Version 2 was promoted after {untilDone}, which ended the checks. **{hurt} users** have been affected, and ' +
-        'nothing will roll it back.',
-      claims: [
-        { value: 'promoted', equals: 1 },
-        { value: 'share', equals: 1 },
-      ],
-    },
-    {
       key: 'pauses',
       title: 'Watch for long enough',
       text:
-        'This leak appears {leakAfter} after the release. The [controller](controller) can catch it only while the ' +
-        'release is still [progressing](machine.progressing), and each of the three weights lasts one pause.',
+        'Some bugs take time to appear, such as this memory leak, which starts {leakAfter} after the release. The ' +
+        '[controller](controller) can catch it only while the release is still [progressing](machine.progressing), ' +
+        'and each of the three weights lasts one pause.',
       scenario: { preset: 'leak' },
       from: 5000,
       speed: 100,

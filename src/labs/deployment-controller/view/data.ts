@@ -54,9 +54,13 @@ export function formatStep({ config, rollout }: ReleaseWorld, now: Millis): stri
 }
 
 /** Says how many checks have failed and how many may, or why there are none. */
-function summarizeChecks({ code, config, designSlot, rollout }: ReleaseWorld, set: ReleaseParams, now: Millis): string {
+function summarizeChecks(
+  { code, config, designSlot, release, rollout }: ReleaseWorld,
+  set: ReleaseParams,
+  now: Millis,
+): string {
   const { analysis, state } = rollout
-  if (!config.analysed) return 'Errors are not checked'
+  if (!config.analysed) return release.at < 0 ? 'No release yet' : 'Errors are not checked'
   if (state === 'stable') return 'No checks are running'
   if (code) return 'Your code judges errors'
   if (designSlot) return 'Checks for your design'

@@ -20,6 +20,9 @@ import { conditions, PodNode } from './PodNode.tsx'
 import { Probes } from './Probes.tsx'
 
 const names = ['Database', 'API', 'Cache', 'Queue'] as const
+
+/** The dependencies that serve requests. */
+const ALWAYS_DRAWN: readonly string[] = ['Database', 'Cache']
 const tones = { up: 'plain', slow: 'caution', down: 'failed' } as const
 const scopes = { none: 'Off', own: 'Process', critical: 'Critical', all: 'All' }
 
@@ -139,10 +142,12 @@ function Requests({ frame, layout, speed }: PartProps & { readonly speed: number
   )
 }
 
-/** What the pods share. A compact picture has only the database and whatever is in trouble. */
+/** What the pods share. A compact picture has only the database, the cache and whatever is in trouble. */
 function Dependencies({ compact, frame: { dependencies, probed }, layout }: PartProps & { readonly compact: boolean }) {
   const { height, right, row, width } = layout
-  const shown = [...dependencies.entries()].filter(([index, state]) => !compact || index === 0 || state !== 'up')
+  const shown = [...dependencies.entries()].filter(
+    ([index, state]) => !compact || ALWAYS_DRAWN.includes(names[index]!) || state !== 'up',
+  )
   const pitch = Math.min(66, height / shown.length)
   const top = Math.max(pitch / 2 - 6, row - (pitch * (shown.length - 1)) / 2)
   return shown.map(([index, state], position) => {

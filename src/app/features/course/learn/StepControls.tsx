@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import type { StepControl, StepFault } from '../../../../contract/lesson-step.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../../course/model/step-move.ts'
-import { changeStepSetting, hasFault, toggleStepFault } from '../../../state/lesson/step-controls.ts'
+import { changeStepSetting, hasFault, toggleStepFault, usePictureHandles } from '../../../state/lesson/step-controls.ts'
 import type { ActiveStep } from '../../../state/session/lesson.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
@@ -40,7 +40,17 @@ function Setting({ lab, active, control }: StepControlsProps & { readonly contro
   const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
   const { move, scenario, initial } = active
   const onChange = (next: ParamValue): void => changeStepSetting(move, name, next)
-  return <OfferedSetting name={name} param={param} params={scenario.params} initial={initial} onChange={onChange} />
+  const hasSlider = usePictureHandles((counts) => !counts[name])
+  return (
+    <OfferedSetting
+      name={name}
+      param={param}
+      params={scenario.params}
+      initial={initial}
+      hasSlider={hasSlider}
+      onChange={onChange}
+    />
+  )
 }
 
 interface OfferedSettingProps {
@@ -50,11 +60,12 @@ interface OfferedSettingProps {
   readonly params: ParamValues
   /** The values that Reset restores. */
   readonly initial: ParamValues
+  readonly hasSlider?: boolean
   readonly onChange: (value: ParamValue) => void
 }
 
 /** The control for a setting that a lesson step or a task offers. */
-export function OfferedSetting({ name, param, params, initial, onChange }: OfferedSettingProps) {
+export function OfferedSetting({ name, param, params, initial, hasSlider = true, onChange }: OfferedSettingProps) {
   const value = params[name]
   const original = initial[name]
   if (param.kind === 'number') {
@@ -65,6 +76,7 @@ export function OfferedSetting({ name, param, params, initial, onChange }: Offer
         limits={limits}
         value={Number(value)}
         original={Number(original)}
+        hasSlider={hasSlider}
         onChange={onChange}
       />
     )

@@ -2,7 +2,15 @@ import { ChevronDown } from 'lucide-react'
 import { useEffect } from 'react'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { Menu } from '../../../ui/Menu.tsx'
-import { describeItem, describeOutline, isAt, listOutline, type OutlinePlace } from './outline.ts'
+import {
+  describeItem,
+  describeOutline,
+  describeTime,
+  isAt,
+  isRequired,
+  listOutline,
+  type OutlinePlace,
+} from './outline.ts'
 
 /** The link of the task that was open last in each lab. */
 const lastLinks = new Map<string, string>()
@@ -15,7 +23,8 @@ export default function PracticeTab({
   readonly lab: string
   readonly place: OutlinePlace | undefined
 }) {
-  const items = listOutline(lab, useProgress())
+  // The lesson has a tab of its own.
+  const [, ...items] = listOutline(lab, useProgress())
   const current = place && items.find((item) => isAt(item, place))?.link
   useEffect(() => {
     if (current) lastLinks.set(lab, current)
@@ -30,8 +39,7 @@ export default function PracticeTab({
     </>
   )
   if (!current) {
-    const [, ...tasks] = items
-    const link = lastLinks.get(lab) ?? (tasks.find(({ done }) => !done) ?? tasks[0])?.link
+    const link = lastLinks.get(lab) ?? (items.find(({ done }) => !done) ?? items[0])?.link
     return (
       <a className="lab-tab" href={link} aria-label={label}>
         {text}
@@ -50,8 +58,9 @@ export default function PracticeTab({
         </>
       }
       items={items.map((item) => {
-        const note = [item.link === current && 'You are here', describeItem(item)].filter(Boolean).join(' · ')
-        return { key: item.link, label: item.label, ...(note && { note }), onSelect: () => location.assign(item.link) }
+        const facts = [item.link === current && 'You are here', describeItem(item), !isRequired(item) && 'Optional']
+        const note = [...facts, describeTime([item])].filter(Boolean).join(' · ')
+        return { key: item.link, label: item.label, note, onSelect: () => location.assign(item.link) }
       })}
     />
   )

@@ -6,12 +6,14 @@ import { SYSTEM } from '../../../state/session/system.ts'
 import { selectLabProgress } from '../../../state/storage/progress.ts'
 import recorded from './outline.json' with { type: 'json' }
 
-/** A task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */
+/** A lesson, task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */
 export interface OutlineEntry {
-  /** `task`, `challenge`, `design` (a design challenge) or `code` (the coding task). */
+  /** `lesson`, `task`, `challenge`, `design` (a design challenge) or `code` (the coding task). */
   readonly kind: string
   readonly key: string
   readonly title: string
+  /** An estimate from the amount of content. */
+  readonly minutes: number
   /** The title of the design slot, if the answer is a diagram. */
   readonly slot?: string
   /** The keys of the design slot's tasks that it includes, separated by spaces. Passing all of them solves it. */
@@ -43,14 +45,14 @@ export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] =
 export const taskLink = (lab: string, key: string): string => `#/${lab}?${toTaskQuery(key)}`
 
 /** A lesson opens at its saved step, and after the last at an unmet goal. The builder's own address opens no lesson. */
-function toLessonItem(lab: string, progress: LabProgress): OutlineItem {
+function toLessonItem(lab: string, progress: LabProgress, entry: OutlineEntry): OutlineItem {
   const { tourStep, tourDone, openGoal = -1 } = progress
   const done = isLessonDone(progress)
   const hasOpenGoal = tourDone && !done
   const step = Math.max(0, hasOpenGoal ? openGoal : tourStep) + 1
   const action = hasOpenGoal ? 'Meet the goal of' : tourStep < 0 ? 'Start at' : 'Continue at'
   return {
-    ...LESSON,
+    ...entry,
     heading: 'Lesson',
     title: done ? 'All steps completed' : `${action} step ${step}`,
     label: 'Lesson',
@@ -81,10 +83,11 @@ function toItem(lab: string, { tasks }: LabProgress, entry: OutlineEntry): Outli
   }
 }
 
-/** Lists a lab's lesson, tasks and challenges in order. */
+/** Lists a lab's lesson, and then its tasks and challenges in order of difficulty. */
 export function listOutline(lab: string, progress: Progress): readonly OutlineItem[] {
   const own = selectLabProgress(progress, lab)
-  return [toLessonItem(lab, own), ...(outline[lab] ?? []).map((entry) => toItem(lab, own, entry))]
+  const [lesson = { ...LESSON, title: 'Lesson', minutes: 0 }, ...exercises] = outline[lab] ?? []
+  return [toLessonItem(lab, own, lesson), ...exercises.map((entry) => toItem(lab, own, entry))]
 }
 
 /** Names an item's state, unless the learner has not touched it. */
@@ -93,6 +96,17 @@ export const describeItem = ({ done, started }: OutlineItem): 'Done' | 'Started'
 
 /** Whether a lab is finished only with this item. Challenges and the coding task are optional. */
 export const isRequired = ({ kind }: OutlineItem): boolean => kind === 'lesson' || kind === 'task'
+
+/** Adds up estimates. Each is first rounded to 5 minutes, because it is no more exact than that. */
+export const sumMinutes = (items: readonly OutlineEntry[]): number =>
+  items.reduce((sum, { minutes }) => sum + Math.max(5, 5 * Math.round(minutes / 5)), 0)
+
+/** States the time for some items: "about 1 h 45 min". */
+export function describeTime(items: readonly OutlineEntry[]): string {
+  const rounded = sumMinutes(items)
+  const parts = [rounded >= 60 && `${Math.floor(rounded / 60)} h`, rounded % 60 > 0 && `${rounded % 60} min`]
+  return `about ${parts.filter(Boolean).join(' ')}`
+}
 
 /** Where the learner is in an outline. */
 export type OutlinePlace = Pick<OutlineEntry, 'kind' | 'key'>

@@ -10,8 +10,10 @@ import { DrillCard } from '../../builder/drill/DrillCard.tsx'
 import { type ListedLab, labGroups, listLabs } from '../../site/catalog/lab-list.ts'
 import { PageBar } from '../../site/navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
+import { listEvening } from '../outline/evening.ts'
+import { describeOutline, describeTime, isRequired } from '../outline/outline.ts'
 import { learningGoalOf } from './goals.ts'
-import { LabEntry, LabOutline, Status } from './LabEntry.tsx'
+import { LabEntry, LabOutline, Status, Tile } from './LabEntry.tsx'
 import { elementIdOf, revealCourseItem } from './position.ts'
 import { getLabStatus, type LabStatus } from './progress.ts'
 
@@ -23,6 +25,7 @@ export default function CoursePage() {
   const progress = useProgress()
   const notebook = useNotes((state) => state.notebook)
   const statusOf = ({ id }: ListedLab): LabStatus => getLabStatus(id, progress, notebook)
+  const required = labs.flatMap((lab) => statusOf(lab).items.filter(isRequired))
   useEffect(() => {
     // The previous run is no longer visible.
     useSession.setState({ playing: false })
@@ -34,9 +37,14 @@ export default function CoursePage() {
       <main id="main" className="course" tabIndex={-1}>
         <h1>Course: control and coordination</h1>
         <p>
-          Take the labs in order. Each begins with a short lesson that assumes no knowledge of its topic. Then solve its
-          tasks or read its questions, and test yourself with its challenges. The simulation checks your answers, and
-          your work is saved in this browser.
+          Each lab begins with a short lesson that assumes no knowledge of its topic. The simulation checks your
+          answers, and your work is saved in this browser.
+        </p>
+        <Evening />
+        <h2 className="course-whole">The whole course</h2>
+        <p>
+          A lab is finished with its lesson and tasks, which take {describeTime(required)} in all. Challenges and code
+          are optional.
         </p>
         <Overview statusOf={statusOf} />
         {Object.keys(progress.labs).length > 0 && <BackupOffer />}
@@ -73,6 +81,40 @@ export default function CoursePage() {
   )
 }
 
+/** The short path through the course, and how its times are estimated. */
+function Evening() {
+  const items = listEvening(useProgress())
+  const next = items.find(({ done }) => !done)
+  return (
+    <section id={elementIdOf('evening')} className="course-lab course-evening" aria-label="One evening">
+      <header>
+        <h2 tabIndex={-1}>One evening</h2>
+        <p className="course-status">
+          {items.some(({ done }) => done) && `${describeOutline(items)} · `}
+          {describeTime(items)}
+        </p>
+      </header>
+      <p>Meet four mechanisms that most services need. Take each lesson, and then draw the mechanism yourself.</p>
+      <ol className="course-links">
+        {items.map((item) => (
+          <Tile
+            key={item.link}
+            item={item}
+            isNext={item === next}
+            heading={labs.find(({ id }) => id === item.lab)!.title}
+            title={item.heading}
+            place="evening"
+          />
+        ))}
+      </ol>
+      <p className="course-method">
+        Times are estimates, not measurements of learners. They count a lesson’s steps, predictions and goals, and the
+        lines, settings or cells that an answer needs.
+      </p>
+    </section>
+  )
+}
+
 function Capstone({ status }: { readonly status: LabStatus }) {
   return (
     <section id={elementIdOf('system')} className="course-chapter" aria-label="Capstone">
@@ -100,7 +142,7 @@ function Overview({ statusOf }: { readonly statusOf: (lab: ListedLab) => LabStat
   const finished = labs.length - unfinished.length
   const started = labs.some((lab) => statusOf(lab).stage !== 'new')
   const [next] = unfinished
-  const item = next && statusOf(next).items.find(({ done }) => !done)
+  const item = next && statusOf(next).items.find((each) => isRequired(each) && !each.done)
   return (
     <div className="course-overview">
       {next && (

@@ -1,7 +1,8 @@
 import { Check } from 'lucide-react'
+import { formatCount } from '../../../../base/units.ts'
 import type { ListedLab } from '../../site/catalog/lab-list.ts'
 import { OutlineBar } from '../outline/OutlineProgress.tsx'
-import { describeItem } from '../outline/outline.ts'
+import { describeItem, describeOutline, describeTime, isRequired, type OutlineItem } from '../outline/outline.ts'
 import { AnswerBody } from './AnswerBody.tsx'
 import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
@@ -32,38 +33,89 @@ export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly st
 }
 
 export function Status({ stage, label, items }: LabStatus) {
+  const required = items.filter(isRequired)
   return (
     <p className="course-status">
       {stage === 'finished' && <Check size={16} aria-hidden />}
       {label}
-      <OutlineBar items={items} />
+      {stage === 'new' && required.length > 0 && ` · ${describeTime(required)}`}
+      <OutlineBar items={required} />
     </p>
   )
 }
 
-/** A lab's lesson, tasks and challenges in order. Once it is started, the first open one is marked. */
+interface TileProps {
+  readonly item: OutlineItem
+  readonly isNext?: boolean
+  /** Defaults to the item's own. */
+  readonly heading?: string
+  readonly title?: string
+  /** The place on the course page to which Back returns. */
+  readonly place: string
+  readonly id?: string | undefined
+}
+
+/** A link to one item, with its state or else its estimated time. */
+export function Tile({ item, isNext = false, heading = item.heading, title = item.title, place, id }: TileProps) {
+  const note = describeItem(item) ?? (isNext && 'Next')
+  return (
+    <li id={id} data-state={item.done ? 'done' : isNext ? 'next' : undefined}>
+      <a href={item.link} onClick={() => rememberCourseItem(place)}>
+        <b>
+          {heading}
+          {note && <span className="course-state"> {note}</span>}
+        </b>{' '}
+        {title}{' '}
+        <small>
+          {item.kind === 'code' && 'Optional, '}
+          {describeTime([item])}
+        </small>
+      </a>
+    </li>
+  )
+}
+
+/** A lab's lesson, tasks and code, with its challenges folded. Once it is started, the first open task is marked. */
 export function LabOutline({ lab, status: { stage, items } }: { readonly lab: string; readonly status: LabStatus }) {
-  const next = stage === 'new' ? undefined : items.find(({ done }) => !done)
+  const next = stage === 'new' ? undefined : items.find((item) => isRequired(item) && !item.done)
+  const shown = items.filter((item) => isRequired(item) || item.kind === 'code')
   if (items.length === 0) return null
   return (
-    <ol className="course-links course-outline">
-      {items.map((item) => {
-        const { kind, key, link, heading, title, done } = item
-        const note = describeItem(item) ?? (item === next && 'Next')
-        const state = done ? 'done' : item === next ? 'next' : undefined
-        return (
-          <li key={link} id={kind === 'task' ? elementIdOf(key) : undefined} data-state={state}>
-            <a href={link} onClick={() => rememberCourseItem(kind === 'task' ? key : lab)}>
-              <b>
-                {heading}
-                {note && <span className="course-state"> {note}</span>}
-              </b>{' '}
-              {title}
-            </a>
-          </li>
-        )
-      })}
-    </ol>
+    <>
+      <ol className="course-links course-outline">
+        {shown.map((item) => {
+          const task = item.kind === 'task' ? item.key : undefined
+          return (
+            <Tile
+              key={item.link}
+              item={item}
+              isNext={item === next}
+              place={task ?? lab}
+              id={task && elementIdOf(task)}
+            />
+          )
+        })}
+      </ol>
+      <Challenges lab={lab} items={items.filter((item) => !shown.includes(item))} />
+    </>
+  )
+}
+
+function Challenges({ lab, items }: { readonly lab: string; readonly items: readonly OutlineItem[] }) {
+  const place = `${lab}-challenges`
+  if (items.length === 0) return null
+  return (
+    <details id={elementIdOf(place)} className="course-optional">
+      <summary>
+        {formatCount(items.length, 'optional challenges')}
+        <small> · {items.some(({ done }) => done) ? describeOutline(items) : describeTime(items)}</small>
+      </summary>
+      <ol className="course-links course-outline">
+        {items.map((item) => (
+          <Tile key={item.link} item={item} place={place} />
+        ))}
+      </ol>
+    </details>
   )
 }
 

@@ -20,8 +20,8 @@ export function getLabStatus(id: string, progress: Progress, notebook: Notebook)
   const { opened, tourStep } = selectLabProgress(progress, id)
   const items = listOutline(id, progress)
   if (!opened && tourStep < 0 && !items.some(({ done }) => done)) return { stage: 'new', label: 'Not started', items }
-  const isFinished = items.filter(isRequired).every(({ done }) => done)
-  return { stage: isFinished ? 'finished' : 'started', label: describeOutline(items), items }
+  const required = items.filter(isRequired)
+  return { stage: required.every(({ done }) => done) ? 'finished' : 'started', label: describeOutline(required), items }
 }
 
 function getReflectionStatus(notebook: Notebook): LabStatus {

@@ -1,45 +1,72 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { OutlineEntry } from '../../../../../src/app/features/course/outline/outline.ts'
+import { listEvening } from '../../../../../src/app/features/course/outline/evening.ts'
+import { listOutline, type OutlineEntry, sumMinutes } from '../../../../../src/app/features/course/outline/outline.ts'
 import { tasks as titles } from '../../../../../src/app/features/course/practice/tasks.ts'
 import { designOf } from '../../../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../../src/course/check/task-check.ts'
 import { withDesignChallenges } from '../../../../../src/course/model/design-challenge.ts'
+import type { CourseTask } from '../../../../../src/course/model/task-kinds.ts'
 import { loadAllTasks } from '../../../../../src/labs/task-catalog.ts'
 import { testDerivedFile } from '../../../../derived-files.ts'
 import { loadAllLabsWithTools } from '../../../../labs/with-tools.ts'
+import { loadLesson } from '../../../../lessons/load.ts'
+import { estimateChallenge, estimateLesson, estimateTask, RATES } from './estimates.ts'
+
+const NO_PROGRESS = { labs: {}, left: { lab: '', link: '', at: 0 } }
 
 const labs = await Promise.all(
   (await loadAllLabsWithTools()).map(async (lab) => ({
     lab,
+    lesson: await loadLesson(lab.id),
     tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)),
   })),
 )
 
 const slotTasksOf = (lab: AnyLab) => (lab.designSlot?.all() ?? []).flatMap(({ tasks }) => tasks)
 
-function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry[] {
-  const entries = tasks.map((task): OutlineEntry => {
-    const { key } = task
-    if (task.kind === 'code') return { kind: 'code', key, title: task.title }
-    const numbered = titles.find(({ number }) => number === key)
-    const { title = '' } = numbered ?? slotTasksOf(lab).find((each) => each.key === key) ?? {}
-    const keys = task.kind === 'diagram' ? task.requirements.map((requirement) => requirement.key) : []
-    const fromSlot = keys.filter((name) => slotTasksOf(lab).some((each) => each.key === name))
-    const slot = task.kind === 'diagram' && lab.designSlot?.selectedBy(designOf(task.reference)).title
-    return {
-      kind: numbered ? 'task' : 'design',
-      key,
-      title,
-      ...(slot && { slot }),
-      ...(fromSlot.length > 0 && { designs: fromSlot.join(' ') }),
-    }
-  })
+function toEntry(lab: AnyLab, task: CourseTask): OutlineEntry {
+  const { key } = task
+  const minutes = estimateTask(task)
+  if (task.kind === 'code') return { kind: 'code', key, title: task.title, minutes }
+  const numbered = titles.find(({ number }) => number === key)
+  const { title = '' } = numbered ?? slotTasksOf(lab).find((each) => each.key === key) ?? {}
+  const keys = task.kind === 'diagram' ? task.requirements.map((requirement) => requirement.key) : []
+  const fromSlot = keys.filter((name) => slotTasksOf(lab).some((each) => each.key === name))
+  const slot = task.kind === 'diagram' && lab.designSlot?.selectedBy(designOf(task.reference)).title
+  return {
+    kind: numbered ? 'task' : 'design',
+    key,
+    title,
+    minutes,
+    ...(slot && { slot }),
+    ...(fromSlot.length > 0 && { designs: fromSlot.join(' ') }),
+  }
+}
+
+/** Orders a lab's items by difficulty: warm-ups, numbered tasks, challenges from short to long, and the code. */
+function outlineOf({ lab, lesson, tasks }: (typeof labs)[number]): readonly OutlineEntry[] {
+  const entries = tasks.map((task) => toEntry(lab, task))
+  const ofKind = (wanted: string) => entries.filter(({ kind }) => kind === wanted)
+  const required = ofKind('task').flatMap(({ designs }) => designs?.split(' ') ?? [])
+  const ladder = slotTasksOf(lab).map(({ key }) => key)
+  // A slot's tasks build on each other, so one that precedes all of those in numbered tasks is easier than they are.
+  const isWarmUp = ({ key }: OutlineEntry): boolean =>
+    ladder.indexOf(key) < ladder.findIndex((each) => required.includes(each))
+  const designs = ofKind('design').filter((entry) => !isWarmUp(entry))
+  const challenges = lab.challenges.map(
+    (each): OutlineEntry => ({ kind: 'challenge', key: each.key, title: each.title, minutes: estimateChallenge(each) }),
+  )
+  // A design challenge starts from the solution of the one before it, so it cannot come earlier.
+  const rankOf = (entry: OutlineEntry): number =>
+    Math.max(entry.minutes, ...designs.slice(0, designs.indexOf(entry) + 1).map(({ minutes }) => minutes))
   return [
-    ...entries.filter(({ kind }) => kind === 'task'),
-    ...lab.challenges.map(({ key, title }) => ({ kind: 'challenge', key, title })),
-    ...entries.filter(({ kind }) => kind === 'design'),
-    ...entries.filter(({ kind }) => kind === 'code'),
+    { kind: 'lesson', key: '', title: 'Lesson', minutes: estimateLesson(lesson) },
+    ...ofKind('design').filter(isWarmUp),
+    ...ofKind('task'),
+    ...[...challenges, ...designs].sort((a, b) => rankOf(a) - rankOf(b)),
+    ...ofKind('code'),
   ]
 }
 
@@ -66,4 +93,31 @@ test('a design challenge starts from the previous solution, which fails it', () 
   const task = tasks.find(({ key }) => key === 'backoff')!
   expect(designOf(task.starter)).toBe(slotTasksOf(lab).at(-2)?.solution)
   expect([task.starter, task.reference].map((answer) => checkTask(lab, task, answer).passed)).toEqual([false, true])
+})
+
+test('a challenge that asks for less than a numbered task comes before it', () => {
+  const keys = listOutline('backpressure', NO_PROGRESS).map(({ key }) => key)
+  expect(keys.slice(1, 3)).toEqual(['lossless', '4.1'])
+})
+
+test('the evening’s path has every item that it names, and takes at most two hours', () => {
+  const items = listEvening(NO_PROGRESS)
+  expect(items.map(({ kind }) => kind)).toEqual(Array.from({ length: 4 }, () => ['lesson', 'task']).flat())
+  expect(sumMinutes(items)).toBeLessThanOrEqual(120)
+})
+
+test('the guide states the rates of the estimates', () => {
+  const section = readFileSync('docs/guides/course.md', 'utf8').split('## Times')[1]!.split('\n## ')[0]!
+  const stated = Array.from(section.matchAll(/\| +([\d.]+) +\|$/gm), ([, minutes]) => Number(minutes))
+  expect(stated).toEqual(Object.values(RATES))
+})
+
+test('the plan for a class gives each item at least its estimated time', () => {
+  const guide = readFileSync('docs/guides/teaching.md', 'utf8')
+  const rows = [...guide.matchAll(/^\| (\d+) to (\d+) .*`(#\/([\w-]+)\?.+?)`/gm)]
+  expect(rows.length).toBeGreaterThan(3)
+  for (const [, from, to, link, lab] of rows) {
+    const item = listOutline(lab!, NO_PROGRESS).find((each) => link!.startsWith(each.link))
+    expect(Number(to) - Number(from), link).toBeGreaterThanOrEqual(item!.minutes)
+  }
 })

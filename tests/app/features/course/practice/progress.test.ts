@@ -20,7 +20,7 @@ const allTasks = { '1.1': passed, '1.2': passed, '1.3': passed }
 
 test.each([
   [{}, 'new', /^Not started$/],
-  [{ opened: true, tasks: { '1.1': work } }, 'started', /^0 of \d+ done$/],
+  [{ opened: true, tasks: { '1.1': work } }, 'started', /^0 of 4 done$/],
   [{ tourStep: 2 }, 'started', /^0 of/],
   [{ tourDone: true, tasks: { 'challenge-removed': passed } }, 'started', /^1 of/],
   [{ tasks: allTasks }, 'started', /^3 of/],
@@ -68,7 +68,7 @@ test('the next step is the next open item, then a skipped one, and then the next
   const solved = Object.fromEntries(items.map(({ key }) => [`challenge-${key}`, passed]))
   const challenges = { tasks: { ...solved, ...Object.fromEntries(items.slice(4).map(({ key }) => [key, passed])) } }
   expect(nextAfter('1.1', { tasks: { '1.2': passed } })).toBe('#/circuit-breaker?task=1.3')
-  expect(nextAfter('1.3', {})).toMatch(/^#\/circuit-breaker\?challenge=/)
+  expect(nextAfter('1.3', {})).toBe(items[4]?.link)
   expect(nextAfter('1.3', challenges)).toBe('#/circuit-breaker?task=1.1')
   expect(nextAfter('1.3', { tasks: { ...challenges.tasks, ...allTasks } })).toBe('#/rate-limiting')
 })
