@@ -145,8 +145,9 @@ test('an answer opens its run paused at the measured moment, and Back returns to
   const scripts: string[] = []
   page.on('request', (request) => scripts.push(request.url()))
   await page.goto('./#/course')
+  await page.locator('#course-cascading-timeouts').getByText('worked answers').click()
   await page.getByText('How should timeouts be set along a call chain?').click()
-  const result = (await page.locator('details[open] .course-result').textContent()) ?? 'missing'
+  const result = (await page.locator('.course-answer[open] .course-result').textContent()) ?? 'missing'
   expect(scripts.filter((url) => /\/(lab|steps)-[^/]*\.js$/.test(url))).toEqual([])
   await link(page, 'Run with deadlines').click()
   await expect.poll(() => clockOf(page)).toBe(29_000)

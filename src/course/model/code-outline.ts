@@ -188,27 +188,20 @@ class TypeFinder {
       return this.membersOf(node.firstChild).get(this.#code.text(node.lastChild)) ?? ''
     }
     const name = this.#code.findDeclaration(node)
-    return name ? this.#code.annotationOf(name) || this.#infer(name) : this.#findDestructured(node)
+    return name ? this.#code.annotationOf(name) || this.#infer(name) : ''
   }
 
   #elementTypeOf(list: Node | null | undefined): string {
     return /^(?:readonly )?(.+)\[\]$/s.exec(this.#typeOf(list))?.[1] ?? ''
   }
 
-  /** Returns the type of the value after `=`, or of an element of the list after `of`. */
-  #infer({ nextSibling: next }: Node): string {
+  /** Returns the type of the value after `=`, of an element of the list after `of`, or of a destructured member. */
+  #infer(name: Node): string {
+    const { nextSibling: next, parent } = name
+    if (parent?.name === 'PatternProperty')
+      return this.membersOf(parent.parent?.nextSibling?.nextSibling).get(this.#code.text(parent.firstChild)) ?? ''
     if (next?.name === 'of') return this.#elementTypeOf(next.nextSibling)
     return next?.name === 'Equals' ? this.#typeOf(next.nextSibling) : ''
-  }
-
-  /** Returns the type of `token` after `const { token } = request`. */
-  #findDestructured(variable: Node): string {
-    const name = this.#code.text(variable)
-    const property = this.#code
-      .select(/^PatternProperty$/)
-      .findLast((node) => node.from < variable.from && this.#code.text(node) === name)
-    const equals = property?.parent?.nextSibling
-    return equals?.name === 'Equals' ? (this.membersOf(equals.nextSibling).get(name) ?? '') : ''
   }
 }
 

@@ -151,7 +151,7 @@ export const lesson: Lesson<P> = {
       from: 5000,
       speed: 10,
       pauseAt: { at: 70_000 },
-      screen: { metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
+      screen: { diagram: false, metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       prediction: {
         question: 'What does the controller do about the errors?',
         options: [
@@ -173,7 +173,7 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The controller reports [Stable](machine.stable), and the bug receives all traffic. **{hurt} users** have ' +
+        'The controller reports [Stable](controller), and the bug receives all traffic. **{hurt} users** have ' +
         'been [affected](affected). That number grows until an operator **rolls back** to version 1.',
       claims: [{ state: 'machine.stable' }, { value: 'share', equals: 1 }, { value: 'hurt', above: 500 }],
     },

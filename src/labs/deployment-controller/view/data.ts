@@ -60,7 +60,7 @@ function summarizeChecks(
   now: Millis,
 ): string {
   const { analysis, state } = rollout
-  if (!config.analysed) return release.at < 0 ? 'No release yet' : 'Errors are not checked'
+  if (!config.analysed) return release.at >= 0 ? 'Errors are not checked' : 'No release yet'
   if (state === 'stable') return 'No checks are running'
   if (code) return 'Your code judges errors'
   if (designSlot) return 'Checks for your design'

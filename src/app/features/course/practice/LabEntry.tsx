@@ -120,14 +120,19 @@ function Challenges({ lab, items }: { readonly lab: string; readonly items: read
 }
 
 function Answers({ lab }: { readonly lab: string }) {
-  return answers
-    .filter((answer) => (answer.listedUnder ?? answer.lab) === lab)
-    .map((answer) => (
-      <details key={answer.key} id={elementIdOf(answer.key)} className="course-answer">
-        <summary>{answer.question}</summary>
-        <AnswerBody answer={answer} onOpen={() => rememberCourseItem(answer.key)} />
-      </details>
-    ))
+  const listed = answers.filter((answer) => (answer.listedUnder ?? answer.lab) === lab)
+  if (listed.length === 0) return null
+  return (
+    <details className="course-optional">
+      <summary>{formatCount(listed.length, 'worked answers')}</summary>
+      {listed.map((answer) => (
+        <details key={answer.key} id={elementIdOf(answer.key)} className="course-answer">
+          <summary>{answer.question}</summary>
+          <AnswerBody answer={answer} onOpen={() => rememberCourseItem(answer.key)} />
+        </details>
+      ))}
+    </details>
+  )
 }
 
 function ReflectionQuestions() {

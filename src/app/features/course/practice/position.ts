@@ -11,7 +11,8 @@ export function revealCourseItem(item: string | null): void {
     scrollTo(0, 0)
     return
   }
-  if (element instanceof HTMLDetailsElement) element.open = true
+  for (let fold = element.closest('details'); fold; fold = fold.parentElement?.closest('details') ?? null)
+    fold.open = true
   element.scrollIntoView({ block: element.tagName === 'SECTION' ? 'start' : 'center' })
   element.querySelector<HTMLElement>('h2, a, summary')?.focus({ preventScroll: true })
 }

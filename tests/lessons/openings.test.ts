@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { buildScenario } from '../../src/course/model/recipe.ts'
+import { startRun } from '../../src/experiment/condition.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { loadLesson } from './load.ts'
+
+/** Returns the data of the picture that a learner sees while a step asks its question. */
+async function readOpening(id: string, key: string): Promise<unknown> {
+  const lab = (await loadLab(id))!
+  const { scenario, from = 0 } = (await loadLesson(id)).steps.find((step) => step.key === key)!
+  const run = startRun(lab, buildScenario(lab, scenario))
+  run.advance({ time: from, event: Infinity })
+  return lab.views![0]!.read(run.world, run.params as never, run.now)
+}
+
+test('the controller does not say how it treats errors while the lesson asks about that', async () => {
+  expect(await readOpening('deployment-controller', 'rolling')).toMatchObject({ checkSummary: 'No release yet' })
+})
+
+test('the consumer has the speed that the question about a larger queue states', async () => {
+  expect(await readOpening('backpressure', 'large-queue')).toMatchObject({ serviceRate: 50 })
+})
+
+test('the deployment lesson defines the limits that its project must keep', async () => {
+  const texts = (await loadLesson('deployment-controller')).steps.map(({ text }) => text.toLowerCase()).join()
+  for (const term of ['max surge', 'minimum available', 'progress deadline']) expect(texts).toContain(`**${term}**`)
+})
