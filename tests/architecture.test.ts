@@ -183,6 +183,7 @@ function powers(report: (offence: string) => void): VisitorObject {
 /** Contract modules that may be imported at runtime: they only read declarations, and parse and format values. */
 const runtimeModules = [
   '/contract/display/layout.ts',
+  '/contract/caption.ts',
   '/contract/condition.ts',
   '/contract/param.ts',
   '/contract/play.ts',
@@ -192,6 +193,7 @@ const runtimeModules = [
   '/contract/design/design-slot.ts',
   '/contract/design/task-marker.ts',
   '/contract/design/design-wording.ts',
+  '/contract/system/lab.ts',
   '/contract/system/spec-import.ts',
   '/contract/structure-changes.ts',
   '/contract/display/text.ts',

@@ -8,8 +8,8 @@ export interface FlowNode {
   readonly description: string
   readonly shape: NodeShape
   readonly tone?: Tone
-  /** Ends a step like a node of the shape `end`, for a path that loops or waits here. */
-  readonly endsStep?: true
+  /** Whether a step ends here. By default it does at the shape `end`, and where no edge leaves. */
+  readonly endsStep?: boolean
   /** Key of the subgraph that contains the node. */
   readonly group?: string
 }

@@ -1,3 +1,4 @@
+import { formatNumber } from '../base/units.ts'
 import type { Caption, Inquiry } from '../contract/caption.ts'
 import { formatGuard, valuesByName } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -73,8 +74,7 @@ export function* explain(
     !query.isScripted && !scheduled.some((act) => isSameAct(act, history.acts[index]!))
   const actions = causes.controls.map((uses) => describeUses(lab, history, uses, isOwn(uses.at(-1)!), speed))
   const story =
-    lab.account?.(createInquiry(lab, journal, replayed, taken, caption)) ??
-    (taken && describeMove(lab, taken, replayed).reason)
+    lab.account?.(createInquiry(lab, journal, replayed, taken, caption)) ?? (taken && tellMove(lab, taken, replayed))
   const account = [...actions, ...(story ? [story] : []), ...(causes.isTooFarBack ? [TOO_FAR_BACK] : [])]
   const causalActs = causes.controls.map((uses) => uses.at(-1)!)
   if (!taken || !entry) return { part: undefined, account, causalActs }
@@ -97,6 +97,15 @@ export function* explain(
       followUpStats: lab.followUpStats?.(taken.part, createRunState(lab, run.simulation) as never) ?? [],
     },
   }
+}
+
+/** A reason can refer to its actor as "it", so the actor is named first. */
+function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): string {
+  const { actor, reason } = describeMove(lab, taken, replayed)
+  const drawable = lab.partRegistry.diagrams[lab.partRegistry.names[taken.part]!.split('.')[0]!]
+  const subject =
+    actor ?? (drawable?.kind === 'flow' ? `${drawable.subject} ${formatNumber(taken.numbers[0]!)}` : undefined)
+  return subject ? `${subject}: ${reason}` : reason
 }
 
 function createInquiry(

@@ -194,7 +194,10 @@ function* tellPath(
   const [subject] = pickMain(lab, outcomes.length > 0 ? outcomes : now).numbers
   const own = recent.filter(({ numbers }) => numbers[0] === subject)
   // A subject's number can be reused, so its path begins after its previous outcome.
-  const path = own.slice(own.findLastIndex((taken) => final.has(taken.part) && !now.includes(taken)) + 1)
+  const sinceOutcome = own.slice(own.findLastIndex((taken) => final.has(taken.part) && !now.includes(taken)) + 1)
+  const leadsOn = (taken: Taken, index: number): boolean =>
+    now.includes(taken) || sinceOutcome.slice(index + 1).some((later) => edgeOf(later).from === edgeOf(taken).to)
+  const path = sinceOutcome.filter(leadsOn)
   const last = path.findLast(({ part }) => final.has(part)) ?? path.at(-1)!
   const deciding =
     path.findLast((taken) => edgeOf(taken).decides) ??

@@ -1,46 +1,126 @@
-import { formatCount, formatNumber } from '../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantity,
+  formatRoundedDuration,
+  pluralize,
+} from '../../base/units.ts'
 import type { Caption } from '../../contract/caption.ts'
-import type { RunState } from '../../contract/run-state.ts'
-import { addFailureNotice, isRecentFailure } from '../../kits/failure-notice.ts'
+import { defineCaption, hasKind, type Inquiry, joinCaptions } from '../../contract/caption.ts'
+import type { Numbers, RunState } from '../../contract/run-state.ts'
+import { isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { counterIncrease, type FeedbackEvent, type FeedbackWorld } from './model/index.ts'
+import { backlogSeconds, counterIncrease, type FeedbackEvent, type FeedbackWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { EVALUATIONS_PER_SECOND } from './probes.ts'
 
-/** Says whether the service keeps up with the attempts of the last second. */
-export function caption({ last, now, params: { errors }, world }: RunState<typeof params, FeedbackWorld>): Caption {
-  if (now < world.resumeAt)
-    return {
-      tone: world.state === 'collapsed' ? 'failed' : 'caution',
-      text: 'The service is **paused**, and requests are queueing.',
-    }
-  const { again, expires, holds, leaves } = partRegistry.parts.call
-  if (world.state === 'steady') {
-    const steady: Caption = { tone: 'fine', text: 'The queue is short, so the service **responds in time**.' }
-    const throttled = addFailureNotice(steady, now - last(holds), 'Clients are throttling requests.')
-    const notice = isRecentFailure(now - last(leaves))
-      ? 'Errors are retried, which adds load, but some requests still fail.'
-      : 'Some responses are errors, and their retries add load.'
-    const retried = errors > 0 ? addFailureNotice(throttled, now - last(again), notice) : throttled
-    return addFailureNotice(retried, now - last(leaves), 'Some requests have just failed.')
-  }
+type FeedbackInquiry = Inquiry<typeof params, FeedbackWorld, FeedbackEvent>
+type FeedbackRunState = RunState<typeof params, FeedbackWorld>
+
+const { call, condition } = partRegistry.parts
+
+const paused = defineCaption(
+  'paused',
+  ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
+  (_: { readonly isCollapsed: boolean }) => 'The service is **paused**, and requests are queueing.',
+)
+
+const steady = defineCaption('steady', 'fine', () => 'The queue is short, so the service **responds in time**.')
+
+const throttling = defineCaption('throttling', 'caution', () => 'Clients are throttling requests.')
+
+const retrying = defineCaption('retrying', 'caution', () => 'Some responses are errors, and their retries add load.')
+
+const justFailed = defineCaption('justFailed', 'caution', () => 'Some requests have just failed.')
+
+const erring = defineCaption(
+  'erring',
+  ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
+  ({ errors }: Numbers<'errors'> & { readonly isCollapsed: boolean }) =>
+    `Requests fail, and the cause is not overload: the service **returns errors** for ${formatQuantity(errors, 'share')} of attempts.`,
+)
+
+/** Attempts and the retries among them are those of the last second. */
+type Load = Numbers<'attempts' | 'retries' | 'capacity'>
+
+function describeLoad({ attempts, retries, capacity: exact }: Load): string {
+  const capacity = Math.round(exact)
+  if (attempts <= capacity) return 'Attempts are within the capacity, so **the queue can drain**.'
+  const load = `The service receives **${formatCount(attempts, 'attempts')} per second** but can handle only ${formatNumber(capacity)}.`
+  return attempts - retries <= capacity ? `${load} Only the retries keep it overloaded.` : load
+}
+
+const strained = defineCaption(
+  'strained',
+  'caution',
+  (load: Load) => `Requests wait in the queue. ${describeLoad(load)}`,
+)
+const collapsed = defineCaption(
+  'collapsed',
+  'failed',
+  (load: Load) => `Most recent requests failed. ${describeLoad(load)}`,
+)
+
+function measureLoad(world: FeedbackWorld): Load {
   const rate = (counter: 'users' | 'repeated' | 'held'): number =>
     counterIncrease(world, counter, EVALUATIONS_PER_SECOND)
-  const attempts = rate('users') + rate('repeated') - rate('held')
-  const capacity = Math.round(world.capacity)
-  const [tone, harm] =
-    world.state === 'strained'
-      ? (['caution', 'Requests wait in the queue.'] as const)
-      : (['failed', 'Most recent requests failed.'] as const)
-  if (errors > 0 && attempts <= capacity && world.state === 'collapsed' && !isRecentFailure(now - last(expires)))
-    return { tone, text: `${harm} The cause is not overload: the service **returns errors**.` }
-  const isSustained = attempts > capacity && attempts - rate('repeated') <= capacity
-  const cause =
-    attempts > capacity
-      ? `The service receives **${formatCount(attempts, 'attempts')} per second** but can handle only ${formatNumber(capacity)}.`
-      : 'Attempts are within the capacity, so **the queue can drain**.'
-  return { tone, text: `${harm} ${cause}${isSustained ? ' Only the retries keep it overloaded.' : ''}` }
+  return {
+    attempts: rate('users') + rate('repeated') - rate('held'),
+    retries: rate('repeated'),
+    capacity: world.capacity,
+  }
+}
+
+/** Says whether the service keeps up with the attempts of the last second. */
+export function caption(run: FeedbackRunState): Caption {
+  const {
+    last,
+    latest,
+    now,
+    params: { errors, timeout },
+    world,
+  } = run
+  if (now < world.resumeAt) return paused({ isCollapsed: world.state === 'collapsed' }, latest(call.sends, call.again))
+  const isQueueShort = backlogSeconds(world) * 1000 <= timeout / 2 && !isRecentFailure(now - last(call.expires))
+  if (errors > 0 && isQueueShort && isRecentFailure(now - last(call.leaves)))
+    return erring({ errors, isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
+  if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
+  const load = measureLoad(world)
+  if (world.state === 'strained') return strained(load, latest(condition.strains, condition.recovers))
+  return collapsed(load, latest(call.leaves, call.holds, condition.collapses))
+}
+
+/** A short queue does not mean that every request succeeds. */
+function findNotice({ last, latest, now, params: { errors } }: FeedbackRunState): Caption | undefined {
+  const isRecent = (part: number): boolean => isRecentFailure(now - last(part))
+  if (isRecent(call.holds)) return throttling({}, latest(call.holds))
+  if (errors > 0 && isRecent(call.again)) return retrying({}, latest(call.fails, call.expires))
+  return isRecent(call.leaves) ? justFailed({}, latest(call.leaves)) : undefined
+}
+
+/** Tells how load, the queue and retries feed each other at the event. */
+export function account({ caption: asked, now, occurrence, params, world }: FeedbackInquiry): string | undefined {
+  const queue = `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`
+  if (hasKind(asked, 'paused') || now < world.resumeAt)
+    return 'The service does no work while it is paused, but requests keep arriving and wait in its queue.'
+  if (!occurrence) return 'No request has had a response yet.'
+  if (occurrence.part === call.answers) return undefined
+  if (occurrence.part === call.holds)
+    return 'So many recent attempts failed that clients now drop some requests themselves, which lets the queue drain.'
+  const { attempts, retries, capacity } = measureLoad(world)
+  const first = formatCount(attempts - retries, 'new requests')
+  const load = `In the last second, ${retries > 0 ? `${first} and ${formatNumber(retries)} ${pluralize(retries, 'retry', 'retries')}` : first} met a capacity of ${formatNumber(Math.round(capacity))}.`
+  const timeouts = counterIncrease(world, 'timeouts', EVALUATIONS_PER_SECOND)
+  if (timeouts > 0) {
+    const loop = retries > 0 ? ', and their retries refill the queue' : ''
+    return `${load} The queue holds ${queue}, and clients wait only ${formatDuration(params.timeout)}. The service still processes requests that have timed out${loop}.`
+  }
+  if (params.errors > 0)
+    return `The service returns an error for ${formatQuantity(params.errors, 'share')} of attempts${retries > 0 ? ', and each retry is one more attempt' : ''}. ${load}`
+  const wasPaused = world.resumeAt >= 0 && now - world.resumeAt < params.timeout
+  return `${wasPaused ? 'Requests piled up during the pause. ' : ''}${load} The queue holds ${queue}, and clients wait only ${formatDuration(params.timeout)}.`
 }
 
 export function describeEvent(event: FeedbackEvent): string | undefined {

@@ -1,6 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent } from './captions.ts'
+import { account, caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -45,6 +45,7 @@ export const hierarchicalControl = defineLab({
   dials: ['crowd', 'loss'],
   sampleInterval: 100,
   caption,
+  account,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

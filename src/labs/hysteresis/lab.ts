@@ -1,7 +1,7 @@
 import { defineLab } from '../../contract/lab.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, evidence } from './captions.ts'
+import { account, caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -40,6 +40,7 @@ export const hysteresis = defineLab({
   dials: ['level', 'noise'],
   sampleInterval: CONTROL_PERIOD,
   caption,
+  account,
   evidence,
   presets,
   warnings,

@@ -1,21 +1,25 @@
-import { formatCount, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
 import type { Caption } from '../../contract/caption.ts'
-import type { RunState } from '../../contract/run-state.ts'
+import { type CaptionTone, defineCaption, hasKind, type Inquiry, joinCaptions } from '../../contract/caption.ts'
+import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { describeReplicaEvent } from '../../kits/replicas/observability.ts'
+import { partRegistry } from './diagrams/parts.ts'
 import {
   evaluateStrategy,
+  ITEM_COUNT,
   localValue,
   optimisticStrategy,
   type ReplicationStrategy,
   type ShopEvent,
   type ShopWorld,
-  type StrategyResult,
   selectedStrategy,
 } from './model/world.ts'
 import type { params } from './params.ts'
 import { selectedResult } from './probes.ts'
 
-const soldBy: Readonly<Partial<Record<ReplicationStrategy, string>>> = {
+const { buyer, line, replica } = partRegistry.parts
+
+const soldBy: Readonly<Record<string, string>> = {
   overwrite: 'with last-writer-wins',
   merge: 'with CRDT merge',
   rights: 'from per-shop quotas',
@@ -25,71 +29,139 @@ const soldBy: Readonly<Partial<Record<ReplicationStrategy, string>>> = {
 /** The name of a shop: A, B, C … */
 export const shopName = (shop: number): string => String.fromCharCode(65 + shop)
 
+type ShopInquiry = Inquiry<typeof params, ShopWorld, ShopEvent>
 type ShopRunState = RunState<typeof params, ShopWorld>
 
 /** From this rate on, message loss delays gossip noticeably. */
 const HEAVY_LOSS = 0.25
 
+/** The incorrect results and avoidable rejections of the selected strategy. */
+type Harm = Numbers<'bad' | 'refused'>
+
+const toneOf = ({ bad, refused }: Harm): CaptionTone => (bad > 0 ? 'failed' : refused > 0 ? 'caution' : 'fine')
+
+const price = defineCaption('price', toneOf, ({ good, bad, refused }: Harm & Numbers<'good'>) => {
+  const share = formatQuantity(bad > 0 ? bad / (good + bad) : 0, 'share')
+  return `**${share}** of ${formatCount(good + bad, 'reads')} returned a stale price, and ${formatCount(refused, 'requests')} ${pluralize(refused, 'was', 'were')} rejected.`
+})
+
+const basket = defineCaption(
+  'basket',
+  ({ overwritten, resurrected }) => (overwritten + resurrected > 0 ? 'caution' : 'fine'),
+  ({ overwritten, resurrected }: Numbers<'overwritten' | 'resurrected'>) =>
+    `**${overwritten} of ${ITEM_COUNT} items** ${pluralize(overwritten, 'is', 'are')} incorrect with last-writer-wins, ${resurrected} with set union, and none with the CRDT.`,
+)
+
+const likes = defineCaption(
+  'likes',
+  toneOf,
+  ({ good, bad, refused, isEverywhere }: Harm & Numbers<'good'> & { readonly isEverywhere: boolean }) => {
+    const counted = `Once merged, the replicas have counted **${formatCount(good, 'likes')}**.`
+    if (bad > 0) return `${counted} Last-writer-wins has lost ${formatNumber(bad)} more.`
+    if (refused > 0) return `${counted} Shops that could not reach a majority rejected the others.`
+    return `${counted} ${isEverywhere ? 'Every shop shows that count' : 'Each shop shows only the likes that it has heard about'}.`
+  },
+)
+
+/** `most` is the largest stock that any shop shows, and `shop` names that shop. */
+type Sale = Harm & Numbers<'good' | 'stock' | 'most'> & Readonly<Record<'way' | 'shop', string>>
+
+const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, way, shop }: Sale) => {
+  const summary = `**${formatNumber(good + bad)} of ${formatCount(stock, 'tickets')}** ${pluralize(good + bad, 'has', 'have')} been sold ${soldBy[way]}.`
+  if (way === 'majority' && refused > 0)
+    return `${summary} Shops that could not reach a majority rejected buyers while tickets remained.`
+  if (!(most > 0)) return `${summary} No shop shows any tickets left.`
+  return `${summary} Shop ${shop} ${way === 'rights' ? 'has a remaining quota of' : 'thinks it can still sell'} ${formatNumber(most)}.`
+})
+
+const lossIgnored = defineCaption(
+  'lossIgnored',
+  'idle',
+  () => 'Message loss is not modelled for quorums, but a partition is.',
+)
+const partitioned = defineCaption(
+  'partitioned',
+  'caution',
+  () => 'The partition hides each side’s sales from the other.',
+)
+const lossy = defineCaption('lossy', 'caution', () => 'Lost gossip keeps the replicas out of date.')
+const oversold = defineCaption('oversold', 'failed', () => 'Shops oversold because their replicas were stale.')
+
 /** Summarizes the results, and says why the replicas of a sale are stale. */
 export function caption(run: ShopRunState): Caption {
-  const { tone, text } = describeResults(run)
-  if (run.params.loss > 0 && (run.params.shared === 'price' || selectedStrategy(run.params) === 'majority'))
-    return { tone, text: `${text} Message loss is not modelled for quorums, but a partition is.` }
-  const cause = describeStaleness(run)
-  return cause ? { tone: tone === 'fine' ? 'caution' : tone, text: `${text} ${cause}` } : { tone, text }
+  const { params } = run
+  const ignoresLoss = params.loss > 0 && (params.shared === 'price' || selectedStrategy(params) === 'majority')
+  return joinCaptions(describeResults(run), ignoresLoss ? lossIgnored({}) : describeStaleness(run))
 }
 
-function describeStaleness({ params, world }: ShopRunState): string | undefined {
+function describeStaleness({ latest, params, world }: ShopRunState): Caption | undefined {
   if (params.shared !== 'tickets' || selectedStrategy(params) !== optimisticStrategy(params)) return undefined
-  if (world.wasPartitioned) return 'The partition hides each side’s sales from the other.'
-  if (params.loss >= HEAVY_LOSS) return 'Lost gossip keeps the replicas out of date.'
-  return selectedResult(world, params).incorrect > 0 ? 'Shops oversold because their replicas were stale.' : undefined
+  if (world.wasPartitioned) return partitioned({}, latest(line.cuts))
+  const loss = params.loss >= HEAVY_LOSS ? latest(replica.lost) : undefined
+  if (loss) return lossy({}, loss)
+  return selectedResult(world, params).incorrect > 0 ? oversold({}) : undefined
 }
 
 /** Summarizes the results so far for the selected data type and strategy. */
-function describeResults({ params, world }: ShopRunState): Caption {
+function describeResults({ latest, params, world }: ShopRunState): Caption {
   const { shared, stock } = params
-  const { incorrect, correct, rejected } = selectedResult(world, params)
-  const tone = incorrect > 0 ? 'failed' : rejected > 0 ? 'caution' : 'fine'
-  const by = (way: ReplicationStrategy): StrategyResult => evaluateStrategy(world, way, params)
-  if (shared === 'price') {
-    const reads = correct + incorrect
-    const share = formatQuantity(reads > 0 ? incorrect / reads : 0, 'share')
-    return {
-      tone,
-      text:
-        `**${share}** of ${formatNumber(reads)} reads returned a stale price, and ${formatNumber(rejected)} ` +
-        'requests were rejected.',
-    }
-  }
-  if (shared === 'basket') {
-    const overwritten = by('overwrite').incorrect
-    const united = by('union').incorrect
-    const text =
-      `**${formatNumber(overwritten)} of 12 items** are incorrect with last-writer-wins, ${formatNumber(united)} ` +
-      'with set union, and none with the CRDT.'
-    return { tone: overwritten + united > 0 ? 'caution' : 'fine', text }
-  }
-  if (shared === 'likes') {
-    const counted = `Once merged, the replicas have counted **${formatCount(correct, 'likes')}**.`
-    if (incorrect > 0) return { tone, text: `${counted} Last-writer-wins has lost ${formatNumber(incorrect)} more.` }
-    if (rejected > 0) return { tone, text: `${counted} Shops that could not reach a majority rejected the others.` }
-    if (world.states.every((_, shop) => localValue(world, selectedStrategy(params), shop, params) === correct))
-      return { tone, text: `${counted} Every shop shows that count.` }
-    return { tone, text: `${counted} Each shop shows only the likes that it has heard about.` }
-  }
   const way = selectedStrategy(params)
-  const sold = correct + incorrect
-  const have = pluralize(sold, 'has', 'have')
-  const summary = `**${formatNumber(sold)} of ${formatCount(stock, 'tickets')}** ${have} been sold ${soldBy[way]}.`
+  const { correct: good, incorrect: bad, rejected: refused } = selectedResult(world, params)
+  const results = { good, bad, refused }
+  if (shared === 'price')
+    return price(results, latest(bad > 0 ? buyer.answersOld : refused > 0 ? buyer.answersNo : buyer.answersYes))
+  const incorrectWith = (strategy: ReplicationStrategy): number => evaluateStrategy(world, strategy, params).incorrect
+  if (shared === 'basket')
+    return basket(
+      { overwritten: incorrectWith('overwrite'), resurrected: incorrectWith('union') },
+      latest(replica.accepts),
+    )
+  const [accepted, rejected] =
+    way === 'rights'
+      ? [buyer.rightYes, buyer.rightNo]
+      : way === 'majority'
+        ? [buyer.majorityYes, buyer.majorityNo]
+        : [replica.accepts, replica.rejects]
+  const decision = latest(refused > 0 ? rejected : accepted)
   const localValues = world.states.map((_, shop) => localValue(world, way, shop, params))
-  const max = Math.max(...localValues.filter((value) => !Number.isNaN(value)))
-  if (way === 'majority' && rejected > 0)
-    return { tone, text: `${summary} Shops that could not reach a majority rejected buyers while tickets remained.` }
-  if (max <= 0) return { tone, text: `${summary} No shop shows any tickets left.` }
-  const shop = shopName(localValues.indexOf(max))
-  const verb = way === 'rights' ? 'has a remaining quota of' : 'thinks it can still sell'
-  return { tone, text: `${summary} Shop ${shop} ${verb} ${formatNumber(max)}.` }
+  if (shared === 'likes')
+    return likes({ ...results, isEverywhere: localValues.every((value) => value === good) }, decision)
+  const most = Math.max(...localValues.filter((value) => !Number.isNaN(value)))
+  const shop = shopName(Math.max(0, localValues.indexOf(most)))
+  return sale({ ...results, stock, most: Math.max(0, most), way, shop }, bad > 0 ? latest(buyer.oversells) : decision)
+}
+
+/** Tells what a shop did not know, or could not reach, when it decided. */
+export function account({ caption: asked, occurrence, params, world }: ShopInquiry): string | undefined {
+  const shop = `shop ${shopName((occurrence?.values['shop'] ?? 1) - 1)}`
+  const lost = params.loss > 0 ? `, and ${formatQuantity(params.loss, 'share')} of it is lost` : ''
+  const delay = world.wasPartitioned
+    ? 'The partition keeps gossip from crossing to the other side.'
+    : `Shops learn of each other’s updates only by gossip, every ${formatDuration(params.gossipEvery)}${lost}.`
+  const { sold, left = 0 } = occurrence?.values ?? {}
+  if (hasKind(asked, 'basket'))
+    return `${delay} Last-writer-wins then keeps only one shop’s basket, and set union brings removed items back.`
+  if (hasKind(asked, 'likes') && selectedStrategy(params) === 'overwrite')
+    return `${delay} Two shops can raise the same old count, and last-writer-wins keeps only one of the results.`
+  switch (occurrence?.part) {
+    case buyer.oversells:
+      return `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, but the replica of ${shop} still showed ${formatNumber(left)} left, so it sold ticket ${sold}.`
+    case replica.oversells:
+      return `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, but the replica of ${shop} still showed some, so it sold another.`
+    case replica.lost:
+    case line.cuts:
+      return `${delay} Each shop keeps deciding from a replica that lacks the others’ latest updates.`
+    case buyer.rightNo:
+      return `Each shop may sell only its own quota, and ${shop} had none left. ${world.wasPartitioned ? 'The partition keeps it from getting quota from the other side' : 'It rejects buyers until another shop hands over some of its own'}.`
+    case buyer.answersOld:
+      return `The read waited for ${params.readAnswers} of the price’s three replicas, and none of those that responded had received the latest write.`
+    case buyer.answersNo:
+      return 'Too few of the price’s three replicas were reachable for a quorum, so the request was rejected.'
+    case undefined:
+      return 'No request has been decided yet.'
+    default:
+      return undefined
+  }
 }
 
 /** Describes an event for the log. */

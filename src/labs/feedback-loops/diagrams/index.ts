@@ -1,5 +1,6 @@
-import { formatQuantity, formatRoundedDuration } from '../../../base/units.ts'
+import { formatDuration, formatQuantity, formatRoundedDuration } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { backlogSeconds, counterIncrease, type FeedbackWorld } from '../model/index.ts'
 import type { params } from '../params.ts'
 import { EVALUATIONS_PER_SECOND } from '../probes.ts'
@@ -18,12 +19,38 @@ function requestRates(world: FeedbackWorld): Highlight {
   }
 }
 
+function describeRequest({
+  key,
+  params: values,
+  values: { attempt = 1, timedOut },
+}: Move<typeof params, FeedbackWorld>): MoveDetails {
+  // A throttled request is never sent, so it gets no number.
+  if (key === 'holds') return { actor: 'A request', object: 'clients' }
+  if (key !== 'leaves') return { object: 'service' }
+  const failure = timedOut
+    ? `got no response within ${formatDuration(values.timeout)}`
+    : 'got an error or met a full queue'
+  const limit =
+    values.late !== 'again'
+      ? 'clients do not retry'
+      : attempt > values.tries
+        ? 'it was the last one allowed'
+        : 'the client may send no further retry now'
+  return { object: 'clients', reason: `Attempt ${attempt} ${failure}, and ${limit}.` }
+}
+
 export const diagrams: readonly Diagram<typeof params, FeedbackWorld>[] = [
   {
     key: 'call',
     tab: 'Request path',
     highlight: requestRates,
+    describeMove: describeRequest,
     omits: ({ late }) => [...(late === 'less' ? [] : ['holds']), ...(late === 'again' ? [] : ['again'])],
   },
-  { key: 'condition', tab: 'Service health', highlight: ({ state }) => ({ current: [state] }) },
+  {
+    key: 'condition',
+    tab: 'Service health',
+    highlight: ({ state }) => ({ current: [state] }),
+    describeMove: () => ({ actor: 'The service', object: 'service' }),
+  },
 ]

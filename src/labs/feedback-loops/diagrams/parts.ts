@@ -25,6 +25,7 @@ export const condition = defineMachine({
       rule: '{work} > {timeout} ÷ 2',
       message: 'The queue holds {work} of work',
       tone: 'caution',
+      reason: 'The queue holds {work} of work, which is over half of the {timeout} timeout.',
     },
     eases: {
       from: 'strained',
@@ -34,6 +35,7 @@ export const condition = defineMachine({
       numbers: ['work:ms'],
       message: 'The queue drained to {work} of work',
       tone: 'fine',
+      reason: 'The queue holds {work} of work, which is within half of the {timeout} timeout.',
     },
     collapses: {
       from: ['steady', 'strained'],
@@ -43,6 +45,7 @@ export const condition = defineMachine({
       numbers: ['answered:share', 'work:ms'],
       message: 'Only {answered} of requests succeeded; the queue holds {work} of work',
       tone: 'failed',
+      reason: 'Only {answered} of the requests in the last 2 s succeeded, and the queue holds {work} of work.',
     },
     recovers: {
       from: 'collapsed',
@@ -52,6 +55,7 @@ export const condition = defineMachine({
       numbers: ['lasted:ms'],
       message: 'The service recovered after {lasted}',
       tone: 'fine',
+      reason: 'At least half of the requests in the last 2 s succeeded again, after {lasted}.',
     },
   },
 })
@@ -81,6 +85,7 @@ const call = defineFlow({
       to: 'lost',
       label: 'throttled',
       description: 'The client drops the request locally because too few recent requests succeeded.',
+      reason: 'Too few recent attempts succeeded, so the client dropped it without sending it.',
     },
     answers: {
       from: 'line',
@@ -88,6 +93,8 @@ const call = defineFlow({
       label: 'response',
       description: 'The response arrived before the timeout.',
       numbers: ['call', 'took:ms'],
+      decides: true,
+      reason: 'Its response came after {took}, and the timeout is {timeout}.',
     },
     expires: {
       from: 'line',
@@ -107,7 +114,13 @@ const call = defineFlow({
       label: 'retry',
       description: 'The retry joins the back of the queue.',
     },
-    leaves: { from: 'late', to: 'lost', label: 'gives up', description: 'The client makes no further attempts.' },
+    leaves: {
+      from: 'late',
+      to: 'lost',
+      label: 'gives up',
+      description: 'The client makes no further attempts.',
+      numbers: ['call', 'attempt', 'timedOut'],
+    },
   },
 })
 

@@ -158,7 +158,7 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
     kit.scheduleRetry(world, USER, attempt + 1, wait, ctx, number)
   } else {
     world.lost += 1
-    ctx.recordPart(call.leaves, number)
+    ctx.recordPart(call.leaves, number, attempt, Number(outcome === TIMEOUT))
     trackEdge(world.tracking, number, 'leaves', now)
   }
 }

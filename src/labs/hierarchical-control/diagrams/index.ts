@@ -1,6 +1,7 @@
 import { formatCount, formatQuantity } from '../../../base/units.ts'
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import type { BudgetWorld } from '../model/index.ts'
 import type { params, QuotaStrategy } from '../params.ts'
 import { unallocatedBudget } from '../view/data.ts'
@@ -11,10 +12,31 @@ const edgesByStrategy: Readonly<Record<QuotaStrategy, readonly string[]>> = {
   central: ['asksParent', 'parentYes', 'parentNo'],
 }
 
+type BudgetMove = Move<typeof params, BudgetWorld>
+
+const markCell = ({ values: { cell } }: BudgetMove): MoveDetails => ({
+  object: cell === undefined ? 'cells' : `cell${cell}`,
+})
+
+const describeLease = ({ values: { cell = 1 }, before }: BudgetMove): MoveDetails => ({
+  actor: `Cell ${cell}`,
+  object: `cell${cell}`,
+  from: before.states[cell - 1],
+})
+
+function describeRequest(move: BudgetMove): MoveDetails {
+  const { cell, reached } = move.values
+  return {
+    ...markCell(move),
+    reason: reached === 0 ? `The check from cell ${cell} did not reach the parent.` : undefined,
+  }
+}
+
 export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
   {
     key: 'report',
     tab: 'Lease renewal',
+    describeMove: markCell,
     highlight: (world, values) => ({
       current: [],
       notes: {
@@ -24,16 +46,23 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
       },
     }),
   },
-  { key: 'lease', tab: 'Lease state', highlight: ({ states }) => countByState(['held', 'waiting', 'alone'], states) },
+  {
+    key: 'lease',
+    tab: 'Lease state',
+    highlight: ({ states }) => countByState(['held', 'waiting', 'alone'], states),
+    describeMove: describeLease,
+  },
   {
     key: 'call',
     tab: 'Request path',
+    describeMove: describeRequest,
     highlight: () => ({ current: [] }),
     unselected: ({ way }) => Object.entries(edgesByStrategy).flatMap(([key, edges]) => (key === way ? [] : edges)),
   },
   {
     key: 'budget',
     tab: 'Rebalancing',
+    describeMove: markCell,
     highlight: ({ behind }) => ({ current: [behind ? 'behind' : 'there'] }),
     // This edge appears only after the hotspot has moved again during rebalancing.
     omits: () => ['again'],

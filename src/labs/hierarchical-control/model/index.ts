@@ -139,29 +139,36 @@ function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission
   if (tryAcquire(params.budget, buckets.possible, now)) world.possible += 1
 
   ctx.recordPart(callEdges.asksLimit, world.calls)
-  if (tryAcquire(world.leases[cell]!.limit, buckets.leased[cell]!, now)) {
+  const { limit } = world.leases[cell]!
+  if (tryAcquire(limit, buckets.leased[cell]!, now)) {
     world.used[cell]! += 1
     const hasCapacity = tryAcquire(params.budget, buckets.database, now)
     if (hasCapacity) served.handed += 1
     else world.over += 1
-    ctx.recordPart(hasCapacity ? callEdges.limitYes : callEdges.exceeds, world.calls)
+    ctx.recordPart(hasCapacity ? callEdges.limitYes : callEdges.exceeds, world.calls, cell + 1, limit)
   } else {
     rejectedAt.handed = now
-    ctx.recordPart(callEdges.limitNo, world.calls)
+    ctx.recordPart(callEdges.limitNo, world.calls, cell + 1, limit)
   }
 
   ctx.recordPart(callEdges.asksQuarter, world.calls)
   const own = tryAcquire(params.budget / CELL_COUNT, buckets.own[cell]!, now)
   if (own) served.own += 1
   else rejectedAt.own = now
-  ctx.recordPart(own ? callEdges.quarterYes : callEdges.quarterNo, world.calls)
+  ctx.recordPart(own ? callEdges.quarterYes : callEdges.quarterNo, world.calls, cell + 1, params.budget / CELL_COUNT)
 
   ctx.recordPart(callEdges.asksParent, world.calls)
   const reachedParent = reachesParent(world, cell, ctx)
   const central = reachedParent && tryAcquire(params.budget, buckets.central, now)
   if (central) served.central += 1
   else rejectedAt.central = now
-  ctx.recordPart(central ? callEdges.parentYes : callEdges.parentNo, world.calls)
+  ctx.recordPart(
+    central ? callEdges.parentYes : callEdges.parentNo,
+    world.calls,
+    cell + 1,
+    params.budget,
+    Number(reachedParent),
+  )
   return { own, central, reachedParent }
 }
 
@@ -182,7 +189,7 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   const isLost = !reachesParent(world, cell, ctx)
   latest.reports = [...latest.reports, { id: world.reports, sentAt: now, isLost }].slice(-REPORTS_KEPT)
   if (isLost) {
-    ctx.recordPart(reportEdges.unheard, world.reports)
+    ctx.recordPart(reportEdges.unheard, world.reports, cell + 1)
     return undefined
   }
   const lease = world.leases[cell]!
@@ -192,7 +199,7 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   resizeBucket(world, cell, before, now)
   ctx.after(until - now, { type: 'expires', cell, until })
   ctx.recordPart(reportEdges.heard, world.reports, share, lease.limit)
-  ctx.recordPart(lease.limit < share ? reportEdges.no : reportEdges.yes, world.reports, share, lease.limit)
+  ctx.recordPart(lease.limit < share ? reportEdges.no : reportEdges.yes, world.reports, share, lease.limit, cell + 1)
   ctx.recordPart(
     lease.limit < share ? reportEdges.leasesPart : reportEdges.leasesAll,
     world.reports,

@@ -1,8 +1,10 @@
 import { formatQuantity } from '../../../base/units.ts'
 import type { Diagram } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { type SwitchingWorld, switchState } from '../model/index.ts'
 import { type params, type SwitchingParams, userSwitchRules } from '../params.ts'
+import { describeReading } from './reading-text.ts'
 
 function labels(values: SwitchingParams): Readonly<Record<string, string>> {
   const { high, low } = userSwitchRules(values)
@@ -10,6 +12,11 @@ function labels(values: SwitchingParams): Readonly<Record<string, string>> {
   const below = `below ${formatQuantity(low, 'share')}`
   return { turnsOn: above, asksOn: above, turnsOff: below, asksOff: below }
 }
+
+const describeSwitch = ({ params: values, world }: Move<typeof params, SwitchingWorld>): MoveDetails => ({
+  object: 'readings',
+  reason: describeReading(world, values),
+})
 
 const inTime = ['asksOn', 'asksOff', 'staysOff', 'staysOn', 'confirmsOn', 'confirmsOff']
 
@@ -23,6 +30,7 @@ export const diagrams: readonly Diagram<typeof params, SwitchingWorld>[] = [
       return { current: [state], notes: own.switch.readingCount > 0 ? { [state]: reading } : {} }
     },
     labels,
+    describeMove: describeSwitch,
     omits: ({ hold, inARow }) => (inARow > 1 ? ['turnsOn', 'turnsOff'] : hold > 0 ? [] : inTime),
   },
   { key: 'single', tab: 'One threshold', highlight: ({ single }) => ({ current: [single.switch.on ? 'on' : 'off'] }) },
@@ -41,5 +49,6 @@ export const diagrams: readonly Diagram<typeof params, SwitchingWorld>[] = [
       }
     },
     omits: ({ hold, inARow }) => [...(inARow > 1 ? [] : ['tooFew']), ...(hold > 0 ? [] : ['tooSoon'])],
+    describeMove: describeSwitch,
   },
 ]

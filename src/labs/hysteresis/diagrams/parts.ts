@@ -19,6 +19,7 @@ const single = defineMachine({
       description: 'A single reading above the threshold turns the switch on.',
       rule: '{read} > {threshold}',
       message: 'Single-threshold switch turned on at {read} (change {time})',
+      reason: 'The reading was {read}, above the threshold of {threshold}.',
     },
     falls: {
       from: 'on',
@@ -27,6 +28,7 @@ const single = defineMachine({
       description: 'A single reading below the threshold turns the switch off.',
       rule: '{read} < {threshold}',
       message: 'Single-threshold switch turned off at {read} (change {time})',
+      reason: 'The reading was {read}, below the threshold of {threshold}.',
     },
   },
 })

@@ -7,6 +7,7 @@ const settles = {
   label: 'settles',
   description: 'The error has stayed within one instance for ten evaluations.',
   numbers: ['recovery:ms'],
+  reason: 'The error has stayed within one instance for ten evaluations. Settling took {recovery}.',
   message: 'Settled {recovery} after the load changed',
   tone: 'fine',
 } as const
@@ -32,6 +33,7 @@ const balance = defineMachine({
       description: 'The load needs more instances than are running.',
       numbers: ['missing:instances', 'since:ms'],
       message: 'Capacity is short by {missing}',
+      reason: 'The service has {missing} fewer than the load needs.',
       tone: 'failed',
     },
     exceeds: {
@@ -41,6 +43,7 @@ const balance = defineMachine({
       description: 'There are more instances than the load needs.',
       numbers: ['idle:instances', 'since:ms'],
       message: 'Capacity exceeds demand by {idle}',
+      reason: 'The service has {idle} more than the load needs.',
       tone: 'caution',
     },
     overshoots: {
@@ -51,6 +54,7 @@ const balance = defineMachine({
         'The controller added too many instances because its earlier additions were not yet visible in the metrics.',
       numbers: ['idle:instances', 'since:ms'],
       message: 'Capacity overshot demand by {idle}; the load changed {since} earlier',
+      reason: 'The count passed the demand, and is now {idle} above it.',
       tone: 'caution',
     },
     undershoots: {
@@ -61,6 +65,7 @@ const balance = defineMachine({
         'The controller removed too many instances because its earlier removals were not yet visible in the metrics.',
       numbers: ['missing:instances', 'since:ms'],
       message: 'Capacity undershot demand by {missing}; the load changed {since} earlier',
+      reason: 'The count passed the demand, and is now {missing} below it.',
       tone: 'failed',
     },
     settles: { from: 'few', ...settles },
@@ -84,13 +89,14 @@ const loop = defineFlow({
       description: 'Is the observed count below or above the required count?',
       shape: 'question',
     },
-    more: { label: 'Scale up', description: 'Instances are added.', shape: 'step' },
-    fewer: { label: 'Scale down', description: 'Instances are removed.', shape: 'step' },
+    more: { label: 'Scale up', description: 'Instances are added.', shape: 'step', endsStep: true },
+    fewer: { label: 'Scale down', description: 'Instances are removed.', shape: 'step', endsStep: true },
     leave: { label: 'No change', description: 'The controller makes no adjustment.', shape: 'end', tone: 'idle' },
     instances: {
       label: 'Actual instances',
       description: 'The actual instance count, which the controller sees after the delay.',
       shape: 'end',
+      endsStep: false,
     },
   },
   each: { numbers: ['evaluation', 'instances:instances'], quiet: true },

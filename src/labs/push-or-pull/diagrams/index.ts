@@ -1,7 +1,8 @@
 import { sum } from '../../../base/math.ts'
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { ACK, type FleetWorld, PUSH } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
 
@@ -29,12 +30,56 @@ function pushOutcomes({ desired, fleets, unacked }: FleetWorld, strategy: typeof
 
 const unusedPushEdges = ({ lifetime }: FleetParams): readonly string[] => (lifetime === 0 ? ['workerDies'] : [])
 
+type FleetMove = Move<typeof params, FleetWorld>
+
+const describeAgent = ({ values: { agent = 0 } }: FleetMove): MoveDetails => ({
+  actor: `Agent ${agent + 1}`,
+  object: `agent-${agent + 1}`,
+})
+
+function describeWatcher(move: FleetMove): MoveDetails {
+  const {
+    before,
+    key,
+    params: values,
+    values: { agent = 0 },
+    world,
+  } = move
+  const obstacle = world.controllerDown
+    ? 'the controller is down'
+    : world.partitioned && world.network.side[agent] === 1
+      ? 'a partition cuts it off'
+      : `${formatQuantity(values.loss, 'share')} of messages are lost`
+  const reasons: Readonly<Record<string, string>> = {
+    listed: `It fetched the full state at revision ${world.desired.revision}.`,
+    told: `Revision ${world.cachedRevision[agent]} arrived, with ${formatCount(world.cachedWorkers[agent]!, 'workers')}.`,
+    breaks: `Its stream broke, because ${obstacle}.`,
+    resumes: `Its watch request arrived, so the controller sends revision ${world.desired.revision}.`,
+    refused: `Its watch request got no response, because ${obstacle}.`,
+    expired: `The revision that it knows is older than the ${formatDuration(values.history)} of history that the controller keeps.`,
+  }
+  return { ...describeAgent(move), from: states[before.stream[agent]!], reason: reasons[key] }
+}
+
 export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
-  { key: 'push', tab: 'Push', highlight: (world) => pushOutcomes(world, PUSH), omits: unusedPushEdges },
-  { key: 'ack', tab: 'Push + ack', highlight: (world) => pushOutcomes(world, ACK), omits: unusedPushEdges },
+  {
+    key: 'push',
+    tab: 'Push',
+    highlight: (world) => pushOutcomes(world, PUSH),
+    omits: unusedPushEdges,
+    describeMove: describeAgent,
+  },
+  {
+    key: 'ack',
+    tab: 'Push + ack',
+    highlight: (world) => pushOutcomes(world, ACK),
+    omits: unusedPushEdges,
+    describeMove: describeAgent,
+  },
   {
     key: 'reconcile',
     tab: 'Reconcile',
+    describeMove: describeAgent,
     highlight: (_, { pullEvery, resyncEvery }) => ({
       current: [],
       notes: {
@@ -46,11 +91,17 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     unselected: ({ way }) => (way === 'watch' ? POLL_EDGES : WATCH_EDGES),
     reserves: [...POLL_EDGES, ...WATCH_EDGES],
   },
-  { key: 'watch', tab: 'Watch', highlight: (world) => countByState(states, statesOf(world)) },
-  { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }) },
+  {
+    key: 'watch',
+    tab: 'Watch',
+    highlight: (world) => countByState(states, statesOf(world)),
+    describeMove: describeWatcher,
+  },
+  { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }), describeMove: describeAgent },
   {
     key: 'controller',
     tab: 'Controller',
+    describeMove: () => ({ object: 'controller' }),
     highlight: ({ controllerDown }) => ({ current: [controllerDown ? 'away' : 'there'] }),
   },
 ]

@@ -12,6 +12,7 @@ const nodes = {
     label: 'Agent applies it',
     description: 'The agent starts or stops workers once, and never checks them again.',
     shape: 'step',
+    endsStep: true,
     tone: 'fine',
   },
   drift: {
@@ -23,13 +24,21 @@ const nodes = {
 } as const
 
 const edges = {
-  delivered: { from: 'send', to: 'apply', label: 'delivered', description: 'The command reaches the agent.' },
+  delivered: {
+    from: 'send',
+    to: 'apply',
+    label: 'delivered',
+    description: 'The command reaches the agent.',
+    numbers: ['agent', 'workers'],
+    reason: 'The command arrived, and it now runs {workers} workers.',
+  },
   workerDies: {
     from: 'apply',
     to: 'drift',
     label: 'worker dies',
     description: 'The desired state has not changed, so the controller sends no new command.',
     tone: 'failed',
+    reason: 'One of its workers died, and no command follows.',
   },
 } as const
 
@@ -48,7 +57,7 @@ export const pushFlow = defineFlow({
       tone: 'failed',
     },
   },
-  edges: { ...edges, lost: { ...lost, to: 'stale' } },
+  edges: { ...edges, lost: { ...lost, to: 'stale', reason: 'The command did not arrive, and is not sent again.' } },
 })
 
 /** A command that is retried until acknowledged. Retries repair message loss, but not drift. */
@@ -61,17 +70,19 @@ export const acknowledgedPushFlow = defineFlow({
       label: 'Awaiting ack',
       description: 'The controller has no acknowledgement for this command yet.',
       shape: 'step',
+      endsStep: true,
       tone: 'caution',
     },
   },
   edges: {
     ...edges,
-    lost: { ...lost, to: 'pending' },
+    lost: { ...lost, to: 'pending', reason: 'The command did not arrive, so it is sent again after {retryEvery}.' },
     ackLost: {
       from: 'apply',
       to: 'pending',
       label: 'ack lost',
       description: 'The acknowledgement is dropped, so the agent will receive a duplicate command.',
+      reason: 'It applied the command, but its acknowledgement was lost.',
     },
     retries: {
       from: 'pending',

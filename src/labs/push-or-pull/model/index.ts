@@ -46,9 +46,10 @@ function reconcileAgent(
   fromUpdate: boolean,
   ctx: FleetContext,
 ): void {
-  const same = world.fleets[strategy]!.workers[agent] === desiredWorkers
+  const running = world.fleets[strategy]!.workers[agent]
+  const same = running === desiredWorkers
   ctx.recordPart(fromUpdate ? reconcile.heard : reconcile.passed, agent)
-  ctx.recordPart(same ? reconcile.same : reconcile.differs, agent)
+  ctx.recordPart(same ? reconcile.same : reconcile.differs, agent, running, desiredWorkers)
   if (!same) setWorkers(world, strategy, agent, desiredWorkers, ctx.now)
 }
 
@@ -95,7 +96,7 @@ function broadcastChange(world: FleetWorld, delta: number, ctx: FleetContext): v
   world.changeArrivesAt = ctx.now + ctx.params.latency
   for (let agent = 0; agent < unacked.length; agent += 1) {
     const change = { agent, delta, desiredWorkers, revision }
-    ctx.recordPart(messages.command)
+    ctx.recordPart(messages.command, agent)
     if (!transmit(world, PUSH, agent, false, { type: 'command', strategy: PUSH, ...change }, ctx)) {
       ctx.recordPart(push.lost, agent)
       if (isTracked(world, PUSH, agent, revision, ctx) && revision === world.tracked.id)
@@ -105,7 +106,7 @@ function broadcastChange(world: FleetWorld, delta: number, ctx: FleetContext): v
     unacked[agent] = ctx.params.commands === 'state' ? bit : unacked[agent]! | bit
     sendWithRetry(world, change, ctx)
     if (stream[agent] !== WATCHING) continue
-    ctx.recordPart(messages.event)
+    ctx.recordPart(messages.event, agent)
     if (!transmit(world, WATCH, agent, false, createWatchEvent(world, agent), ctx))
       disconnect(world, agent, watch.breaks, ctx)
   }
@@ -128,7 +129,7 @@ type Change = Omit<Extract<FleetEvent, { type: 'retryTimer' }>, 'type'>
 
 /** Sends a command that needs an acknowledgement and starts its retry timer. */
 function sendWithRetry(world: FleetWorld, change: Change, ctx: FleetContext): void {
-  ctx.recordPart(messages.order)
+  ctx.recordPart(messages.order, change.agent)
   if (!transmit(world, ACK, change.agent, false, { type: 'command', strategy: ACK, ...change }, ctx)) {
     ctx.recordPart(ack.lost, change.agent)
     if (isTracked(world, ACK, change.agent, change.revision, ctx)) trackAtController(world, [ack.lost], 'was lost', ctx)
@@ -137,7 +138,7 @@ function sendWithRetry(world: FleetWorld, change: Change, ctx: FleetContext): vo
 }
 
 function sendPoll(world: FleetWorld, agent: number, ctx: FleetContext): void {
-  ctx.recordPart(messages.asks)
+  ctx.recordPart(messages.asks, agent)
   if (!transmit(world, PULL, agent, true, { type: 'pollRequest', agent }, ctx))
     ctx.recordPart(reconcile.pollLost, agent)
 }
@@ -192,15 +193,16 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
         ctx.recordPart(reconcile.pollLost, agent)
         return
       }
-      ctx.recordPart(messages.answer)
+      ctx.recordPart(messages.answer, agent)
       const { revision, workers } = world.desired
       if (!transmit(world, PULL, agent, false, { type: 'pollResponse', agent, revision, desiredWorkers: workers }, ctx))
         ctx.recordPart(reconcile.pollLost, agent)
     },
     pollResponse(world, { agent, desiredWorkers, revision }, ctx) {
-      const result = world.fleets[PULL]!.workers[agent] === desiredWorkers ? reconcile.pollSame : reconcile.pollDiffers
+      const running = world.fleets[PULL]!.workers[agent]
+      const result = running === desiredWorkers ? reconcile.pollSame : reconcile.pollDiffers
       ctx.recordPart(reconcile.polled, agent)
-      ctx.recordPart(result, agent)
+      ctx.recordPart(result, agent, running, desiredWorkers)
       if (isTracked(world, PULL, agent, revision, ctx))
         trackDelivery(world, [reconcile.polled, result], 'reached the last agent when it polled', ctx)
       reconcileAgent(world, PULL, agent, desiredWorkers, true, ctx)
@@ -216,11 +218,11 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       const target = ctx.params.commands === 'state' ? desiredWorkers : world.fleets[strategy]!.workers[agent]! + delta
       setWorkers(world, strategy, agent, Math.max(0, target), ctx.now)
       const delivered = strategy === PUSH ? push.delivered : ack.delivered
-      ctx.recordPart(delivered, agent)
+      ctx.recordPart(delivered, agent, Math.max(0, target))
       if (isTracked(world, strategy, agent, revision, ctx))
         trackDelivery(world, [delivered], 'reached the last agent as a command', ctx)
       if (strategy === PUSH) return
-      ctx.recordPart(messages.done)
+      ctx.recordPart(messages.done, agent)
       if (!transmit(world, ACK, agent, true, { type: 'acknowledged', agent, revision }, ctx))
         ctx.recordPart(ack.ackLost, agent)
     },
@@ -237,7 +239,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
     },
     reconnect(world, { agent, streamId }, ctx) {
       if (streamId !== world.streamId[agent]) return
-      ctx.recordPart(messages.joins)
+      ctx.recordPart(messages.joins, agent)
       if (!transmit(world, WATCH, agent, true, { type: 'watchRequest', agent, streamId }, ctx))
         retryWatch(world, agent, ctx)
     },

@@ -87,7 +87,7 @@ export function Fleet({ fleet, scene, settings, speed }: FleetProps) {
           label="none"
           tone={tones[signs[agent] as keyof typeof tones]}
           state={signs[agent] === 'o' ? undefined : 'active'}
-          object={agent === nodes.length - 1 ? `agents agents-${way}` : 'agents'}
+          object={`agents agent-${agent + 1}${agent === nodes.length - 1 ? ` agents-${way}` : ''}`}
         >
           <Workers count={workers[agent]!} size={size * 0.62} />
         </Node>

@@ -4,6 +4,7 @@ import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { remainingQuota } from '../../../engines/crdt/bounded-counter.ts'
 import { evaluateStrategy, optimisticStrategy, type ShopWorld, selectedStrategy } from '../model/world.ts'
 import type { params, ShopParams } from '../params.ts'
+import { describeReplication, describeRequest, describeShop } from './moves.ts'
 
 const statesOf = ({ pendingRequest, states }: ShopWorld) =>
   states.map(({ rights }, shop) =>
@@ -40,6 +41,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     key: 'replica',
     tab: 'Replication',
     highlight: replicaHighlight,
+    describeMove: describeReplication,
     labels: ({ way }) => ({ merges: way === 'overwrite' ? 'overwrite' : 'merge' }),
     omits: ({ shared }) => (shared === 'tickets' ? [] : ['rejects', 'oversells']),
     reserves: ['rejects', 'oversells'],
@@ -49,10 +51,16 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     tab: 'Request path',
     highlight: () => ({ current: [] }),
     omits: unusedRequestEdges,
+    describeMove: describeRequest,
     unselected: (values) => (selectedStrategy(values) === 'majority' ? ['asksCopy', 'copyYes', ...ticketEdges] : []),
   },
-  { key: 'meet', tab: 'Gossip', highlight: () => ({ current: [] }) },
-  { key: 'rights', tab: 'Quota', highlight: (world) => countByState(['inHand', 'asking', 'out'], statesOf(world)) },
+  { key: 'meet', tab: 'Gossip', highlight: () => ({ current: [] }), describeMove: describeReplication },
+  {
+    key: 'rights',
+    tab: 'Quota',
+    highlight: (world) => countByState(['inHand', 'asking', 'out'], statesOf(world)),
+    describeMove: (move) => ({ ...describeShop(move), from: statesOf(move.before)[move.values['shop']! - 1] }),
+  },
   {
     key: 'line',
     tab: 'Network',

@@ -15,6 +15,7 @@ export const replicationFlow = defineFlow({
       label: 'Update local replica',
       description: 'The shop applies the update without waiting for other shops.',
       shape: 'step',
+      endsStep: true,
       tone: 'fine',
     },
     peer: { label: 'Random peer', description: 'The other shop in a gossip exchange.', shape: 'step' },
@@ -42,6 +43,7 @@ export const replicationFlow = defineFlow({
       to: 'local',
       label: 'merge',
       description: 'A CRDT combines the updates of both replicas. Last-writer-wins keeps only the newer value.',
+      numbers: ['shop', 'peer'],
     },
     oversells: {
       from: 'local',
@@ -49,6 +51,7 @@ export const replicationFlow = defineFlow({
       label: 'replica was stale',
       description: 'The stock was already sold, but this shop’s replica did not include all sales.',
       tone: 'failed',
+      decides: true,
     },
     lost: {
       from: 'local',
@@ -56,6 +59,7 @@ export const replicationFlow = defineFlow({
       label: 'gossip lost',
       description: 'The network drops the message, or a partition blocks it.',
       tone: 'caution',
+      numbers: ['shop', 'peer'],
     },
   },
 })

@@ -137,16 +137,20 @@ function handleCounterRequest(world: ShopWorld, shop: number, ctx: ShopContext):
   if (merges) markChanged(world, ctx.now)
   recordLocalDecision(world, shop, strategy === 'overwrite' ? overwrites : merges, ctx)
   ctx.recordPart(buyer.asksCopy, buyers)
-  ctx.recordPart(merges ? buyer.copyYes : buyer.copyNo, buyers)
+  ctx.recordPart(merges ? buyer.copyYes : buyer.copyNo, buyers, shop + 1)
   ctx.recordPart(buyer.asksAll, buyers)
-  ctx.recordPart(recordResult(world, 'majority', agreed, ctx) ? buyer.majorityYes : buyer.majorityNo, buyers)
+  ctx.recordPart(recordResult(world, 'majority', agreed, ctx) ? buyer.majorityYes : buyer.majorityNo, buyers, shop + 1)
   if (!tickets) return
   ctx.recordPart(buyer.asksRight, buyers)
-  ctx.recordPart(recordResult(world, 'rights', used !== undefined, ctx) ? buyer.rightYes : buyer.rightNo, buyers)
+  ctx.recordPart(
+    recordResult(world, 'rights', used !== undefined, ctx) ? buyer.rightYes : buyer.rightNo,
+    buyers,
+    shop + 1,
+  )
   if (accepted[strategy] > before && accepted[strategy] > params.stock)
-    ctx.recordPart(buyer.oversells, buyers, accepted[strategy], localStock)
+    ctx.recordPart(buyer.oversells, buyers, accepted[strategy], localStock, shop + 1)
   const left = remainingQuota(states[shop]!.rights, shop)
-  if (used && left === 0 && world.pendingRequest[shop] === 0) ctx.recordPart(rights.runsOut)
+  if (used && left === 0 && world.pendingRequest[shop] === 0) ctx.recordPart(rights.runsOut, shop + 1)
   if (!used || left < params.asksBelow) requestQuota(world, shop, ctx)
 }
 
@@ -227,7 +231,7 @@ function sendGossip(world: ShopWorld, from: number, to: number, isResponse: bool
   const event = { type: 'gossip', from, to, copy: world.states[from]!, isResponse, sale: world.sale } as const
   const kind = isResponse ? traced.gossipResponse : traced.gossip
   if (sendMessage(world.replicas, ctx, event, from, to, kind, ctx.random.travel) === 0)
-    ctx.recordPart(replica.lost, from + 1)
+    ctx.recordPart(replica.lost, from + 1, to + 1)
 }
 
 /** Requests quota from the reachable shop with the largest known quota. */
@@ -244,7 +248,7 @@ function requestQuota(world: ShopWorld, shop: number, ctx: ShopContext): void {
   world.quotaRequests += 1
   world.pendingRequest[shop] = world.quotaRequests
   const number = world.quotaRequests
-  ctx.recordPart(rights.asks, max)
+  ctx.recordPart(rights.asks, max, shop + 1)
   sendMessage(
     world.replicas,
     ctx,
@@ -261,8 +265,8 @@ function requestQuota(world: ShopWorld, shop: number, ctx: ShopContext): void {
 function completeQuotaRequest(world: ShopWorld, shop: number, ctx: ShopContext): void {
   world.pendingRequest[shop] = 0
   const left = remainingQuota(world.states[shop]!.rights, shop)
-  if (left > 0) ctx.recordPart(rights.gets, left)
-  else ctx.recordPart(rights.none)
+  if (left > 0) ctx.recordPart(rights.gets, left, shop + 1)
+  else ctx.recordPart(rights.none, shop + 1)
 }
 
 /** Replaces a shop's state and records whether that replenished its quota. */
@@ -270,7 +274,7 @@ function setState(world: ShopWorld, shop: number, copy: ShopState, ctx: ShopCont
   const before = remainingQuota(world.states[shop]!.rights, shop)
   const now = remainingQuota(copy.rights, shop)
   world.states[shop] = copy
-  if (before === 0 && now > 0 && world.pendingRequest[shop] === 0) ctx.recordPart(rights.gets, now)
+  if (before === 0 && now > 0 && world.pendingRequest[shop] === 0) ctx.recordPart(rights.gets, now, shop + 1)
 }
 
 /** Merges a received state, verifies that the merge is commutative and idempotent, and checks for convergence. */
@@ -315,11 +319,11 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
     },
     gossip(world, { isResponse, copy, from, sale, to }, ctx) {
       if (sale !== world.sale || !isRunning(world.replicas, to)) return
-      ctx.recordPart(isResponse ? meet.takes : meet.merges)
-      ctx.recordPart(replica.merges, to + 1)
+      ctx.recordPart(isResponse ? meet.takes : meet.merges, to + 1, from + 1)
+      ctx.recordPart(replica.merges, to + 1, from + 1)
       mergeReceived(world, to, copy, ctx)
       if (isResponse) return
-      ctx.recordPart(meet.answers)
+      ctx.recordPart(meet.answers, to + 1, from + 1)
       sendGossip(world, to, from, true, ctx)
     },
     gossipTimer(world, event, ctx) {
@@ -328,7 +332,7 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       ctx.after(ctx.params.gossipEvery, event)
       if (!isRunning(world.replicas, shop)) return
       const to = randomIndexExcept(world.states.length, shop, ctx.random.partners)
-      ctx.recordPart(meet.tells)
+      ctx.recordPart(meet.tells, shop + 1, to + 1)
       ctx.recordPart(replica.gossips, shop + 1)
       sendGossip(world, shop, to, false, ctx)
     },
@@ -338,7 +342,7 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       const transfer = transferHalf(copy.rights, to, from)
       if (transfer !== copy.rights) {
         world.states[to] = { ...copy, rights: transfer }
-        if (remainingQuota(transfer, to) === 0 && world.pendingRequest[to] === 0) ctx.recordPart(rights.runsOut)
+        if (remainingQuota(transfer, to) === 0 && world.pendingRequest[to] === 0) ctx.recordPart(rights.runsOut, to + 1)
       }
       sendMessage(
         world.replicas,

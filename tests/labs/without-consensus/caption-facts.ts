@@ -1,0 +1,12 @@
+import { ITEM_COUNT } from '../../../src/labs/without-consensus/model/world.ts'
+import type { CaptionFacts } from '../../contract/captions/figures.ts'
+
+export const facts: CaptionFacts = {
+  figures: {
+    // No shop shows a negative stock, and one without a majority shows none.
+    most: (run) => Math.max(0, run.probe('most') || 0),
+    overwritten: (run) => ITEM_COUNT - run.probe('overwrite'),
+    resurrected: (run) => ITEM_COUNT - run.probe('union'),
+  },
+  countHarm: (run) => run.probe('bad') + run.probe('refused'),
+}
