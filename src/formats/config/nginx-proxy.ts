@@ -41,6 +41,9 @@ const MAX_FILES = 200
 /** Bounds a text in which many blocks include a large file. */
 const MAX_LENGTH = 2_000_000
 
+/** Whether a text has a directive that ends as those of NGINX do. */
+export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.test(text)
+
 /** Joins the files into one text, with each `include` replaced by the files whose names match it. */
 function inlineIncludes(files: readonly NginxFile[]): string {
   const nameOf = ({ name }: NginxFile): string => name.replace(/\.template$/, '')
@@ -61,8 +64,8 @@ function inlineIncludes(files: readonly NginxFile[]): string {
     return file.text.replace(INCLUDE, (directive, indent: string, path: string) => {
       const pattern = path.split('/').at(-1)!
       const isWildcard = pattern.startsWith('*')
-      // A wildcard outside every block loads modules, and any other takes the files that nothing has included yet.
       if (STOCK_FILE.test(pattern) || (isWildcard && /modules/.test(path))) return ''
+      // A wildcard takes only the files that nothing has included yet.
       const found = select(pattern).filter((other) => !(isWildcard ? inlined.has(other) : parents.includes(other)))
       if (found.length === 0 || length > MAX_LENGTH) return isWildcard ? '' : directive
       return `${indent}${found.map((other) => expand(other, [...parents, other])).join('\n')}\n`

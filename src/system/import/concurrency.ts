@@ -90,6 +90,7 @@ const servers: readonly Server[] = [
     marker: /MAX_CHILDREN$/,
     factors: [{ variable: /(?:PM|FPM)_MAX_CHILDREN$/ }],
   },
+  { name: 'the worker', command: /worker\b/, factors: [{ flags: '--concurrency' }] },
 ]
 
 /** Variables that hold further options of a command. */

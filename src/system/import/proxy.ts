@@ -1,5 +1,5 @@
 import { formatDuration } from '../../base/units.ts'
-import { type ProxiedLocation, readNginxProxy } from '../../formats/config/nginx-proxy.ts'
+import { isNginxText, type ProxiedLocation, readNginxProxy } from '../../formats/config/nginx-proxy.ts'
 import { noticeTexts } from '../../formats/syntax/notice.ts'
 import { callSection } from '../format/fields.ts'
 import { MAX_DURATION } from '../format/limits.ts'
@@ -25,7 +25,7 @@ const OTHER_FORMAT = /\.(?:ya?ml|toml|json|cfg|pem|crt|key|html?|js|css|sh|lua)$
 
 function readLocations({ configuration, files, name }: Proxy, notices: ServiceNotices): readonly ProxiedLocation[] {
   const isNginx = files.some(({ text }) => NGINX_PASS.test(text))
-  const own = files.filter(({ key }) => isNginx && !OTHER_FORMAT.test(key))
+  const own = files.filter(({ key, text }) => isNginx && isNginxText(text) && !OTHER_FORMAT.test(key))
   const others = files.filter((file) => !own.includes(file) && findProxyTargets(file.text).length > 0)
   if (others[0])
     notices.add(

@@ -172,6 +172,16 @@ spec: { defaultBackend: { service: { name: app } } }`),
     expect(report).toContain('Ignored in Ingress site: limit_rps.')
   })
 
+  test('the usual files of a build context are loaded, or the folder is named', async () => {
+    const text = 'services:\n  nginx: { build: ./nginx, ports: ["80:80"], depends_on: [app] }\n  app: { build: . }'
+    const conf = 'server { location / { proxy_pass http://app; proxy_read_timeout 4s; } }'
+    const read = (readFile: (path: string) => string | undefined) =>
+      imported(importSystem([{ name: 'compose.yaml', text }], { readFile }))
+    const { service } = await read((path) => (path === 'nginx/nginx.conf' ? conf : undefined))
+    expect(service('nginx').calls).toMatchObject([{ to: 'app', timeout: 4000 }])
+    expect((await read(() => undefined)).missing.join()).toContain('the routes of nginx may be in nginx,')
+  })
+
   test('is also read from a build context and from a ConfigMap', async () => {
     const conf = 'server { location / { proxy_read_timeout 3s; proxy_pass http://app:80; } }'
     const built = await imported(
@@ -207,6 +217,7 @@ describe('the workers of a server', () => {
     ['command: "bundle exec puma -w 2 -t 1:8"', 16],
     ['environment: { WEB_CONCURRENCY: 2, RAILS_MAX_THREADS: 3 }', 6],
     ['command: celery -A shop worker -c 3, environment: { GUNICORN_WORKERS: 9 }', 3],
+    ['command: run taskworker --concurrency=7', 7],
     ['command: bundle exec sidekiq -c 10', 10],
     ['environment: { SERVER_TOMCAT_THREADS_MAX: 50 }', 50],
     ['environment: { JAVA_OPTS: -Dserver.tomcat.threads.max=20 }', 20],

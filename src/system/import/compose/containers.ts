@@ -1,10 +1,12 @@
 import { noticeIf } from '../../../formats/config/config.ts'
+import { isNginxText } from '../../../formats/config/nginx-proxy.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import { MAX_PORT } from '../../format/limits.ts'
 import type { Setting } from '../brokers.ts'
 import { baseNameOf } from '../file-names.ts'
 import { findHosts, findProxyTargets } from '../hosts.ts'
+import type { SourceFile } from '../reader.ts'
 import {
   holdsData,
   isAgentSetting,
@@ -36,7 +38,7 @@ interface Declared {
   readonly files: readonly Setting[]
   /** The hosts to which its mounted proxy configuration forwards requests. */
   readonly targets: readonly string[]
-  /** The configuration files that a proxy mounts, but that the import does not have. */
+  /** The configuration files that a proxy mounts or is built from, but that the import does not have. */
   readonly unread: readonly string[]
 }
 
@@ -57,6 +59,7 @@ export const START_ORDER = 'depends_on'
 
 const PROXY_CONFIGURATION = /(?:\.(?:conf|cfg|toml|ya?ml|template)|Caddyfile|conf\.d|templates|sites-enabled)\/?$/
 const PROXY_FOLDER = /\/(?:nginx|haproxy|caddy|envoy|traefik)\//
+const USUAL_NGINX_FILES = ['nginx.conf', 'default.conf', 'conf.d/default.conf', 'default.conf.template']
 
 export function readNumber(name: string, key: string, value: unknown): number | undefined {
   if (value === undefined || value === null) return undefined
@@ -70,6 +73,13 @@ export const replicasOf = ({ fields, key }: Declared): number | undefined =>
   readNumber(key, 'replicas', fieldOf(fields, 'deploy', 'replicas') ?? fields['scale'])
 
 const wordsOf = (value: unknown): string => itemsOf(value).map(textOf).join(' ')
+
+/** Finds the NGINX configuration in the folder from which a proxy is built. The image is assumed to contain it. */
+function findBuiltIn(folder: string, files: ProjectFiles): readonly SourceFile[] {
+  const supplied = files.findInside(folder, /\.conf(?:\.template)?$/)
+  const found = supplied[0] ? supplied : USUAL_NGINX_FILES.flatMap((name) => files.find(`${folder}/${name}`) ?? [])
+  return found.filter(({ text }) => isNginxText(text))
+}
 
 function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
   const aliases = Object.values(mappingOf(fields['networks'])).flatMap((network) =>
@@ -87,9 +97,8 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
   const mounts = new Map(volumes.map((own) => [textOf(fieldOf(own, 'target')), textOf(fieldOf(own, 'source'))]))
   const paths = [...mounts].flatMap(([target, source]) => (source && PROXY_CONFIGURATION.test(target) ? source : []))
   const own = paths.flatMap((path) => files.findMounted(path))
-  // The image of a proxy that is built from a folder is assumed to contain that folder's configuration.
-  const context = textOf(fieldOf(fields, 'build', 'context'))
-  const built = isProxy && !own[0] && context ? files.findInside(context, /\.conf(?:\.template)?$/) : []
+  const context = isProxy && paths.length === 0 ? textOf(fieldOf(fields, 'build', 'context')) : ''
+  const built = context ? findBuiltIn(context, files) : []
   const mounted = [...own, ...built].map(({ name, text }) => ({ key: baseNameOf(name), text }))
   const routes = mounted.flatMap((file) =>
     findProxyTargets(file.text).map((host) => ({ key: file.key.slice(0, 80), host })),
@@ -106,7 +115,10 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
   const hosts = [key, fields['container_name'], fields['hostname'], ...aliases].flatMap(
     (host) => textOf(host).toLowerCase() || [],
   )
-  const unread = paths.filter((path) => files.findMounted(path).length === 0)
+  const unread = [
+    ...paths.filter((path) => files.findMounted(path).length === 0),
+    ...(context && !built[0] && /nginx/.test(`${key} ${context}`) ? [context] : []),
+  ]
   return {
     key,
     fields,
