@@ -54,7 +54,8 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --keep    stores each planted incident, drill and score in a folder, and continues with those that are missing
   --weak-points a screened search and a review on 10 and 25 services, against the full search of another checkout
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
-  --release this checkout against another: the system model's time and memory, a visit among 100 services, the packaged CLI's start-up, and two jobs
+  --release this checkout against another: the system model's time and memory,
+            a visit among 100 services, the packaged CLI's start-up, and two jobs
   --playback the main thread's CPU time and the frame rate during playback, against another built checkout
   --against the labs, or those named, against another checkout of this repository: a ratio for each`
 

@@ -30,7 +30,8 @@ function readLocations({ configuration, files, name }: Proxy, notices: ServiceNo
   if (others[0])
     notices.add(
       name,
-      `Only addresses were read from ${listNames(others.map(({ key }) => key))}. Set any timeouts, retries and weights on the calls.`,
+      `Only addresses were read from ${listNames(others.map(({ key }) => key))}. ` +
+        'Set any timeouts, retries and weights on the calls.',
     )
   const variables = new Map(configuration.map(({ key, text }) => [key, text.slice(0, 300)]))
   const fill = (text: string): string =>

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { createOutline } from '../../../src/system/analysis/weaknesses/outline.ts'
 import { inferStores } from '../../../src/system/format/kinds.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { importSystem } from '../../../src/system/import/system.ts'
+import { createSystem } from '../../../src/system/model/system.ts'
 import { start } from '../run.ts'
 import { imported, importTopology } from './imported.ts'
 
@@ -95,7 +97,7 @@ server {
   location / { auth_request /check; proxy_pass http://pool; }
   location = /check { internal; proxy_pass http://auth:9000; }
 }`
-    const { service, text, traffic } = await importProxy({ 'site.conf': conf }, ['app', 'standby', 'auth'])
+    const { service, spec, text, traffic } = await importProxy({ 'site.conf': conf }, ['app', 'standby', 'auth'])
     expect(traffic).toEqual(['edge'])
     expect(service('edge').calls.map(({ guessed, to, weight }) => [to, weight, guessed])).toEqual([
       ['auth', undefined, undefined],
@@ -106,6 +108,7 @@ server {
     expect(failuresWithout(text, 'standby')).toBe(0)
     expect(failuresWithout(text, 'auth')).toBe(1)
     expect(failuresWithout(text, 'app', 'standby')).toBe(1)
+    expect(createOutline(createSystem(spec).planOf({}), []).unreached).toEqual([])
   })
 
   test('weights and the timeout are facts, and the servers of an upstream take over from each other', async () => {
@@ -195,7 +198,8 @@ spec: { defaultBackend: { service: { name: app } } }`),
       ]),
     )
     const proxy = workload('nginx', 'image: nginx, volumeMounts: [{ name: conf, mountPath: /etc/nginx/conf.d }]')
-    const manifests = `${proxy.replace('containers:', 'volumes: [{ name: conf, configMap: { name: site } }], containers:')}${workload('app')}---
+    const volumes = 'volumes: [{ name: conf, configMap: { name: site } }]'
+    const manifests = `${proxy.replace('containers:', `${volumes}, containers:`)}${workload('app')}---
 { apiVersion: v1, kind: ConfigMap, metadata: { name: site }, data: { site.conf: "${conf}" } }`
     for (const { service } of [built, await imported(importTopology(manifests))])
       expect(service('nginx').calls).toMatchObject([{ to: 'app', timeout: 3000 }])
@@ -251,7 +255,8 @@ describe('shared configuration', () => {
   const shared = 'image: shop, envFrom: [{ configMapRef: { name: shared } }]'
   const cluster = (data: string): string =>
     `${workload('api', shared)}${workload('worker', shared, false)}${workload('redis', 'image: redis')}${workload('render')}---
-{ apiVersion: v1, kind: ConfigMap, metadata: { name: shared }, data: { REDIS_URL: "redis://redis:6379", RENDER_URL: "http://render:3000", ${data} } }`
+{ apiVersion: v1, kind: ConfigMap, metadata: { name: shared },
+  data: { REDIS_URL: "redis://redis:6379", RENDER_URL: "http://render:3000", ${data} } }`
 
   test.each(['', 'API_URL: "http://api"'])('a ConfigMap gives guessed calls and no entry point (%s)', async (data) => {
     const { calls, service, spec, traffic } = await imported(importTopology(cluster(data)))

@@ -1,3 +1,4 @@
+import { searchBreadthFirst } from '../../../base/graph.ts'
 import { formatCount } from '../../../base/units.ts'
 import type { Outline } from '../../../contract/system/weakness.ts'
 import type { Guess } from '../../format/guesses.ts'
@@ -23,6 +24,14 @@ function summarizeGuesses(guesses: readonly Guess[]): readonly string[] {
   })
 }
 
+/** Lists the operations that get work while a failover lasts, such as those of a backup. */
+function listStandbys({ edges, operations }: Plan, rates: readonly number[]): readonly number[] {
+  const starts = edges.flatMap(({ failsOver, fromOperation, operation }) =>
+    failsOver && rates[fromOperation]! > 0 ? operation : [],
+  )
+  return [...searchBreadthFirst(starts, (index) => operations[index]!.edges.map((edge) => edges[edge]!.operation))]
+}
+
 export function createOutline(plan: Plan, guesses: readonly Guess[]): Outline {
   const { edges, operations, queues, services, spec } = plan
   const guessed = new Set(guesses.map(({ key }) => key))
@@ -45,6 +54,7 @@ export function createOutline(plan: Plan, guesses: readonly Guess[]): Outline {
     ...queues.map(({ consumer, index }) => link(services.length + index, consumer)),
   ]
   const rates = ratesOf(plan).operations
+  const standbys = listStandbys(plan, rates)
   return {
     title: spec.title,
     nodes: [
@@ -58,7 +68,7 @@ export function createOutline(plan: Plan, guesses: readonly Guess[]): Outline {
     ],
     links: [...new Map(links.map((each) => [`${each.from} ${each.to}`, each])).values()],
     unreached: services.flatMap((service) =>
-      service.operations.some((index) => rates[index]! > 0) ? [] : service.title,
+      service.operations.some((index) => rates[index]! > 0 || standbys.includes(index)) ? [] : service.title,
     ),
     guesses: summarizeGuesses(guesses),
   }

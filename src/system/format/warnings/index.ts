@@ -178,7 +178,7 @@ function createLocator(text: string): (path: Path) => Pick<SpecDiagnostic, 'line
   }
 }
 
-/** Lists the settings of `spec` that cannot have an effect and the defaults that hide an outage, in the order of their lines in `text`. */
+/** Lists the settings without effect and the defaults that hide an outage, in the order of their lines in `text`. */
 export function listWarnings(text: string, spec: SystemSpec): readonly SpecWarning[] {
   const assumptions = spec.services.flatMap((service) =>
     toWarnings(spec, service.name, service.name, [checkAssumedStartupProbe(service, spec.faults)]),

@@ -92,10 +92,11 @@ export function checkAssumedStartupProbe(service: ServiceSpec, faults: readonly 
   if (startupProbe !== undefined || startupTime === 0 || !(isReleased || rollingUpdate)) return undefined
   const isKilled = checkStartupKill({ ...service, startupProbe: false }, 'livenessProbe')
   if (readinessProbe && !isKilled) return undefined
+  const outcome = isKilled ? 'the liveness probe can kill a new replica' : 'a new replica gets requests'
   return [
     'startupTime',
-    `A startup probe is assumed. Without one, ${isKilled ? 'the liveness probe can kill a new replica' : 'a new replica gets requests'} ` +
-      `during its startup of ${formatDuration(startupTime)}. Declare “startupProbe”, or set it to false if there is none.`,
+    `A startup probe is assumed. Without one, ${outcome} during its startup of ${formatDuration(startupTime)}. ` +
+      'Declare “startupProbe”, or set it to false if there is none.',
   ]
 }
 
