@@ -36,7 +36,9 @@ export function estimateTask({ kind, reference, starter }: CourseTask): number {
   const given = listLines(designOf(starter))
   const lines = listLines(designOf(reference)).filter((line) => !given.includes(line)).length
   const settings = Object.keys(reference).filter((name) => name !== DESIGN && reference[name] !== starter[name]).length
-  return RATES.task + lines * (kind === 'code' ? RATES.codeLine : RATES.diagramLine) + settings * RATES.setting
+  // Code is last in any order, so a small edit of its reference need not change the recorded outline.
+  if (kind === 'code') return 5 * Math.round((RATES.task + lines * RATES.codeLine) / 5)
+  return RATES.task + lines * RATES.diagramLine + settings * RATES.setting
 }
 
 export const estimateChallenge = ({ solution }: Challenge): number =>
