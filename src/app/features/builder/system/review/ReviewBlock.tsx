@@ -38,8 +38,15 @@ function Figures({ columns, rows }: Extract<Block, { kind: 'table' }>) {
   )
 }
 
-/** Shows one part of the review of the system whose text is `system`. */
-export function ReviewBlock({ block, system }: { readonly block: Block; readonly system: string }) {
+interface ReviewBlockProps {
+  readonly block: Block
+  /** The text of the system. */
+  readonly system: string
+  readonly onAnswer: () => void
+}
+
+/** Shows one part of a review. */
+export function ReviewBlock({ block, onAnswer, system }: ReviewBlockProps) {
   switch (block.kind) {
     case 'heading': {
       const Heading = headings[block.level]
@@ -63,7 +70,7 @@ export function ReviewBlock({ block, system }: { readonly block: Block; readonly
         </ul>
       )
     case 'questions':
-      return <ReviewQuestions questions={block.questions} system={system} />
+      return <ReviewQuestions questions={block.questions} system={system} onAnswer={onAnswer} />
     case 'graph':
       return (
         <div className="review-graph">

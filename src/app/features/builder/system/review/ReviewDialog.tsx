@@ -1,5 +1,5 @@
 import './review.css'
-import { useEffect, useMemo } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { type Block, composeReview } from '../../../../../system/analysis/review/document.ts'
 import { writeMarkdown } from '../../../../../system/analysis/review/markdown.ts'
@@ -25,6 +25,7 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
   const current = useMemo(() => JSON.stringify(scenario), [scenario])
   const { failure, progress, request, result, subject } = useReview()
   const blocks = subject === current ? result : undefined
+  const status = useRef<HTMLParagraphElement>(null)
   function start(): () => void {
     pause()
     return request(current, async ({ runSweep, ...options }) => {
@@ -41,7 +42,9 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
   return (
     <Dialog onClose={onClose} title="Review" shape="wide">
       <div className="review-actions">
-        <p role="status">{failure === undefined && progress?.activity}</p>
+        <p role="status" ref={status} tabIndex={-1}>
+          {failure === undefined && progress?.activity}
+        </p>
         {blocks ? (
           <>
             <CopyButton label="Copy Markdown" text={() => writeMarkdown(blocks)} />
@@ -66,7 +69,7 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
       <article className="review">
         {blocks?.map((block, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the blocks of a review never move
-          <ReviewBlock key={index} block={block} system={text} />
+          <ReviewBlock key={index} block={block} system={text} onAnswer={() => status.current?.focus()} />
         ))}
       </article>
     </Dialog>

@@ -8,10 +8,12 @@ interface ReviewQuestionsProps {
   readonly questions: readonly Question[]
   /** The text of the system. */
   readonly system: string
+  /** Called before the answers replace this form, so that the focus can move. */
+  readonly onAnswer: () => void
 }
 
 /** Lists a review's questions with a field for each guess. Answering edits the system, which repeats the review. */
-export function ReviewQuestions({ questions, system }: ReviewQuestionsProps) {
+export function ReviewQuestions({ onAnswer, questions, system }: ReviewQuestionsProps) {
   const [entered, setEntered] = useState<Entered>(new Map())
   const [failure, setFailure] = useState<{ readonly failed: string; readonly id?: string }>()
   const answers = new Map([...entered].filter(([, value]) => value.trim() !== ''))
@@ -20,7 +22,10 @@ export function ReviewQuestions({ questions, system }: ReviewQuestionsProps) {
     const settled = settleGuesses(system, answers)
     if (answers.size === 0) setFailure({ failed: 'Answer at least one question.' })
     else if ('failed' in settled) setFailure(settled)
-    else editSystem('answering the review’s questions', () => settled.text)
+    else {
+      onAnswer()
+      editSystem('answering the review’s questions', () => settled.text)
+    }
   }
   return (
     <form className="review-questions" onSubmit={apply}>
