@@ -123,7 +123,8 @@ services: { api: { workers: 2, serviceTime: 500ms, distribution: constant, ${ser
 })
 
 test('a few workers behind a timeout of a day are a risk, which takes no longer faults', async () => {
-  const text = `traffic: { to: edge, rate: 3, timeout: 5s }\nservices: { edge: { workers: 6, calls: { app: { timeout: 24h } } }, app: {} }`
+  const text = `traffic: { to: edge, rate: 3, timeout: 5s }
+services: { edge: { workers: 6, calls: { app: { timeout: 24h } } }, app: {} }`
   const { stdout } = await sim(await toLink({ system: text }), '--review')
   expect(listNumbered(stdout)).toEqual([
     'edge → app times out only after 24 h: when it hangs, edge runs out of workers',

@@ -200,7 +200,9 @@ function askReplicas(unknowns: Unknowns): readonly Question[] {
     .filter(({ name }) => findGuess(unknowns.guesses, `${name}.replicas`))
     .slice(0, MAX_NAMED)
   if (open.length === 0) return []
-  const text = `${pluralize(open.length, 'Does', 'Do')} ${formatList(open.map(plainTitle))} have more than one replica? If not, a crash is an outage.`
+  const text =
+    `${pluralize(open.length, 'Does', 'Do')} ${formatList(open.map(plainTitle))} have more than one replica? ` +
+    'If not, a crash is an outage.'
   return [
     ask(
       'replicas',
@@ -217,7 +219,9 @@ function askReplicas(unknowns: Unknowns): readonly Question[] {
 const askRetries = (unknowns: Unknowns): readonly Question[] =>
   listAssumed(unknowns, 'no-retry').map(({ parts }) => {
     const callees = parts.length > MAX_NAMED ? formatCount(parts.length, 'services') : formatList(parts)
-    const text = `Are failed calls to ${callees} retried? If so, add “retry” to them in the system, because retries can prolong an overload.`
+    const text =
+      `Are failed calls to ${callees} retried? ` +
+      'If so, add “retry” to them in the system, because retries can prolong an overload.'
     return ask('retry', text, [])
   })
 

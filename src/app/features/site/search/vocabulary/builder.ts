@@ -133,7 +133,8 @@ export const builderTopics: readonly BuilderTopic[] = [
     title: 'Outlier detection and faults of single replicas',
     note: 'Make one replica slow or failing, and let each caller eject it.',
     phrases: `one|single bad|slow|failing pod|replica eject|ejected, outlier per caller|sidecar, all hosts|pods ejected,
-      black hole|holed|holes server|node|host|pod|replica|backend, blackhole|blackholed|blackholing server|node|host|pod|replica|backend,
+      black hole|holed|holes server|node|host|pod|replica|backend,
+      blackhole|blackholed|blackholing server|node|host|pod|replica|backend,
       one|single stuck|hung|unresponsive server|node|host|pod|replica|backend`,
   },
   {
