@@ -16,6 +16,8 @@ export interface Remedy {
   readonly set: Readonly<Record<string, WrittenValue | null>>
   /** For a change to the application: what the user must confirm, because no simulation can tell. */
   readonly assumes?: string
+  /** Set if it corrects a mechanism that failed at its job in the incident, which more capacity would only hide. */
+  readonly isRepair?: true
   /** Returns the same change with its value multiplied, or undefined if that makes no sense. */
   readonly scale?: (factor: number) => Remedy | undefined
 }

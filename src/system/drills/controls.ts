@@ -51,6 +51,8 @@ export interface ControlRun {
   readonly until: Millis
   /** The run ends at this time if it has done no harm yet. Most weaknesses have no effect, which shows early. */
   readonly harmBy?: Millis
+  /** The key of a workload whose harm does not count. */
+  readonly ignored?: string | undefined
   /** Is called after every `interval` and at the end, to read the run's probes. */
   readonly watch?: { readonly interval: Millis; readonly sample: (read: (probe: string) => number) => void }
 }
@@ -87,14 +89,15 @@ export class Controls {
   }
 
   /** Returns the harm in one run, or undefined if the run exceeds its budget or a limit of the simulation. */
-  async run({ harmBy, isCalm, params, seed, system, until, watch }: ControlRun): Promise<Harm | undefined> {
+  async run({ harmBy, ignored, isCalm, params, seed, system, until, watch }: ControlRun): Promise<Harm | undefined> {
     const { queues, workloads } = responseOf(system)
     const declared = specScenario(system)
     const scenario = { ...declared, seed, params: { ...declared.params, ...params }, ...(isCalm && { acts: [] }) }
     const run = new Simulation(simulationSetup(system, scenario))
     run.plan(toInterventions(system, scenario))
     const readProbe = (key: string): number => system.probes[key]!.read(run.world, run.params as never, run.now)
-    const read = (): Harm => readHarm(workloads, readProbe)
+    const counted = workloads.filter(({ key }) => key !== ignored)
+    const read = (): Harm => readHarm(counted, readProbe)
     const text = specOfLab(system)
     const before = this.#spent + queues.length * (COSTS.start + (this.#compiled.has(text) ? 0 : COSTS.compile))
     this.#compiled.add(text)
@@ -133,14 +136,16 @@ export async function confirmIncident(
   search: Search,
   { solution, spec, until }: Pick<Exercise, 'spec' | 'solution' | 'until'>,
   calm?: string,
+  ignored?: string,
 ) {
   const compile = (text: string): AnyLab => requireSystem(search.lab).derive(text).lab!
   const system = compile(spec)
   const solved = compile(solution)
   const shares: { triggerAlone: number; both: number }[] = []
   for (const seed of CONTROL_SEEDS) {
-    const both = await expect(search, isOutage, { system, seed, until })
-    const alone = both && (await expect(search, (harm) => isRelieved(both, harm), { system: solved, seed, until }))
+    const both = await expect(search, isOutage, { system, seed, until, ignored })
+    const alone =
+      both && (await expect(search, (harm) => isRelieved(both, harm), { system: solved, seed, until, ignored }))
     if (!(both && alone)) return undefined
     shares.push({ triggerAlone: alone.worst, both: both.worst })
   }

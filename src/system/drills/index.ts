@@ -18,9 +18,10 @@ import {
   suffers,
 } from './controls.ts'
 import { Dice } from './dice.ts'
-import { drillLevels, type OutageKind } from './exercise.ts'
+import { drillLevels, type OutageKind, outageKinds } from './exercise.ts'
 import { type GeneratedSystem, generateSystem } from './generate.ts'
-import { choosePatterns, plantOutages } from './outages/plant.ts'
+import { choosePatterns, NO_AGREEMENT, plantBlueprints } from './outages/plant.ts'
+import { type QueueOrQuotaKind, queueAndQuotaBlueprints, queueAndQuotaKinds } from './outages/queues-and-quotas.ts'
 import { STUB } from './slice.ts'
 import { MAX_SERVICES, MIN_SERVICES, type Shape, shapes } from './topology.ts'
 import { listTriggers, suitsShape, type Timing, type Trigger, type TriggerSeries, withTrigger } from './triggers.ts'
@@ -32,7 +33,7 @@ export interface Drill {
   /** Absent if the user's system is the base. */
   readonly shape?: Shape
   /** Present if the incident is of a well-known kind. */
-  readonly outage?: OutageKind
+  readonly outage?: OutageKind | QueueOrQuotaKind
   /** The YAML with the weakness and the trigger, and the same with the weakness undone. */
   readonly spec: string
   readonly solution: string
@@ -233,13 +234,22 @@ async function plantInGenerated(search: Search, { slice, text }: GeneratedSystem
   return undefined
 }
 
+/** Chooses the blueprints of one well-known kind of outage, and others to fall back on. Each kind is about as likely. */
+function chooseKnown(dice: Dice, seed: number) {
+  const kind = new Dice(seed, 'kind of outage').pick([...outageKinds, ...queueAndQuotaKinds])
+  const own = queueAndQuotaBlueprints.filter(({ outage }) => outage === kind)
+  // These have no second flaw, which level 3 needs.
+  if (own.length > 0) return { level: dice.pick([1, 2] as const), known: dice.shuffle(own) }
+  const level = dice.pick(drillLevels)
+  return { level, known: choosePatterns(dice, seed, level).filter(({ outage }) => outage) }
+}
+
 /** Plants one of the well-known kinds of outage. */
 async function plantKnown(search: Search, seed: number): Promise<DrillResult> {
-  const level = search.dice.pick(drillLevels)
-  const known = choosePatterns(search.dice, seed, level).filter(({ outage }) => outage)
-  const { done, value } = await plantOutages(search, known, level).next()
-  if (done) return { reason: value }
-  return { drill: { shape: 'ordinary', outage: value.outage!, ...value.incident, controls: value.controls } }
+  const { known, level } = chooseKnown(search.dice, seed)
+  const { value } = await plantBlueprints<(typeof known)[number]>(search, known, level).next()
+  if (!value) return { reason: NO_AGREEMENT }
+  return { drill: { shape: 'ordinary', outage: value.blueprint.outage!, ...value.incident, controls: value.controls } }
 }
 
 export interface DrillOptions {

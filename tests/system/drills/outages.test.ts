@@ -9,7 +9,8 @@ import { observe } from '../../../src/system/drills/evidence.ts'
 import { type DrillLevel, drillLevels, findLesson, outageKinds, topicIds } from '../../../src/system/drills/exercise.ts'
 import { judgeFix } from '../../../src/system/drills/judge-fix.ts'
 import { decodeDrill } from '../../../src/system/drills/link.ts'
-import { choosePatterns, patterns, plantOutages } from '../../../src/system/drills/outages/plant.ts'
+import { choosePatterns, patterns, plantBlueprints, plantOutages } from '../../../src/system/drills/outages/plant.ts'
+import { queueAndQuotaBlueprints } from '../../../src/system/drills/outages/queues-and-quotas.ts'
 import { listOrigins } from '../../../src/system/drills/places.ts'
 import { createTrigger } from '../../../src/system/drills/triggers.ts'
 import { readFaults } from '../../../src/system/format/edit.ts'
@@ -64,6 +65,12 @@ test.each(patterns.map(({ name }) => name))(
   },
 )
 
+test.each(queueAndQuotaBlueprints)('$outage by $name is an outage only with its weakness', async (blueprint) => {
+  const search = { lab: system, controls: new Controls(Infinity), dice: new Dice(1, blueprint.name) }
+  const { controls } = (await plantBlueprints(search, [blueprint], 1).next()).value!
+  expect(controls.both).toBeGreaterThan(10 * Math.max(controls.triggerAlone, controls.weaknessAlone))
+})
+
 test('a decoy has the same odd setting as the weakness', async () => {
   expect((await plant('deepProbe', 2)).incident.spec.match(/checkDependencies/g)!.length).toBeGreaterThan(1)
 })
@@ -111,6 +118,15 @@ describe('a fix', () => {
     const { incident } = await plant('autoscaler.metricDelay')
     const fix = writeValues(incident.spec, { [`${incident.weakness.scopes[0]}.autoscaler.min`]: 6 })
     expect(await judgeFix(system, incident, fix)).toMatchObject({ passed: true })
+  })
+
+  test('of a retry storm by deleting the timeout fails when the call hangs', async () => {
+    const { incident } = await plant('unbudgetedRetries')
+    const fix = writeValues(incident.spec, { [`${incident.weakness.scopes[0]}.timeout`]: null })
+    expect(await judgeFix(system, incident, fix)).toMatchObject({
+      passed: false,
+      otherRun: { condition: expect.stringMatching(/-db hang$/) },
+    })
   })
 
   test('of a retry storm by a short queue passes, and learns what it risks', async () => {

@@ -54,8 +54,23 @@ const distinct = (candidates: readonly Candidate[]): readonly Candidate[] =>
 const byScore = (a: Candidate, b: Candidate): number => a.score - b.score
 const byHarm = (a: Candidate, b: Candidate): number => remainingHarm(a) - remainingHarm(b)
 const resolves = (candidate: Candidate): boolean => verdictOf(candidate) === 'resolves'
-const rank = (candidate: Candidate): number => rankOf(candidate.score, verdictOf(candidate))
+const rank = (candidate: Candidate): number =>
+  rankOf(candidate.remedy, candidate.score, candidate, verdictOf(candidate))
+/** Almost no harm remains, so only the cost can improve. */
+const isComplete = (candidate: Candidate): boolean => remainingHarm(candidate) < MARGIN
 const isEnough = (candidate: Candidate): boolean => resolves(candidate) && candidate.score <= ENOUGH
+
+/** Names the remedies that leave a second change nothing to do. A pair with one of them would only cost more. */
+const listSufficient = (candidates: readonly Candidate[]): readonly string[] =>
+  candidates.filter((candidate) => isComplete(candidate) && resolves(candidate)).map(({ remedy }) => nameOf(remedy))
+
+/** The best single changes that leave room for a second. A repair is one of them even if it does nothing on its own. */
+function chooseBases(candidates: readonly Candidate[]): readonly Candidate[] {
+  const sufficient = listSufficient(candidates)
+  const open = distinct(candidates.toSorted(byScore)).filter(({ remedy }) => !sufficient.includes(nameOf(remedy)))
+  const repairs = open.filter(({ remedy }) => remedy.isRepair)
+  return [...new Set([...open.slice(0, 1), ...repairs, ...open])].slice(0, PAIR_BASES)
+}
 
 /** Simulates remedies on one seed, up to the moment at which the incident has shown its harm. */
 class Screen {
@@ -140,9 +155,9 @@ class Screen {
     for (const step of STEPS) {
       const options = best.map((candidate) => {
         const factors = isEnough(candidate) && candidate.score < 2 * MARGIN ? [] : [1 / step, step]
-        const isComplete = remainingHarm(candidate) < MARGIN
-        // If almost no harm remains, only the cost can improve, so try only the smaller value.
-        return factors.slice(0, isComplete ? 1 : 2).flatMap((factor) => candidate.remedy.scale?.(factor) ?? [])
+        return factors
+          .slice(0, isComplete(candidate) ? 1 : 2)
+          .flatMap((factor) => candidate.remedy.scale?.(factor) ?? [])
       })
       const found = await this.try(options.flat())
       best = best.flatMap((candidate, i) => {
@@ -165,8 +180,9 @@ class Screen {
       singles.flatMap((single) => (nameOf(single.remedy) === nameOf(remedy) ? single.score : []))
     const isNew = (remedy: Remedy): boolean => known.every((other) => nameOf(other) !== nameOf(remedy))
     const alone = (remedy: Remedy): number => (isNew(remedy) ? 1 - MARGIN : Math.min(2, ...scoresOf(remedy)))
+    const sufficient = listSufficient(this.candidates)
     const partners = propose({ healthy: this.#healthy, incident: observed!, until: this.#yardstick.until })
-      .filter((remedy) => !touches(remedy, Object.keys(base.remedy.set)))
+      .filter((remedy) => !touches(remedy, Object.keys(base.remedy.set)) && !sufficient.includes(nameOf(remedy)))
       .toSorted((a, b) => alone(a) - alone(b))
     await this.try(
       partners.map((partner) => combineRemedies([base.remedy, partner], 1)),
@@ -222,7 +238,7 @@ export async function screenRemedies(screening: Screening) {
   await screen.adjust(distinct(strongest ? [ordered[0]!, strongest, ...ordered] : []).slice(0, ADJUSTED))
   if (!candidates.some(isEnough)) {
     const singles = candidates.length
-    for (const base of distinct(candidates.toSorted(byScore)).slice(0, PAIR_BASES)) await screen.pair(base, remedies)
+    for (const base of chooseBases(candidates)) await screen.pair(base, remedies)
     const pairs = candidates.slice(singles).filter((pair) => !isPadded(pair, candidates))
     await screen.adjust(pairs.toSorted(byScore).slice(0, 1))
   }

@@ -112,7 +112,7 @@ export async function confirm(
     tradeOffs: listTradeOffs(edit),
     checkedFaults: 0,
   }
-  const rank = rankOf(scoreOf(remedy, edit, comparison), fix.verdict)
+  const rank = rankOf(remedy, scoreOf(remedy, edit, comparison), comparison, fix.verdict)
   return { fix, edit, rank, isResolved: fix.verdict === 'resolves', remaining: remainingHarm(comparison) }
 }
 
@@ -152,7 +152,7 @@ export async function* confirmFixes(judge: Judge, candidates: readonly Candidate
     const verdict = verdictOf(candidate)
     return {
       ...candidate,
-      rank: rankOf(candidate.score, verdict),
+      rank: rankOf(candidate.remedy, candidate.score, candidate, verdict),
       isResolved: verdict === 'resolves',
       remaining: remainingHarm(candidate),
     }

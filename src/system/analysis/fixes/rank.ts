@@ -1,6 +1,6 @@
 import type { Edit, Growth, Remedy } from '../../../contract/system/remedies.ts'
 import { log2 } from '../../../sim/exact.ts'
-import { type Comparison, remainingHarm, type Verdict } from '../judge/verdict.ts'
+import { type Comparison, hasRecovered, remainingHarm, type Verdict } from '../judge/verdict.ts'
 
 // Each cost is the fraction of the incident's harm that a change must prevent to make up for it.
 
@@ -45,6 +45,19 @@ export function scoreOf(
   )
 }
 
+/** A repair comes before any hardware if the system recovers and at most this fraction of the harm remains. */
+const REPAIRED = 0.5
+
 /** Returns a candidate's sort key. Lower is better. */
-export const rankOf = (score: number, verdict: Verdict | undefined): number =>
-  score + (verdict === 'resolves' ? 0 : PARTIAL_COST)
+export function rankOf(
+  { isRepair }: Remedy,
+  score: number,
+  comparison: Comparison,
+  verdict: Verdict | undefined,
+): number {
+  const rank = score + (verdict === 'resolves' ? 0 : PARTIAL_COST)
+  const remaining = remainingHarm(comparison)
+  const hasRepaired = isRepair && remaining <= REPAIRED && hasRecovered(comparison.run)
+  // Hardware costs at least `CAPACITY_COST` and one setting.
+  return hasRepaired ? Math.min(rank, CAPACITY_COST + SETTING_COST * remaining) : rank
+}

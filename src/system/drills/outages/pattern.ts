@@ -9,9 +9,10 @@ import type { Weakness } from '../weaknesses.ts'
  *
  *     clients → … → caller ──inbound──▶ service ──call──▶ dependency
  *
- * `inbound` is a call, or a message queue if the pattern sets `isQueued`.
+ * `inbound` is a call, or a message queue if the pattern sets `isQueued`. `batch` is a second queue of the service, which
+ * exists only if the design has settings for it.
  */
-type SitePart = 'inbound' | 'service' | 'call' | 'dependency'
+type SitePart = 'inbound' | 'service' | 'call' | 'dependency' | 'batch'
 
 /** The scope of each part, and the load on them. */
 export interface Site extends Readonly<Record<SitePart, string>> {
@@ -33,21 +34,30 @@ export interface Design extends Partial<Readonly<Record<SitePart, Entry>>> {
   /** Entries of `faults` without `at`. Level 3 uses the first, which starts furthest from the overloaded service. */
   readonly triggers: readonly Entry[]
   readonly flaw: Flaw
+  /** How long the run lasts from the start of its trigger, if the harm takes unusually long to show. */
+  readonly lasts?: Millis
+  /** A part whose own work is lost whatever the settings are, so that control runs must leave it out. */
+  readonly doomed?: SitePart
 }
 
 /** One way in which systems fail. */
-export interface Pattern {
+export interface Blueprint {
   /** The `kind` of its weakness. */
   readonly name: string
-  readonly outage?: OutageKind
-  readonly topic: WeaknessTopic
   /** The call to an `extra` is optional. */
   readonly dependency: 'database' | 'service' | 'extra'
   readonly isQueued?: true
   readonly design: (site: Site) => Design
+  /** A setting that compounds the flaw at level 3. A blueprint without one is not used at that level. */
+  readonly secondFlaw?: Flaw
+}
+
+/** A blueprint with the texts that a learner's exercise needs. */
+export interface Pattern extends Blueprint {
+  readonly outage?: OutageKind
+  readonly topic: WeaknessTopic
   /** What the flaw does under the trigger, as the end of a sentence about its part. */
   readonly effect: string
-  /** A setting that compounds the flaw at level 3. A pattern without one is not used at that level. */
   readonly secondFlaw?: Flaw & Pick<Pattern, 'effect'>
   readonly hints: readonly [culprit: string, fix: string]
 }

@@ -12,7 +12,7 @@ import { writeTime } from '../values.ts'
 import { callPatterns } from './calls.ts'
 import { controllerPatterns } from './controllers.ts'
 import { overloadPatterns } from './overload.ts'
-import type { Pattern } from './pattern.ts'
+import type { Blueprint, Pattern } from './pattern.ts'
 import { generateSite } from './site.ts'
 
 export const patterns = [...overloadPatterns, ...controllerPatterns, ...callPatterns]
@@ -38,38 +38,56 @@ export function choosePatterns(dice: Dice, seed: number, level: DrillLevel): rea
     .sort((a, b) => Number(b.outage === kind) - Number(a.outage === kind))
 }
 
-function draft(dice: Dice, pattern: Pattern, level: DrillLevel) {
-  const { caller, design, site, text } = generateSite(dice, pattern, dice.between(...SIZES[level]), level)
+function draft(dice: Dice, blueprint: Blueprint, level: DrillLevel) {
+  const { caller, design, site, text } = generateSite(dice, blueprint, dice.between(...SIZES[level]), level)
   const at = writeTime(1000 * dice.between(10, 20))
   const trigger = createTrigger({ at, ...(level === 3 ? design.triggers[0] : dice.pick(design.triggers)) })
   // A single release on the timeline would give away the origin.
   const harmless = isRelease(trigger) ? [createTrigger({ at, service: caller, deploy: true })] : []
-  const flaws = [{ ...design.flaw, effect: pattern.effect }, ...(level === 3 ? [pattern.secondFlaw!] : [])]
+  const flaws = [design.flaw, ...(level === 3 ? [blueprint.secondFlaw!] : [])]
   const set = Object.fromEntries(
     flaws.flatMap((flaw) => Object.entries(flaw.set).map(([key, value]) => [`${site[flaw.part]}.${key}`, value])),
   )
   const solution = normalizeSystem(withTrigger(text, trigger, ...harmless))
   const spec = normalizeSystem(writeValues(solution, set))
-  const effects = flaws.map(({ effect, part }) => ({ scope: site[part], text: effect }))
-  const scopes = [...new Set(effects.map(({ scope }) => scope))]
-  const weakness = { kind: pattern.name, scopes, description: describeChanges(solution, spec), set }
+  const flawed = flaws.map(({ part }) => site[part])
+  const scopes = [...new Set(flawed)]
+  const weakness = { kind: blueprint.name, scopes, description: describeChanges(solution, spec), set }
   const { at: start, for: duration = 0 } = parseSystem(spec).spec!.faults[0]!
-  const until = start + Math.max(AFTER.start, duration + AFTER.end)
+  const until = start + Math.max(design.lasts ?? AFTER.start, duration + AFTER.end)
   return {
     incident: { spec, solution, trigger, weakness, until },
-    effects,
+    flawed,
     calm: harmless[0] && withTrigger(spec, harmless[0]),
+    ignored: design.doomed && site[design.doomed],
   }
 }
 
-/** Plants each pattern in turn in generated systems, and yields the incidents that their control runs confirm. */
-export async function* plantOutages(search: Search, chosen: readonly Pattern[], level: DrillLevel) {
-  for (const pattern of chosen)
+export const NO_AGREEMENT = 'The control runs agreed for none of the generated systems. Try another seed.'
+
+/**
+ * Plants each blueprint in turn in generated systems, and yields the incidents that their control runs confirm.
+ * `flawed` has the scope of each flaw.
+ */
+export async function* plantBlueprints<Kind extends Blueprint>(
+  search: Search,
+  chosen: readonly Kind[],
+  level: DrillLevel,
+) {
+  for (const blueprint of chosen)
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
-      const { calm, effects, incident } = draft(search.dice, pattern, level)
-      const controls = await confirmIncident(search, incident, calm)
-      if (controls)
-        yield { incident, effects, controls, topic: pattern.topic, outage: pattern.outage, hints: pattern.hints }
+      const { calm, flawed, ignored, incident } = draft(search.dice, blueprint, level)
+      const controls = await confirmIncident(search, incident, calm, ignored)
+      if (controls) yield { blueprint, incident, flawed, controls }
     }
-  return 'The control runs agreed for none of the generated systems. Try another seed.'
+}
+
+/** Like `plantBlueprints`, with the texts of an exercise. */
+export async function* plantOutages(search: Search, chosen: readonly Pattern[], level: DrillLevel) {
+  for await (const { blueprint, controls, flawed, incident } of plantBlueprints(search, chosen, level)) {
+    const { effect, hints, outage, secondFlaw, topic } = blueprint
+    const effects = flawed.map((scope, i) => ({ scope, text: i === 0 ? effect : secondFlaw!.effect }))
+    yield { incident, effects, controls, topic, outage, hints }
+  }
+  return NO_AGREEMENT
 }

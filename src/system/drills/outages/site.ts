@@ -3,7 +3,7 @@ import { type Domain, domains } from '../domains.ts'
 import { generateParts, writeSystem } from '../generate.ts'
 import { createTopology, type Node, type Topology } from '../topology.ts'
 import { type Entry, writeTime } from '../values.ts'
-import type { Design, Pattern, Site } from './pattern.ts'
+import type { Blueprint, Design, Site } from './pattern.ts'
 
 // Generates a healthy system around the parts that a pattern designs.
 
@@ -60,7 +60,7 @@ function addDecoys(dice: Dice, services: Record<string, Entry>, aside: readonly 
 }
 
 /** Completes the design's service and dependency with enough capacity that only the designed limits matter. */
-function writeSite(dice: Dice, { dependency: role }: Pattern, site: Site, design: Design): Record<string, Entry> {
+function writeSite(dice: Dice, { dependency: role }: Blueprint, site: Site, design: Design): Record<string, Entry> {
   const usual = { replicas: 2, workers: 100, distribution: 'lognormal', variation: 0.2 }
   const call = {
     timeout: design.dependency?.['serviceTime'] ? TIMEOUTS.call : TIMEOUTS.quickCall,
@@ -99,8 +99,8 @@ export interface SiteSystem {
 }
 
 /** Generates a system of `size` services, in which the site's service is `depth` calls from the entry service. */
-export function generateSite(dice: Dice, pattern: Pattern, size: number, depth: number): SiteSystem {
-  const { isQueued } = pattern
+export function generateSite(dice: Dice, blueprint: Blueprint, size: number, depth: number): SiteSystem {
+  const { isQueued } = blueprint
   const whole = dice.pick(domains)
   const [first, second, ...names] = dice.shuffle(whole.services)
   const [extra, ...extras] = dice.shuffle(whole.extras)
@@ -110,19 +110,20 @@ export function generateSite(dice: Dice, pattern: Pattern, size: number, depth: 
   const aside = topology.nodes.slice(1)
   const caller = path.at(-1)!.name
   const service = isQueued ? domain.jobs[1] : first!
-  const dependency = { database: `${service}-db`, service: second!, extra: extra! }[pattern.dependency]
+  const dependency = { database: `${service}-db`, service: second!, extra: extra! }[blueprint.dependency]
   const rate = dice.pick(RATES)
   const site: Site = {
     inbound: isQueued ? domain.jobs[0] : `${caller}.calls.${service}`,
     service,
     call: `${service}.calls.${dependency}`,
     dependency,
+    batch: `bulk-${domain.jobs[0]}`,
     rate,
     time: (time) => writeTime(5 * Math.round((4 * time) / rate)),
   }
-  const design = pattern.design(site)
+  const design = blueprint.design(site)
   const parts = generateParts(dice, domain, { ...topology, nodes: [...path, ...aside] }, rate)
-  const services = { ...parts.services, ...writeSite(dice, pattern, site, design) }
+  const services = { ...parts.services, ...writeSite(dice, blueprint, site, design) }
   for (const [index, { name }] of path.entries()) {
     // The generated limits do not allow for the time that a request spends in the site.
     const { calls, memory: _, ...rest } = services[name]!
@@ -140,7 +141,11 @@ export function generateSite(dice: Dice, pattern: Pattern, size: number, depth: 
     }
   }
   addDecoys(dice, services, aside, design)
-  const queues = isQueued ? { ...parts.queues, [site.inbound]: { consumer: service, ...design.inbound } } : parts.queues
+  const own = {
+    [site.inbound]: { consumer: service, ...design.inbound },
+    ...(design.batch && { [site.batch]: { consumer: service, ...design.batch } }),
+  }
+  const queues = isQueued ? { ...parts.queues, ...own } : parts.queues
   // The order of the services must not give the site away.
   const [entry, ...others] = Object.entries(services)
   const shuffled = { services: Object.fromEntries([entry!, ...dice.shuffle(others)]), ...(queues && { queues }) }

@@ -10,6 +10,7 @@ import type { Declared, ServiceFormat } from '../format.ts'
 
 /** The Helm chart of metrics-server scrapes every 15 s. */
 export const TYPICAL_METRIC_DELAY = 15_000
+export const MIN_USUAL_PERIOD = 10_000
 
 const replicas = { unit: 'instances', max: MAX_REPLICAS } as const
 
@@ -45,7 +46,7 @@ const hpaSection: SectionOf<AutoscalerSpec> = {
       default: defaultControllerFlags.syncPeriod,
       min: 1000,
       advanced: true,
-      usual: [10_000, 60_000],
+      usual: [MIN_USUAL_PERIOD, 60_000],
       realKey: '--horizontal-pod-autoscaler-sync-period',
     }),
     scaleDownWindow: duration(

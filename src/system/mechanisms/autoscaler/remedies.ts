@@ -1,10 +1,12 @@
-import { formatCount } from '../../../base/units.ts'
+import { formatCount, formatDuration } from '../../../base/units.ts'
 import type { OppositeFault, Remedy } from '../../../contract/system/remedies.ts'
+import type { AutoscalerSpec } from '../../format/types.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { CYCLES } from '../curves.ts'
 import { trafficPeak } from '../opposite-faults.ts'
-import { hasWorkerLimit, isBlocked, type Remedies, type Site } from '../remedy.ts'
+import { duration, hasWorkerLimit, isBlocked, type Remedies, type Site } from '../remedy.ts'
+import { MIN_USUAL_PERIOD, TYPICAL_METRIC_DELAY } from './format.ts'
 
 /** A consumer scales on its backlog, and any other service on whichever of its CPU and workers has a limit. */
 function addAutoscaler(service: ServicePlan): Remedy | false {
@@ -19,6 +21,28 @@ function addAutoscaler(service: ServicePlan): Remedy | false {
       label: `Let an autoscaler run up to ${max} replicas of ${plainTitle(service)}`,
       reason: 'It adds capacity only while the load needs it, but new replicas take time to start.',
       set: { [`${name}.autoscaler`]: { max, ...scaling } },
+    }
+  )
+}
+
+/** The shortest delays that operators use. */
+const QUICKEST = { metricDelay: TYPICAL_METRIC_DELAY, period: MIN_USUAL_PERIOD }
+
+/** Applies to a metric that is older than it need be. A shorter sync period alone gains too little. */
+function shortenDelays(service: ServicePlan, { metricDelay = 0, period }: AutoscalerSpec): Remedy | false {
+  const key = `${service.name}.autoscaler`
+  const syncs = period > QUICKEST.period
+  return (
+    metricDelay > QUICKEST.metricDelay && {
+      label:
+        `Scale ${plainTitle(service)} on a metric that is ${formatDuration(QUICKEST.metricDelay)} old` +
+        (syncs ? `, every ${formatDuration(QUICKEST.period)}` : ''),
+      reason: `Its autoscaler sees a rise in load only after ${formatDuration(metricDelay)}, and acts on it up to ${formatDuration(period)} later.`,
+      set: {
+        [`${key}.metricDelay`]: duration(QUICKEST.metricDelay),
+        ...(syncs && { [`${key}.period`]: duration(QUICKEST.period) }),
+      },
+      isRepair: true,
     }
   )
 }
@@ -57,7 +81,9 @@ export const autoscalerRemedies: Remedies = {
             [`${name}.autoscaler.metric`]: 'workers',
             ...(max > autoscaler.max && { [`${name}.autoscaler.max`]: max }),
           },
+          isRepair: true,
         },
+      shortenDelays(service, autoscaler),
       isBlocked(evidence, service) &&
         peak > usual && {
           label: `Stop ${title} from scaling beyond ${formatCount(usual, 'replicas')}`,

@@ -104,6 +104,7 @@ export const cacheRemedies: Remedies = {
         label: `Coalesce cache misses ${link}`,
         reason: 'Concurrent misses of one key then share a single call.',
         set: { [`${key}.cache.coalesce`]: true },
+        isRepair: true,
       },
       edge.lookupFor !== undefined &&
         edge.timeout > timeout && {

@@ -41,6 +41,7 @@ export const probeRemedies: Remedies = {
         reason:
           'A failing dependency affects all replicas alike, so removing or restarting them only adds to the outage.',
         set: shallow,
+        isRepair: true,
       },
       // Remove the probe entirely. Without its dependency check it could never fail, which would cause a warning.
       hasRestarted &&
@@ -56,6 +57,7 @@ export const probeRemedies: Remedies = {
         reason:
           'A probe that waits for a worker measures load, not health. On its own port it can miss a broken main port.',
         set: { ...separate, ...shallow },
+        isRepair: true,
       },
       hasStarted &&
         spec.readinessProbe === undefined &&
