@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { defaults } from '../../../src/contract/param.ts'
 import { Dice } from '../../../src/system/drills/dice.ts'
 import { generateSystem } from '../../../src/system/drills/generate.ts'
 import { createDrill } from '../../../src/system/drills/index.ts'
 import { MAX_SERVICES, MIN_SERVICES, shapes } from '../../../src/system/drills/topology.ts'
 import { withTrigger } from '../../../src/system/drills/triggers.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
+import { findWarnings } from '../../../src/system/format/warnings/index.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
-import { compile, start } from '../run.ts'
+import { start } from '../run.ts'
 import { listExcessCapacity, plantIncident, scoreDiagnosis, scorers } from './scores.ts'
 
 const own = `# Reviews are optional.
@@ -27,8 +27,9 @@ test.each(shapes)('a generated %s system is valid and has the requested number o
 })
 
 test.each(shapes)('every setting of a generated %s system has an effect', (shape) => {
-  const lab = compile(generateSystem(new Dice(1, shape), shape, 8).text)
-  expect(lab.specWarnings!(defaults(lab.params) as never)).toEqual([])
+  const warnings = findWarnings(parseSystem(generateSystem(new Dice(1, shape), shape, 8).text).spec!)
+  // Generated systems rely on the default startup probe.
+  expect(warnings.filter(({ kind }) => kind !== 'assumesStartupProbe')).toEqual([])
 })
 
 test.each(shapes)('a slice of a generated %s system is smaller, and gives its focus the same load', (shape) => {

@@ -97,6 +97,7 @@ export function checkAssumedStartupProbe(service: ServiceSpec, faults: readonly 
     'startupTime',
     `A startup probe is assumed. Without one, ${outcome} during its startup of ${formatDuration(startupTime)}. ` +
       'Declare “startupProbe”, or set it to false if there is none.',
+    { kind: 'assumesStartupProbe', keys: [] },
   ]
 }
 
