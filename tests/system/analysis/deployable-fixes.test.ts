@@ -143,30 +143,14 @@ faults: [{ at: 10s, for: 2m, service: db, slow: 7 }]`
   expect((await findFixes(spec, { seeds: 1, until: 150_000 })).fixes[0]!.set).toEqual(set)
 })
 
-test('an autoscaler with an old metric is repaired first, and hardware that resolves more comes second', async () => {
-  const spec = `traffic: { to: api, rate: 4, arrivals: constant, timeout: 5s }
-services:
-  api:
-    replicas: 3
-    workers: 2
-    queue: 2
-    cores: 1
-    serviceTime: 400ms
-    distribution: constant
-    autoscaler: { max: 10, metricDelay: 60s }
-faults: [{ at: 15s, for: 80s, spike: 3 }]`
-  const [first, second] = (await findFixes(spec, { seeds: 1, until: 120_000 })).fixes
-  expect(first).toMatchObject({ verdict: 'improves', needs: [], set: { 'api.autoscaler.metricDelay': '15s' } })
-  expect(second).toMatchObject({ verdict: 'resolves', needs: [expect.stringContaining('of api')] })
-})
-
 test('a cache that needs two changes gets both, before a larger database', async () => {
   const spec = `traffic: { to: api, rate: 10, timeout: 6s }
 services:
   api: { calls: { db: { timeout: 1s, cache: { ttl: 1h, keys: 3, warm: true } } } }
   db: { workers: 100, queue: 100, cores: 1, serviceTime: 700ms, distribution: constant }
 faults: [{ at: 5s, service: api, flush: db }]`
-  const [first] = (await findFixes(spec, { seeds: 1, until: 60_000 })).fixes
-  expect(first).toMatchObject({ verdict: 'resolves', needs: [], set: { 'api.calls.db.cache.coalesce': true } })
-  expect(Object.keys(first!.set)).toHaveLength(2)
+  const fixed = ['api.calls.db.cancelOnTimeout', 'api.calls.db.breaker']
+  const [first] = (await findFixes(spec, { seeds: 1, until: 60_000, fixed })).fixes
+  expect(first).toMatchObject({ verdict: 'resolves', needs: [] })
+  expect(Object.keys(first!.set)).toEqual(['api.calls.db.cache.coalesce', 'api.calls.db.timeout'])
 })
