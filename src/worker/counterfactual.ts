@@ -147,7 +147,8 @@ export function* findCausalActs(
   secondOfPlayback: Millis,
   budget: Budget,
 ): Generator<number, Causes> {
-  const all = groupByControl(history, effect.position.event)
+  // A lasting condition can begin with an act that follows the latest event.
+  const all = groupByControl(history, (effect.caption ? effect.asked : effect.position).event)
   const tested = all.slice(-MAX_CONTROLS)
   const replayCount = tested.length > 1 ? 2 * tested.length + 1 : 1
   const replays = new Replays(lab, run, history, effect, Math.floor(MAX_EVENTS / replayCount), secondOfPlayback, budget)
