@@ -1,13 +1,27 @@
-import { formatCount, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption } from '../../../contract/caption.ts'
-import type { RunState } from '../../../contract/run-state.ts'
+import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
+import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import type { CheckScope } from '../../../engines/health/endpoint.ts'
+import { partRegistry } from '../diagrams/parts.ts'
 import { isAvailable } from '../model/rotation.ts'
-import { CHECK_COUNT, checkLabels, getServiceIndex, hostName, SERVICE_COUNT, serviceNames } from '../model/topology.ts'
-import { GRAY_FAILURE, type HealthWorld, HUNG, LEAKING } from '../model/world.ts'
+import {
+  BALANCER_CHECK,
+  CHECK_COUNT,
+  checkLabels,
+  dependencies,
+  getServiceIndex,
+  hostName,
+  LIVENESS_PROBE,
+  READINESS_PROBE,
+  serviceNames,
+} from '../model/topology.ts'
+import { GRAY_FAILURE, getCheckConfig, type HealthWorld, HUNG, LEAKING } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
 type HealthRunState = RunState<typeof params, HealthWorld>
 type CheckLabel = (typeof checkLabels)[number]
+
+const { check, flow } = partRegistry.parts
 
 /** Returns the checks that are failing on at least one replica of a service. */
 export function failingChecks(world: HealthWorld, service: number): readonly CheckLabel[] {
@@ -22,64 +36,104 @@ export function failingChecks(world: HealthWorld, service: number): readonly Che
   return names
 }
 
-const faultTexts: Readonly<Record<number, string>> = {
-  [HUNG]: 'is hung',
-  [LEAKING]: 'is out of memory',
-  [GRAY_FAILURE]: 'has a gray failure',
+/** Requests and injected faults record no part, so a caption about them reports the latest result of a probe or check. */
+export const findLatestProbe = ({ latest }: HealthRunState): Occurrence | undefined =>
+  latest(flow.unchanged, flow.takesOut, flow.letsIn, flow.kills) ?? latest(check.passes, check.fails, check.timesOut)
+
+/** Returns the probe that times out because it queries a slow dependency itself. */
+export function findSlowProbe({ params: values, world }: HealthRunState): number | undefined {
+  if (values.checkMode === 'background') return undefined
+  const { critical, endpoints } = world.rules
+  const waits = ([source, scope]: readonly [number, CheckScope]): boolean =>
+    values.slowLatency >= (getCheckConfig(world.rules, source)?.timeout ?? Infinity) &&
+    dependencies.some(
+      (name, i) => values[name] === 'slow' && (scope === 'all' || (scope === 'critical' && critical[i + 1])),
+    )
+  const probes = [
+    [LIVENESS_PROBE, endpoints.live],
+    [values.rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE, endpoints.ready],
+  ] as const
+  return probes.find(waits)?.[0]
 }
+
+const faultTexts = { hung: 'is hung', leaking: 'is out of memory', gray: 'has a gray failure' } as const
+const faultNames: Readonly<Record<number, keyof typeof faultTexts>> = {
+  [HUNG]: 'hung',
+  [LEAKING]: 'leaking',
+  [GRAY_FAILURE]: 'gray',
+}
+
+type Fault = Numbers<'faultyPod'> & Readonly<{ fault: keyof typeof faultTexts; isServing: boolean; isProbed: boolean }>
+
+const faulty = defineCaption(
+  'faulty',
+  ({ isServing }) => (isServing ? 'failed' : 'caution'),
+  ({ faultyPod, fault, isServing, isProbed }: Fault) => {
+    const subject = `Replica **${hostName(faultyPod)} ${faultTexts[fault]}**`
+    if (!isServing) return `${subject}. It is out of rotation, so it gets no requests.`
+    const probes = isProbed ? 'too few of its probes have failed' : 'it has no readiness probe'
+    return `${subject}, but it is still in rotation because ${fault === 'gray' ? 'its health checks pass' : probes}.`
+  },
+)
 
 /** Names a faulty replica, preferably one that still gets traffic, and says why it does or does not. */
-export function faultCaption({ params: { readyReads, rotationBy }, world }: HealthRunState): Caption | undefined {
-  const faulty = world.replicas.filter(({ container, fault }) => fault in faultTexts && container.state !== 'waiting')
-  const serving = faulty.find(({ host }) => isAvailable(world, host))
-  const replica = serving ?? faulty[0]
+export function faultCaption(run: HealthRunState): Caption | undefined {
+  const { params: values, world } = run
+  const broken = world.replicas.filter(({ container, fault }) => fault in faultNames && container.state !== 'waiting')
+  const serving = broken.find(({ host }) => isAvailable(world, host))
+  const replica = serving ?? broken[0]
   if (!replica) return undefined
-  const subject = `Replica **${hostName(replica.host)} ${faultTexts[replica.fault]}**`
-  if (!serving) return { tone: 'caution', text: `${subject}. It is out of rotation, so it gets no requests.` }
-  const isProbed = rotationBy === 'active' || readyReads !== 'none'
-  const reason =
-    replica.fault === GRAY_FAILURE
-      ? 'its health checks pass'
-      : isProbed
-        ? 'too few of its probes have failed'
-        : 'it has no readiness probe'
-  return { tone: 'failed', text: `${subject}, but it is still in rotation because ${reason}.` }
+  const isProbed = values.rotationBy === 'active' || values.readyReads !== 'none'
+  return faulty(
+    { faultyPod: replica.host, fault: faultNames[replica.fault]!, isServing: serving !== undefined, isProbed },
+    findLatestProbe(run),
+  )
 }
 
+const checkEffects = {
+  degraded: '. That is not critical, so the service is only degraded and stays in rotation.',
+  unready: ' on at least one replica, which therefore fails its readiness probes.',
+  ignored: ', but readiness does not check dependencies, so replicas stay in rotation.',
+} as const
+
+const checksFail = defineCaption(
+  'checksFail',
+  ({ effect }) => (effect === 'unready' ? 'failed' : 'caution'),
+  ({
+    checks,
+    isOne,
+    service,
+    effect,
+  }: Readonly<{ checks: string; isOne: boolean; service: string; effect: keyof typeof checkEffects }>) =>
+    `The **${checks} ${isOne ? 'check' : 'checks'}** of ${service} ${isOne ? 'fails' : 'fail'}${checkEffects[effect]}`,
+)
+
+export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'available' | 'pods'> => ({
+  available: rotations.reduce((sum, rotation) => sum + rotation.available, 0),
+  pods: replicas.length,
+})
+
+export const describeRotation = ({ available, pods }: Numbers<'available' | 'pods'>): string =>
+  `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ${pluralize(available, 'is', 'are')} in rotation`
+
+const status = defineCaption(
+  'status',
+  ({ available, pods }) => (available < pods ? 'caution' : 'fine'),
+  (figures: Numbers<'available' | 'pods' | 'served'>) =>
+    `${describeRotation(figures)}, with ${formatCount(figures.served, 'requests')} served so far.`,
+)
+
 /** Summarizes current service health. */
-export function statusCaption({ world }: HealthRunState): Caption {
-  const { rules } = world
-  for (let service = 0; service < SERVICE_COUNT; service += 1) {
-    const failing = failingChecks(world, service)
+export function statusCaption(run: HealthRunState): Caption {
+  const { rules, totals } = run.world
+  for (const [index, service] of serviceNames.entries()) {
+    const failing = failingChecks(run.world, index)
     if (failing.length === 0) continue
-    const critical = failing.some((name) => rules.critical[checkLabels.indexOf(name)])
-    const list = failing.join(', ')
-    const name = serviceNames[service] ?? ''
-    const checks = `${list} ${pluralize(failing.length, 'check', 'checks')}`
-    const subject = `**${checks}** of ${name} ${pluralize(failing.length, 'fails', 'fail')}`
-    if (!critical)
-      return {
-        tone: 'caution',
-        text: `The ${subject}. That is not critical, so the service is only degraded and stays in rotation.`,
-      }
+    const isCritical = failing.some((name) => rules.critical[checkLabels.indexOf(name)])
     const isProbed = rules.endpoints.ready === 'critical' || rules.endpoints.ready === 'all'
-    if (isProbed)
-      return {
-        tone: 'failed',
-        text: `The ${subject} on at least one replica, which therefore fails its readiness probes.`,
-      }
-    return {
-      tone: 'caution',
-      text: `The ${subject}, but readiness does not check dependencies, so replicas stay in rotation.`,
-    }
+    const effect = !isCritical ? 'degraded' : isProbed ? 'unready' : 'ignored'
+    const event = run.latest(check.fails, check.timesOut, check.exceeds) ?? findLatestProbe(run)
+    return checksFail({ checks: failing.join(', '), isOne: failing.length === 1, service, effect }, event)
   }
-  const available = world.rotations.reduce((sum, rotation) => sum + rotation.available, 0)
-  const { served } = world.totals
-  const are = pluralize(available, 'is', 'are')
-  return {
-    tone: available < world.replicas.length ? 'caution' : 'fine',
-    text:
-      `**${formatNumber(available)} of ${formatCount(world.replicas.length, 'replicas')}** ${are} in rotation, with ` +
-      `${formatQuantity(served, 'requests')} served so far.`,
-  }
+  return status({ ...countAvailable(run.world), served: totals.served }, findLatestProbe(run))
 }

@@ -1,11 +1,13 @@
-import { formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { type Check, isStale } from '../../../engines/health/check.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { selectedReplica } from '../model/checks.ts'
-import { checkNames, hostName } from '../model/topology.ts'
+import { CHECK_COUNT, checkNames, checkLabels as checkTitles, hostName } from '../model/topology.ts'
 import type { HealthWorld, Replica } from '../model/world.ts'
 import type { HealthParams, params } from '../params/index.ts'
+import { partRegistry } from './parts.ts'
 
 /** Annotates the flowchart with the counts of passing checks, available replicas and restarts. */
 function flowHighlight({ replicas, rotations, rules, totals }: HealthWorld, _: HealthParams, now: number): Highlight {
@@ -112,9 +114,66 @@ const containerOmits = ({ liveReads, startupProbe }: HealthParams, taken: Taken)
   ...(liveReads === 'none' && !startupProbe && !taken('livenessKills') ? ['stops'] : []),
 ]
 
+type HealthMove = Move<typeof params, HealthWorld>
+
+const namePod = (host: number): MoveDetails => ({ actor: hostName(host), object: hostName(host) })
+
+/** Names the pod, and says if no probe had to pass. */
+function describeContainer({ key, values: { container = 0, inRow = 0, needed }, before }: HealthMove): MoveDetails {
+  const moved = { ...namePod(container), from: before.replicas[container]?.container.state }
+  if (key !== 'startsUp' && key !== 'readies') return moved
+  const [probe, effect] = key === 'readies' ? ['readiness', 'it gets traffic'] : ['startup', 'its other probes begin']
+  const cause =
+    needed === 0
+      ? `It has no ${probe} probe`
+      : `Its ${probe} probe succeeded ${inRow === 1 ? 'once' : `${inRow} times in a row`}, and the threshold is ${needed}`
+  return { ...moved, reason: `${cause}, so ${effect}.` }
+}
+
+function describeCheck({ values: { check = 0 }, before }: HealthMove): MoveDetails {
+  const [host, source] = [Math.floor(check / CHECK_COUNT), check % CHECK_COUNT]
+  const from = before.replicas[host]?.checks[source]?.state
+  return { actor: `${checkTitles[source]} check of ${hostName(host)}`, object: hostName(host), from }
+}
+
+/** Names the probed pod, and says why a result changed nothing. */
+function describeResponse({ key, values: { replica, inRow = 0, needed = 0 }, latest }: HealthMove): MoveDetails {
+  if (replica === undefined) return { actor: 'Load balancer', object: 'balancer' }
+  if (key !== 'unchanged') return namePod(replica)
+  const { saysDegraded, saysHealthy, saysUnhealthy, silent } = partRegistry.parts.flow
+  const { part } = latest(silent, saysUnhealthy, saysDegraded, saysHealthy)!
+  const result = part === silent ? 'got no response' : part === saysUnhealthy ? 'failed with 503' : 'succeeded'
+  const effect =
+    inRow > 0 && inRow < needed
+      ? `. That makes ${formatCount(inRow, 'times')} in a row, and the threshold is ${needed}`
+      : ', which does not change the pod’s status'
+  return { ...namePod(replica), reason: `Its probe ${result}${effect}.` }
+}
+
 /** The aggregation flowchart and the check and container state diagrams. */
 export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
-  { key: 'flow', tab: 'Aggregation', highlight: flowHighlight, labels: flowLabels, omits: flowOmits },
-  { key: 'check', tab: 'Check', highlight: checkHighlight, labels: checkLabels, omits: checkOmits },
-  { key: 'container', tab: 'Container', highlight: containerHighlight, labels: containerLabels, omits: containerOmits },
+  {
+    key: 'flow',
+    tab: 'Aggregation',
+    highlight: flowHighlight,
+    labels: flowLabels,
+    omits: flowOmits,
+    describeMove: describeResponse,
+  },
+  {
+    key: 'check',
+    tab: 'Check',
+    highlight: checkHighlight,
+    labels: checkLabels,
+    omits: checkOmits,
+    describeMove: describeCheck,
+  },
+  {
+    key: 'container',
+    tab: 'Container',
+    highlight: containerHighlight,
+    labels: containerLabels,
+    omits: containerOmits,
+    describeMove: describeContainer,
+  },
 ]

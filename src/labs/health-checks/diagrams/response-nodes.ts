@@ -83,6 +83,7 @@ export const responseNodes = {
   joins: { label: 'In rotation', description: 'The replica gets traffic.', shape: 'end', tone: 'fine' },
   leaves: {
     label: 'Out of rotation',
+    endsStep: true,
     description: 'The replica keeps running but receives no traffic.',
     shape: 'step',
     tone: 'refused',
@@ -95,6 +96,7 @@ export const responseNodes = {
   },
   panic: {
     label: 'Panic',
+    endsStep: true,
     description: 'Too few replicas are healthy, so the load balancer ignores health status and routes to all of them.',
     shape: 'step',
     tone: 'caution',
