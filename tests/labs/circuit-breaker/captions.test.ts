@@ -147,3 +147,13 @@ test('a recent failure that has left the window does not contradict a count of z
   expect(called('fssssssssss', {})).toMatch(/A recent failure is not in its current count\.$/)
   expect(called('sssssssssfs', {})).toMatch(/A call failed a moment ago\.$/)
 })
+
+test('a probe that has hung for minutes is the reason that calls are rejected', () => {
+  const acts = [
+    { at: 5000, set: { connectionErrors: 1 } },
+    { at: 12_000, set: { connectionErrors: 0, lostAnswers: 1 } },
+    { at: 60_000, set: { lostAnswers: 0 } },
+  ]
+  const run = play(600_000, { arrivalRate: 2, callTimeout: 3_600_000, halfOpenLongest: 0, minimumCalls: 5 }, acts)
+  expect(caption(run)).toMatch(/^A probe has hung for 9 min.* rejects every call although the backend is up\./)
+})

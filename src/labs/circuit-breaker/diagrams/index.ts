@@ -1,12 +1,14 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { countedFailures } from '../../../engines/circuit-breaker/breaker.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
-import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
+import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { breakerConfigOf } from '../model/config.ts'
 import type { BreakerWorld } from '../model/world.ts'
 import type { BreakerParams, params } from '../params/index.ts'
+import { partRegistry } from './parts.ts'
 
 const machineHighlight = ({ breaker }: BreakerWorld): Highlight => ({ current: [breaker.state], since: breaker.since })
 
@@ -114,9 +116,69 @@ function threadsOmit({ lock, threads }: BreakerParams, taken: Taken): readonly s
   ]
 }
 
+type BreakerMove = Move<typeof params, BreakerWorld>
+
+const { machine } = partRegistry.parts
+
+/** Says why a failure did not open the breaker. */
+function explainTolerance({ numbers }: BreakerMove): string {
+  const { failures = 0, limit = 0, missing = 0, seen = 0 } = numbers(machine.tolerates)
+  const rest =
+    missing > 0
+      ? `the breaker needs ${formatCount(missing, 'more results')} before it may open`
+      : `the threshold is ${formatNumber(limit)}`
+  return `That makes ${formatCount(failures, 'failures')} in ${formatCount(seen, 'calls')}, and ${rest}.`
+}
+
+const describeTransition = (move: BreakerMove): MoveDetails => ({
+  object: 'breaker',
+  reason:
+    move.key === 'counts' && move.latest(machine.tolerates, machine.counts)?.part === machine.tolerates
+      ? `A call failed. ${explainTolerance(move)}`
+      : undefined,
+})
+
+/** A question of the flowchart is decided by the values that the state machine recorded in the same event. */
+function explainAnswer(move: BreakerMove): string | undefined {
+  const { before, key, latest, now, world } = move
+  const decided = latest(machine.opens, machine.opensSlow, machine.reopens, machine.closes, machine.tolerates)
+  const { failures, limit, needed, seen = 0, slow, successes } = decided?.values ?? {}
+  switch (key) {
+    case 'belowLimit':
+      return decided?.part === machine.tolerates && decided.time === now
+        ? `It failed. ${explainTolerance(move)}`
+        : 'It failed, but the breaker’s state does not change.'
+    case 'limitReached':
+    case 'tooManyBad':
+      return `That makes ${failures ?? slow} ${slow === undefined ? 'failed' : 'slow'} out of ${formatCount(seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${limit}.`
+    case 'enoughProbes':
+      return `${successes} of ${formatCount(seen, 'probes')} succeeded, and the breaker needs ${needed} to close.`
+    case 'moreProbes': {
+      const required =
+        world.config.halfOpenPolicy === 'rate' ? requiredProbeCount(world.config) : world.config.probesToClose
+      return `That is probe result ${before.breaker.probesEnded + 1}, and the breaker needs ${required} to decide.`
+    }
+    default:
+      return undefined
+  }
+}
+
 /** The state machine, request flow and thread safety diagrams. */
 export const diagrams: readonly Diagram<typeof params, BreakerWorld>[] = [
-  { key: 'machine', tab: 'State machine', highlight: machineHighlight, labels: machineLabels, omits: machineOmits },
-  { key: 'flow', tab: 'Request flow', highlight: flowHighlight, omits: flowOmits },
+  {
+    key: 'machine',
+    tab: 'State machine',
+    highlight: machineHighlight,
+    labels: machineLabels,
+    omits: machineOmits,
+    describeMove: describeTransition,
+  },
+  {
+    key: 'flow',
+    tab: 'Request flow',
+    highlight: flowHighlight,
+    omits: flowOmits,
+    describeMove: (move) => ({ object: 'breaker', reason: explainAnswer(move) }),
+  },
   { key: 'threads', tab: 'Threads', highlight: threadsHighlight, labels: threadsLabels, omits: threadsOmit },
 ]

@@ -1,0 +1,171 @@
+import {
+  formatCount,
+  formatDuration,
+  formatEventTime,
+  formatNumber,
+  formatQuantity,
+  type Millis,
+  pluralize,
+} from '../../../base/units.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
+import { measureTripProgress } from '../../../engines/circuit-breaker/statistics.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { type BreakerWorld, NEVER } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+
+type BreakerRunState = RunState<typeof params, BreakerWorld>
+
+const { flow, machine, threads } = partRegistry.parts
+
+/** How long the caption reports a close or reset. */
+const CAPTION_DURATION: Millis = 5000
+
+const LOSS_DURATION: Millis = 3000
+
+const ALLOWS = 'The breaker is **closed** and allows every call'
+
+const closed = defineCaption(
+  'closed',
+  'fine',
+  ({ counts }: { readonly counts: 'failures' | 'successes' | 'nothing' }) =>
+    counts === 'nothing'
+      ? `${ALLOWS}. No result currently counts toward the threshold.`
+      : `${ALLOWS}${counts === 'failures' ? ', since failures are below its threshold' : ''}.`,
+)
+
+/** `bad` of the `among` results that the breaker evaluates have failed or, if `isSlow`, were slow. */
+type Progress = Numbers<'bad' | 'among' | 'lacking'> &
+  Pick<BreakerConfig, 'trip' | 'operator' | 'evaluatedOn'> &
+  Readonly<{ isSlow: boolean; isNear: boolean; tripCount: number; tripRate: number }>
+
+function describeProgress({
+  among,
+  bad,
+  evaluatedOn,
+  isSlow,
+  lacking,
+  operator,
+  trip,
+  tripCount,
+  tripRate,
+}: Progress): string {
+  const isRate = isSlow || trip === 'rate'
+  const opens = `the breaker opens ${isRate && operator === 'above' ? 'above' : 'at'} ${isRate ? formatQuantity(tripRate, 'share') : formatNumber(tripCount)}`
+  if (!isSlow && trip === 'consecutive') return `${formatCount(bad, 'calls')} in a row **failed**: ${opens}.`
+  const sample =
+    among === 1 ? 'The only recorded call' : `${formatNumber(bad)} of the last ${formatNumber(among)} calls`
+  const found = `${sample} ${isSlow ? `${pluralize(bad, 'was', 'were')} **slow**` : '**failed**'}`
+  if (lacking > 0)
+    return `${found}: ${formatNumber(lacking)} more ${pluralize(lacking, 'call is', 'calls are')} needed before the ${isRate ? 'rate' : 'count'} is evaluated.`
+  const next = `the threshold is checked on the next ${evaluatedOn === 'failure' ? 'failure' : 'result'}`
+  return `${found}${isRate ? `, ${formatQuantity(bad / among, 'share')}` : ''}: ${bad >= tripCount ? next : opens}.`
+}
+
+/** The count moves with every result, so one kind covers every failure that the breaker tolerates. */
+const tolerating = defineCaption('tolerating', 'caution', (progress: Progress) => {
+  if (progress.isNear) return describeProgress(progress)
+  return progress.bad > 0
+    ? `${ALLOWS}, since failures are below its threshold. A call failed a moment ago.`
+    : `${ALLOWS}. A recent failure is not in its current count.`
+})
+
+const overflowing = defineCaption(
+  'overflowing',
+  'caution',
+  ({ lock }: { readonly lock: boolean }) =>
+    `The breaker is **closed**, but calls are rejected because the queue for ${lock ? 'its lock' : 'a thread'} is overflowing.`,
+)
+
+const lostUpdate = defineCaption('lostUpdate', 'caution', () => 'An update was just lost.')
+
+const reset = defineCaption(
+  'reset',
+  'fine',
+  ({ closedAt }: Numbers<'closedAt'>) =>
+    `The breaker was **reset** at ${formatEventTime(closedAt)}, which cleared its counts.`,
+)
+
+const presumed = defineCaption(
+  'presumed',
+  'caution',
+  ({ stayed, closedAt }: Numbers<'stayed' | 'closedAt'>) =>
+    `Half-open timed out after ${formatDuration(stayed)}: the breaker **closed** at ${formatEventTime(closedAt)}.`,
+)
+
+const recovered = defineCaption(
+  'recovered',
+  'fine',
+  ({ successes, seen, recovery }: Numbers<'successes' | 'seen'> & { readonly recovery: Millis | undefined }) =>
+    `${formatNumber(successes)} of ${formatCount(seen, 'probes')} succeeded, so the breaker **closed** and allows calls again.` +
+    (recovery === undefined ? '' : ` The backend had been back for ${formatDuration(Math.round(recovery / 10) * 10)}.`),
+)
+
+/** Measures how near the breaker is to tripping, by slow calls if they are closer to their threshold than failures. */
+function measureProgress({ now, world: { breaker, config, history } }: BreakerRunState): Progress {
+  const { calls, failures, limit, missing, slow, slowCalls, slowLimit, slowMissing } = measureTripProgress(
+    breaker,
+    config,
+    now,
+  )
+  const rules = { trip: config.trip, operator: config.operator, evaluatedOn: config.evaluatedOn }
+  const isSlow = slow > 0 && slow * 3 >= slowLimit && slow / slowLimit > failures / limit
+  if (isSlow)
+    return {
+      ...rules,
+      isSlow,
+      isNear: true,
+      bad: slow,
+      among: slowCalls,
+      lacking: slowMissing,
+      tripCount: slowLimit,
+      tripRate: config.slowRateToOpen,
+    }
+  const isNear = failures > 0 && (failures * 3 >= limit || history.consecutiveFailures >= 2)
+  return {
+    ...rules,
+    isSlow,
+    isNear,
+    bad: failures,
+    among: calls,
+    lacking: missing,
+    tripCount: limit,
+    tripRate: config.failureRateToOpen,
+  }
+}
+
+function describeClosing(run: BreakerRunState): Caption | undefined {
+  const event = findRecent<'stayed' | 'successes' | 'seen'>(
+    run,
+    CAPTION_DURATION,
+    machine.closes,
+    machine.presumes,
+    machine.resets,
+  )
+  if (!event) return undefined
+  if (event.part === machine.resets) return reset({ closedAt: event.time }, event)
+  if (event.part === machine.presumes) return presumed({ ...event.values, closedAt: event.time }, event)
+  const { recovery } = run.world.milestones
+  return recovered({ ...event.values, recovery: recovery === NEVER ? undefined : recovery }, event)
+}
+
+/** Describes what a closed breaker counts, or why it has just closed. */
+export function closedCaption(run: BreakerRunState): Caption {
+  const { last, latest, now, world } = run
+  if (isRecentFailure(now - last(threads.overflows)))
+    return overflowing({ lock: run.params.lock }, latest(threads.overflows))
+  const progress = measureProgress(run)
+  if (progress.isSlow) return tolerating(progress, latest(machine.succeeds, machine.tolerates))
+  if (progress.isNear || isRecentFailure(now - world.failedAt))
+    return tolerating(
+      progress,
+      latest(machine.tolerates, flow.fails, flow.uncounted, flow.probeFails, flow.probeWeighs, flow.probeUncounted),
+    )
+  const hasResults = world.requests.served.succeeded + world.totals.failed > 0
+  const counts = progress.bad > 0 ? 'failures' : progress.among === 0 && hasResults ? 'nothing' : 'successes'
+  const calm = closed({ counts }, latest(machine.succeeds))
+  const loss = findRecent(run, LOSS_DURATION, threads.loses)
+  return loss ? joinCaptions(calm, lostUpdate({}, loss)) : (describeClosing(run) ?? calm)
+}
