@@ -26,14 +26,17 @@ const windowed = (settings: LimiterParams): boolean =>
 
 /** Headline metrics for the charted limiter. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Allowed', 'admitted', 'calls', { tone: 'fine', shownWhen: (settings) => !perUser(settings) }),
+  metric('Allowed', 'admitted', 'calls since the limits were set', {
+    tone: 'fine',
+    shownWhen: (settings) => !perUser(settings),
+  }),
   metric('Allowed', 'admitted', 'from user {watched}, with these limits', { tone: 'fine', shownWhen: perUser }),
   metric('Allowed over limit', 'tooMany', 'calls within {window}', {
     tone: 'failed',
     none: 'no combined limit across users',
     shownWhen: (settings) => !isMultiTier(settings),
   }),
-  metric('Rejected', 'refused', 'calls', { shownWhen: (settings) => !perUser(settings) }),
+  metric('Rejected', 'refused', 'calls since the limits were set', { shownWhen: (settings) => !perUser(settings) }),
   metric('Rejected', 'refused', 'from user {watched}, with these limits', { shownWhen: perUser }),
   metric('Other users', 'droppedOthers', 'calls rejected', { tone: 'failed', shownWhen: isMultiTier }),
   metric('Memory', 'kept', 'values per user', {

@@ -56,6 +56,7 @@ export const multiTierEdges = {
     to: 'allow',
     label: 'yes',
     description: 'All limits allow the request, and each is charged.',
+    reason: 'Every limit has quota, and the tightest has {remaining} left',
     numbers: ['request', 'remaining'],
     rule: 'the tightest limit leaves {remaining}',
     message: 'Request {request} passed all limits, {remaining} remaining',

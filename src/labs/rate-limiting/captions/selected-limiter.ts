@@ -1,15 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Caption } from '../../../contract/caption.ts'
-import type { RunState } from '../../../contract/run-state.ts'
+import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import { selectedBranch } from '../diagrams/algorithm-flow.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'
-import type { LimiterWorld } from '../model/world.ts'
-import type { LimiterParams, params } from '../params/index.ts'
+import type { LimiterParams } from '../params/index.ts'
 import { getQuotaStatus } from '../view/quota-status.ts'
+import { findDecision, type LimiterRunState } from './limiters.ts'
 
-/** How long the caption explains a rejection. */
-const NOTICE_DURATION: Millis = 3500
+/** How long the caption explains a rejection. It spans the gap between the bursts of Play. */
+const NOTICE_DURATION: Millis = 4500
 
 /** Why each limiter allows calls, and why it rejects them. */
 const reasons: Readonly<Record<LimiterParams['focus'] | 'local', readonly [allows: string, rejects: string]>> = {
@@ -59,14 +58,30 @@ const reasons: Readonly<Record<LimiterParams['focus'] | 'local', readonly [allow
   ],
 }
 
+type Selected = { readonly rule: keyof typeof reasons }
+
+const allowing = defineCaption(
+  'allowing',
+  'fine',
+  ({ rule }: Selected) => `${reasons[rule][0]}, so every call is **allowed**.`,
+)
+const rejecting = defineCaption('rejecting', 'caution', ({ rule }: Selected) => reasons[rule][1])
+const usedUp = defineCaption('usedUp', 'caution', () => 'The quota is **used up**, so a call would be rejected now.')
+const queueing = defineCaption(
+  'queueing',
+  'caution',
+  () => 'Calls **wait** in the queue, which releases them at a constant rate.',
+)
+
 /** Explains what the selected limiter is doing now. */
-export function describeSelected({ now, params: settings, world }: RunState<typeof params, LimiterWorld>): Caption {
-  const [allows, rejects] = reasons[selectedBranch(settings) === 'local' ? 'local' : settings.focus]
+export function describeSelected(run: LimiterRunState): Caption {
+  const { now, params: settings, world } = run
+  const rule = selectedBranch(settings) === 'local' ? 'local' : settings.focus
   const lane = limiterIndex[settings.focus]
-  if (now - world.rejectedAt[lane]! < NOTICE_DURATION) return { tone: 'caution', text: rejects }
-  if (getQuotaStatus(world, settings, lane, now).wait > NOTICE_DURATION)
-    return { tone: 'caution', text: 'The quota is **used up**, so a call would be rejected now.' }
-  if (settings.focus === 'leakyQueue' && levelNow(world, lane, now) > 0)
-    return { tone: 'caution', text: 'Calls **wait** in the queue, which releases them at a constant rate.' }
-  return { tone: 'fine', text: `${allows}, so every call is **allowed**.` }
+  if (now - world.rejectedAt[lane]! < NOTICE_DURATION) return rejecting({ rule }, findDecision(run, 'rejects'))
+  const event = findDecision(run, 'allows')
+  if (getQuotaStatus(world, settings, lane, now).wait > NOTICE_DURATION) return usedUp({}, event)
+  return settings.focus === 'leakyQueue' && levelNow(world, lane, now) > 0
+    ? queueing({}, event)
+    : allowing({ rule }, event)
 }

@@ -109,6 +109,9 @@ for (const [key, { allow, check, update }] of Object.entries(branches)) {
     description: allow[1],
     tone: 'fine',
     message: 'Request {request} was allowed',
+    reason: hasQuota
+      ? 'It fits within the limit, which leaves room for {left}'
+      : 'The shared server is down, and the gateway fails open',
     ...(hasQuota && { numbers: ['request', 'left:calls'], rule: 'room for {left} after this one' }),
   }
   edges[`${key}Rejects`] = {
@@ -119,6 +122,9 @@ for (const [key, { allow, check, update }] of Object.entries(branches)) {
     tone: 'refused',
     quiet: false,
     message: 'The selected limiter rejected request {request}',
+    reason: hasQuota
+      ? 'The limit leaves room for {left}, so it does not fit'
+      : 'The shared server is down, and the gateway fails closed',
     ...(hasQuota && { numbers: ['request', 'left:calls', 'wait:ms'], rule: 'room for {left}, retry after {wait}' }),
   }
 }

@@ -12,6 +12,7 @@ import type { LimiterParams, params } from '../params/index.ts'
 import { formatLevel } from '../view/level.ts'
 import { getTierStatuses } from '../view/quota-status.ts'
 import { algorithmFlow, selectedBranch } from './algorithm-flow.ts'
+import { describeTierMove } from './moves.ts'
 
 const of = (tokens: number, capacity: number): string => `${formatLevel(tokens)} of ${formatNumber(capacity)}`
 
@@ -121,6 +122,7 @@ export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
     tab: 'Token bucket',
     highlight: bucketHighlight,
     omits: bucketOmits,
+    describeMove: () => ({ object: 'tokens' }),
     isUnlogged: ({ focus }) => focus !== 'tokenBucket',
   },
   {
@@ -128,7 +130,14 @@ export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
     tab: 'Multi-tier limits',
     highlight: gatesHighlight,
     omits: gatesOmits,
+    describeMove: describeTierMove,
     isUnlogged: ({ focus }) => focus !== 'gates',
   },
-  { key: 'algorithm', tab: 'Selected limiter', highlight: algorithmHighlight, unselected: listOtherBranches },
+  {
+    key: 'algorithm',
+    tab: 'Selected limiter',
+    highlight: algorithmHighlight,
+    unselected: listOtherBranches,
+    describeMove: () => ({ object: 'limiter' }),
+  },
 ]

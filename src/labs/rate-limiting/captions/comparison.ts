@@ -1,0 +1,136 @@
+import {
+  capitalize,
+  formatCount,
+  formatEventTime,
+  formatNumber,
+  formatQuantity,
+  type Millis,
+} from '../../../base/units.ts'
+import { type Caption, defineCaption, type Figures } from '../../../contract/caption.ts'
+import type { Numbers } from '../../../contract/run-state.ts'
+import { type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
+import { expectedRejectionRate } from '../theory/expected.ts'
+import { describeSource } from '../view/data.ts'
+import { findDecision, type LimiterRunState, listCaptionLimiters, nameInSentence } from './limiters.ts'
+
+/** How long the caption reports a manual burst. */
+const BURST_DURATION: Millis = 6000
+
+/** The calls that some limiters allowed, by their keys. */
+type Allowed = Readonly<Partial<Record<LaneKey, number>>>
+
+function listAllowed(figures: Allowed & Figures): string {
+  const parts = Object.keys(figures)
+    .filter((key): key is LaneKey => key in limiterIndex)
+    .map((key) => `${nameInSentence(key)} allowed ${formatNumber(figures[key]!)}`)
+  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
+}
+
+const countAllowed = ({ params: settings }: LimiterRunState, count: (lane: number) => number): Allowed =>
+  Object.fromEntries(listCaptionLimiters(settings).map((lane) => [lanes[lane]!.key, count(lane)]))
+
+const burst = defineCaption(
+  'burst',
+  'caution',
+  (figures: Allowed & Numbers<'sent' | 'sentAt'>) =>
+    `Of the **burst** of ${formatCount(figures.sent, 'calls')} at ${formatEventTime(figures.sentAt)}, ${listAllowed(figures)}.`,
+)
+
+/** Reports how much of the last manual burst each visible limiter allowed. */
+export function describeBurst(run: LimiterRunState): Caption | undefined {
+  const { burst: last, stats } = run.world
+  if (last.at < stats.since || last.calls < 2 || run.now - last.at > BURST_DURATION) return undefined
+  const allowed = countAllowed(run, (lane) => Math.min(last.calls, stats.admitted[lane]! - last.before[lane]!))
+  return burst({ ...allowed, sent: last.calls, sentAt: last.at }, findDecision(run, 'rejects'))
+}
+
+type Fairness = Numbers<'othersLost'> & Readonly<{ limiter: LaneKey; rejectsFirst: boolean; hasEarlierLoss: boolean }>
+
+const fairness = defineCaption(
+  'fairness',
+  ({ othersLost, rejectsFirst }) =>
+    othersLost > 0.001 ? 'failed' : othersLost > 0 || rejectsFirst ? 'caution' : 'fine',
+  ({ hasEarlierLoss, limiter, othersLost, rejectsFirst }: Fairness) => {
+    const name = capitalize(nameInSentence(limiter))
+    if (othersLost > 0)
+      return `${name} has rejected ${rejectsFirst ? 'calls from user 1, and also ' : ''}**${formatQuantity(othersLost, 'share')}** of other users’ calls.`
+    if (!rejectsFirst) return `${name} has **allowed every call** from every user.`
+    // The metrics also count what the previously charted limiters rejected.
+    const rest = hasEarlierLoss ? 'Other users lost calls under an earlier limiter.' : 'The other users are unaffected.'
+    return `${name} has rejected calls from **user 1 only**. ${rest}`
+  },
+)
+
+/** Compares the rejection rate of user 1 with that of the other users. */
+export function describeFairness(run: LimiterRunState): Caption | undefined {
+  const { focus: limiter, users } = run.params
+  const { calls, droppedOthers, first, refused, refusedFirst } = run.world.totals
+  if (users === 1 || calls === first || first === 0) return undefined
+  const lane = limiterIndex[limiter]
+  const othersLost = Math.min(1, (refused[lane]! - refusedFirst[lane]!) / (calls - first))
+  const figures = { limiter, othersLost, rejectsFirst: refusedFirst[lane]! > 0, hasEarlierLoss: droppedOthers > 0 }
+  return fairness(figures, findDecision(run, refused[lane]! > 0 ? 'rejects' : 'allows'))
+}
+
+const randomLoss = defineCaption(
+  'randomLoss',
+  ({ lostShare }) => (lostShare > 0 ? 'caution' : 'fine'),
+  ({
+    arrived,
+    expectedRefused,
+    limiter,
+    lostShare,
+    since,
+  }: Numbers<'arrived' | 'since' | 'lostShare' | 'expectedRefused'> & { readonly limiter: LaneKey }) =>
+    `Of ${formatCount(arrived, 'calls')} arriving at random${since > 0 ? ` since ${formatEventTime(since)}` : ''}, ${nameInSentence(limiter)} ` +
+    `rejected **${formatQuantity(lostShare, 'share')}**. Theory predicts a long-run rate of ${formatQuantity(expectedRefused, 'share')}.`,
+)
+
+/** Compares the charted limiter's rejection rate under Poisson traffic with theory. */
+export function describeRandomLoss(run: LimiterRunState): Caption | undefined {
+  const { params: settings, world } = run
+  const { arrived, refused, since } = world.stats
+  const expectedRefused = expectedRejectionRate(settings)
+  if (Number.isNaN(expectedRefused) || arrived === 0) return undefined
+  // The formula does not apply to one user's share of the calls.
+  if (settings.users > 1 && arrived < world.totals.calls) return undefined
+  const lostShare = refused[limiterIndex[settings.focus]]! / arrived
+  return randomLoss(
+    { arrived, since, lostShare, expectedRefused, limiter: settings.focus },
+    findDecision(run, lostShare > 0 ? 'rejects' : 'allows'),
+  )
+}
+
+const noCalls = defineCaption('noCalls', 'idle', ({ since }: Numbers<'since'>) =>
+  since > 0
+    ? `**No call** has arrived since ${formatEventTime(since)}.`
+    : '**No call** has arrived yet, so every limiter has its full quota.',
+)
+
+const summary = defineCaption(
+  'summary',
+  ({ isRejecting }) => (isRejecting ? 'caution' : 'fine'),
+  (
+    figures: Allowed & Numbers<'arrived' | 'since'> & Readonly<{ source: string | undefined; isRejecting: boolean }>,
+  ) => {
+    const { arrived, since, source } = figures
+    const period = since > 0 ? `since ${formatEventTime(since)}` : source ? `${source} so far` : 'so far'
+    return `Of **${formatCount(arrived, 'calls')}** ${period}, ${listAllowed(figures)}.`
+  },
+)
+
+/** Lists what each visible limiter has allowed. */
+export function summarize(run: LimiterRunState): Caption {
+  const { params: settings, world } = run
+  const { admitted, arrived, refused, since } = world.stats
+  if (arrived === 0) return noCalls({ since })
+  const isRejecting = [...listCaptionLimiters(settings), limiterIndex[settings.focus]].some(
+    (lane) => refused[lane]! > 0,
+  )
+  const source = arrived < world.totals.calls ? describeSource(settings) : undefined
+  const allowed = countAllowed(run, (lane) => admitted[lane]!)
+  return summary(
+    { ...allowed, arrived, since, source, isRejecting },
+    findDecision(run, isRejecting ? 'rejects' : 'allows'),
+  )
+}
