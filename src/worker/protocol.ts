@@ -125,6 +125,12 @@ export interface StateSpan {
   readonly state: string
 }
 
+/** A period, starting at `from`, in which the caption reported one degree of harm, or none. */
+export interface HarmSpan {
+  readonly from: Millis
+  readonly harm: 'caution' | 'failed' | undefined
+}
+
 export interface InvariantStatus {
   readonly key: string
   readonly label: string
@@ -225,6 +231,7 @@ export interface FrameDetail {
   readonly spans: readonly StateSpan[]
   /** State history of each node, in a lab that has a state machine per node. */
   readonly nodeSpans?: readonly (readonly StateSpan[])[]
+  readonly harms?: readonly HarmSpan[]
   readonly samples: Samples
   /** Requests that are still in flight long after they should have completed. */
   readonly overdue?: number

@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab, Invariant } from '../contract/lab.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
@@ -8,6 +9,7 @@ import type { ModelNote, Observer, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
+import { HarmHistory } from './harm-history.ts'
 import { SampleHistory } from './history.ts'
 import { anyFails, type Check } from './invariant-checks.ts'
 import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
@@ -62,6 +64,8 @@ export class Recorder implements Observer<unknown> {
   readonly #formattedParams = new WeakMap<object, Readonly<Record<string, string>>>()
   #spans: StateSpan[] = []
   #nodeSpans: StateSpan[][]
+  /** A system's strip already shows its diagnosis. */
+  readonly #harms: HarmHistory | undefined
   readonly #paths = new FlowPaths()
   #broken = new Map<string, Position>()
   readonly #anyFails: Check
@@ -95,6 +99,7 @@ export class Recorder implements Observer<unknown> {
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new SampleHistory(lab)
+    this.#harms = isSystem(lab) ? undefined : new HarmHistory(lab)
     this.breakpoints = new Breakpoints(lab, simulation, [])
     const main = lab.main === undefined ? undefined : (lab.partRegistry.diagrams[lab.main] as Machine | Flow)
     if (main?.kind !== 'machine') return
@@ -155,6 +160,7 @@ export class Recorder implements Observer<unknown> {
 
   sampled(time: Millis): void {
     this.history.record(time, this.#simulation.world, this.#simulation.params)
+    this.#harms?.record(time, this.#simulation)
     if (this.armed) this.#pause(this.breakpoints.sampled(time))
   }
 
@@ -186,6 +192,7 @@ export class Recorder implements Observer<unknown> {
     this.#paths.truncate(position)
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     this.history.truncate(position.time)
+    this.#harms?.truncate(position.time)
   }
 
   invariantStatuses(position: Position, params: unknown): InvariantStatus[] {
@@ -228,14 +235,14 @@ export class Recorder implements Observer<unknown> {
   /**
    * Returns the state spans of the main machine and each node. Outside [from, to], spans too short to see are omitted.
    */
-  spans(end: Millis, from: Millis, to: Millis): Pick<FrameDetail, 'spans' | 'nodeSpans'> {
+  spans(end: Millis, from: Millis, to: Millis): Pick<FrameDetail, 'spans' | 'nodeSpans' | 'harms'> {
     const min = end / 1500
     const visible = (spans: readonly StateSpan[]): StateSpan[] =>
       spans.filter((span, i) => {
         const until = spans[i + 1]?.from ?? Infinity
         return until - span.from >= min || (until >= from && span.from <= to)
       })
-    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible) }
+    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.#harms?.spans ?? [] }
   }
 
   /** Returns the recent flow paths as of `position`, oldest first. */

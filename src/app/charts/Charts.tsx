@@ -12,6 +12,7 @@ import { ChartTools } from './ChartTools.tsx'
 import { Cursor } from './Cursor.tsx'
 import type { ChartsProps, StateHistory } from './chart-props.ts'
 import { type ChartColumnLayout, layoutChartColumn, listVisibleCharts, type RowLayout } from './column-layout.ts'
+import { markHarm } from './harm.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { StateRow } from './StateRow.tsx'
 import { TimeRangeContext, TimeShift } from './TimeShift.tsx'
@@ -130,6 +131,7 @@ function stripOf({ lab, detail, end, followed = -1, reference }: ChartsProps): S
       title: reference ? 'Yours' : workbenchOf(lab).stripTitle,
       machine: getMainStateMachine(lab),
       spans: detail?.spans ?? [],
+      harms: detail?.harms,
       end,
     }
   return {
@@ -152,7 +154,7 @@ function Strips(props: ColumnProps) {
 
 /** A state strip. It is redrawn when new data arrives and shifted with the time range in between. */
 function States(props: ColumnProps & StateHistory & { readonly strip: RowLayout }) {
-  const { detail, end, view, layout, strip, plot, title, machine, spans } = props
+  const { detail, end, view, layout, strip, plot, title, machine, spans, harms } = props
   const latest = { end, view }
   // biome-ignore lint/correctness/useExhaustiveDependencies: end and view are captured only when new data arrives
   const drawn = useMemo(() => latest, [detail, spans, plot])
@@ -161,7 +163,15 @@ function States(props: ColumnProps & StateHistory & { readonly strip: RowLayout 
       <p className="chart-title chart-strip-title">{title}</p>
       <div className="chart-plot chart-clip" style={{ left: layout.left, width: plot, height: strip.height }}>
         <TimeShift drawn={drawn.view} width={plot}>
-          <StateRow machine={machine} spans={spans} end={drawn.end} view={drawn.view} width={plot} row={strip} />
+          <StateRow
+            machine={machine}
+            spans={spans}
+            harms={harms}
+            end={drawn.end}
+            view={drawn.view}
+            width={plot}
+            row={strip}
+          />
         </TimeShift>
       </div>
     </div>
@@ -202,7 +212,8 @@ function Pointer(props: ColumnProps) {
 
 /** The cursor's time and the state at that time, for screen readers. */
 function describeCursor(props: ChartsProps, at: Millis): string {
-  const { machine, spans } = stripOf(props)
+  const history = stripOf(props)
+  const { machine, spans } = markHarm(history, history.harms)
   const state = machine && stateAt(spans, at)
   return state === undefined ? formatTimestamp(at) : `${formatTimestamp(at)}, ${stateLabel(machine, state)}`
 }

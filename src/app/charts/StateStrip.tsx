@@ -3,10 +3,11 @@ import { type KeyboardEvent, memo, type PointerEvent, useMemo, useRef } from 're
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { getPointerPosition } from '../../view/use-width.ts'
-import type { StateSpan, TimelineMarker } from '../../worker/protocol.ts'
+import type { HarmSpan, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import { stateAt } from '../state/page/spans.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import { TimelineFlag } from './FlagMark.tsx'
+import { markHarm } from './harm.ts'
 import { StateSegments } from './StateSegments.tsx'
 import {
   layoutFlags,
@@ -23,6 +24,7 @@ interface StateStripProps {
   readonly lab: AnyLab
   /** States of the main machine. Without one, the strip only shows elapsed time. */
   readonly spans: readonly StateSpan[]
+  readonly harms?: readonly HarmSpan[] | undefined
   readonly flags: readonly TimelineMarker[]
   /** Times at which a breakpoint triggers. */
   readonly breakpoints?: readonly Millis[]
@@ -126,7 +128,7 @@ function handleKey(event: KeyboardEvent, position: Millis, end: Millis, total: M
 type Inner = StateStripProps & { readonly layout: typeof DESKTOP; readonly bar: number }
 
 /** Draws the timeline's bar, action flags and time axis. */
-function Track({ lab, spans, flags, position, end, total, view, layout, bar, phone = false }: Inner) {
+function Track({ lab, spans, harms, flags, position, end, total, view, layout, bar, phone = false }: Inner) {
   const scale = bar / total
   const played = Math.round(Math.min(end, total) * scale) / scale
   const machine = getMainStateMachine(lab)
@@ -135,7 +137,7 @@ function Track({ lab, spans, flags, position, end, total, view, layout, bar, pho
     <>
       <rect className="strip-empty" y={layout.top} width={bar} height={layout.bar} />
       {machine ? (
-        <States lab={lab} spans={spans} end={played} whole={whole} bar={bar} layout={layout} />
+        <States lab={lab} spans={spans} harms={harms} end={played} whole={whole} bar={bar} layout={layout} />
       ) : (
         <rect className="strip-played" y={layout.top} width={played * scale} height={layout.bar} />
       )}
@@ -153,19 +155,21 @@ function Track({ lab, spans, flags, position, end, total, view, layout, bar, pho
 interface StatesProps {
   readonly lab: AnyLab
   readonly spans: readonly StateSpan[]
+  readonly harms: readonly HarmSpan[] | undefined
   readonly end: Millis
   readonly whole: TimeRange
   readonly bar: number
   readonly layout: typeof DESKTOP
 }
 
-const States = memo(function States({ lab, spans, end, whole, bar, layout }: StatesProps) {
+const States = memo(function States({ lab, spans, harms, end, whole, bar, layout }: StatesProps) {
   const machine = getMainStateMachine(lab)
-  const segments = layoutStateSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
+  const shown = markHarm({ machine, spans }, harms)
+  const segments = layoutStateSegments(shown.spans, end, whole, bar, (state) => stateTone(shown.machine, state))
   const transient = transientSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
   return (
     <>
-      <StateSegments machine={machine} segments={segments} y={layout.top} height={layout.bar} />
+      <StateSegments machine={shown.machine} segments={segments} y={layout.top} height={layout.bar} />
       <StateSegments machine={machine} segments={transient} y={layout.top} height={layout.bar} />
       {transitionPositions(spans, end, whole, bar).map((x) => (
         <rect key={x} className="strip-tick" x={x - 0.75} y={layout.top - 5} width="1.5" height="5" />

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Machine } from '../../machine/machine.ts'
-import type { FrameDetail, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
+import type { FrameDetail, HarmSpan, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 
 /** The other run in a comparison. Its values are included in the y-axis ranges, so that both runs share a scale. */
@@ -16,6 +16,7 @@ export interface StateHistory {
   readonly title: string
   readonly machine: Machine | undefined
   readonly spans: readonly StateSpan[]
+  readonly harms?: readonly HarmSpan[] | undefined
   /** The furthest time played. */
   readonly end: Millis
 }
