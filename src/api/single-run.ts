@@ -48,7 +48,9 @@ export interface FinishedRun {
 
 /** Additional output of a run. */
 interface Recording {
-  readonly observe: (run: AnyRun) => Observer<unknown>
+  readonly observe?: (run: AnyRun) => Observer<unknown>
+  /** Times before the end. The run has reached each when the next is requested. */
+  readonly stops?: (run: AnyRun) => Iterable<Millis>
   /** Ends the run early. */
   readonly isFull?: () => boolean
 }
@@ -82,7 +84,7 @@ export async function executeRun(
   const hasViolation = anyFails(invariants.map(({ holds }) => holds))
   let current: unknown
   const observer: Observer<unknown> = {
-    ...recording?.observe(simulation),
+    ...recording?.observe?.(simulation),
     ...(recorder && { sampled: () => recorder.sample(simulation) }),
     handling(_number, _now, _cause, event) {
       current = event
@@ -97,6 +99,7 @@ export async function executeRun(
   const isFull = (): boolean => recording?.isFull?.() ?? false
   const budget = { events: Infinity, expired: () => isFull() || execution.budget.expired() }
   function* listTargets(): Iterable<Position> {
+    for (const time of recording?.stops?.(simulation) ?? []) yield { time, event: LAST_EVENT }
     yield* stepsToPosition(position, simulation)
     if (recorder && isOpenEnded)
       for (const time of extendUntilSettled(lab, scenario, simulation)) yield { time, event: LAST_EVENT }

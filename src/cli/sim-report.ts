@@ -9,6 +9,12 @@ import type { CliArguments } from './sim-arguments.ts'
 export const formatRunJson = (request: RunRequest, outcome: FinishedRun, more: object): string =>
   `${JSON.stringify({ ...summarizeRun(request, outcome), ...more }, undefined, 2)}\n`
 
+/** Keeps the `count` items with the highest score, in their original order. */
+export function keepWorst<Item>(items: readonly Item[], count: number, score: (item: Item) => number): readonly Item[] {
+  const worst = new Set(items.toSorted((a, b) => score(b) - score(a)).slice(0, count))
+  return items.filter((item) => worst.has(item))
+}
+
 /** Formats a text table. The first column is left-aligned and the others are right-aligned. */
 export function formatTable(rows: readonly (readonly CsvField[])[]): string {
   const texts = rows.map((row) => row.map((field) => (typeof field === 'number' ? formatSignificant(field) : field)))

@@ -7,18 +7,14 @@ import { capitalize, formatCount, formatNumber, formatPercent, formatQuantity, f
 import { type Harm, lostShare, readHarm } from '../contract/system/harm.ts'
 import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
-import { formatTable } from './sim-report.ts'
+import type { Span } from './caption-recorder.ts'
+import { formatHeadlineMetrics, formatTimeline } from './lab-story.ts'
+import { formatTable, keepWorst } from './sim-report.ts'
 
 /** These limits keep the short form within one screen. */
 const MAX_SHOWN = { periods: 4, triggers: 3, peaks: 3, sources: 3, services: 5 }
 
 const whole = (count: number): string => formatNumber(Math.round(count))
-
-/** Keeps the `count` items with the highest score, in their original order. */
-function keepWorst<Item>(items: readonly Item[], count: number, score: (item: Item) => number): readonly Item[] {
-  const worst = new Set(items.toSorted((a, b) => score(b) - score(a)).slice(0, count))
-  return items.filter((item) => worst.has(item))
-}
 
 /** Says how a period began and, if another cause held for longer, what kept it going. */
 function describeCauses({ causes }: UnhealthyPeriod): readonly string[] {
@@ -87,8 +83,13 @@ function formatParts({ lab }: RunRequest, { probes }: RunResult, { workloads }: 
   ]
 }
 
-/** Formats a run for people. The short form leaves out the counters. */
-export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort: boolean): string {
+/** Formats a run for people. The short form leaves out the counters, and tells a lab's story from its `spans`. */
+export function formatRunText(
+  request: RunRequest,
+  outcome: FinishedRun,
+  isShort: boolean,
+  spans: readonly Span[],
+): string {
   const result = summarizeRun(request, outcome)
   const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants, story } = result
   const { lab } = request
@@ -107,14 +108,16 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
   const history = harm ? describeStory(request, story, harm, isShort ? MAX_SHOWN.periods : Infinity) : ''
   const title = `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ${formatCount(position.event, 'events')}`
   const ending = [
-    `  ${status ? `Status${isShort ? ' at the end' : ''}: ${status.label}. ` : ''}${caption}`,
+    spans.length > 0
+      ? formatTimeline(request, outcome, spans)
+      : `  ${status ? `Status${isShort ? ' at the end' : ''}: ${status.label}. ` : ''}${caption}`,
     ...(guesses ? [`  ${guesses}`] : []),
     ...(overdue > 0 ? [`  ${overdueLabel}: ${formatNumber(overdue)}. Goals and sweeps count them as failed.`] : []),
   ]
   const probeTable = formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)]))
   const partTable = formatTable(Object.entries(parts).map(([name, times]) => [name, formatNumber(times)]))
   const invariantTable = formatTable(Object.entries(invariants).map(([name, holds]) => [name, state(holds)]))
-  const tables = harm ? formatParts(request, result, harm) : [probeTable, invariantTable]
+  const tables = harm ? formatParts(request, result, harm) : [formatHeadlineMetrics(request, outcome)]
   const blocks = isShort
     ? [history, ending.join('\n'), ...tables, '  Add --counters for every counter.']
     : [...ending, history, probeTable, partTable, invariantTable]

@@ -14,10 +14,12 @@ import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { isSystem } from '../contract/system/lab.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import type { Observer } from '../sim/model.ts'
+import { CaptionRecorder } from './caption-recorder.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
@@ -98,8 +100,10 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   if (args.seeds !== undefined && !request.shared.goals && !request.shared.versus)
     throw new UsageError('--seeds needs a --goal, --versus or --sweep.')
   execution.plan(countPlannedRuns(request))
-  const outcome = await executeRun(request, execution)
   const isShort = !args.counters
+  const recorder = isShort && !args.format && !isSystem(request.lab) ? new CaptionRecorder(request) : undefined
+  const outcome = await executeRun(request, execution, recorder)
+  recorder?.sample(outcome.simulation)
   const sections = [
     ...(await reportGoals(request, execution, isShort)),
     ...(await reportComparison(request, execution)),
@@ -108,7 +112,9 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   return {
     text: args.format
       ? formatRunJson(request, outcome, more)
-      : [formatRunText(request, outcome, isShort), ...sections.map(({ text }) => text)].join('\n'),
+      : [formatRunText(request, outcome, isShort, recorder?.spans ?? []), ...sections.map(({ text }) => text)].join(
+          '\n',
+        ),
     violations: outcome.violations,
     notices: [
       ...listRunLengthWarnings(request, outcome, request.shared.goals && request.shared.trial.until),

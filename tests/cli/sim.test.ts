@@ -78,6 +78,12 @@ describe('a run is printed', () => {
   })
 })
 
+test('a violated invariant is in the timeline that a terminal gets', async () => {
+  const argv = ['--lab', 'toy-gate', '--until', '10s']
+  const { stdout } = await simulate(argv, [overAdmittingLab], undefined, undefined, undefined, true)
+  expect(stdout).toMatch(/\n {2}00:0\d\.\d +The invariant “No more calls than slots” was violated\.\n.*The run ends/s)
+})
+
 test('reports a violated invariant with its time and event, and still prints the summary', async () => {
   const { stdout, stderr, status } = await simulate(
     ['--lab', 'toy-gate', '--until', '10s', '--json'],
