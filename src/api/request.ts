@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { parseGoal } from '../contract/condition.ts'
 import { labOf, needsOf, specDifferences, specLabOf } from '../contract/derive.ts'
-import { DESIGN, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
+import { DESIGN, type Diagnostic, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import {
   MAX_CODE_LENGTH,
@@ -173,21 +173,17 @@ function resolveVersus(
   return { ...base, ...readSettings(versus, specLabOf(lab, second), second, notation) }
 }
 
+function describeDiagnostic({ fix, isWarning, line, message, severity }: Diagnostic): string {
+  if (!isWarning) return `Line ${line} of the design${severity === 'note' ? ':' : ' is ignored.'} ${message}`
+  // A completion keeps its line, and adds others below it.
+  const [, ...added] = fix?.lines.split('\n') ?? []
+  const offer = added.length > 0 ? ` To complete it, add ${added.map((each) => `“${each.trim()}”`).join(', ')}.` : ''
+  return `Line ${line} of the design: Warning: ${message}${offer}`
+}
+
 /** Returns the warnings and notes that explain how a design runs. */
 const describeDesign = ({ designSlot, project }: AnyLab, text: string): readonly string[] =>
-  (text === '' || project?.isRunning ? [] : (designSlot?.review(text).diagnostics ?? [])).map(
-    ({ fix, isWarning, line, message, severity }) => {
-      const offer =
-        isWarning && fix
-          ? ` To complete it, add: ${fix.lines
-              .split('\n')
-              .slice(1)
-              .map((added) => `“${added.trim()}”`)
-              .join(', ')}.`
-          : ''
-      return `Line ${line} of the design${severity === 'note' ? ':' : ' is ignored.'} ${isWarning ? 'Warning: ' : ''}${message}${offer}`
-    },
-  )
+  (text === '' || project?.isRunning ? [] : (designSlot?.review(text).diagnostics ?? [])).map(describeDiagnostic)
 
 /**
  * Removes later changes to these settings from the acts. Otherwise a slider change recorded in the web app would

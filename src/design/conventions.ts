@@ -14,7 +14,7 @@ export interface InformalArrow {
   readonly drawn?: readonly string[]
 }
 
-/** Transitions between conventional states, starting with one from the initial state. Each starts where an earlier one has been. */
+/** Transitions between conventional states. The first leaves the initial state, and each other a state named before it. */
 export type StateGraph = readonly (readonly [from: string, to: string])[]
 
 /** The meaning of an informal flowchart condition. */

@@ -49,7 +49,8 @@ function canHold(
     ...applying.flatMap(({ atMost }) => (typeof atMost === 'number' ? atMost : [])),
   ]
   const trials = listTrialValues(constants, names.length)
-  if (trials.length ** names.length > MAX_TRIALS) return true
+  const combinations = names.reduce((count) => count * trials.length, 1)
+  if (combinations > MAX_TRIALS) return true
   const isWithin = (values: SupposedValues, { name, atMost }: Limit): boolean =>
     values[name]! >= 0 && values[name]! <= (typeof atMost === 'number' ? atMost : (values[atMost] ?? Infinity))
   const fires = (values: SupposedValues): boolean =>
