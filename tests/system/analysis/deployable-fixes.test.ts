@@ -143,6 +143,26 @@ faults: [{ at: 10s, for: 2m, service: db, slow: 7 }]`
   expect((await findFixes(spec, { seeds: 1, until: 150_000 })).fixes[0]!.set).toEqual(set)
 })
 
+test('an autoscaler on the wrong metric is repaired first, and more workers come second', async () => {
+  const spec = `traffic: { to: api, rate: 10, arrivals: constant, timeout: 5s }
+services:
+  api:
+    replicas: 3
+    workers: 4
+    queue: 2
+    cores: 1
+    startupTime: 5s
+    autoscaler: { max: 10, target: 50% }
+    calls: [db]
+  db: { serviceTime: 400ms, distribution: constant }
+faults: [{ at: 15s, for: 60s, service: db, slow: 5 }]`
+  const fixed = ['api.autoscaler.target', 'api.autoscaler.period', 'api.queue', 'db']
+  expect((await findFixes(spec, { seeds: 1, until: 100_000, fixed })).fixes).toMatchObject([
+    { verdict: 'improves', needs: [], set: { 'api.autoscaler.metric': 'workers' } },
+    { verdict: 'resolves', needs: [expect.stringContaining('the workers of api')] },
+  ])
+})
+
 test('a cache that needs two changes gets both, before a larger database', async () => {
   const spec = `traffic: { to: api, rate: 10, timeout: 6s }
 services:
