@@ -26,23 +26,43 @@ function explainFailure({ lab, task, answer }: Attempt, result: CheckResult): Fa
   return explainMiss(result, run.now) ?? { text: 'This run misses the requirement.', run: atEnd }
 }
 
-/** Runs the checks of each requirement up to the first that fails. A pass shows the first run, in which the problem is set. */
+/** Runs the checks of one requirement after another. */
+function* runRequirements(attempt: Attempt, requirements: readonly Requirement[]) {
+  for (const [index, { checks }] of requirements.entries())
+    for (const check of checks) for (const result of runSeeds(attempt, check)) yield { index, result }
+}
+
+/** Whether a run failed only by an invariant. Those are shared by all rules, and a later rule may name the call that is at fault. */
+const isUnexplained = ({ check, objection, run }: CheckResult): boolean =>
+  check.createJudge !== undefined && objection === undefined && !run.halted
+
+/** Judges requirements up to the first that fails. A pass shows the first run, in which the problem is set. */
 export function checkRequirements(
   attempt: Attempt,
   requirements: readonly Requirement[],
 ): TaskVerdict & { runs: number } {
   let runs = 0
+  let failure: { readonly index: number; readonly result: CheckResult } | undefined
   let shown: Pick<TaskVerdict, 'run' | 'shown'> = {}
-  for (const [index, { checks }] of requirements.entries()) {
-    for (const check of checks) {
-      for (const result of runSeeds(attempt, check)) {
-        if (!result.passed)
-          return { ...explainFailure(attempt, result), passed: false, failed: index, shown: index, runs }
-        if (!shown.run) shown = { run: { scenario: result.scenario, position: endOf(endTimeOf(check)) }, shown: index }
-        runs += 1
-      }
+  for (const { index, result } of runRequirements(attempt, requirements)) {
+    if (result.passed) {
+      if (!shown.run)
+        shown = { run: { scenario: result.scenario, position: endOf(endTimeOf(result.check)) }, shown: index }
+      runs += 1
+    } else if (isUnexplained(result)) failure ??= { index, result }
+    else {
+      failure = { index, result }
+      break
     }
   }
+  if (failure)
+    return {
+      ...explainFailure(attempt, failure.result),
+      passed: false,
+      failed: failure.index,
+      shown: failure.index,
+      runs,
+    }
   return {
     passed: true,
     text: `Your answer met every requirement in ${formatCount(runs, 'test runs')}.`,

@@ -84,7 +84,7 @@ test('a lab switches between a class, a diagram and its own mechanism', () => {
 })
 
 test('a project is assigned only together with its lab', async () => {
-  expect((await resolveAssignment(course, { tasks: ['code'] })).required).toHaveLength(7)
-  expect((await resolveAssignment(course, { lab: 'deployment-controller' })).required).toEqual([])
-  expect((await resolveAssignment(course, { tasks: ['api-gateway/code'] })).required).toEqual([gateway])
+  expect((await resolveAssignment(course, { tasks: ['code'] })).items).toHaveLength(7)
+  expect((await resolveAssignment(course, { lab: 'deployment-controller' })).items).toEqual([])
+  expect((await resolveAssignment(course, { tasks: ['api-gateway/code'] })).items).toEqual([{ about: gateway }])
 })

@@ -84,11 +84,11 @@ const strictLimits = drawChecks(1, (between) => {
 })
 
 /** One spare pod slows the rollout, so the errors find most controllers in it. A rollback is as slow, and is not timed. */
-const lateErrors = drawChecks(3, (between, turn) => {
-  const at = 1000 * (between(48, 54) + 22 * turn)
+const lateErrors = drawChecks(4, (between, turn) => {
+  const at = 1000 * (between(48, 52) + 15 * turn)
   const newErrors = between(60, 80) / 100
   const situation = `The new version works until ${formatDuration(at)}, and then fails ${percent(newErrors)} of its requests.`
-  const story = { fixed: { surge: 0.1, unavailable: 0 }, acts: [release, { at, set: { newErrors } }] }
+  const story = { fixed: { replicas: 12, surge: 0.05, unavailable: 0 }, acts: [release, { at, set: { newErrors } }] }
   return {
     ...run(situation, at + 50_000, story, () => []),
     createJudge: () => allOf([keepsPodLimits, keepsWatching(at, 40_000)]),
