@@ -32,7 +32,7 @@ function* runRequirements(attempt: Attempt, requirements: readonly Requirement[]
     for (const check of checks) for (const result of runSeeds(attempt, check)) yield { index, result }
 }
 
-/** Whether a run failed only by an invariant. Those are shared by all rules, and a later rule may name the call that is at fault. */
+/** Whether a run failed only by an invariant, in which case a later rule may name the call that is at fault. */
 const isUnexplained = ({ check, objection, run }: CheckResult): boolean =>
   check.createJudge !== undefined && objection === undefined && !run.halted
 

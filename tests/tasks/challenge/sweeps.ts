@@ -17,7 +17,9 @@ interface Sweep {
   readonly name: string
   readonly kind: 'settings' | 'design' | 'system'
   readonly candidates: readonly Candidate[]
-  /** Without a seed, this is the verdict. With one, the judge of systems does not run, because it would compare the reference with itself.
+  /**
+   * Without a seed, this is the verdict.
+   * With one, the judge of systems does not run, because it would compare the reference with itself.
    */
   referencePasses(seed?: number): boolean
 }

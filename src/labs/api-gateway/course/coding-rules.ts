@@ -111,7 +111,9 @@ const eagerBreakers = drawChecks(1, (between) => {
     fixed: { backends: 2, workers: 4, arrivalRate: 16, errorsInRow: 1, openWait },
     acts: [setBackend(at, 0, 'fails')],
   }
-  const situation = `failureThreshold is 1, and recoveryTimeout is ${formatDuration(openWait)}. Backend 1 (index 0) is down for almost that long.`
+  const situation =
+    `failureThreshold is 1, and recoveryTimeout is ${formatDuration(openWait)}. ` +
+    'Backend 1 (index 0) is down for almost that long.'
   return run(situation, openWait, story, () => [admitsCorrectly(), failsAtMost(4)])
 })
 
@@ -131,7 +133,9 @@ const relapses = drawChecks(1, (between) => {
     setBackend(at + 2000, index, 'healthy'),
   ])
   const fixed = { backends: 2, workers: 4, errorsInRow: 3, openWait: 1000 }
-  const situation = `Backend ${index + 1} of 2 is down for 2 s at ${formatDuration(first)}, and again at ${formatDuration(second)}. recoveryTimeout is 1 s.`
+  const situation =
+    `Backend ${index + 1} of 2 is down for 2 s at ${formatDuration(first)}, ` +
+    `and again at ${formatDuration(second)}. recoveryTimeout is 1 s.`
   return run(situation, second + 7500, { fixed, acts }, () => [
     admitsCorrectly(),
     sendsShare(index, first + 6000, { min: 15, until: second }),
@@ -216,7 +220,8 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
   {
     key: 'breaker',
     title:
-      'A backend that is down fails at most failureThreshold requests per recoveryTimeout, plus 3. Fewer failures in a row cause no 503',
+      'A backend that is down fails at most failureThreshold requests per recoveryTimeout, plus 3. ' +
+      'Fewer failures in a row cause no 503',
     checks: [
       run(
         'From 1 s on, backend 1 (index 0) fails in 2 ms, so it looks idle.',

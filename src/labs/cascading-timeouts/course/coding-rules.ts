@@ -53,7 +53,8 @@ const limitsRetries = (from: Millis) =>
       const advice =
         late.length <= MAX_LATE_RETRIES
           ? `Your retries do stop, but only after ${retries.length}. Cap the retries that earlier successes can save up.`
-          : 'The retries of A and B multiply, and had not stopped by the end. Limit them across all calls, as a retry budget with a small cap does.'
+          : 'The retries of A and B multiply, and had not stopped by the end. Limit them across all calls, ' +
+            'as a retry budget with a small cap does.'
       return `C received ${count} calls in the outage, and the limit is 300. ${advice}`
     },
   )
@@ -117,7 +118,8 @@ const otherServiceTimes = drawChecks(2, (between, turn) => {
   const serviceTime = 100 * (turn === 0 ? between(3, 5) : between(10, 15))
   const set = { ...slowChain, serviceTime, patience: 20 * serviceTime, service: 'slow' } as const
   return run(
-    `C takes ${formatDuration(3 * serviceTime)} instead of ${formatDuration(serviceTime)}, and users wait ${formatDuration(set.patience)}.`,
+    `C takes ${formatDuration(3 * serviceTime)} instead of ${formatDuration(serviceTime)}, ` +
+      `and users wait ${formatDuration(set.patience)}.`,
     { set, traffic: 3000 },
     maxFailures(0, 'Derive the timeouts of A and B from normalTime, and allow for a slow response.'),
   )
@@ -150,7 +152,8 @@ const repeatedOutages = drawChecks(1, (between) => {
   const second = 100 * between(40, 60)
   const last = second + 4000 + 15_000
   return run(
-    `C fails for the first 2 s, and for 4 s from ${formatDuration(second)} on. It serves 150 requests, and then fails for 300 ms.`,
+    `C fails for the first 2 s, and for 4 s from ${formatDuration(second)} on. It serves 150 requests, ` +
+      'and then fails for 300 ms.',
     {
       set: fastChain,
       acts: [...errors(0, 2000), ...errors(second, second + 4000), ...errors(last, last + 300)],

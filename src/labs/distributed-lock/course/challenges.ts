@@ -161,7 +161,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
         misses: [
           {
             when: [],
-            text: 'Short jobs lose no lock, but clients do not keep their leases to the end of a long one, so its work is wasted.',
+            text:
+              'Short jobs lose no lock, but clients do not keep their leases to the end of a long one, ' +
+              'so its work is wasted.',
           },
         ],
       },

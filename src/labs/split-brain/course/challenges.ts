@@ -105,7 +105,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
             when: [],
             text:
               'Elections usually come late, but this one came right after the election timeout. On A’s slow clock, a ' +
-              'lease of {leaseShare} of that timeout had not expired, so A served reads after another leader had committed writes.',
+              'lease of {leaseShare} of that timeout had not expired, ' +
+              'so A served reads after another leader had committed writes.',
           },
         ],
       },

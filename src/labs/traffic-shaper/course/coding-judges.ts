@@ -37,7 +37,8 @@ export function waitsAtMost(limit: Millis, noun = 'Packet', selects: (packet: Pa
       })
       return (
         `${noun} ${late.id} (flow ${late.connection}) has been queued for more than ${formatDuration(limit)}. ` +
-        `While it waited, your code sent ${others.length > 0 ? `${formatCount(others.length, 'packets')} ahead of it` : 'nothing'}. ` +
+        'While it waited, your code sent ' +
+        `${others.length > 0 ? `${formatCount(others.length, 'packets')} ahead of it` : 'nothing'}. ` +
         `The longest such wait in this run was ${formatDuration(Math.ceil(longest))}.`
       )
     }

@@ -58,7 +58,9 @@ const otherLimits = drawChecks(2, (between, turn) => {
     { at: at + 500, set: { uploads: 0 } },
     { at: at + 1600, set: { uploads: 3 } },
   ]
-  const situation = `rate is ${formatNumber(125_000 * rate)}, and burst is ${formatNumber(shaperBurst)}. Uploads start at ${formatDuration(at)}, stop, and start again.`
+  const situation =
+    `rate is ${formatNumber(125_000 * rate)}, and burst is ${formatNumber(shaperBurst)}. ` +
+    `Uploads start at ${formatDuration(at)}, stop, and start again.`
   return run(situation, at + 2400, { fixed: { lineRate: 5, shapedTo: rate / 5, shaperBurst }, acts }, () => [
     usesRate(at + 1800),
   ])
@@ -66,7 +68,9 @@ const otherLimits = drawChecks(2, (between, turn) => {
 
 const smallPackets = drawChecks(1, (between) => {
   const fixed = { ...camera, cameraRate: 0.5, cameraPacket: 100, lineRate: 1, uploads: between(3, 4) }
-  const situation = `A camera sends packets of about 100 bytes, marked as voice, beside a call and ${fixed.uploads} uploads. Shares are measured in bytes.`
+  const situation =
+    'A camera sends packets of about 100 bytes, marked as voice, ' +
+    `beside a call and ${fixed.uploads} uploads. Shares are measured in bytes.`
   return run(situation, 1300, { fixed }, () => [usesRate(0), sharesFairly(300)])
 })
 

@@ -71,7 +71,9 @@ export const autoscalingOverload: Incident = {
         misses: [
           {
             when: [],
-            text: 'The system recovers, but its retries send more than five queries per request to a database that is overloaded.',
+            text:
+              'The system recovers, but its retries send more than five queries per request to a ' +
+              'database that is overloaded.',
           },
         ],
       },
