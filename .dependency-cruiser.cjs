@@ -87,7 +87,7 @@ const layers = {
     'scenario',
     'experiment',
     'course',
-    'worker/caption.ts',
+    'worker/(caption|invariant-checks).ts',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     systemSearches,

@@ -52,6 +52,8 @@ const MIN_CHUNK_LENGTH = 2200
 const SHAPES = /[\\/]src[\\/]view[\\/](scene|system|touch)[\\/]/
 /** A lab's lesson gets a chunk of its own, which Play does not need. */
 const COURSE = /[\\/]src[\\/]labs[\\/][^\\/]+[\\/]course[\\/]/
+/** The builder uses most exporters, and each lab's tools use a few, which would make a chunk of almost every one. */
+const EXPORTERS = /[\\/]src[\\/]kits[\\/]exporters[\\/]/
 /** The index of Recharts imports every kind of chart, so only the bundler can tell which of its modules a tier uses. */
 const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
@@ -100,6 +102,8 @@ function assignChunks(graph, ids) {
     assign(id, inWorker.has(id) ? name : name.replace(/^lab-/, 'View-'))
   for (const { name, roots } of LATER_TIERS)
     for (const id of reachable(graph, matching(roots), false)) assign(id, inBuilder.has(id) ? `${name}-base` : name)
+  const exporters = [...inBuilder].filter((id) => EXPORTERS.test(id))
+  for (const id of reachable(graph, exporters, false)) assign(id, 'exporters')
   // The entry installs the worker's message handler, so the page must never import it.
   for (const id of matching(WORKER_ENTRY)) names.delete(id)
   return names

@@ -135,7 +135,9 @@ test('each seed gets a run of its own, and no run is repeated', async () => {
   )
   const seeded = new Judge(incident, [1, 2], simulate)
   const measureOn = (seed: number) => seeded.measure(incident.spec, planIncident(incident), [seed])
-  const [first, second, firstAgain] = [await measureOn(1), await measureOn(2), await measureOn(1)]
+  const first = await measureOn(1)
+  const second = await measureOn(2)
+  const firstAgain = await measureOn(1)
   expect(second.requests).not.toBe(first.requests)
   expect(firstAgain).toEqual(first)
   // The incident and a healthy run, on each seed.
