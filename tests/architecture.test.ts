@@ -189,6 +189,7 @@ const runtimeModules = [
   '/contract/play.ts',
   '/contract/display/first-screen.ts',
   '/contract/range.ts',
+  '/contract/step.ts',
   '/contract/derive.ts',
   '/contract/design/design-slot.ts',
   '/contract/design/task-marker.ts',

@@ -2,9 +2,10 @@ import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { labIds } from '../src/labs/catalog.ts'
 import { brokenDeclarations, brokenViews } from './contract/broken-declarations.ts'
+import { brokenExplanations } from './contract/broken-explanations.ts'
 import { brokenPlays, playableToyLab } from './contract/broken-play.ts'
 import { brokenRuns } from './contract/broken-runs.ts'
-import { contractRules, testContract } from './contract/contract.ts'
+import { contractRules, explainingRules, testContract } from './contract/contract.ts'
 import { findViolations, type LabUnderTest } from './contract/rule.ts'
 
 const toy: LabUnderTest = {
@@ -12,9 +13,13 @@ const toy: LabUnderTest = {
   lesson: 'A gate. See [calm](#/toy-gate?preset=calm) and [more](https://example.org/gate).',
 }
 /** At least one lab for every rule. */
-const broken = [...brokenDeclarations, ...brokenRuns, ...brokenViews, ...brokenPlays]
+const broken = [...brokenDeclarations, ...brokenRuns, ...brokenViews, ...brokenPlays, ...brokenExplanations]
 
-testContract(toy)
+// The lab template is the example that satisfies the rules on explaining.
+testContract(
+  toy,
+  contractRules.filter((rule) => !explainingRules.includes(rule)),
+)
 
 test.each(labIds)('%s has a contract test', (id) => {
   expect(existsSync(`tests/labs/${id}/contract.test.ts`)).toBe(true)
@@ -24,8 +29,8 @@ describe('detects a lab that violates a rule:', () => {
   test.each(contractRules)('$name', async (check) => {
     const cases = broken.filter(({ rule }) => rule === check.name)
     expect(cases).not.toEqual([])
-    for (const { message, lab = toy.lab, lesson = toy.lesson } of cases) {
-      expect((await findViolations(check, { lab, lesson })).join('\n')).toMatch(message)
+    for (const { message, lab = toy.lab, lesson = toy.lesson, facts } of cases) {
+      expect((await findViolations(check, { lab, lesson, facts })).join('\n')).toMatch(message)
     }
   })
 

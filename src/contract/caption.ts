@@ -18,7 +18,7 @@ export type Figures = Readonly<Record<string, number | string | boolean | undefi
 
 /** What is happening at one instant, and the sentence under the diagram that says so. */
 export interface Caption {
-  /** Identifies the sentence within its lab. Code decides from this, never from `text`. */
+  /** Identifies the sentence within its lab. Code decides from this, never from `text`. A system has a diagnosis instead. */
   readonly kind?: string
   readonly tone: CaptionTone
   readonly figures?: Figures

@@ -48,6 +48,7 @@ export function labFiles(id) {
 
 await testLabContract('${id}')
 `,
+    [`tests/labs/${id}/caption-facts.ts`]: readFileSync(`${template}-facts.ts`, 'utf8').replace("'../", "'../../"),
     [catalog]: known.replace('} as const satisfies', `${line}} as const satisfies`),
     [labList]: readFileSync(labList, 'utf8').replace(/(const builtInLabs\b.*?\n)\]/s, `$1${card}]`),
   }

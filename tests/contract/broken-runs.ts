@@ -38,34 +38,6 @@ const retroactiveInvariantLab: AnyLab = {
 /** Labs whose runs break a rule. */
 export const brokenRuns: readonly RuleViolationCase[] = [
   {
-    rule: 'captions under random settings match the metrics and do not hide failures',
-    message: /reports health while requests are failing/,
-    lab: { ...toyLab, caption: () => ({ tone: 'fine', text: 'The gate is healthy.' }) },
-  },
-  {
-    rule: 'captions under random settings match the metrics and do not hide failures',
-    message: /“0 calls were refused”, but the run counted/,
-    lab: { ...toyLab, caption: () => ({ tone: 'caution', text: '0 calls were refused by now.' }) },
-  },
-  {
-    rule: 'every number in the captions of presets matches the run',
-    message: /shows “1 calls were refused”, but the run counted 0/,
-    lab: {
-      ...toyLab,
-      caption: ({ world }) => ({ tone: 'fine', text: `${world.refused + 1} calls were refused by now.` }),
-    },
-  },
-  {
-    rule: 'every number in the captions of presets matches the run',
-    message: /uses a plural in “1 calls”/,
-    lab: { ...toyLab, caption: () => ({ tone: 'fine', text: '1 calls were refused by now.' }) },
-  },
-  {
-    rule: 'every number in the captions of presets matches the run',
-    message: /no claim verifies “7 doors stand open.”/,
-    lab: { ...toyLab, caption: () => ({ tone: 'fine', text: '7 doors stand open.' }) },
-  },
-  {
     rule: 'the first preset shows a fault or change within 5 s and reaches its pause point within 20 s',
     message: /no fault occurs in the first 5 s of calm\nthe pause point of calm is not reached/,
     lab: {

@@ -1,4 +1,5 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
+import type { CaptionFacts } from './captions/figures.ts'
 import { toyLab, toyModel } from './toy-lab.ts'
 
 /** A lab or lesson that violates a contract rule, and the expected message. */
@@ -7,6 +8,7 @@ export interface RuleViolationCase {
   readonly message: RegExp
   readonly lab?: AnyLab
   readonly lesson?: string
+  readonly facts?: CaptionFacts
 }
 
 type Handle = typeof toyModel.handle

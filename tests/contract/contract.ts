@@ -3,9 +3,7 @@ import { describe, expect, inject, test } from 'vitest'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { withTools } from '../labs/with-tools.ts'
 import { behaviourRules } from './behaviour.ts'
-import { presetCaptionRules } from './captions/claims.ts'
 import type { CaptionFacts } from './captions/figures.ts'
-import { randomCaptionRules } from './captions/random-settings.ts'
 import { declarationRules } from './declarations.ts'
 import { testLabFiles } from './derived-files.ts'
 import { determinismRules } from './determinism.ts'
@@ -58,8 +56,6 @@ const slowRules: readonly ContractRule[] = [
   ...mapRules,
   ...warningRules,
   ...viewRules,
-  ...presetCaptionRules,
-  ...randomCaptionRules,
   ...slowPlayRules,
   ...explainingRules,
 ]
@@ -84,8 +80,8 @@ export function testContract(subject: LabUnderTest, rules: readonly ContractRule
   })
 }
 
-export const loadCaptionFacts = async (id: string): Promise<CaptionFacts | undefined> =>
-  existsSync(`tests/labs/${id}/caption-facts.ts`) ? (await import(`../labs/${id}/caption-facts.ts`)).facts : undefined
+export const loadCaptionFacts = async (id: string): Promise<CaptionFacts> =>
+  (await import(`../labs/${id}/caption-facts.ts`)).facts
 
 /** Registers the contract tests for a catalog lab. Each lab has its own test file so that they run in parallel. */
 export async function testLabContract(id: string): Promise<void> {

@@ -1,5 +1,4 @@
 import { behaviourRules } from '../contract/behaviour.ts'
-import { randomCaptionRules } from '../contract/captions/random-settings.ts'
 import { listTierRules, testContract } from '../contract/contract.ts'
 import { determinismRules } from '../contract/determinism.ts'
 import { fuzzRules } from '../contract/fuzzing.ts'
@@ -16,7 +15,6 @@ const applicable = new Set([
   ...fuzzRules,
   ...settingChangeRules,
   ...viewRules,
-  ...randomCaptionRules,
 ])
 
 testContract(

@@ -8,8 +8,13 @@ import { labFiles } from '../../src/tooling/new-lab.mjs'
 import { testContract } from '../contract/contract.ts'
 import { withTools } from '../labs/with-tools.ts'
 import { templateLab } from './lab-template/lab.ts'
+import { facts } from './lab-template-facts.ts'
 
-testContract({ lab: await withTools(templateLab), lesson: readFileSync('tests/tooling/lab-template/about.md', 'utf8') })
+testContract({
+  lab: await withTools(templateLab),
+  facts,
+  lesson: readFileSync('tests/tooling/lab-template/about.md', 'utf8'),
+})
 
 test('a new lab is registered in the catalog, its imports resolve and no placeholder remains', () => {
   const files = labFiles('made-up')

@@ -105,9 +105,3 @@ export class RunRecorder {
     return this.#run.params[name] as number
   }
 }
-
-/** A caption pattern that captures numbers, and their expected values. Unmatched groups are not compared. */
-export type CaptionClaim = readonly [
-  pattern: RegExp,
-  expected: (run: RunRecorder, groups: readonly string[]) => readonly (string | number)[],
-]

@@ -17,6 +17,7 @@ const MAX_BRIEF_KINDS = 4
 /** Work counts as failing after this many consecutive samples with harm, because a caption can lag by a tick. */
 const FAILING_SAMPLES = 2
 const MAX_EVENTS = 60_000
+const NO_FACTS: CaptionFacts = { figures: {} }
 
 /** Describes the first caption at these times that is false, or calm while work fails. */
 function findFalseCaption(
@@ -70,8 +71,7 @@ function listBriefKinds(lab: AnyLab, scenario: Scenario): readonly string[] {
 export const captionRules: readonly ContractRule[] = [
   {
     name: 'captions in Play have the run’s figures and do not hide harm',
-    *violations({ lab, facts }) {
-      if (!facts) return
+    *violations({ lab, facts = NO_FACTS }) {
       // The samples are slightly over a second apart, so that they do not coincide with periodic timers.
       const times = sample(STORY_LENGTH, (index) => virtualTime(lab, index * 1.003))
       for (const { scenario } of [...listGestureStories(lab), ...listOptionStories(lab)])
@@ -80,8 +80,7 @@ export const captionRules: readonly ContractRule[] = [
   },
   {
     name: 'captions of presets and under random settings have the run’s figures and do not hide harm',
-    *violations({ lab, facts }) {
-      if (!facts) return
+    *violations({ lab, facts = NO_FACTS }) {
       const { figures } = facts
       for (const { scenario } of presetsOf(lab))
         yield* findFalseCaption(
@@ -103,8 +102,7 @@ export const captionRules: readonly ContractRule[] = [
   },
   {
     name: 'captions in Play keep their kind long enough to be read',
-    *violations({ lab, facts }) {
-      if (!facts) return
+    *violations({ lab }) {
       for (const { name, scenario } of listGestureStories(lab)) {
         const brief = listBriefKinds(lab, scenario)
         if (brief.length > MAX_BRIEF_KINDS)

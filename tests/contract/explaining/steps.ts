@@ -85,8 +85,7 @@ export const listSteppedRuns = (lab: AnyLab) => [
 export const stepRules: readonly ContractRule[] = [
   {
     name: 'steps name their actor, drawn states and a reason that is true as printed',
-    *violations({ lab, facts }) {
-      if (!facts) return
+    *violations({ lab }) {
       const seen = new Map<string, number>()
       const reported = new Set<string>()
       for (const { scenario, until } of listSteppedRuns(lab))

@@ -47,8 +47,7 @@ function needsAction(lab: AnyLab, scenario: Scenario, { event }: Caption, until:
 export const whyRules: readonly ContractRule[] = [
   {
     name: 'Why accounts for the caption’s event, and includes the action without which it does not happen',
-    *violations({ lab, facts }) {
-      if (!facts) return
+    *violations({ lab }) {
       for (const stories of [listGestureStories(lab), listOptionStories(lab)]) {
         const seen = new Map<string, number>()
         for (const { scenario } of stories)

@@ -18,6 +18,7 @@ export const machine = defineMachine({
       numbers: ['inFlight'],
       rule: '{inFlight} ≥ {limit}',
       message: 'The bulkhead is full with {inFlight} in flight.',
+      reason: 'Requests in flight rose to {inFlight}, and the limit is {limit}.',
     },
     frees: {
       from: 'full',
@@ -27,6 +28,7 @@ export const machine = defineMachine({
       numbers: ['inFlight'],
       rule: '{inFlight} < {limit}',
       message: 'The bulkhead is available with {inFlight} in flight.',
+      reason: 'Requests in flight fell to {inFlight}, below the limit of {limit}.',
     },
   },
 })

@@ -1,0 +1,7 @@
+import type { CaptionFacts } from '../contract/captions/figures.ts'
+
+export const facts: CaptionFacts = {
+  // Add a reader for each figure of a caption that is not named like a probe or a parameter.
+  figures: {},
+  countHarm: (run) => run.probe('rejected'),
+}
