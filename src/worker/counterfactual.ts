@@ -47,6 +47,9 @@ export interface Causes {
   readonly isTooFarBack: boolean
 }
 
+/** What becomes of an effect in a replay. A weaker one comes later or less often. */
+type Fate = 'gone' | 'weaker' | 'remains'
+
 /** Replays one run with some of its acts left out. */
 class Replays {
   readonly #lab: AnyLab
@@ -82,10 +85,10 @@ class Replays {
   }
 
   /**
-   * Whether the effect is gone without these acts. A setting that was changed too early to be replayed returns to its
+   * What becomes of the effect without these acts. A setting that was changed too early to be replayed returns to its
    * first value where the replay begins.
    */
-  *removesEffect(without: readonly number[]): Generator<number, boolean> {
+  *findFate(without: readonly number[]): Generator<number, Fate> {
     const { asked, part, position } = this.#effect
     const first = Math.min(...without)
     const start = Math.min(position.event, Math.max(this.#history.events[first]!, asked.event - this.#reach)) - 1
@@ -102,13 +105,19 @@ class Replays {
       if (time < copy.now) continue
       while (copy.advance({ time, event: limit }, this.#budget) === 'behind') yield 0
       // A replay that cannot be completed proves nothing.
-      if (copy.now < time) return false
+      if (copy.now < time) return 'remains'
       hasCaption ||= this.#showsCaption(copy)
     }
     // Any change reshuffles chance events, so a part that still occurs half as often has not gone.
     const isRarer = part !== undefined && 2 * (countOf(copy) - earlier) + 2 <= actual
     const isAbsent = part !== undefined && actual > 0 && countOf(copy) === earlier
-    return isRarer || isAbsent || !hasCaption
+    if (!isAbsent && hasCaption) return isRarer ? 'weaker' : 'remains'
+    for (let later = 1; later <= CAPTION_SAMPLES; later += 1) {
+      const time = asked.time + later * this.#secondOfPlayback
+      while (copy.advance({ time, event: limit }, this.#budget) === 'behind') yield 0
+      if (this.#showsCaption(copy) && (!isAbsent || countOf(copy) > earlier)) return 'weaker'
+    }
+    return 'gone'
   }
 
   /** True also if the question is not about a caption. */
@@ -152,12 +161,15 @@ export function* findCausalActs(
   const tested = all.slice(-MAX_CONTROLS)
   const replayCount = tested.length > 1 ? 2 * tested.length + 1 : 1
   const replays = new Replays(lab, run, history, effect, Math.floor(MAX_EVENTS / replayCount), secondOfPlayback, budget)
-  const controls: ControlUses[] = []
-  for (const uses of tested) if (yield* replays.removesEffect(uses)) controls.push(uses)
+  const fates: Fate[] = []
+  for (const uses of tested) fates.push(yield* replays.findFate(uses))
+  // More load makes any failure earlier and more frequent, so that counts only if no action is necessary.
+  const decisive = fates.includes('gone') ? 'gone' : 'weaker'
+  const controls = tested.filter((_, index) => fates[index] === decisive)
   // Two actions can each be enough, so that leaving out either changes nothing.
-  if (controls.length === 0 && tested.length > 1 && (yield* replays.removesEffect(tested.flat()))) {
+  if (controls.length === 0 && tested.length > 1 && (yield* replays.findFate(tested.flat())) !== 'remains') {
     for (const uses of tested)
-      if (!(yield* replays.removesEffect(tested.filter((other) => other !== uses).flat()))) controls.push(uses)
+      if ((yield* replays.findFate(tested.filter((other) => other !== uses).flat())) === 'remains') controls.push(uses)
   }
   const isUntested = all.length > tested.length || tested.some(([first]) => replays.isBeyondReach(first!))
   return { controls, isTooFarBack: controls.length === 0 && isUntested }

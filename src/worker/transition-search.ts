@@ -91,15 +91,17 @@ export function* findPreviousStep(
   const current = findCurrentSignature(run.simulation, parts)
   if (current === undefined) return toResult(findLatest(run.simulation, parts), here)
   const copy = run.replay(Math.max(0, here.event - (reach > 0 ? MAX_LOOKBACK_EVENTS : 1)))
-  let different: Position | undefined
-  let skipped = 0
-  copy.observer = watchSteps(copy, parts, ({ position, signature }) => {
-    skipped = signature === current ? skipped + 1 : 0
-    if (signature !== current) different = position
+  const stops: Stop[] = []
+  copy.observer = watchSteps(copy, parts, (stop) => {
+    if (here.time - stop.position.time < reach) stops.push(stop)
   })
   while (copy.advance({ time: here.time, event: here.event - 1 }, budget) === 'behind') yield 0
-  if (different && here.time - different.time < reach) return { found: 'step', position: different, skipped }
-  return toResult(findLatest(copy, parts), here)
+  const different = stops.findLastIndex(({ signature }) => signature !== current)
+  if (different < 0) return toResult(findLatest(copy, parts), here)
+  // Next transition stops at the first of a series of repeats, so going back does too.
+  const { signature } = stops[different]!
+  const first = stops.findLastIndex((stop, index) => index < different && stop.signature !== signature) + 1
+  return { found: 'step', position: stops[first]!.position, skipped: stops.length - 1 - first }
 }
 
 const toResult = (position: Position | undefined, here: Position): SearchResult => ({

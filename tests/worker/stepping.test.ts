@@ -31,6 +31,8 @@ test.each([true, false])('Previous transition retraces Next transition (compact:
     const { position, digest } = step(back, { key, compact })
     return [position, digest]
   }
+  // The run opens within a series of repeats, whose first lies before that position.
+  visit(false)
   const forward = Array.from({ length: 4 }, () => visit(false))
   expect(Array.from({ length: 3 }, () => visit(true))).toEqual(forward.slice(0, 3).reverse())
 })
