@@ -160,7 +160,7 @@ function traceStates(
       sources.find((each) => each === state) ??
       sources.find((each) => state !== undefined && topLevelState(each) === topLevelState(state)) ??
       (sources.length === 1 ? sources[0] : undefined)
-    const isNested = source !== undefined && isNestedTransition(machine, source, to)
+    const isNested = source !== undefined && source !== to && isNestedTransition(machine, source, to)
     if (states.length === 0)
       states.push([...new Set((source ? [source] : sources).map((each) => labelOf(each, isNested)))].join(' or '))
     states.push(labelOf(isNested ? machine.enter(to) : to, isNested))
