@@ -48,6 +48,7 @@ export const entryMachine = defineMachine({
       description: 'A reader misses and queries the database.',
       message: 'A reader recomputes key {key}',
       tone: 'caution',
+      reason: 'The cache has no value, and a query is recomputing it.',
     },
     empties: {
       from: 'absent.filling',
@@ -56,6 +57,7 @@ export const entryMachine = defineMachine({
       description: 'The last running refresh failed or crashed, and the entry is still empty.',
       message: 'Refresh of key {key} ended without a value',
       tone: 'failed',
+      reason: 'Its last running refresh failed or crashed.',
     },
     renews: {
       from: 'fresh.quiet',
@@ -65,6 +67,7 @@ export const entryMachine = defineMachine({
       numbers: ['key', 'left:ms'],
       message: 'Refresh of key {key} started {left} before expiry',
       tone: 'fine',
+      reason: 'A read started an early refresh, {left} before the value expires.',
     },
     keeps: {
       from: 'fresh.renewing',
@@ -73,6 +76,7 @@ export const entryMachine = defineMachine({
       description: 'The early refresh failed. The cached value is unchanged.',
       message: 'Early refresh of key {key} failed; the cached value is unchanged',
       tone: 'caution',
+      reason: 'The early refresh failed, but the cached value is still fresh.',
     },
     replaces: {
       from: 'stale.served',
@@ -81,6 +85,7 @@ export const entryMachine = defineMachine({
       description: 'One reader refreshes the value while others get the stale one.',
       message: 'Key {key} is refreshing while its stale value is served',
       tone: 'fine',
+      reason: 'A query is recomputing the value, and the stale one may be served meanwhile.',
     },
     staysOld: {
       from: 'stale.replacing',
@@ -89,6 +94,7 @@ export const entryMachine = defineMachine({
       description: 'The refresh failed, so the cache keeps serving the stale value.',
       message: 'Refresh of key {key} failed; still serving the stale value',
       tone: 'caution',
+      reason: 'The refresh failed, so only the stale value is left.',
     },
     stores: {
       from: 'absent',
@@ -98,6 +104,7 @@ export const entryMachine = defineMachine({
       numbers: ['key', 'took:ms'],
       message: 'Stored key {key} after a query of {took}',
       tone: 'fine',
+      reason: 'A query returned the value after {took}.',
     },
     replaced: {
       from: 'stale',
@@ -107,6 +114,7 @@ export const entryMachine = defineMachine({
       numbers: ['key', 'took:ms'],
       message: 'Replaced the stale value of key {key} after a query of {took}',
       tone: 'fine',
+      reason: 'A query returned a new value after {took}.',
     },
     storesAgain: {
       from: 'fresh',
@@ -116,6 +124,7 @@ export const entryMachine = defineMachine({
       numbers: ['key', 'took:ms'],
       message: 'Stored key {key} again after a query of {took}',
       quiet: true,
+      reason: 'A query returned after {took} and overwrote a value that was still fresh.',
     },
     ages: {
       from: 'fresh',
@@ -140,6 +149,7 @@ export const entryMachine = defineMachine({
       description: 'The grace period ended, so the stale value can no longer be served.',
       message: 'Grace period of key {key} ended',
       tone: 'failed',
+      reason: 'No refresh succeeded within the grace period.',
     },
     dropsStale: {
       from: 'stale',
@@ -148,6 +158,7 @@ export const entryMachine = defineMachine({
       description: 'A write or purge deleted the entry, including its stale value.',
       message: 'The stale value of key {key} was deleted from the cache',
       tone: 'failed',
+      reason: 'A write or purge deleted the stale value.',
     },
     drops: {
       from: 'fresh',
@@ -156,6 +167,7 @@ export const entryMachine = defineMachine({
       description: 'A write or purge deleted the entry.',
       message: 'Key {key} was deleted from the cache',
       tone: 'failed',
+      reason: 'A write or purge deleted the value before it expired.',
     },
   },
 })

@@ -1,9 +1,22 @@
-import { formatCount, formatNumber, formatRoundedDuration, type Millis, pluralize } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import type { RunState } from '../../contract/run-state.ts'
-import { addFailureNotice } from '../../kits/failure-notice.ts'
-import type { HerdEvent, HerdWorld } from './model/world.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatEventTime,
+  formatNumber,
+  formatRoundedDuration,
+  type Millis,
+  pluralize,
+} from '../../base/units.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
+import type { Numbers, Occurrence, RunState } from '../../contract/run-state.ts'
+import { isRecentFailure } from '../../kits/failure-notice.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { type HerdEvent, type HerdWorld, SLOW_THRESHOLD } from './model/world.ts'
 import { params } from './params.ts'
+
+type HerdRunState = RunState<typeof params, HerdWorld>
+
+const { entry, read, refresh } = partRegistry.parts
 
 /** How long the caption reports a refill, which can be over too quickly to read. */
 const REFILL_NOTICE: Millis = 3000
@@ -11,67 +24,161 @@ const REFILL_NOTICE: Millis = 3000
 /** Formats a count, such as “1 query” or “857 queries”. */
 export const formatQueries = (count: number): string => `${formatNumber(count)} ${pluralize(count, 'query', 'queries')}`
 
+type Load = Numbers<'running' | 'waiting' | 'cores'> & { readonly wasSlow: boolean }
+
+const describeWaiting = (waiting: number): string =>
+  `${formatCount(waiting, 'readers')} ${pluralize(waiting, 'is', 'are')} waiting`
+const describeLoad = ({ running, waiting }: Load): string =>
+  `The database has **${formatQueries(running)}**, and ${describeWaiting(waiting)}.`
+const describeSlowReads = ({ wasSlow }: Load): string =>
+  wasSlow ? ` Some reads took over ${formatDuration(SLOW_THRESHOLD)}.` : ''
+const judgeLoad = ({ cores, running, waiting, wasSlow }: Load): CaptionTone =>
+  running > cores ? 'failed' : waiting > 0 || wasSlow ? 'caution' : 'fine'
+
+const outdated = defineCaption(
+  'outdated',
+  'failed',
+  ({ cachedVersion, latestVersion }: Numbers<'cachedVersion' | 'latestVersion'>) =>
+    `Readers get **version ${cachedVersion} of ${latestVersion}**, which was queried before the last write.`,
+)
+
+const noRefresher = defineCaption(
+  'noRefresher',
+  'failed',
+  ({ waiting }: Numbers<'waiting'>) => `Your code lets **no reader refresh**, and ${describeWaiting(waiting)}.`,
+)
+
+const down = defineCaption(
+  'down',
+  ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
+  ({ isFailing }: { readonly isFailing: boolean }) =>
+    `The database is **down**, ${isFailing ? 'so cache misses fail' : 'but readers still get cached values'}.`,
+)
+
+const crashed = defineCaption(
+  'crashed',
+  'failed',
+  ({ lockLeft, waiting }: Numbers<'lockLeft' | 'waiting'>) =>
+    `The refresher **crashed**, but its lock is held for another ${formatRoundedDuration(lockLeft)}; ` +
+    `${describeWaiting(waiting)}.`,
+)
+
+const manyEntries = defineCaption('load', judgeLoad, (load: Load) => describeLoad(load) + describeSlowReads(load))
+
+const stampede = defineCaption(
+  'stampede',
+  ({ cores, running }) => (running > cores ? 'failed' : 'caution'),
+  (figures: Load & Numbers<'copies'> & { readonly isPerServer: boolean }) =>
+    `${formatNumber(figures.copies)} readers ran the same query at once, although one is enough. ${describeLoad(figures)}` +
+    (figures.isPerServer ? ' Coalescing allows one query per server.' : ''),
+)
+
+type Refill = Load &
+  Numbers<'lostAt'> & {
+    readonly loss: 'expired' | 'went stale' | 'was deleted'
+    readonly progress: 'no query is refilling' | 'a query is refilling' | 'one query refilled'
+  }
+
+const refill = defineCaption(
+  'refill',
+  (figures) => {
+    const tone = judgeLoad(figures)
+    return tone === 'fine' && figures.progress !== 'one query refilled' ? 'caution' : tone
+  },
+  (figures: Refill) =>
+    `The key ${figures.loss} at ${formatEventTime(figures.lostAt)}, and ${figures.progress} it. ` +
+    describeLoad(figures) +
+    describeSlowReads(figures),
+)
+
+const hits = defineCaption(
+  'hits',
+  judgeLoad,
+  (figures: Load & { readonly refreshesEarly: boolean; readonly isTtlLong: boolean }) => {
+    const { isTtlLong, refreshesEarly, running, waiting } = figures
+    // A routine early refresh is too brief for a sentence of its own.
+    if (waiting > 0 || running > Number(refreshesEarly))
+      return `New readers get a fresh value. ${describeLoad(figures)}${describeSlowReads(figures)}`
+    return (
+      'Every read is a ' +
+      `**hit**${refreshesEarly ? '. Early refresh tries to renew the key before it expires' : ', and the database is idle'}.` +
+      describeSlowReads(figures) +
+      (isTtlLong ? ' The TTL is long: use “Expire the key” to see the expiry now.' : '')
+    )
+  },
+)
+
+const failedReads = defineCaption(
+  'failedReads',
+  ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
+  ({ failed }: Numbers<'failed'> & { readonly isFailing: boolean }) => `${formatCount(failed, 'reads')} failed so far.`,
+)
+
 /** Describes the cache state and the database load, and warns of recently failed reads. */
-export function caption(state: RunState<typeof params, HerdWorld>): Caption {
-  const { failedAt, reads } = state.world
-  return addFailureNotice(
-    describeCache(state),
-    state.now - failedAt,
-    `${formatCount(reads.failed, 'reads')} failed so far.`,
-  )
+export function caption(run: HerdRunState): Caption {
+  const { failedAt, failing, reads } = run.world
+  const fault = describeFault(run)
+  if (fault) return fault
+  const summary = describeCache(run)
+  if (!isRecentFailure(run.now - failedAt)) return summary
+  // A stampede's readers time out without taking an edge, and its duplicates are the cause.
+  const event = summary.kind === 'stampede' ? summary.event : (run.latest(read.givesUp, read.fails) ?? summary.event)
+  return joinCaptions(summary, failedReads({ failed: reads.failed, isFailing: failing }, event))
 }
 
-function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Caption {
-  const { cache, queries, readers, rules, trace, versions, watched } = world
-  const current = versions[watched % rules.keys]!
-  const { from, state, version } = trace.history.at(-1)!
-  const waiting = `${formatCount(readers.used, 'readers')} ${pluralize(readers.used, 'is', 'are')} waiting`
-  const load = `The database has **${formatQueries(queries.used)}**, and ${waiting}.`
-  const tone = queries.used > rules.cores ? 'failed' : readers.used > 0 ? 'caution' : 'fine'
-  if (state !== 'absent' && version < current)
-    return {
-      tone: 'failed',
-      text: `Readers get **version ${version} of ${current}**, which was queried before the last write.`,
-    }
-  if (world.code && queries.used === 0 && readers.used > 0 && state !== 'fresh' && cache.state.length === 1)
-    return { tone: 'failed', text: `Your code lets **no reader refresh**, and ${waiting}.` }
+/** Reports a wrong value, or a reason why nobody can refresh the key. */
+function describeFault({ latest, now, world }: HerdRunState): Caption | undefined {
+  const { cache, failing, queries, readers, rules, trace, versions, watched } = world
+  const latestVersion = versions[watched % rules.keys]!
+  const { state, version } = trace.history.at(-1)!
+  const waiting = readers.used
+  const isSingle = cache.state.length === 1
+  if (state !== 'absent' && version < latestVersion)
+    return outdated({ cachedVersion: version, latestVersion }, latest(read.storesOutdated))
+  if (world.code && queries.used === 0 && waiting > 0 && state !== 'fresh' && isSingle)
+    return noRefresher({ waiting }, latest(read.waits))
   if (rules.database === 'down')
-    return world.failing
-      ? { tone: 'failed', text: 'The database is **down**, so cache misses fail.' }
-      : { tone: 'caution', text: 'The database is **down**, but readers still get cached values.' }
-  if (cache.state.length > 1) return { tone, text: load }
-  if (state === 'stale') return { tone: 'caution', text: `The key is stale, but may be served. ${load}` }
-  // A query that replaces a crashed one is not a duplicate, because the two do not overlap.
-  const hasDuplicates = trace.herd.bars.some((bar, n, bars) => n > 0 && bar.from < bars[n - 1]!.to)
-  const perServer = rules.scope === 'process' && hasDuplicates ? ' Coalescing allows one query per server.' : ''
-  const isRefill = trace.history.at(-2)?.state === 'absent' && trace.herd.from <= from
-  // One wording lasts until the duplicates have finished, so that its figures follow the picture down to zero.
-  if (state === 'fresh' && isRefill && (queries.used > 0 || now - from < REFILL_NOTICE))
-    return {
-      tone,
-      text: `The key was absent, and ${hasDuplicates ? 'duplicate queries' : 'one query'} refilled it. ${load}${perServer}`,
-    }
-  // A routine early refresh is too brief for a caption of its own.
-  const isRoutine = rules.early !== 'never' && queries.used === 1 && readers.used === 0
-  if (state === 'fresh' && queries.used > 0 && !isRoutine)
-    return { tone, text: `New readers get a fresh value. ${load}${perServer}` }
-  const hint = rules.ttl > params.ttl.max ? ' The TTL is long: use “Expire the key” to see the expiry now.' : ''
-  if (state === 'fresh' && rules.early !== 'never')
-    return { tone, text: `Every read is a **hit**. Early refresh tries to renew the key before it expires.${hint}` }
-  if (state === 'fresh') return { tone, text: `Every read is a **hit**, and the database is idle.${hint}` }
-  const gone = `The key has been absent since ${formatRoundedDuration(from)}.`
-  const copies = cache.running[0]!
-  if (copies > 1)
-    return {
-      tone,
-      text: `${gone} **${formatNumber(copies)} readers** are recomputing it, although one is enough.${perServer}`,
-    }
-  const locked = world.audit.until[0]! - now
-  if (copies > 0 || locked <= 0) return { tone, text: `${gone} ${load}` }
-  return {
-    tone: 'failed',
-    text: `The refresher **crashed**, but its lock is held for another ${formatRoundedDuration(locked)}; ${waiting}.`,
+    return down({ isFailing: failing }, failing ? latest(read.fails, read.givesUp) : latest(read.hits, read.getsOld))
+  const lockLeft = world.audit.until[0]! - now
+  return isSingle && state === 'absent' && cache.running[0] === 0 && lockLeft > 0
+    ? crashed({ lockLeft, waiting }, latest(read.fails))
+    : undefined
+}
+
+/** Returns the latest duplicate query, until its stampede has been over for a while or a refresh has needed none. */
+function findStampede({ latest, now, world }: HerdRunState): Occurrence<'copies'> | undefined {
+  const duplicate = latest<'copies'>(refresh.repeats)
+  if (!duplicate) return undefined
+  const { filledAt, from } = world.trace.herd
+  const isCurrent =
+    duplicate.time >= from
+      ? world.queries.used > 0 || now - Math.min(filledAt, now) < REFILL_NOTICE
+      : filledAt > now && now - duplicate.time < REFILL_NOTICE
+  return isCurrent ? duplicate : undefined
+}
+
+function describeCache(run: HerdRunState): Caption {
+  const { latest, now, world } = run
+  const { cache, queries, readers, rules, trace } = world
+  const wasSlow = isRecentFailure(now - world.slowAt)
+  const load = { running: queries.used, waiting: readers.used, cores: rules.cores, wasSlow }
+  if (cache.state.length > 1) return manyEntries(load, latest(read.queries) ?? latest(read.hits))
+  const duplicate = findStampede(run)
+  if (duplicate) return stampede({ ...load, ...duplicate.values, isPerServer: rules.scope === 'process' }, duplicate)
+  const { from, state } = trace.history.at(-1)!
+  const lost = latest(entry.expires, entry.graceEnds, entry.ages, entry.drops, entry.dropsStale)
+  const wasJustRefilled = now - from < REFILL_NOTICE && trace.herd.from <= from
+  if (lost && (state !== 'fresh' || wasJustRefilled)) {
+    const isDeleted = lost.part === entry.drops || lost.part === entry.dropsStale
+    const loss = isDeleted ? 'was deleted' : lost.part === entry.ages ? 'went stale' : 'expired'
+    const pending = cache.running[0]! > 0 ? 'a query is refilling' : 'no query is refilling'
+    return refill(
+      { ...load, lostAt: lost.time, loss, progress: state === 'fresh' ? 'one query refilled' : pending },
+      lost,
+    )
   }
+  const policy = { refreshesEarly: rules.early !== 'never', isTtlLong: rules.ttl > params.ttl.max }
+  return hits({ ...load, ...policy }, readers.used > 0 || wasSlow ? latest(read.queries) : latest(read.hits))
 }
 
 export const eventDescriptions: Readonly<Record<HerdEvent['type'], string>> = {

@@ -1,5 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
+import { account } from './account.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
@@ -46,6 +47,7 @@ const lab = defineLab({
   dials: ['clients', 'recomputeTime'],
   sampleInterval: 100,
   caption,
+  account,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

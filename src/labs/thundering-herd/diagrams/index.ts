@@ -1,5 +1,6 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
 import type { Diagram } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { populationOf, stateOf } from '../../../engines/cache/cache.ts'
 import type { HerdWorld } from '../model/world.ts'
 import { type HerdParams, type params, resolveCacheSettings } from '../params.ts'
@@ -18,6 +19,34 @@ function readOmits(values: HerdParams, taken: (part: string) => boolean): readon
   ]
 }
 
+type HerdMove = Move<typeof params, HerdWorld>
+
+function describeEntry({ before: { cache, watched }, key, now, values }: HerdMove): MoveDetails {
+  const details = { actor: `Key ${values['key']}`, object: 'value', from: stateOf(cache, watched) }
+  if (key !== 'expires' && key !== 'ages') return details
+  const age = formatDuration(Math.round(now - cache.storedAt[watched]!))
+  const cause = cache.expiresAt[watched]! > now ? 'It was expired manually' : 'Its TTL ran out'
+  return {
+    ...details,
+    reason: `${cause} ${age} after it was stored${key === 'ages' ? ', and its grace period begins' : ''}.`,
+  }
+}
+
+function describeRead({ key, values: { others = 0 }, world: { rules } }: HerdMove): MoveDetails {
+  if (key !== 'queries') return { object: key === 'waits' || key === 'woken' ? 'waiting' : 'cache' }
+  const permit =
+    rules.scope === 'process' && rules.guards === 'all' ? 'Its own server has no query for the key' : 'No lock stops it'
+  const reason =
+    others === 0
+      ? 'The value needs a refresh and none is running, so it starts a query.'
+      : `${permit}, so it starts a query, although ${formatNumber(others)} ${pluralize(others, 'is', 'are')} already running.`
+  return { object: 'database', reason }
+}
+
+const markParticipant = ({ key }: HerdMove): MoveDetails => ({
+  object: ['queries', 'repeats', 'value'].includes(key) ? 'database' : 'cache',
+})
+
 /** The state and sequence diagrams show the selected cache entry. The flowchart shows reads of all entries. */
 export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
   {
@@ -30,6 +59,7 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
     }),
     omits: (values, taken) => (resolveCacheSettings(values).grace > 0 || graceParts.some(taken) ? [] : graceParts),
     reserves: graceParts,
+    describeMove: describeEntry,
   },
   {
     key: 'read',
@@ -39,10 +69,12 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
       notes: { query: `${formatNumber(queries.used)} running`, value: formatNumber(reads.fresh + reads.waited) },
     }),
     omits: readOmits,
+    describeMove: describeRead,
   },
   {
     key: 'refresh',
     tab: 'Messages',
+    describeMove: markParticipant,
     highlight: () => ({ current: [] }),
     omits: (values, taken) =>
       resolveCacheSettings(values).scope !== 'none' || taken('wait') ? [] : ['wait', 'again', 'wakes'],

@@ -88,7 +88,7 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
   if (readers.follows[row] === 1 && entry === world.watched) ctx.recordPart(refresh.again)
   const decision = world.code && decideRead(world, entry, ctx)
   const isEarly = found === 'fresh' && decision !== undefined && decision !== 'serve'
-  recordReadStep(world, ctx, lookupParts[isEarly ? 'early' : found], readers.read[row]!)
+  recordReadStep(world, ctx, lookupParts[isEarly ? 'early' : found], readers.read[row]!, cache.expiresAt[entry]! - now)
   if (decision === 'wait') return waitForRefresh(world, row, NONE, ctx)
   if (decision === 'refresh') {
     startQuery(world, row, NONE, true, ctx)
@@ -109,8 +109,8 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
     } else if (!servable) return waitForRefresh(world, row, lock, ctx)
   }
   if (found !== 'fresh') {
-    recordReadStep(world, ctx, flow.getsOld, readers.read[row]!)
-    if (entry === world.watched) ctx.recordPart(refresh.old)
+    recordReadStep(world, ctx, flow.getsOld, readers.read[row]!, now - cache.storedAt[entry]!)
+    if (entry === world.watched) ctx.recordPart(refresh.old, now - cache.storedAt[entry]!)
   }
   if (now > cache.storedAt[entry]! + world.audit.maxTtl + rules.grace) world.violations.age += 1
   serveCached(world, row, found === 'stale' || found === 'expired', ctx)
@@ -155,7 +155,8 @@ export function startQuery(world: HerdWorld, reader: number, lock: number, store
   readers.follows[reader] = 0
   unlink(world.followers, reader)
   append(world.running, 0, row)
-  recordReadStep(world, ctx, stores ? flow.queries : flow.bypasses, queries.read[row]!)
+  if (stores) recordReadStep(world, ctx, flow.queries, queries.read[row]!, cache.running[queries.entry[row]!])
+  else recordReadStep(world, ctx, flow.bypasses, queries.read[row]!, now - readers.since[reader]!)
   countQuery(world, row, ctx)
   recordRefreshStart(cache, rules, queries.entry[row]!, now)
   syncEntry(world, queries.entry[row]!, ctx)
@@ -194,7 +195,7 @@ function countQuery(world: HerdWorld, row: number, ctx: HerdContext): void {
   if (trace.history.at(-1)!.state !== 'fresh' && trace.expiredBy < ctx.number) ctx.because(trace.expiredBy)
   traceQueryStart(trace, stats.queries, ctx.now)
   if (!duplicate) ctx.recordPart(refresh.gets)
-  ctx.recordPart(duplicate ? refresh.repeats : refresh.queries)
+  ctx.recordPart(duplicate ? refresh.repeats : refresh.queries, cache.running[entry]! + 1)
 }
 
 /** Starts as many queued queries as the database allows, and schedules the next completion. */

@@ -16,7 +16,10 @@ function completeRead(world: HerdWorld, row: number, failed: boolean, now: Milli
   recordLatency(world.recent.waits, now, waited)
   world.waits = widenHistogram(world.waits, waited)
   addToHistogram(world.waits, waited)
-  if (waited > SLOW_THRESHOLD) world.reads.slow += 1
+  if (waited > SLOW_THRESHOLD) {
+    world.reads.slow += 1
+    world.slowAt = now
+  }
   unlink(world.waiting, row)
   unlink(world.followers, row)
   removeRow(readers, row)
@@ -39,7 +42,7 @@ export function serveRead(
   reads[stale ? 'stale' : readers.since[row]! < now ? 'waited' : 'fresh'] += 1
   if (version < readers.version[row]!) reads.outdated += 1
   if (readers.follows[row] === 1 && readers.entry[row] === world.watched && !stale)
-    ctx.recordPart(partRegistry.parts.refresh.wakes)
+    ctx.recordPart(partRegistry.parts.refresh.wakes, now - readers.since[row]!)
   stats.oldest = Math.max(stats.oldest, now - readAt)
   recordActivity(world.activity, stale ? ACTIVITY.stale : ACTIVITY.fresh, now)
   recordLatency(world.recent.ages, now, now - readAt)
@@ -64,7 +67,8 @@ export function failRead(world: HerdWorld, row: number, ctx: HerdContext): void 
     reads.returning += 1
     ctx.after(wait, { type: 'retry', key: readers.key[row]!, attempt: attempt + 1 })
   }
-  if (readers.follows[row] === 1) recordReadStep(world, ctx, partRegistry.parts.read.givesUp, readers.read[row]!)
+  if (readers.follows[row] === 1)
+    recordReadStep(world, ctx, partRegistry.parts.read.givesUp, readers.read[row]!, ctx.now - readers.since[row]!)
   reads.failed += 1
   recordActivity(world.activity, ACTIVITY.failed, ctx.now)
   world.failedAt = ctx.now

@@ -35,7 +35,7 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
   const respond = (to: number): void =>
     succeeded ? serveRead(world, to, queries.version[row]!, queries.since[row]!, ctx) : serveStaleOrFail(world, to, ctx)
   if (stored) recordActivity(world.activity, ACTIVITY.result, now)
-  else recordReadStep(world, ctx, succeeded ? flow.discards : flow.fails, queries.read[row]!)
+  else recordReadStep(world, ctx, succeeded ? flow.discards : flow.fails, queries.read[row]!, now - queries.since[row]!)
   if (result === 'error') world.pausedUntil[entry] = now + rules.refreshPause
   if (entry === world.watched) traceQueryEnd(world.trace, queries.number[row]!, queries.since[row]!, stored, now)
   recordRefreshEnd(cache, rules, entry, now)
@@ -55,7 +55,7 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
     // Waiting readers still get a result that could not be cached, unless they started after a write. Go's
     // singleflight behaves this way after Forget.
     if (succeeded && !stored && readers.version[follower]! > queries.version[row]!) continue
-    if (succeeded) recordReadStep(world, ctx, flow.woken, readers.read[follower]!)
+    if (succeeded) recordReadStep(world, ctx, flow.woken, readers.read[follower]!, now - readers.since[follower]!)
     respond(follower)
   }
   wakeWaiters(world, lock, ctx)
@@ -69,7 +69,7 @@ function storeResult(world: HerdWorld, row: number, ctx: HerdContext): boolean {
   const key = queries.key[row]!
   const version = queries.version[row]!
   ctx.because(queries.event[row]!)
-  if (entry === world.watched) ctx.recordPart(refresh.value)
+  if (entry === world.watched) ctx.recordPart(refresh.value, now - queries.since[row]!)
   if (queries.stores[row] === 0 || !canStore(refreshers, rules, key, queries.number[row]!, now)) return false
   store(cache, rules, entry, version, now - queries.since[row]!, random.jitter.uniform(), now)
   syncEntry(world, entry, ctx)
@@ -79,9 +79,10 @@ function storeResult(world: HerdWorld, row: number, ctx: HerdContext): boolean {
     world.audit.until[key] = 0
   }
   const outdated = version < versions[key]!
-  recordReadStep(world, ctx, outdated ? flow.storesOutdated : flow.stores, queries.read[row]!, version, versions[key])
+  if (outdated) recordReadStep(world, ctx, flow.storesOutdated, queries.read[row]!, version, versions[key])
+  else recordReadStep(world, ctx, flow.stores, queries.read[row]!, now - queries.since[row]!)
   if (outdated && rules.scope === 'lease') world.violations.outdated += 1
-  if (entry === world.watched) ctx.recordPart(refresh.stores)
+  if (entry === world.watched) ctx.recordPart(refresh.stores, cache.expiresAt[entry]! - now)
   return true
 }
 

@@ -24,16 +24,16 @@ const stops: Readonly<Record<number, readonly [object: string, text: string]>> =
   [flow.storesOutdated]: ['cache', 'stored an outdated value'],
 }
 
-/** Records an edge of the read flow, which is also a stop if the read was sent by hand. */
+/** Records an edge of the read flow with up to two further values. It is also a stop if the read was sent by hand. */
 export function recordReadStep(
   { tracking }: HerdWorld,
   ctx: HerdContext,
   part: number,
   read: number,
-  version = 0,
-  latest = 0,
+  first = 0,
+  second = 0,
 ): void {
-  ctx.recordPart(part, read, version, latest)
+  ctx.recordPart(part, read, first, second)
   if (read !== tracking.id) return
   const [object, text] = stops[part]!
   recordStop(tracking, { at: ctx.now, object, parts: [part], text })

@@ -107,6 +107,8 @@ export function createWorld(values: HerdParams) {
     failing: false,
     /** When a read last failed, or NaN if none has. */
     failedAt: NaN,
+    /** When a slow read last ended, or NaN if none has. */
+    slowAt: NaN,
     /** First query number and peak concurrency since the database was last idle. */
     busy: { first: 0, peak: 0 },
     recent: { waits: createLatencies(), ages: createLatencies(), queries: createLatencies() },
