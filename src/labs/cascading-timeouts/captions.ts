@@ -5,140 +5,198 @@ import {
   formatNumber,
   formatQuantity,
   formatRoundedDuration,
+  type Millis,
   pluralize,
 } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { DecisionEvidence } from '../../contract/lab.ts'
-import type { RunState } from '../../contract/run-state.ts'
-import { addFailureNotice, isRecentFailure } from '../../kits/failure-notice.ts'
+import type { Numbers, Occurrence, RunState } from '../../contract/run-state.ts'
+import { isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
 import { serviceCapacity } from './charts.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE, SLOW_CALL_FACTOR } from './model/world.ts'
-import type { params } from './params/index.ts'
+import { type params, selectedServiceIndex } from './params/index.ts'
 import { probes } from './probes.ts'
 import { readChain } from './view/chain.ts'
 import { findRecentlyFinishedCalls } from './view/data.ts'
 
 type ChainRunState = RunState<typeof params, ChainWorld>
 
-const { call, use } = partRegistry.parts
+const { call, request, retry, use } = partRegistry.parts
 
 const calls = (count: number): string => formatQuantity(count, 'calls')
+const formatSpan = (span: Millis): string =>
+  span < 1000 ? formatDuration(Math.round(span)) : formatRoundedDuration(span)
 
-/** Names the retry condition that applies to the current failures, if the policy retries only some kinds. */
-function describeRetryConditions({ params }: ChainRunState, tone: Caption['tone']): string {
-  const { retryAttempts, retryConnect, retryErrors, retryRejections, retryTimeouts } = resolveCallSettings(params)
-  if (retryAttempts === 0 || (retryConnect && retryErrors && retryRejections && retryTimeouts)) return ''
-  if (params.connectionErrors > 0) return ` Failed connections are ${retryConnect ? '' : 'not '}retried.`
-  if (params.errorShare > 0) return ` Errors are ${retryErrors ? '' : 'not '}retried.`
-  return tone === 'failed' ? ` Timeouts are ${retryTimeouts ? '' : 'not '}retried.` : ''
+/** What happens to slow calls that outlast the timeout. */
+const slowCallNotes = {
+  none: '',
+  keepWorkers: ' Without cancellation, a slow call keeps its worker after the timeout.',
+  timeOut: ' Slow calls time out.',
+  unforeseen: ' Slow calls time out, and the deadline check cannot foresee them.',
 }
+
+const stopped = defineCaption(
+  'stopped',
+  'failed',
+  ({ line }: Numbers<'line'>) =>
+    `C is **stopped**: ${calls(line)} ${pluralize(line, 'is', 'are')} waiting in its queue.`,
+)
+
+const erring = defineCaption(
+  'errors',
+  'failed',
+  ({ errorShare, perUser, users }: Numbers<'errorShare' | 'perUser' | 'users'>) =>
+    `C fails ${formatQuantity(errorShare, 'share')} of its calls. Each user causes about ` +
+    `**${calls(Math.round(perUser))}** to C (${formatCount(users, 'users')} so far).`,
+)
+
+type Work = Numbers<'finished' | 'abandoned' | 'span' | 'busy' | 'line' | 'capacity'> & {
+  readonly cancels: boolean
+  readonly isFailing: boolean
+  readonly areWorkersWasted: boolean
+  readonly slowCalls: keyof typeof slowCallNotes
+}
+
+const isMostlyWasted = ({ abandoned, finished }: Work): boolean => abandoned > 0 && abandoned >= finished / 2
+
+/** The counts move with every call, so one kind reports them however many calls were wasted. */
+const work = defineCaption(
+  'work',
+  (figures) => {
+    if (figures.isFailing || figures.areWorkersWasted || isMostlyWasted(figures)) return 'failed'
+    return figures.finished === 0 ? 'idle' : figures.line > 0 ? 'caution' : 'fine'
+  },
+  (figures: Work) => {
+    const { abandoned, areWorkersWasted, busy, cancels, capacity, finished, slowCalls } = figures
+    const last = `in the last ${formatSpan(figures.span)}`
+    if (finished === 0)
+      return `C is processing **${calls(busy)}** and finished none ${last}.${busy > 0 ? slowCallNotes[slowCalls] : ''}`
+    if (isMostlyWasted(figures))
+      return (
+        `C ${cancels ? 'finished or cancelled' : 'finished'} ${calls(finished)} ${last}, ` +
+        `**${formatNumber(abandoned)} of them wasted** because the caller had given up.${slowCallNotes[slowCalls]}`
+      )
+    if (areWorkersWasted)
+      return `Every worker of C is **wasted** on a call that cannot finish in time.${slowCallNotes[slowCalls]}`
+    return (
+      `C finished **${calls(finished)}** ${last}, ${formatNumber(abandoned)} of them wasted. ` +
+      `Its capacity is ${formatNumber(capacity)} per second.` +
+      (abandoned > 0 && cancels ? ' Cancellation frees the workers of abandoned calls.' : '')
+    )
+  },
+)
+
+const rejectedByCode = defineCaption(
+  'rejectedByCode',
+  ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
+  ({ busy }: Numbers<'busy'> & { readonly isFailing: boolean }) =>
+    `Your code **rejects calls** before they start. C is processing ${calls(busy)}.`,
+)
+
+const rejectsAll = defineCaption(
+  'rejectsAll',
+  'failed',
+  () =>
+    'C is idle, because the **deadline check** expects no call to finish in time. ' +
+    'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
+)
+
+const rejectsLate = defineCaption<{ readonly isFailing: boolean }>(
+  'rejectsLate',
+  ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
+  () => 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
+)
+
+const retryCondition = defineCaption(
+  'retryCondition',
+  'idle',
+  ({ failures, areRetried }: { readonly failures: string; readonly areRetried: boolean }) =>
+    `${failures} are ${areRetried ? '' : 'not '}retried.`,
+)
 
 /** Counts failed and rejected requests separately, as the metrics do. */
-function describeFailures({ requests: { served } }: ChainWorld): string {
-  const { failed, rejected } = served
-  const outcomes = [
-    ...(failed > 0 ? [`${formatNumber(failed)} failed`] : []),
-    ...(rejected > 0 ? [`${formatNumber(rejected)} ${pluralize(rejected, 'was', 'were')} rejected`] : []),
-  ].join(' and ')
-  return `Of ${formatCount(served.offered, 'requests')} so far, ${outcomes}.`
+const failedRequests = defineCaption(
+  'failedRequests',
+  'caution',
+  ({ failed, offered, refused }: Numbers<'failed' | 'offered' | 'refused'>) => {
+    const outcomes = [
+      ...(failed > 0 ? [`${formatNumber(failed)} failed`] : []),
+      ...(refused > 0 ? [`${formatNumber(refused)} ${pluralize(refused, 'was', 'were')} rejected`] : []),
+    ]
+    return `Of ${formatCount(offered, 'requests')} so far, ${outcomes.join(' and ')}.`
+  },
+)
+
+/** Describes service C, and counts the failed requests where that description does not show them. */
+export function caption(run: ChainRunState): Caption {
+  const { failed, offered, rejected: refused } = run.world.requests.served
+  const service = describeService(run)
+  const summary = joinCaptions(service, describeRetryCondition(run, service))
+  const showsHarm = service.kind === 'work' ? isWasting(service.figures as Work) : service.kind !== 'rejectsLate'
+  if (showsHarm || !isRecentFailure(run.now - run.world.stats.failedAt)) return summary
+  // The count continues the sentence about C, and comes and goes with the waste that it stands in for.
+  return { ...joinCaptions(summary, failedRequests({ failed, offered, refused }, findHarm(run))), kind: summary.kind! }
 }
 
-/** Describes service C, and warns if requests fail although it looks healthy. */
-export function caption(state: ChainRunState): Caption {
-  const { tone, text } = describeService(state)
-  return addFailureNotice(
-    { tone, text: text + describeRetryConditions(state, tone) },
-    state.now - state.world.stats.failedAt,
-    describeFailures(state.world),
-  )
+const isWasting = (figures: Work): boolean => figures.areWorkersWasted || isMostlyWasted(figures)
+
+/** Names the retry condition that applies to the current failures, if the policy retries only some kinds. */
+function describeRetryCondition({ params }: ChainRunState, { tone }: Caption): Caption | undefined {
+  const { retryAttempts, retryConnect, retryErrors, retryRejections, retryTimeouts } = resolveCallSettings(params)
+  if (retryAttempts === 0 || (retryConnect && retryErrors && retryRejections && retryTimeouts)) return undefined
+  if (params.connectionErrors > 0) return retryCondition({ failures: 'Failed connections', areRetried: !!retryConnect })
+  if (params.errorShare > 0) return retryCondition({ failures: 'Errors', areRetried: retryErrors })
+  return tone === 'failed' ? retryCondition({ failures: 'Timeouts', areRetried: retryTimeouts }) : undefined
 }
 
-/** Explains what happens to slow calls that outlast the timeout, or returns an empty string. */
-function describeSlowCalls({ params, world }: ChainRunState): string {
-  if (world.code) return ''
-  const { begins, callTimeout, cancels } = resolveCallSettings(params)
-  if (params.slowShare === 0 || SLOW_CALL_FACTOR * params.serviceTime <= callTimeout) return ''
-  if (!cancels) return ' Without cancellation, a slow call keeps its worker after the timeout.'
-  return ` Slow calls time out${begins === 'canFinish' ? ', and the deadline check cannot foresee them' : ''}.`
+function classifySlowCalls({ params, world }: ChainRunState): Work['slowCalls'] {
+  const { begins, callTimeout, cancels } = world.rules
+  if (world.code || params.slowShare === 0 || SLOW_CALL_FACTOR * params.serviceTime <= callTimeout) return 'none'
+  if (!cancels) return 'keepWorkers'
+  return begins === 'canFinish' ? 'unforeseen' : 'timeOut'
 }
 
-/** Explains why calls are rejected before they start. `finished` counts C's recent calls. */
-function describeRejections(world: ChainWorld, finished: number): Caption {
-  const busy = world.requests.services.busy.at(-1)!
-  if (world.code)
-    return {
-      tone: 'caution',
-      text: `Your code **rejects calls** before they start. C is processing ${calls(busy)}.`,
-    }
-  return finished + busy === 0
-    ? {
-        tone: 'failed',
-        text:
-          'C is idle, because the **deadline check** expects no call to finish in time. ' +
-          'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
-      }
-    : {
-        tone: 'caution',
-        text: 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
-      }
-}
+/** Returns the latest event in which a call was abandoned, rejected or failed. The diagrams may record none of them. */
+const findHarm = ({ latest }: ChainRunState): Occurrence | undefined =>
+  latest(call.forsakenInLine, call.forsakenAtWork, call.refuses, call.errs, retry.counts, request.fails) ??
+  latest(call.begins, request.asks)
 
 /** Describes service C's recent throughput and wasted work. */
-function describeService(state: ChainRunState): Caption {
-  const { now, params, world } = state
-  const { busy, waiting } = world.requests.services
-  const line = waiting.at(-1)!
-  if (params.service === 'stopped')
-    return {
-      tone: 'failed',
-      text: `C is **stopped**: ${calls(line)} ${pluralize(line, 'is', 'are')} waiting in its queue.`,
-    }
+function describeService(run: ChainRunState): Caption {
+  const { latest, now, params, world } = run
+  const { errorShare } = params
+  const line = world.requests.services.waiting.at(-1)!
+  const busy = world.requests.services.busy.at(-1)!
+  if (params.service === 'stopped') return stopped({ line }, latest(use.stops, call.forsakenInLine) ?? findHarm(run))
   const perUser = probes.perUser.read(world, params, now)
-  if (params.errorShare >= FAILING_ERROR_RATE && perUser > 0)
-    return {
-      tone: 'failed',
-      text:
-        `C fails ${formatQuantity(params.errorShare, 'share')} of its calls. Each user causes about ` +
-        `**${calls(Math.round(perUser))}** to C (${formatCount(world.arrivals.total, 'users')} so far).`,
-    }
-  const { rows: recent, span } = findRecentlyFinishedCalls(world, now, Math.max(4000, params.serviceTime))
-  const wasted = recent.filter((at) => world.done.orphan[at] === 1)
-  const last = span < 1000 ? formatDuration(Math.round(span)) : formatRoundedDuration(span)
-  if (wasted.length > 0 && wasted.length >= recent.length / 2) {
-    const verb = resolveCallSettings(params).cancels ? 'finished or cancelled' : 'finished'
-    return {
-      tone: 'failed',
-      text:
-        `C ${verb} ${calls(recent.length)} in the last ${last}, ` +
-        `**${formatNumber(wasted.length)} of them wasted** because the caller had given up.` +
-        describeSlowCalls(state),
-    }
+  if (errorShare >= FAILING_ERROR_RATE && perUser > 0)
+    return erring({ errorShare, perUser, users: world.arrivals.total }, latest(call.errs) ?? findHarm(run))
+  const { rows, span } = findRecentlyFinishedCalls(world, now, Math.max(4000, params.serviceTime))
+  const { abandonedAtWork, wasted } = readChain(world, params, now).hops.at(-1)!
+  const hasFailures = isRecentFailure(now - world.stats.failedAt)
+  const isFailing = hasFailures && (world.use === 'unserved' || rows.length === 0)
+  const figures: Work = {
+    finished: rows.length,
+    abandoned: rows.filter((at) => world.done.orphan[at] === 1).length,
+    span,
+    busy,
+    line,
+    capacity: serviceCapacity(params),
+    cancels: world.rules.cancels,
+    isFailing,
+    areWorkersWasted: abandonedAtWork > 0 && wasted >= params.workers,
+    slowCalls: classifySlowCalls(run),
   }
-  if (isRecentFailure(now - world.stats.deadlineRejectedAt)) return describeRejections(world, recent.length)
-  if (recent.length === 0)
-    return {
-      tone: isRecentFailure(now - world.stats.failedAt) ? 'failed' : 'idle',
-      text:
-        `C is processing **${calls(busy.at(-1)!)}** and finished none in the last ${last}.` +
-        (busy.at(-1)! > 0 ? describeSlowCalls(state) : ''),
-    }
-  const { abandonedAtWork, wasted: wastedWorkers } = readChain(world, params, now).hops.at(-1)!
-  if (abandonedAtWork > 0 && wastedWorkers >= params.workers)
-    return {
-      tone: 'failed',
-      text: `Every worker of C is **wasted** on a call that cannot finish in time.${describeSlowCalls(state)}`,
-    }
-  const freed = wasted.length > 0 && world.rules.cancels ? ' Cancellation frees the workers of abandoned calls.' : ''
-  return {
-    tone: line > 0 ? 'caution' : 'fine',
-    text:
-      `C finished **${calls(recent.length)}** in the last ${last}, ` +
-      `${formatNumber(wasted.length)} of them wasted. Its capacity is ` +
-      `${formatNumber(serviceCapacity(params))} per second.${freed}`,
-  }
+  if (isMostlyWasted(figures)) return work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run))
+  if (!isRecentFailure(now - world.stats.deadlineRejectedAt))
+    return work(figures, hasFailures || isWasting(figures) ? findHarm(run) : latest(call.begins, call.answers))
+  const { service } = world.stats.rejection
+  const rejection = (service === selectedServiceIndex(params) ? latest(call.refuses) : undefined) ?? findHarm(run)
+  if (world.code) return rejectedByCode({ busy, isFailing }, rejection)
+  return rows.length + busy === 0 ? rejectsAll({}, rejection) : rejectsLate({ isFailing }, rejection)
 }
 
 /** Lists C's last ten calls for the Why panel. */

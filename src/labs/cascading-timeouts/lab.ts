@@ -1,5 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
+import { account } from './account.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
@@ -48,6 +49,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'slowShare'],
   sampleInterval: 100,
   caption,
+  account,
   evidence,
   presets,
   warnings,

@@ -63,7 +63,8 @@ export const callMachine = defineMachine({
       description: 'A worker dequeues the call. Time spent in the queue counts against its deadline.',
       numbers: ['call', 'waited:ms', 'left:ms'],
       message: '{watched} starts call {call} after {waited} in the queue, with {left} remaining',
-      rule: '{left} left of {callTimeout}',
+      rule: 'a worker was free, with {left} left until the deadline',
+      reason: 'A worker took it after {waited} in the queue, with {left} left until its deadline.',
     },
     asks: {
       from: 'working.own',
@@ -71,6 +72,7 @@ export const callMachine = defineMachine({
       label: 'calls next',
       description: 'Local processing is done, so the service calls the next one. The last service skips this step.',
       message: '{watched} calls the next service for call {call}',
+      reason: '{watched} has done its own part and needs the next service.',
     },
     retries: {
       from: 'working.calling',
@@ -80,13 +82,14 @@ export const callMachine = defineMachine({
       numbers: ['call', 'attempt'],
       message: '{watched} sends attempt {attempt} for call {call}',
       tone: 'caution',
+      reason: '{watched} has no successful response yet, so it sends attempt {attempt}.',
     },
     refuses: {
       from: 'waiting',
       to: 'refused',
       label: 'full or too late',
       description: 'The service rejects the call because its queue is full or the deadline cannot be met.',
-      numbers: ['call', 'waited:ms'],
+      numbers: ['call', 'waited:ms', 'left:ms'],
       message: '{watched} rejects call {call} after {waited} in the queue',
       tone: 'refused',
     },
@@ -97,6 +100,7 @@ export const callMachine = defineMachine({
       description: 'The service returns an error without processing the call.',
       message: '{watched} returns an error for call {call}',
       tone: 'failed',
+      reason: '{watched} failed it on arrival, without processing it.',
     },
     answers: {
       from: 'working',
@@ -106,6 +110,7 @@ export const callMachine = defineMachine({
       numbers: ['call', 'took:ms'],
       message: '{watched} responds to call {call} after {took}',
       tone: 'fine',
+      reason: '{watched} responded after {took}, while its caller was still waiting.',
     },
     fails: {
       from: 'working',
@@ -114,6 +119,7 @@ export const callMachine = defineMachine({
       description: 'The downstream call failed and cannot be retried.',
       message: '{watched} has no retries left for call {call}',
       tone: 'failed',
+      reason: 'Its call to the next service failed, and {watched} will not retry it.',
     },
     forsakenInLine: {
       from: 'waiting',
@@ -123,6 +129,7 @@ export const callMachine = defineMachine({
       numbers: ['call', 'waited:ms'],
       message: 'Call {call} was abandoned after {waited} in the queue',
       tone: 'failed',
+      reason: 'A caller gave up after it had waited {waited} in the queue.',
     },
     forsakenAtWork: {
       from: 'working',
@@ -132,6 +139,7 @@ export const callMachine = defineMachine({
       numbers: ['call', 'worked:ms'],
       message: 'Call {call} was abandoned after {worked} of processing at {watched}',
       tone: 'failed',
+      reason: 'A caller gave up after {worked} of processing.',
     },
     takenAllTheSame: {
       from: 'orphan.inLine',
@@ -141,6 +149,7 @@ export const callMachine = defineMachine({
       numbers: ['call', 'waited:ms'],
       message: '{watched} starts abandoned call {call} after {waited} in the queue',
       tone: 'failed',
+      reason: 'A worker took it after {waited} in the queue, although its caller had given up.',
     },
     cancelled: {
       from: 'orphan',
@@ -148,6 +157,7 @@ export const callMachine = defineMachine({
       label: 'cancelled',
       description: 'A cancellation arrives, so the service drops the call and frees its worker.',
       message: '{watched} drops call {call}, which was cancelled',
+      reason: 'Its caller had given up, so {watched} dropped it unfinished.',
     },
     forNobody: {
       from: 'orphan',
@@ -157,6 +167,7 @@ export const callMachine = defineMachine({
       numbers: ['call', 'worked:ms'],
       message: '{watched} wasted {worked} on abandoned call {call}',
       tone: 'failed',
+      reason: '{watched} finished it after {worked} of work, but its caller had given up.',
     },
   },
 })

@@ -5,6 +5,7 @@ import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import type { ChainWorld } from '../model/world.ts'
 import { type ChainParams, type params, selectedServiceIndex } from '../params/index.ts'
 import { countAbandonedInQueue, countCallsByState } from './call-machine.ts'
+import { describeCall, describeMessage, describeRetry } from './moves.ts'
 
 /** Hides the edges of disabled features. */
 function retryOmits(values: ChainParams): readonly string[] {
@@ -29,6 +30,7 @@ export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
     tab: 'Calls',
     chooser: 'watched',
     highlight: callHighlight,
+    describeMove: describeCall,
     omits: (values) => [
       ...(selectedServiceIndex(values) === values.depth - 1 ? ['asks', 'retries', 'fails'] : []),
       ...(resolveCallSettings(values).cancels ? [] : ['cancelled']),
@@ -37,12 +39,20 @@ export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
   {
     key: 'request',
     tab: 'Messages',
+    describeMove: describeMessage,
     highlight: () => ({ current: [] }),
     omits: (values) => [
       ...(resolveCallSettings(values).cancels ? [] : ['stopsB', 'stopsC']),
       ...(values.depth > 2 ? [] : ['callsB', 'answersA', 'timeoutB']),
     ],
   },
-  { key: 'retry', tab: 'Retry flow', chooser: 'hop', highlight: () => ({ current: [] }), omits: retryOmits },
+  {
+    key: 'retry',
+    tab: 'Retry flow',
+    chooser: 'hop',
+    highlight: () => ({ current: [] }),
+    omits: retryOmits,
+    describeMove: describeRetry,
+  },
   { key: 'use', tab: 'Useful work at C', highlight: ({ use }) => ({ current: [use] }) },
 ]

@@ -34,6 +34,7 @@ import {
   type ChainWorld,
   createWorld,
   FAILING_ERROR_RATE,
+  JUDGED_REQUESTS,
   SLOW_CALL_FACTOR,
   SLOW_THRESHOLD,
   streams,
@@ -80,7 +81,11 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
     traceCallOutcome(world, row, outcome, ctx)
     trackOutcome(world, row, outcome, ctx)
     recordResponse(world, calls.service[row]!, outcome, ctx)
-    if (calls.caller[row] === USER) recordUserOutcome(world, outcome === OK, age(world, row, ctx), ctx)
+    if (calls.caller[row] === USER) {
+      recordUserOutcome(world, outcome === OK, age(world, row, ctx), ctx)
+      world.outcomes.failed[push(world.outcomes)] = Number(outcome !== OK)
+      updateRequestState(world, ctx)
+    }
     chain.handleComplete(world, row, outcome, ctx)
   },
   onOrphan(world, row, ctx) {
@@ -115,7 +120,7 @@ const chain = new Callers<ChainWorld, ChainContext>(kit, {
   onRetryStep({ requests: { calls } }, caller, edge, ctx) {
     const { depth, hop } = ctx.params
     const shown = hop === 'all' || calls.service[caller] === (hop === 'first' ? 0 : depth - 2)
-    if (shown) ctx.recordPart(retry[edge], calls.number[caller])
+    if (shown) ctx.recordPart(retry[edge], calls.number[caller], calls.tries[caller], calls.allowed[caller])
   },
 })
 
@@ -140,6 +145,9 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
     : passesDeadlineCheck(rules.begins, calls.deadline[row]!, estimate, now)
   if (!starts) {
     world.stats.deadlineRejectedAt = now
+    world.stats.rejection.service = service
+    world.stats.rejection.left = calls.deadline[row]! - now
+    world.stats.rejection.estimate = estimate
     return NOT_STARTED
   }
   traceCallStarted(world, row, ctx)
@@ -167,7 +175,8 @@ function handleLeave(world: ChainWorld, row: number, phase: Phase, outcome: Outc
   chain.handleLeave(world, row, ctx)
   const number = calls.number[row]!
   const exit = isWatched(world, row, ctx) && exitTransition(world.requests, row, outcome)
-  if (exit) ctx.recordPart(call[exit], number, exit === 'forNobody' ? now - begunAt : age(world, row, ctx))
+  const left = Math.max(0, calls.deadline[row]! - now)
+  if (exit) ctx.recordPart(call[exit], number, exit === 'forNobody' ? now - begunAt : age(world, row, ctx), left)
   trackExit(world, row, outcome, ctx, exit ? call[exit] : undefined)
   if (!isC(world, row)) return
   const worker = calls.worker[row]!
@@ -206,6 +215,19 @@ function updateWorkState(world: ChainWorld, ctx: ChainContext): void {
   }
 }
 
+/** Keeps the strip from showing health while C's work is useful, but most requests never get it. */
+function updateRequestState(world: ChainWorld, ctx: ChainContext): void {
+  let failures = 0
+  for (const failed of world.outcomes.failed) failures += failed
+  if (world.use === 'users' && failures > JUDGED_REQUESTS / 2) {
+    world.use = 'unserved'
+    ctx.recordPart(use.fallsShort, failures)
+  } else if (world.use === 'unserved' && failures <= JUDGED_REQUESTS / 4) {
+    world.use = 'users'
+    ctx.recordPart(use.catchesUp, JUDGED_REQUESTS - failures)
+  }
+}
+
 /** Keeps a stopped or failing C from being shown as doing useful work. */
 function updateFaultState(world: ChainWorld, ctx: ChainContext): void {
   const isStopped = ctx.params.service === 'stopped'
@@ -214,7 +236,7 @@ function updateFaultState(world: ChainWorld, ctx: ChainContext): void {
     ctx.recordPart(world.use === 'stopped' ? use.resumes : use.stopsFailing)
     world.use = 'users'
   }
-  if (world.use === 'users' && (isStopped || isFailing)) {
+  if ((world.use === 'users' || world.use === 'unserved') && (isStopped || isFailing)) {
     world.use = isStopped ? 'stopped' : 'failing'
     ctx.recordPart(isStopped ? use.stops : use.startsFailing)
   }

@@ -32,7 +32,7 @@ export function traceCallSent(
   if (calls.request[row] !== trace.user) return
   trace.calls += 1
   const message = caller === USER ? 'asks' : service === services.busy.length - 1 ? 'callsC' : 'callsB'
-  ctx.recordPart(request[message])
+  ctx.recordPart(request[message], deadline - ctx.now)
   // Limit spans per service, so that downstream retries do not crowd out A's.
   if (trace.spans.filter((span) => span.service === service).length >= MAX_SPANS_PER_SERVICE) return
   calls.span[row] = trace.spans.length

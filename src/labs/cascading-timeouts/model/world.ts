@@ -52,6 +52,9 @@ export const SLOW_THRESHOLD: Millis = 230
 /** Error rate from which the state strip and the caption describe C as failing. */
 export const FAILING_ERROR_RATE = 0.5
 
+/** The number of requests by which the state strip judges whether most of them fail. */
+export const JUDGED_REQUESTS = 20
+
 /** A slow call takes this many times as long as usual. */
 export const SLOW_CALL_FACTOR = 10
 
@@ -72,6 +75,8 @@ const createStats = () => ({
   failedAt: NaN,
   /** When a deadline check last rejected a call, or NaN. */
   deadlineRejectedAt: NaN,
+  /** Where that was, how much time the call had left, and how much the check expected it to need. */
+  rejection: { service: 0, left: 0, estimate: 0 },
   /** Total worker time at C for finished calls. `wasted` is the part spent on abandoned calls. */
   worked: 0,
   wasted: 0,
@@ -114,7 +119,9 @@ export function createWorld(params: ChainParams, now: Millis) {
       },
       512,
     ),
-    use: 'users' as 'users' | 'nobody' | 'stopped' | 'failing',
+    use: 'users' as 'users' | 'nobody' | 'stopped' | 'failing' | 'unserved',
+    /** Whether each of the last user requests was rejected or failed. Unlike `users`, it is never reset. */
+    outcomes: createCircularLog({ failed: new Uint8Array() }, JUDGED_REQUESTS),
     /** Whether each recently completed user request succeeded. */
     users: createCircularLog({ good: new Uint8Array() }, 200),
     /** C's cumulative call count at each recent user arrival, for measuring retry amplification. */
