@@ -37,7 +37,7 @@ async function watch(id: string, set: ParamValues, seconds = 20) {
 }
 
 const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp, never?: RegExp])[] = [
-  ['api-gateway', { flaky: 0.8 }, /breakers opened because of connection errors/],
+  ['api-gateway', { flaky: 0.8 }, /refuse 80% of connections, and circuit breakers have ejected 4 of 4/],
   ['api-gateway', { poisonEvery: 1000, tries: 6, retryOn: 'any' }, /poison request.*left none available/],
   ['autoscaling', { rate: 2130 }, /cooldown has ended/, /CPU 10[1-9]%|skipped.*expired/],
   ['backpressure', { offered: 12 }, /load is more than/, /nothing is waiting.*(too high|cannot keep up)/],

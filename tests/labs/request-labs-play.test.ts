@@ -66,7 +66,7 @@ test.each<[string, ParamValues, RegExp]>([
   ['rate-limiting', { background: 20 }, /ran \*\*empty/],
   ['rate-limiting', { background: 20, focus: 'gcra' }, /too early/],
   ['api-gateway', { arrivalRate: 100 }, /because of overload/],
-  ['api-gateway', { flaky: 1 }, /because of connection errors/],
+  ['api-gateway', { flaky: 1 }, /refuse 100% of connections, and circuit breakers have ejected/],
   ['cascading-timeouts', { arrivalRate: 20 }, /deadline check/],
   ['thundering-herd', { recomputeTime: 2000 }, /one query per server/],
 ])('the caption of %s with %j names the cause', async (id, set, cause) => {

@@ -64,6 +64,7 @@ export const backendMachine = defineMachine({
       description: 'The recovery timeout restarts. A circuit breaker doubles it.',
       message: 'A probe of backend {backend} failed',
       tone: 'failed',
+      reason: 'Its probe failed, so it gets no traffic for another recovery timeout.',
     },
     returns: {
       from: 'passedOver',
@@ -90,6 +91,7 @@ export const backendMachine = defineMachine({
       label: 'panic ends',
       description: 'Panic mode has ended for this backend.',
       message: 'Panic mode ended for backend {backend}',
+      reason: 'Panic mode no longer applies to it.',
     },
   },
 })

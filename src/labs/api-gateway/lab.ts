@@ -1,7 +1,8 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, evidence } from './captions.ts'
+import { account } from './captions/account.ts'
+import { caption, describeEvent, evidence } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
@@ -52,6 +53,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'flaky'],
   sampleInterval: 250,
   caption,
+  account,
   evidence,
   presets,
   warnings,

@@ -5,6 +5,7 @@ import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
 import type { GatewayWorld } from '../../../src/labs/api-gateway/model/world.ts'
 import type { GatewayParams } from '../../../src/labs/api-gateway/params/index.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
 
 type Settings = Partial<GatewayParams>
@@ -15,7 +16,7 @@ function runUntil(time: number, set: Settings, ...changes: readonly (readonly [a
   run.advance({ time, event: Infinity })
   expect(violatedInvariant(lab, run)).toBeUndefined()
   const world = run.world as GatewayWorld
-  const caption = lab.caption({ world, params: run.params, now: run.now, last: () => -Infinity } as never)
+  const caption = readCaption(lab, run)
   return { ...world, caption: caption.text, open: world.connectionPeers.map(({ inFlight }) => inFlight) }
 }
 

@@ -44,6 +44,7 @@ export const backendBreakerMachine = defineMachine({
       description: 'The breaker reopens and doubles its recovery timeout, up to the maximum.',
       message: 'The breaker of backend {backend} reopened',
       tone: 'failed',
+      reason: 'Its probe failed, so it gets no traffic for another recovery timeout.',
     },
   },
 })

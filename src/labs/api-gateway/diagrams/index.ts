@@ -5,6 +5,7 @@ import { type LimitPhase, limitsInPhase } from '../../../engines/gateway/limits.
 
 import { type GatewayCounters, type GatewayWorld, pooledBackends, recentRate } from '../model/world.ts'
 import { backendValues, type GatewayParams, type params } from '../params/index.ts'
+import { describeAttempt, describeBackend, describeFilter, describeMessage } from './moves.ts'
 
 const phases: readonly LimitPhase[] = ['before', 'after']
 const highlight = () => ({ current: [] })
@@ -49,6 +50,7 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
     key: 'gates',
     tab: 'Filters',
     highlight: filterRates,
+    describeMove: describeFilter,
     labels: (values) => ({ beforeRefused: overLabel(values, 'before'), afterRefused: overLabel(values, 'after') }),
     omits: (values, taken) =>
       phases.flatMap((phase) => {
@@ -63,23 +65,30 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
     key: 'tries',
     tab: 'Routing and retries',
     highlight: attemptRates,
+    describeMove: describeAttempt,
     omits: (_, taken) => unlessTaken(['crashes', 'spreads'], taken),
     reserves: ['crashes', 'spreads'],
   },
   {
     key: 'breaker',
     tab: 'Circuit breakers',
+    describeMove: describeBackend,
     highlight: (world, { guard }) => (guard === 'breaker' ? backendStates(world) : { current: [], population: {} }),
   },
   {
     key: 'backend',
     tab: 'Backend health',
     highlight: backendStates,
+    describeMove: describeBackend,
     omits: ({ guard }, taken) =>
       unlessTaken(guard === 'outlier' ? ['trial', 'recovers', 'failsTrial'] : ['returns', 'panics', 'calms'], taken),
   },
-  { key: 'messages', tab: 'Messages', highlight },
-  { key: 'users', tab: 'Users', highlight: ({ incident }) => ({ current: [incident.open ? 'hurt' : 'served'] }) },
+  { key: 'messages', tab: 'Messages', highlight, describeMove: describeMessage },
+  {
+    key: 'users',
+    tab: 'Users',
+    highlight: ({ incident, isSlow }) => ({ current: [incident.open ? 'hurt' : isSlow ? 'slow' : 'served'] }),
+  },
 ]
 
 /** Shows the filters while abusive clients are active, and otherwise whatever handles backend failures. */

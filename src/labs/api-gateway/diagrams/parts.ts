@@ -5,13 +5,14 @@ import { createPartRegistry } from '../../../machine/part.ts'
 import { defineSequence } from '../../../machine/sequence.ts'
 import { backendBreakerMachine } from './breaker.ts'
 
-const each = { numbers: ['request'], quiet: true, rule: 'request {request} took this path' }
+const each = { numbers: ['request'], quiet: true }
 const over = {
   to: 'limited',
   label: 'address, user, global limit',
   description: 'A bucket has less than the one token that a request needs.',
   numbers: ['request', 'tokensLeft'],
   rule: '{tokensLeft} < 1',
+  decides: true,
   tone: 'refused',
 } as const
 
@@ -46,28 +47,69 @@ const gates = defineFlow({
   },
   each,
   edges: {
-    beforeSkipped: { from: 'request', to: 'token', description: 'No rate limit is configured before authentication.' },
-    beforeAsked: { from: 'request', to: 'before', description: 'Rate limits are checked before authentication.' },
+    beforeSkipped: {
+      from: 'request',
+      to: 'token',
+      description: 'No rate limit is configured before authentication.',
+      reason: 'It goes straight to the token check.',
+    },
+    beforeAsked: {
+      from: 'request',
+      to: 'before',
+      description: 'Rate limits are checked before authentication.',
+      reason: 'It must pass a rate limit before its token is checked.',
+    },
     beforePassed: { from: 'before', to: 'token', label: 'allowed', description: 'Each bucket had a token.' },
     beforeRefused: { from: 'before', ...over },
-    valid: { from: 'token', to: 'scope', label: 'valid', description: 'The claims and signature are valid.' },
+    valid: {
+      from: 'token',
+      to: 'scope',
+      label: 'valid',
+      description: 'The claims and signature are valid.',
+      reason: 'Its token passed every check.',
+    },
     invalid: { from: 'token', to: 'unknown', label: 'invalid', description: 'The token is missing or fails a check.' },
-    audience: { from: 'token', to: 'forbidden', label: 'audience', description: 'The token is meant for another API.' },
+    audience: {
+      from: 'token',
+      to: 'forbidden',
+      label: 'audience',
+      description: 'The token is meant for another API.',
+      reason: 'Its token names another API as its audience.',
+    },
     overloaded: {
       from: 'token',
       to: 'busy',
       label: 'busy',
       description: 'Too many requests are queued in the gateway.',
     },
-    noScope: { from: 'scope', to: 'forbidden', label: 'no', description: 'The token lacks the scope of the route.' },
+    noScope: {
+      from: 'scope',
+      to: 'forbidden',
+      label: 'no',
+      description: 'The token lacks the scope of the route.',
+      reason: 'Its token is valid, but does not have this route’s scope.',
+    },
     afterSkipped: {
       from: 'scope',
       to: 'passed',
       label: 'yes',
       description: 'No rate limit is configured after authentication.',
+      reason: 'Its token is valid and has this route’s scope.',
     },
-    afterAsked: { from: 'scope', to: 'after', label: 'yes', description: 'The token has the scope of the route.' },
-    afterPassed: { from: 'after', to: 'passed', label: 'allowed', description: 'Each bucket had a token.' },
+    afterAsked: {
+      from: 'scope',
+      to: 'after',
+      label: 'yes',
+      description: 'The token has the scope of the route.',
+      reason: 'Its token is valid and has this route’s scope.',
+    },
+    afterPassed: {
+      from: 'after',
+      to: 'passed',
+      label: 'allowed',
+      description: 'Each bucket had a token.',
+      decides: true,
+    },
     afterRefused: { from: 'after', ...over },
   },
 })
@@ -118,6 +160,8 @@ const tries = defineFlow({
       to: 'bad',
       label: 'none left',
       description: 'Every backend is ejected or has already been tried.',
+      decides: true,
+      reason: 'No backend was available for it.',
     },
     succeeds: {
       from: 'try',
@@ -156,10 +200,22 @@ const tries = defineFlow({
       to: 'bad',
       label: 'no',
       description: 'The attempt limit or deadline was reached, or the failure is not retryable.',
+      reason: 'Its last attempt failed, and may not be retried.',
     },
-    noBudget: { from: 'again', to: 'bad', label: 'no budget', description: 'Other retries have used up the budget.' },
+    noBudget: {
+      from: 'again',
+      to: 'bad',
+      label: 'no budget',
+      description: 'Other retries have used up the budget.',
+      reason: 'Its attempt failed, and the retry budget is spent.',
+    },
   },
 })
+
+const slowShare = {
+  numbers: ['slow:share'],
+  message: '{slow} of the legitimate requests took over 250 ms in the last second',
+} as const
 
 const users = defineMachine({
   title: 'Legitimate requests',
@@ -167,11 +223,12 @@ const users = defineMachine({
   states: {
     served: { label: 'Healthy', description: 'Nearly all legitimate requests get 200.', tone: 'fine' },
     hurt: { label: 'Degraded', description: 'Legitimate requests are failing.', tone: 'failed' },
+    slow: { label: 'Slow', description: 'Legitimate requests succeed, but many take over 250 ms.', tone: 'caution' },
   },
   each: { numbers: ['hurt:share'], message: '{hurt} of the legitimate requests failed in the last second' },
   edges: {
     suffer: {
-      from: 'served',
+      from: ['served', 'slow'],
       to: 'hurt',
       label: '5% fail',
       description: 'An incident begins.',
@@ -184,6 +241,23 @@ const users = defineMachine({
       label: 'under 1%',
       description: 'The incident ends.',
       rule: '{hurt} < 1%',
+      tone: 'fine',
+    },
+    slows: {
+      ...slowShare,
+      from: 'served',
+      to: 'slow',
+      label: 'half are slow',
+      description: 'Requests have become slow, or are still slow after an incident.',
+      tone: 'caution',
+    },
+    quickens: {
+      ...slowShare,
+      from: 'slow',
+      to: 'served',
+      label: 'under 25%',
+      description: 'Most requests are fast again.',
+      rule: '{slow} < 25%',
       tone: 'fine',
     },
   },
@@ -204,6 +278,8 @@ const messages = defineSequence({
       label: 'request with token',
       description: 'A request arrives.',
       quiet: true,
+      numbers: ['request'],
+      reason: 'It must pass the filters before it gets a backend.',
     },
     first: {
       from: 'gateway',
@@ -211,6 +287,8 @@ const messages = defineSequence({
       label: 'attempt 1',
       description: 'The request passed every filter and is forwarded.',
       quiet: true,
+      numbers: ['request', 'backend'],
+      reason: 'It passed the filters, and the balancer chose backend {backend}.',
     },
     good: {
       from: 'first',
@@ -219,9 +297,28 @@ const messages = defineSequence({
       description: 'The first attempt succeeds.',
       reply: true,
       quiet: true,
+      numbers: ['request', 'backend', 'took:ms'],
+      reason: 'Backend {backend} returned 200 after {took}.',
     },
-    retry: { from: 'gateway', to: 'next', label: 'retry', description: 'The previous attempt failed.', quiet: true },
-    saved: { from: 'next', to: 'gateway', label: '200', description: 'A retry succeeds.', reply: true, quiet: true },
+    retry: {
+      from: 'gateway',
+      to: 'next',
+      label: 'retry',
+      description: 'The previous attempt failed.',
+      quiet: true,
+      numbers: ['request', 'backend'],
+      reason: 'Its last attempt failed, so it goes to backend {backend}.',
+    },
+    saved: {
+      from: 'next',
+      to: 'gateway',
+      label: '200',
+      description: 'A retry succeeds.',
+      reply: true,
+      quiet: true,
+      numbers: ['request', 'backend', 'took:ms'],
+      reason: 'Backend {backend} served the retry in {took}.',
+    },
     answer: {
       from: 'gateway',
       to: 'caller',
@@ -229,6 +326,8 @@ const messages = defineSequence({
       description: 'The gateway returns the final response.',
       reply: true,
       quiet: true,
+      numbers: ['request', 'status', 'took:ms'],
+      reason: 'The client gets status {status} after {took}.',
     },
   },
   order: [

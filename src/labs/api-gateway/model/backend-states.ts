@@ -17,6 +17,7 @@ export function syncBackendStates(world: GatewayWorld, ctx: GatewayContext): voi
     while (backend.state !== state) {
       const edge = nextBackendTransition(backend.state, state)
       backend.state = backendMachine.next(backend.state, edge)
+      backend.since = now
       ctx.recordPart(
         partRegistry.parts.backend[edge],
         index + 1,

@@ -29,7 +29,7 @@ import {
   getCompletionTime,
   type TraceStep,
 } from './request.ts'
-import { type GatewayContext, type GatewayWorld, type NoRetryReason, pooledBackends } from './world.ts'
+import { type GatewayContext, type GatewayWorld, type NoRetryReason, pooledBackends, SLOW_THRESHOLD } from './world.ts'
 
 const { gates, tries, messages } = partRegistry.parts
 const maths = { exp, log }
@@ -133,7 +133,7 @@ export function receiveRequest(
     world.tracked = { row, finished: null }
   }
   world.requests.calls.number[row] = request.number
-  ctx.recordPart(messages.asks)
+  ctx.recordPart(messages.asks, request.number)
   if (!applyLimits(world, row, 'before', ctx)) return
   const wait = Math.max(0, verifier.freeAt - now)
   const crowded = world.requests.served.waiting > params.maxRequests
@@ -250,7 +250,7 @@ export function sendAttempt(world: GatewayWorld, row: number, ctx: GatewayContex
     world.code ? pooledBackends(world).filter(({ state }) => state !== 'passedOver').length : candidates.length,
   )
   recordEdge(request, tries.sent, ctx)
-  ctx.recordPart(first ? messages.first : messages.retry)
+  ctx.recordPart(first ? messages.first : messages.retry, request.number, index + 1)
   const call = requestKit.call(world, row, request.tried.length, ctx)
   calls.number[call] = request.number
   calls.poison[call] = Number(request.sender === 'poison')
@@ -297,7 +297,7 @@ function handleAttemptEnd(
     return
   }
   recordEdge(request, tries.succeeds, ctx)
-  ctx.recordPart(retry ? messages.saved : messages.good)
+  ctx.recordPart(retry ? messages.saved : messages.good, request.number, peer.index + 1, took)
   respond(world, row, 200, 'backend', ctx)
 }
 
@@ -374,15 +374,17 @@ export function respond(
     counts.legitimate += 1
     if (kind === 'ok') {
       recordLatency(world.requests.latencies, now, now - request.at)
-      if (now - request.at > 250) counts.slow += 1
+      if (now - request.at > SLOW_THRESHOLD) counts.slow += 1
     } else {
       counts.failed += 1
       counts.failedAt[gate] += 1
       // A request that fails at a backend always ends with the decision not to retry it.
       if (gate === 'backend') counts.notRetried[request.steps.at(-1)!.result as NoRetryReason] += 1
       world.incident.lastFailureAt = now
+      world.incident.stage = gate
+      if (gate === 'token') world.incident.tokenFailure = request.steps.at(-1)!.result
     }
   }
-  ctx.recordPart(messages.answer)
+  ctx.recordPart(messages.answer, request.number, status, now - request.at)
   requestKit.end(world, row, kind === 'ok' ? OK : kind === 'failed' ? SERVER_ERROR : REFUSED, ctx)
 }

@@ -19,11 +19,13 @@ import { handleTokenVerified, receiveRequest, requestKit } from './gateway.ts'
 import { resizePool } from './pool.ts'
 import { type AbusiveClient, abusiveClients } from './request.ts'
 import {
+  countInLastSecond,
   createWorld,
   type GatewayContext,
   type GatewayEvent,
   type GatewayWorld,
   getRetryBudgetPolicy,
+  INCIDENT_ERROR_RATE,
   pooledBackends,
   recentErrorRate,
   streams,
@@ -47,7 +49,7 @@ function schedule({ abuserGenerations }: GatewayWorld, who: AbusiveClient, ctx: 
 
 function tick(world: GatewayWorld, ctx: GatewayContext): void {
   const { now, params } = ctx
-  const { incident, verifier } = world
+  const { verifier } = world
   ctx.after(TICK_INTERVAL, { type: 'tick' })
   if (now - verifier.fetchedAt >= params.keysEvery)
     Object.assign(verifier, { fetchedAt: now, unknownKeyFrom: Infinity })
@@ -56,14 +58,27 @@ function tick(world: GatewayWorld, ctx: GatewayContext): void {
   syncBackendStates(world, ctx)
   closeExpiredConnections(world, ctx)
   world.history = [...world.history.slice(-4), deepCopy(world.counts)]
+  updateUserState(world, ctx)
+}
+
+/** Judges the last second's legitimate requests. Failures outrank slow responses. */
+function updateUserState(world: GatewayWorld, ctx: GatewayContext): void {
+  const { now } = ctx
+  const { incident } = world
+  const { users } = partRegistry.parts
   const hurt = recentErrorRate(world)
-  if (!incident.open && hurt >= 0.05) {
+  const slow =
+    countInLastSecond(world, (counts) => counts.slow) / countInLastSecond(world, ({ legitimate }) => legitimate)
+  const wasShownSlow = world.isSlow && !incident.open
+  if (slow >= 0.5 || slow < 0.25) world.isSlow = slow >= 0.5
+  if (!incident.open && hurt >= INCIDENT_ERROR_RATE) {
     Object.assign(incident, { open: true, began: Math.min(now - TICK_INTERVAL, incident.lastFailureAt), lasted: NaN })
-    ctx.recordPart(partRegistry.parts.users.suffer, hurt)
+    ctx.recordPart(users.suffer, hurt)
   } else if (incident.open && hurt < 0.01) {
     Object.assign(incident, { open: false, lasted: incident.lastFailureAt - incident.began })
-    ctx.recordPart(partRegistry.parts.users.recover, hurt)
+    ctx.recordPart(users.recover, hurt)
   }
+  if (!incident.open && world.isSlow !== wasShownSlow) ctx.recordPart(world.isSlow ? users.slows : users.quickens, slow)
 }
 
 /** Simulates legitimate and abusive clients, one gateway and its backends. */

@@ -11,10 +11,14 @@ import type { RequestEvent } from '../../../kits/requests/hooks.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import { backendValues, type GatewayParams } from '../params/index.ts'
 import { createInvariantAudit } from './audit.ts'
-import type { AbusiveClient, GatewayRequest } from './request.ts'
+import type { AbusiveClient, GatewayRequest, GatewayStage, TraceStep } from './request.ts'
 
 /** Interval between the counter snapshots used to compute rates. */
 export const TICK_INTERVAL: Millis = 250
+/** A successful request that takes longer counts as slow. */
+export const SLOW_THRESHOLD: Millis = 250
+/** The error rate of legitimate requests at which an incident begins. */
+export const INCIDENT_ERROR_RATE = 0.05
 export const streams = [
   'arrivals',
   'callers',
@@ -81,6 +85,8 @@ function firstWatched(params: GatewayParams): number {
 export const createBackend = (condition: GatewayParams['backend1']) => ({
   condition,
   state: backendMachine.initial,
+  /** When it entered that state. */
+  since: 0,
   crashedUntil: 0,
   changedBy: 0,
   /** Why its latest attempt failed. `overload` is a timeout or a rejection by a healthy backend with a queue. */
@@ -122,7 +128,17 @@ export const createWorld = (params: GatewayParams) => ({
   counts: createCounts(params.backends),
   /** Counter snapshots from the last five ticks, used to compute per-second rates. */
   history: [createCounts(params.backends)],
-  incident: { open: false, began: 0, lastFailureAt: 0, lasted: NaN },
+  incident: {
+    open: false,
+    began: 0,
+    lastFailureAt: 0,
+    lasted: NaN,
+    /** Where a legitimate request last failed, and why one last failed the token check. */
+    stage: 'backend' as GatewayStage,
+    tokenFailure: 'key' as TraceStep['result'],
+  },
+  /** Set once half of the last second's legitimate requests are slow, until fewer than a quarter are. */
+  isSlow: false,
   audit: createInvariantAudit(),
 })
 

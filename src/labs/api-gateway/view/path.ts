@@ -46,6 +46,9 @@ const reasons: Readonly<Record<TraceStep['result'], (...numbers: number[]) => st
   noBudget: () => 'no retry: the retry budget is exhausted',
 }
 
+/** Describes one decision about a request, as part of a sentence. */
+export const describeTraceStep = ({ result, numbers }: TraceStep): string => reasons[result](...numbers)
+
 const passing: readonly TraceStep['result'][] = ['codePassed', 'within', 'valid', 'inScope', 'picked', 'pinned', 'ok']
 const senders = {
   noisy: 'the noisy user',

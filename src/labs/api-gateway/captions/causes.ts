@@ -1,0 +1,217 @@
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+  pluralize,
+} from '../../../base/units.ts'
+import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import type { Numbers, RunState } from '../../../contract/run-state.ts'
+import { canEject } from '../../../engines/health/outlier.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import type { GatewayStage } from '../model/request.ts'
+import { countInLastSecond, type GatewayWorld, pooledBackends } from '../model/world.ts'
+import { params } from '../params/index.ts'
+import { countCrashedBackends, countUnconnectedBackends, trafficShares } from '../probes.ts'
+
+// A cause is calm by itself. The outcome that it is joined with gives the tone.
+
+export type GatewayRunState = RunState<typeof params, GatewayWorld>
+
+const { backend: backendParts, gates, tries } = partRegistry.parts
+
+export const faults = {
+  fails: 'fails fast with 500',
+  silent: 'is unresponsive',
+  refuses: 'refuses connections',
+  slow: 'is slow',
+}
+
+export const ejectionCauses = {
+  overload: 'overload',
+  full: 'full queues',
+  timeout: 'timeouts',
+  refused: 'connection errors',
+  reset: 'crashes',
+  error: 'server errors',
+}
+
+const panic = defineCaption('panic', 'fine', () => 'Panic mode: ejected backends also receive traffic.')
+
+const poison = defineCaption(
+  'poison',
+  'fine',
+  ({ leftNone }: { readonly leftNone: boolean }) =>
+    `A poison request crashed each backend it reached${leftNone ? ', which left none available' : ''}.`,
+)
+
+type Faulty = Numbers<'faultyBackend' | 'watchedShare'> & {
+  readonly condition: keyof typeof faults
+  readonly router: string
+  readonly looksIdle: boolean
+  readonly isCapped: boolean
+}
+
+const faulty = defineCaption(
+  'faulty',
+  'fine',
+  ({ condition, faultyBackend, isCapped, looksIdle, router, watchedShare }: Faulty) =>
+    `Backend ${faultyBackend} ${faults[condition]}${looksIdle ? ', so it looks idle' : ''}.` +
+    (Number.isNaN(watchedShare) ? '' : ` ${router} sends it ${formatPercent(watchedShare)} of all attempts.`) +
+    (isCapped ? ' The ejection limit keeps it in the pool.' : ''),
+)
+
+type Ejections = Numbers<'ejected' | 'backends'> & { readonly checks: string }
+
+const ejections = defineCaption(
+  'ejections',
+  'fine',
+  ({ backends, cause, checks, ejected }: Ejections & { readonly cause: keyof typeof ejectionCauses }) =>
+    `${checks} have ejected ${ejected} of ${formatCount(backends, 'backends')} because of ${ejectionCauses[cause]}.`,
+)
+
+/** Random errors eject and restore backends all the time, so one kind covers both. */
+const refusals = defineCaption(
+  'refusals',
+  'fine',
+  ({ backends, checks, ejected, flaky, isRetrying }: Ejections & Numbers<'flaky'> & { readonly isRetrying: boolean }) =>
+    `Backends refuse ${formatQuantity(flaky, 'share')} of connections` +
+    (ejected > 0
+      ? `, and ${checks.toLowerCase()} have ejected ${ejected} of ${backends}.`
+      : `${isRetrying ? ', which are retried on another backend' : ''}.`),
+)
+
+const unconnected = defineCaption(
+  'unconnected',
+  'fine',
+  ({
+    backends,
+    idleBackends,
+    maxConnectionAge,
+    users,
+  }: Numbers<'backends' | 'idleBackends' | 'maxConnectionAge' | 'users'>) => {
+    const reason =
+      users < backends
+        ? 'there are fewer connections than backends'
+        : maxConnectionAge > 0
+          ? `users reconnect only after about ${formatDuration(maxConnectionAge)}`
+          : 'users keep their connections to the others'
+    return `No traffic reaches ${formatNumber(idleBackends)} of ${formatNumber(backends)} backends: ${reason}.`
+  },
+)
+
+const backlog = defineCaption(
+  'backlog',
+  'fine',
+  ({ queued }: Numbers<'queued'>) =>
+    `${formatCount(queued, 'attempts')} ${pluralize(queued, 'is', 'are')} queued at the backends.`,
+)
+
+const floodLimited = defineCaption(
+  'floodLimited',
+  'fine',
+  ({ recentlyLimited }: Numbers<'recentlyLimited'>) =>
+    `Rate limits rejected ${formatNumber(recentlyLimited)} of the other clients’ requests.`,
+)
+
+const failedAttempts = defineCaption('failedAttempts', 'fine', ({ stage }: { readonly stage: GatewayStage }) =>
+  stage === 'balancer' ? 'No backend was available.' : 'Attempts failed or timed out.',
+)
+
+const limit = defineCaption(
+  'limit',
+  'fine',
+  ({ isCode, stage }: { readonly stage: GatewayStage; readonly isCode: boolean }) =>
+    isCode
+      ? `Your code rejected legitimate users at the ${stage} ${stage === 'token' || stage === 'scope' ? 'check' : 'limit'}.`
+      : `The ${stage} limit rejected legitimate users.`,
+)
+
+const gatewayOverload = defineCaption(
+  'gatewayOverload',
+  'fine',
+  ({ isCrowded, maxRequests }: Numbers<'maxRequests'> & { readonly isCrowded: boolean }) =>
+    isCrowded
+      ? `The gateway reached its limit of ${formatNumber(maxRequests)} concurrent requests.`
+      : 'The gateway was overloaded at the token check.',
+)
+
+const newTokens = defineCaption('newTokens', 'fine', ({ isEarly }: { readonly isEarly: boolean }) =>
+  isEarly ? 'New tokens were not valid yet.' : 'New tokens were signed with an unknown key.',
+)
+
+export const countQueuedAttempts = ({ requests }: GatewayWorld): number =>
+  requests.services.waiting.reduce((sum, waiting) => sum + waiting)
+
+function describeFaultyBackend({ latest, params: values, world }: GatewayRunState): Caption | undefined {
+  const { backends, code, health, watched } = world
+  const { condition, state } = backends[watched]!
+  if (condition === 'healthy' || state !== 'used') return undefined
+  const isCapped = health.outliers.overflows > 0 && !canEject(health.outliers, health.outlierRules)
+  const figures = {
+    faultyBackend: watched + 1,
+    condition,
+    watchedShare: trafficShares(world)[watched]!,
+    router: code ? 'Your code' : `“${params.balance.options[values.balance].label}”`,
+    looksIdle: condition === 'fails' && !isCapped && values.balance !== 'roundRobin' && values.balance !== 'random',
+    isCapped,
+  }
+  return faulty(figures, latest(tries.fails, tries.timesOut))
+}
+
+/** Describes the most significant backend problem, if there is one. `stage` is where requests are failing. */
+export function describeBackends(run: GatewayRunState, stage?: GatewayStage): Caption | undefined {
+  const { latest, now, params: values, world } = run
+  const { backends, flaky, maxConnectionAge, users } = values
+  const out = pooledBackends(world).filter(({ state }) => state !== 'used')
+  const pool = {
+    ejected: out.length,
+    backends,
+    checks: values.guard === 'breaker' ? 'Circuit breakers' : 'Health checks',
+  }
+  if (out.some(({ state }) => state === 'usedAnyway')) return panic({}, latest(backendParts.panics))
+  if (countCrashedBackends(world, now) > 0)
+    return poison({ leftNone: stage === 'balancer' }, latest(tries.crashes, tries.spreads))
+  const fault = describeFaultyBackend(run)
+  if (fault) return fault
+  const cause = out.find(({ lastFailure }) => flaky === 0 || lastFailure !== 'refused')?.lastFailure
+  if (cause) return ejections({ ...pool, cause }, latest(backendParts.barred))
+  const idleBackends = values.longLived && out.length === 0 ? countUnconnectedBackends(world) : 0
+  if (idleBackends > 0) return unconnected({ backends, idleBackends, maxConnectionAge, users })
+  const queued = countQueuedAttempts(world)
+  if (stage !== 'balancer' && queued > values.workers * backends) return backlog({ queued })
+  const isRetrying = countInLastSecond(world, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0
+  return flaky > 0 ? refusals({ ...pool, flaky, isRetrying }, latest(tries.fails)) : undefined
+}
+
+/** Reports the requests that rate limits rejected without harm to legitimate users. */
+export function describeFlood({ latest, world }: GatewayRunState): Caption | undefined {
+  const recentlyLimited = countInLastSecond(world, ({ responses }) => responses.limited)
+  return recentlyLimited > 0
+    ? floodLimited({ recentlyLimited }, latest(gates.beforeRefused, gates.afterRefused))
+    : undefined
+}
+
+/** Explains why legitimate requests failed at a stage. Its event is the latest failure there. */
+export function describeStage(run: GatewayRunState, stage: GatewayStage): Caption {
+  const { latest, params: values, world } = run
+  if (stage === 'backend' || stage === 'balancer') {
+    const event = stage === 'balancer' ? latest(tries.nobody) : latest(tries.givesUp, tries.noBudget, tries.nobody)
+    return { ...(describeBackends(run, stage) ?? failedAttempts({ stage })), event }
+  }
+  const isCode = world.code !== undefined
+  if (stage !== 'token')
+    return limit(
+      { stage, isCode },
+      stage === 'scope' ? latest(gates.noScope) : latest(gates.beforeRefused, gates.afterRefused),
+    )
+  const { tokenFailure } = world.incident
+  if (tokenFailure === 'codeRejected') return limit({ stage, isCode }, latest(gates.invalid))
+  return tokenFailure === 'crowded' || tokenFailure === 'busy'
+    ? gatewayOverload(
+        { isCrowded: tokenFailure === 'crowded', maxRequests: values.maxRequests },
+        latest(gates.overloaded),
+      )
+    : newTokens({ isEarly: tokenFailure === 'early' }, latest(gates.invalid))
+}

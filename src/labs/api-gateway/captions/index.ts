@@ -1,0 +1,141 @@
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { type Caption, defineCaption, joinCaptions, MAX_CAPTION_LENGTH } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { Numbers } from '../../../contract/run-state.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
+import { noRetryLabels } from '../diagrams/moves.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import type { GatewayRequest, GatewayStage } from '../model/request.ts'
+import {
+  countInLastSecond,
+  type GatewayEvent,
+  type GatewayWorld,
+  INCIDENT_ERROR_RATE,
+  type NoRetryReason,
+  SLOW_THRESHOLD,
+} from '../model/world.ts'
+import { describeBackends, describeFlood, describeStage, type GatewayRunState } from './causes.ts'
+
+const { tries } = partRegistry.parts
+
+const idle = defineCaption(
+  'idle',
+  'idle',
+  ({ pending }: Numbers<'pending'>) =>
+    '**No legitimate request** completed in the last ' +
+    `second.${pending > 0 ? ` The gateway is still handling ${formatNumber(pending)}.` : ''}`,
+)
+
+const served = defineCaption('served', 'fine', () => '**Every legitimate request** in the last second succeeded.')
+
+const slow = defineCaption(
+  'slow',
+  ({ completed, recentlySlow }) => (recentlySlow >= completed / 2 ? 'failed' : 'caution'),
+  ({ completed, recentlySlow }: Numbers<'completed' | 'recentlySlow'>) =>
+    `In the last second, **${formatNumber(recentlySlow)} of ${formatCount(completed, 'requests')}** took over ` +
+    `${formatDuration(SLOW_THRESHOLD)}.`,
+)
+
+type Failures = Numbers<'completed' | 'recentlyFailed' | 'hurt'> & {
+  readonly isSlow: boolean
+  /** The most common reasons why a failed request was not retried. */
+  readonly noRetry?: NoRetryReason | undefined
+  readonly secondNoRetry?: NoRetryReason | undefined
+}
+
+const failures = defineCaption(
+  'failures',
+  ({ completed, isSlow, recentlyFailed }) =>
+    isSlow || recentlyFailed / completed >= INCIDENT_ERROR_RATE ? 'failed' : 'caution',
+  ({ completed, hurt, isSlow, noRetry, recentlyFailed, secondNoRetry }: Failures) => {
+    if (recentlyFailed === 0)
+      return `**${formatCount(hurt, 'requests')}** failed so far${isSlow ? ', and others are slow' : ''}.`
+    const reasons = [noRetry, secondNoRetry].flatMap((reason) => (reason ? noRetryLabels[reason] : []))
+    return (
+      `In the last second, **${formatNumber(recentlyFailed)} of ${formatCount(completed, 'requests')}** failed` +
+      (isSlow ? ', and others were slow.' : '.') +
+      (noRetry ? ` Retries stop as ${reasons.join(' or ')}.` : '')
+    )
+  },
+)
+
+/** Returns the keys whose counters rose in the last second, from the most to the least. */
+const rank = <Key extends string>(world: GatewayWorld, read: (counts: GatewayWorld['counts']) => Record<Key, number>) =>
+  (Object.keys(read(world.counts)) as Key[])
+    .map((key) => ({ key, count: countInLastSecond(world, (counts) => read(counts)[key]) }))
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => b.count - a.count)
+    .map(({ key }) => key)
+
+/** Reports the main cause of failures, and as many reasons for not retrying as the caption has room for. */
+function describeFailures(run: GatewayRunState, completed: number): Caption {
+  const { params, world } = run
+  const [stage = world.incident.stage] = rank<GatewayStage>(world, ({ failedAt }) => failedAt)
+  const cause = describeStage(run, stage)
+  const reasons =
+    stage === 'backend' && params.tries > 1 ? rank<NoRetryReason>(world, ({ notRetried }) => notRetried) : []
+  const figures = {
+    completed,
+    hurt: world.counts.failed,
+    recentlyFailed: countInLastSecond(world, ({ failed }) => failed),
+    isSlow: world.isSlow,
+  }
+  const versions = [2, 1, 0].map((count) => {
+    const [noRetry, secondNoRetry] = reasons.slice(0, count)
+    return joinCaptions(cause, failures({ ...figures, noRetry, secondNoRetry }, cause.event))
+  })
+  return versions.find(({ text }) => text.length <= MAX_CAPTION_LENGTH) ?? versions[2]!
+}
+
+/** Reports how many legitimate requests failed or were slow in the last second, and the main cause. */
+export function caption(run: GatewayRunState): Caption {
+  const { latest, now, world } = run
+  const completed = countInLastSecond(world, ({ legitimate }) => legitimate)
+  if (world.counts.failed > 0 && isRecentFailure(now - world.incident.lastFailureAt))
+    return describeFailures(run, completed)
+  if (completed === 0) return idle({ pending: world.requests.served.waiting })
+  const backends = describeBackends(run)
+  if (world.isSlow) {
+    const recentlySlow = countInLastSecond(world, (counts) => counts.slow)
+    return joinCaptions(slow({ completed, recentlySlow }, latest(tries.succeeds)), backends)
+  }
+  const detail = backends ?? describeFlood(run)
+  return joinCaptions(served({}, detail?.event ?? latest(tries.succeeds)), detail)
+}
+
+/** Returns recent requests that took a flowchart edge, or recent failed requests for a state transition. */
+export function evidence(part: number, { world }: GatewayRunState): DecisionEvidence {
+  const inFlow = part < partRegistry.parts.backend.barred
+  const found = inFlow
+    ? Object.values(world.recent)
+        .flat()
+        .filter(({ edges }) => edges & (1 << part))
+    : world.recent.failed
+  const item = ({ number: request, status, steps, event }: GatewayRequest) => {
+    const tokens = steps.find(({ result }) => result === 'over')?.numbers[0]
+    return { label: `${request}: ${tokens ?? status}`, tone: status === 200 ? 'fine' : 'failed', event } as const
+  }
+  return {
+    title: inFlow
+      ? 'Recent requests on this path, with their status or remaining tokens.'
+      : 'Recent requests that returned 5xx.',
+    items: found
+      .toSorted((a, b) => a.event - b.event)
+      .slice(-3)
+      .map(item),
+  }
+}
+
+const eventDescriptions: Partial<Record<GatewayEvent['type'], string>> = {
+  verified: 'the token was checked',
+  worked: 'a backend finished its work',
+  answer: 'an attempt failed',
+  timeout: 'an attempt timed out',
+  again: 'the retry backoff ended',
+}
+
+/** Returns a one-line description of an event for the log. */
+export const describeEvent = (event: GatewayEvent): string | undefined =>
+  'call' in event && eventDescriptions[event.type]
+    ? `Request ${event.call}: ${eventDescriptions[event.type]}`
+    : undefined
