@@ -32,6 +32,7 @@ export const entryMachine = defineMachine({
       label: 'quorum reached',
       description: 'A write quorum of nodes has stored the entry.',
       message: '{node} commits entry {entry} in term {term}',
+      reason: 'Leader {node} of term {term} has stored it on its write quorum of {copiesNeeded}.',
     },
     contradicts: {
       from: 'decided',
@@ -40,12 +41,14 @@ export const entryMachine = defineMachine({
       description: 'A different write was already committed at the same log index.',
       message: '{node} commits a conflicting write at index {entry}',
       tone: 'failed',
+      reason: '{node} committed it, although another write was already committed at this index.',
     },
     spreads: {
       from: 'decided',
       to: 'known',
       label: 'on every node',
       description: 'The last node learns that the entry is committed.',
+      reason: '{node} was the last node to learn that it is committed.',
     },
     drops: {
       from: 'proposed',
@@ -53,6 +56,7 @@ export const entryMachine = defineMachine({
       label: 'log truncated',
       description: 'The proposer has overwritten the entry, and another entry is committed at its index.',
       message: 'Uncommitted entry {entry} is dropped',
+      reason: 'It was never committed, and another entry now is at its index.',
     },
     fences: {
       from: 'proposed',
@@ -60,6 +64,7 @@ export const entryMachine = defineMachine({
       label: 'stale term',
       description: 'The storage has already accepted a write from a higher term.',
       message: 'The storage rejects entry {entry} from {node} because term {term} is stale',
+      reason: 'The storage had already seen a term above {node}’s term {term}.',
     },
     loses: {
       from: 'decided',
@@ -67,9 +72,10 @@ export const entryMachine = defineMachine({
       label: 'overwritten',
       description: 'A leader was elected without this entry and overwrites it.',
       message: '{node} overwrites committed entry {entry} with the log of term {term}',
-      rule: 'safe only if {votesNeeded} + {copiesNeeded} > {nodes} and {votesNeeded} > {nodes} ÷ 2',
+      rule: 'election quorum {votesNeeded} and write quorum {copiesNeeded} of {nodes} nodes did not overlap',
       tone: 'failed',
       quiet: false,
+      reason: '{node} had committed it, but the leader of term {term} does not have it.',
     },
   },
 })

@@ -107,6 +107,7 @@ export const roleMachine = defineMachine({
       message: '{node} becomes leader of term {term} with {votes} of {nodes} votes',
       rule: '{votes} ≥ {votesNeeded}',
       tone: 'fine',
+      reason: 'It got {votes} votes for term {term}, and needs {votesNeeded}.',
     },
     hears: {
       from: 'follower.leaderless',
@@ -125,6 +126,7 @@ export const roleMachine = defineMachine({
       numbers: ['node:node', 'term'],
       message: '{node} is a follower without a leader in term {term}',
       quiet: true,
+      reason: 'It saw the higher term {term}, whose leader it does not know yet.',
     },
     unheard: {
       from: 'leader.confirmed',
@@ -134,6 +136,7 @@ export const roleMachine = defineMachine({
       numbers: ['node:node', 'term'],
       message: '{node} leads term {term}, but has lost contact with the majority',
       tone: 'caution',
+      reason: 'No majority has responded to its last three heartbeats.',
     },
     heard: {
       from: 'leader.unheard',
@@ -142,6 +145,7 @@ export const roleMachine = defineMachine({
       description: 'A majority responds again, so the leader can commit writes.',
       numbers: ['node:node', 'term'],
       message: '{node} regains contact with the majority in term {term}',
+      reason: 'A majority has responded to it again in term {term}.',
     },
     stepsDown: {
       from: 'leader',
@@ -152,15 +156,17 @@ export const roleMachine = defineMachine({
       numbers: ['node:node', 'term'],
       message: '{node} steps down because no majority has responded since its last quorum check',
       tone: 'caution',
+      reason: 'No majority has responded since its last quorum check, an election timeout ago.',
     },
     outdated: {
       from: 'leader',
       to: 'follower.leaderless',
       label: 'higher term',
       description: 'Another node has a higher term, so this leader steps down.',
-      numbers: ['node:node', 'term'],
+      numbers: ['node:node', 'term', 'sender:node'],
       message: '{node} steps down after seeing term {term}',
       tone: 'caution',
+      reason: 'A message from {sender} carried the higher term {term}.',
     },
     crashes: {
       from: ['follower', 'asking', 'candidate', 'leader'],
@@ -170,6 +176,7 @@ export const roleMachine = defineMachine({
       numbers: ['node:node'],
       message: '{node} has crashed',
       tone: 'failed',
+      reason: 'It crashed, and handles no messages until it restarts.',
     },
     restarts: {
       from: 'down',
@@ -178,6 +185,7 @@ export const roleMachine = defineMachine({
       description: 'The node restarts with its persisted term, vote and log.',
       numbers: ['node:node'],
       message: '{node} restarts',
+      reason: 'It restarted with the term, vote and log on its disk.',
     },
   },
 })

@@ -1,7 +1,8 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent } from './captions.ts'
+import { account } from './captions/account.ts'
+import { caption, describeEvent } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
@@ -23,7 +24,7 @@ const lab = defineLab({
   number: 10,
   title: 'Split brain',
   question: 'With two leaders, which one can commit writes?',
-  semantics: 3,
+  semantics: 4,
   corrections,
   params,
   acts,
@@ -49,6 +50,7 @@ const lab = defineLab({
   dials: ['writeRate', 'loss'],
   sampleInterval: 200,
   caption,
+  account,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

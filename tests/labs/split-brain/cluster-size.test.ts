@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { majority } from '../../../src/engines/raft/node.ts'
 import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { runnerOf } from '../runner.ts'
 import { withTools } from '../with-tools.ts'
 
@@ -26,7 +27,7 @@ test('two Sentinels with quorum 1 never fail over when the master’s host crash
   const two = play(120_000, await importSentinels(2), crash)
   expect(two.params).toMatchObject({ nodes: 2, votesNeeded: 2 })
   expect(taken(two, 'roles.wins')).toBe(0)
-  expect(lab.caption(two).text).toContain('**No leader**: a candidate needs 2 votes')
+  expect(readCaption(lab, two).text).toContain('**No leader**: a candidate needs 2 votes')
   expect(taken(play(120_000, await importSentinels(3), crash), 'roles.wins')).toBe(1)
 })
 

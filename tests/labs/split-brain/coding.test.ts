@@ -4,6 +4,7 @@ import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { codingTask } from '../../../src/labs/split-brain/course/coding.ts'
 import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { answers } from '../../tasks/code/answers/split-brain.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
@@ -57,5 +58,5 @@ test('the caption names the write quorum that the class uses', () => {
   const scenario = codeScenario(splitBrain, codingTask.scenario, { design })
   const run = startRun(splitBrain, scenario)
   run.advance({ time: 2000, event: Infinity })
-  expect(labOf(splitBrain, scenario.params).caption(run).text).toContain('4 nodes')
+  expect(readCaption(labOf(splitBrain, scenario.params), run).text).toContain('4 nodes')
 })

@@ -5,6 +5,7 @@ import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
 import { readClusterView } from '../../../src/labs/split-brain/view/data.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { runnerOf } from '../runner.ts'
 
 const { play, taken } = runnerOf(lab, model)
@@ -40,7 +41,7 @@ test('a restart ends a stall', () => {
 })
 
 test('the caption names the stall', () => {
-  expect(lab.caption(play(10_500, three, [stall(0, 2900)])).text).toContain(
+  expect(readCaption(lab, play(10_500, three, [stall(0, 2900)])).text).toContain(
     'A’s **disk is stalled**, so it sends no heartbeats',
   )
 })
@@ -52,7 +53,7 @@ test('the caption attributes to a stall only the timeouts since it began', () =>
   const run = at(17_000)
   const total = run.world.writes.unanswered
   expect(earlier).toBeGreaterThan(0)
-  expect(lab.caption(run).text).toContain(
+  expect(readCaption(lab, run).text).toContain(
     `so far timed out, ${total - earlier} of them since the disk stall on C began`,
   )
 })

@@ -1,5 +1,5 @@
 import type { ProjectOptions } from '../../../design/code/project.ts'
-import { caption } from '../captions.ts'
+import { caption } from '../captions/index.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams } from '../params.ts'
 import { views } from '../view/data.ts'

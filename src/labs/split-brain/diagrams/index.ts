@@ -4,6 +4,7 @@ import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
+import { describeEntry, describeNode, markNode } from './moves.ts'
 
 /** Highlights each occupied role and lists the nodes in it. */
 function roles({ nodes }: ClusterWorld): Highlight {
@@ -20,11 +21,12 @@ function unusedRoles({ preVote }: ClusterParams, taken: (part: string) => boolea
 }
 
 export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
-  { key: 'roles', tab: 'Roles', highlight: roles, omits: unusedRoles },
-  { key: 'request', tab: 'Request', chooser: 'watched', highlight: () => ({ current: [] }) },
+  { key: 'roles', tab: 'Roles', highlight: roles, omits: unusedRoles, describeMove: describeNode },
+  { key: 'request', tab: 'Request', chooser: 'watched', highlight: () => ({ current: [] }), describeMove: markNode },
   {
     key: 'decision',
     tab: 'Log entry',
+    describeMove: describeEntry,
     highlight: ({ code, ledger, minQuorums }) => ({
       current: [],
       population: { ...ledger.population },

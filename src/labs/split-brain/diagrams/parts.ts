@@ -49,12 +49,19 @@ const request = defineSequence({
   },
   messages: withPartDefaults(
     {
-      asks: { from: 'user', to: 'leader', label: 'write or read', description: 'A request arrives at a node.' },
+      asks: {
+        from: 'user',
+        to: 'leader',
+        label: 'write or read',
+        description: 'A request arrives at a node.',
+        reason: 'A client sent a request to {node}.',
+      },
       appends: {
         from: 'leader',
         to: 'majority',
         label: 'AppendEntries',
         description: 'The leader sends the new entry to every follower.',
+        reason: 'Leader {node} appended the write to its log, and sends it to its followers.',
       },
       stored: {
         from: 'majority',
@@ -63,6 +70,7 @@ const request = defineSequence({
         label: 'acknowledged',
         message: 'Leader {node} reaches its write quorum and commits',
         description: 'A write quorum has stored the entry.',
+        reason: 'Leader {node} has its write quorum of {copiesNeeded}, so it commits.',
       },
       decided: answer(
         'committed',
@@ -74,6 +82,7 @@ const request = defineSequence({
         to: 'rest',
         label: 'commit index',
         description: 'A follower learns which entries are committed.',
+        reason: 'The leader’s message told {node} that more entries are committed.',
       },
       fresh: answer(
         'current value',
@@ -96,7 +105,13 @@ const request = defineSequence({
         'There is no leader, the node is down, or the storage rejected the command.',
       ),
       queued: answer('queued', 'A write sent to {node} is queued', 'The node queues the write for the next leader.'),
-      deposes: { from: 'majority', to: 'leader', label: 'higher term', description: 'The old leader steps down.' },
+      deposes: {
+        from: 'majority',
+        to: 'leader',
+        label: 'higher term',
+        description: 'The old leader steps down.',
+        reason: 'Leader {node} saw a higher term, so it steps down.',
+      },
     } as const,
     { quiet: true, numbers: ['node:node'] },
   ),

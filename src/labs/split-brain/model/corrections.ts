@@ -11,4 +11,10 @@ export const corrections: readonly Correction<typeof params>[] = [
         ({ electionTimeout, maxElectionJitter }) => maxElectionJitter > 0 && maxElectionJitter < electionTimeout,
       ),
   },
+  {
+    semantics: 4,
+    description:
+      'An election that deposes a healthy leader after the network heals now counts as unnecessary, not as a failover.',
+    affects: (run) => run.performs('heal'),
+  },
 ]

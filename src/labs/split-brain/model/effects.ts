@@ -1,7 +1,7 @@
 import type { EntryEdge } from '../../../engines/raft/entry-machine.ts'
 import { commandAt } from '../../../engines/raft/log.ts'
 import type { RoleEdge } from '../../../engines/raft/machine.ts'
-import { isLeader, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
+import { isLeader, NO_NODE, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
 import { checkElection } from '../../../engines/raft/safety.ts'
 import { sendMessage } from '../../../kits/replicas/nodes.ts'
 import { decideCommit, decideVote, type VoteRequest } from '../design/code.ts'
@@ -17,8 +17,11 @@ const { parts } = partRegistry
 export class ClusterEffects implements StepContext, LedgerObserver {
   readonly world: ClusterWorld
   readonly ctx: ClusterContext
+  /** The node whose message is being handled. */
+  readonly #sender: number
 
-  constructor(world: ClusterWorld, ctx: ClusterContext) {
+  constructor(world: ClusterWorld, ctx: ClusterContext, sender = NO_NODE) {
+    this.#sender = sender
     this.world = world
     this.ctx = ctx
   }
@@ -38,7 +41,8 @@ export class ClusterEffects implements StepContext, LedgerObserver {
 
   onTransition(node: RaftNode, edge: RoleEdge): void {
     const { ctx, world } = this
-    ctx.recordPart(parts.roles[edge], node.id, node.term, node.votes.filter((vote) => vote === 1).length)
+    const detail = edge === 'outdated' ? this.#sender : node.votes.filter((vote) => vote === 1).length
+    ctx.recordPart(parts.roles[edge], node.id, node.term, detail)
     if (edge === 'outdated') recordMessage(this, parts.request.deposes, node.id)
     if (edge === 'wins') {
       checkElection(world.safety, node)
@@ -49,6 +53,8 @@ export class ClusterEffects implements StepContext, LedgerObserver {
     const { count: before, since, without } = world.leaders
     const leaders = findLeaders(world)
     const count = leaders.length
+    if (edge === 'outdated' && count === 0 && Number.isNaN(world.faultAt) && !world.replicas.partitioned)
+      world.disruptedBy = ctx.number
     if (count === before) return
     if (count === 1) ctx.recordPart(before === 0 ? parts.leaders.elected : parts.leaders.resolved)
     else if (before === 1) ctx.recordPart(count === 0 ? parts.leaders.vacant : parts.leaders.rival)

@@ -16,7 +16,7 @@ import {
   serveRequest,
 } from './clients.ts'
 import { ClusterEffects } from './effects.ts'
-import { deferIfStalled, stallDisk } from './stalls.ts'
+import { deferIfStalled, remainingStall, stallDisk } from './stalls.ts'
 import {
   type ClusterContext,
   type ClusterEvent,
@@ -85,7 +85,10 @@ const kit = new ReplicaKit<ClusterWorld, ClusterContext>({
     return Number((node + nodes - (findLeaders(world)[0]?.id ?? 0)) % nodes < Math.floor(nodes / 2))
   },
   onNetworkChange(world, { now }) {
-    world.faultAt = now
+    // Healing the network is no fault for a leader that has kept its quorum.
+    const [leader] = findLeaders(world)
+    const isHealthy = leader?.role === 'leader.confirmed' && remainingStall(world, leader.id, now) === 0
+    world.faultAt = isHealthy && !world.replicas.partitioned ? NaN : now
     world.convergedAt = NaN
     world.catchUpTo = world.replicas.partitioned ? 0 : Math.max(...world.nodes.map(({ commitIndex }) => commitIndex))
   },
@@ -118,7 +121,7 @@ export const model: Model<ClusterParams, ClusterWorld, ClusterEvent, (typeof str
       const { config, nodes, replicas, safety } = world
       const node = nodes[to]!
       if (node.role === 'down' || deferIfStalled(world, to, event, ctx)) return
-      const effects = new ClusterEffects(world, ctx)
+      const effects = new ClusterEffects(world, ctx, message.from)
       step(node, message, monotonicTime(replicas.clocks, to, ctx.now), config, effects)
       if (message.kind === 'AppendEntries')
         checkLogMatching(safety, node, nodes[message.from]!, message.prevLogIndex, message.entries.length)

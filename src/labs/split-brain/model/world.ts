@@ -109,6 +109,8 @@ export function createWorld({ params, random }: ClusterContext) {
     leaders: { count: 1, since: 0, without: 0 },
     /** The time of the latest fault not yet followed by an election, or NaN. */
     faultAt: NaN,
+    /** The latest event in which a leader stepped down for a higher term, with no fault and no other leader. */
+    disruptedBy: 0,
     /** When a request last timed out and when one was last rejected. NaN if that has not happened. */
     failedAt: { unanswered: NaN, refused: NaN },
     failoverTime: NaN,

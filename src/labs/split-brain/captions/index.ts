@@ -1,0 +1,292 @@
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantity,
+  type Millis,
+  nodeLetter,
+  pluralize,
+} from '../../../base/units.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { findRecent, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
+import { pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
+import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
+import { describeReplicaEvent } from '../../../kits/replicas/observability.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { remainingStall } from '../model/stalls.ts'
+import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
+import type { params } from '../params.ts'
+import { countReachable, readFaults } from './faults.ts'
+
+type ClusterRunState = RunState<typeof params, ClusterWorld>
+
+const { decision, leaders, request, roles } = partRegistry.parts
+
+/** From this rate on, message loss disturbs heartbeats and forwarded requests noticeably. */
+const HEAVY_LOSS = 0.1
+/** How long the caption reports that a healthy leader was deposed. */
+const DISRUPTION_NOTICE: Millis = 5000
+
+/** The leader with the highest term, if there is one. */
+type Leading = { readonly leader: string | undefined; readonly leaderTerm: number | undefined }
+
+const describeLeader = ({ leader, leaderTerm = 0 }: Leading): string =>
+  leader ? `${leader} leads term ${formatNumber(leaderTerm)}` : 'There is no leader'
+
+const noLeader = defineCaption(
+  'noLeader',
+  'failed',
+  ({ largestGroup, votesNeeded }: Numbers<'largestGroup' | 'votesNeeded'>) =>
+    `**No leader**: a candidate needs ${formatCount(votesNeeded, 'votes')}` +
+    (largestGroup < votesNeeded ? `, and can get at most ${largestGroup}.` : '.'),
+)
+
+const deposed = defineCaption(
+  'deposed',
+  ({ leader }) => (leader ? 'caution' : 'failed'),
+  (figures: Leading & Numbers<'node' | 'term' | 'sender'>) =>
+    `${nodeLetter(figures.node)} was a healthy leader, but ${nodeLetter(figures.sender)} **forced it to step down** ` +
+    `with the higher term ${formatNumber(figures.term)}. ${describeLeader(figures)}.`,
+)
+
+const stalled = defineCaption(
+  'stalled',
+  'caution',
+  (figures: Leading & Numbers<'electionTimeout'> & { readonly stalled: string }) =>
+    `${figures.stalled}’s **disk is stalled**, so it sends no heartbeats. ` +
+    (figures.stalled === figures.leader
+      ? `The election timeout is ${formatDuration(figures.electionTimeout)}.`
+      : `${describeLeader(figures)}.`),
+)
+
+type Rivals = Leading &
+  Numbers<'leaders' | 'rivalTerm' | 'uncommitted' | 'acknowledgements' | 'copiesNeeded'> & {
+    readonly rival: string
+    readonly isSafe: boolean
+  }
+
+const rivals = defineCaption(
+  'rivals',
+  ({ isSafe }) => (isSafe ? 'caution' : 'failed'),
+  (figures: Rivals) => {
+    const { acknowledgements, copiesNeeded, rival, rivalTerm, uncommitted } = figures
+    const both =
+      `**${figures.leaders > 2 ? 'Several' : 'Two'} leaders**: ${describeLeader(figures)}. ` +
+      `${rival} still thinks it leads term ${formatNumber(rivalTerm)}`
+    if (!figures.isSafe) return `${both}. Writes that it commits now can be lost.`
+    const lacking = `has only ${acknowledgements} of ${copiesNeeded} acknowledgements for ${formatCount(uncommitted, 'writes')}`
+    return `${both}, but ${uncommitted > 0 ? lacking : 'cannot commit'}.`
+  },
+)
+
+const noQuorum = defineCaption(
+  'noQuorum',
+  ({ copiesNeeded, reached }) => (reached < copiesNeeded ? 'failed' : 'caution'),
+  (figures: Leading & Numbers<'reached' | 'copiesNeeded'>) =>
+    figures.reached < figures.copiesNeeded
+      ? `${describeLeader(figures)}, but **cannot commit**: it reaches only ${figures.reached} of the ` +
+        `${figures.copiesNeeded} nodes required.`
+      : `${describeLeader(figures)}, but has **lost contact with the majority**.`,
+)
+
+const partitioned = defineCaption(
+  'partitioned',
+  'caution',
+  (figures: Leading) =>
+    `The network is **partitioned**. ${describeLeader(figures)} and serves the nodes that can reach it.`,
+)
+
+const lostWrites = defineCaption(
+  'lostWrites',
+  'failed',
+  (figures: Leading & Numbers<'lost'>) =>
+    `${describeLeader(figures)}. The cluster has **lost** ${formatCount(figures.lost, 'writes')} that it had committed, ` +
+    'because it elected a leader that did not have them.',
+)
+
+/** Message loss and a saturated disk topple leaders faster than a sentence can be read, so each has one kind. */
+type Unsteady = Leading & Numbers<'failures' | 'requests'>
+
+const describeUnsteady = (figures: Unsteady): string =>
+  `${describeLeader(figures)}, and **${formatNumber(figures.failures)} of ` +
+  `${formatCount(figures.requests, 'requests')}** so far failed.`
+
+const lossy = defineCaption(
+  'lossy',
+  ({ leader }) => (leader ? 'caution' : 'failed'),
+  (figures: Unsteady & Numbers<'loss'>) =>
+    `The network is dropping ${formatQuantity(figures.loss, 'share')} of messages. ${describeUnsteady(figures)}`,
+)
+
+const saturated = defineCaption(
+  'saturated',
+  ({ leader, stalled: name }) => (leader && leader !== name ? 'caution' : 'failed'),
+  (figures: Unsteady & { readonly stalled: string | undefined }) =>
+    `Writes arrive faster than a disk can store them. ${describeUnsteady(figures)}` +
+    (figures.stalled ? ` ${figures.stalled}’s disk is stalled.` : ''),
+)
+
+type Failures = Leading &
+  Numbers<'failedCount' | 'askedCount' | 'sinceStall'> & {
+    readonly noun: 'writes' | 'reads'
+    readonly outcome: 'unanswered' | 'refused'
+    readonly isSlow: boolean
+    readonly lastStalled: string | undefined
+    readonly firstDown: string | undefined
+  }
+
+const failing = defineCaption('failing', 'caution', (figures: Failures) => {
+  const { askedCount, failedCount, firstDown, lastStalled, noun, outcome, sinceStall } = figures
+  const verb = outcome === 'unanswered' ? 'timed out' : `${pluralize(failedCount, 'was', 'were')} rejected`
+  const summary =
+    `${describeLeader(figures)}, but **${formatNumber(failedCount)} of ` +
+    `${formatCount(askedCount, noun)}** so far ${verb}`
+  if (figures.isSlow) return `${summary}: the leader is slow.`
+  if (sinceStall > 0)
+    return (
+      `${summary}, ${sinceStall === failedCount ? 'all' : `${formatNumber(sinceStall)} of them`} since the ` +
+      `disk stall on ${lastStalled} began.`
+    )
+  return firstDown ? `${summary}. ${firstDown} is down and cannot serve its clients.` : `${summary}.`
+})
+
+const unsafe = defineCaption(
+  'unsafe',
+  'caution',
+  (figures: Leading & Numbers<'nodes' | 'votesNeeded' | 'copiesNeeded'>) =>
+    `${describeLeader(figures)}. The quorums are **too small**, so a partition can lose committed writes.`,
+)
+
+const healthy = defineCaption(
+  'healthy',
+  'fine',
+  (figures: Leading & Numbers<'copiesNeeded'>) =>
+    `**${describeLeader(figures)}** and commits each write once it is on ${formatCount(figures.copiesNeeded, 'nodes')}.`,
+)
+
+const dropping = defineCaption('dropping', 'idle', () => 'The network is dropping messages.')
+
+/** Describes the cluster. The figures include the current faults, which can be newer than the caption's event. */
+export function caption(run: ClusterRunState): Caption {
+  const [leader] = findLeaders(run.world)
+  const leading = { leader: leader && nodeLetter(leader.id), leaderTerm: leader?.term }
+  const unsteady = describeUnsteadyCluster(run, leading)
+  const summary = unsteady ?? describeLeaders(run, leading)
+  const isLossy = !unsteady && summary.tone !== 'fine' && run.params.loss >= HEAVY_LOSS
+  const joined = joinCaptions(summary, isLossy ? dropping({}) : undefined)
+  return { ...joined, figures: { ...readFaults(run), ...joined.figures } }
+}
+
+/** The diagram records only the requests of the selected side, so a troubled cluster may have no failure to show. */
+const findFailure = (run: ClusterRunState): Occurrence | undefined =>
+  findRecent(run, DISRUPTION_NOTICE, request.unanswered, request.refused) ??
+  run.latest(request.asks, decision.decides, roles.wins, roles.asks, roles.timesOut)
+
+function describeUnsteadyCluster(run: ClusterRunState, leading: Leading): Caption | undefined {
+  const { diskRate, loss, writeRate } = run.params
+  const { ledger, nodes, reads, replicas, writes } = run.world
+  if (replicas.partitioned || nodes.some(({ role }) => role === 'down') || ledger.population.lost > 0) return undefined
+  if (!hasSafeQuorums(run.params) && findLeaders(run.world).length > 1) return undefined
+  const failures = writes.unanswered + writes.refused + reads.unanswered + reads.refused
+  const figures = { ...leading, failures, requests: writes.asked + reads.asked }
+  if (diskRate > 0 && writeRate > diskRate)
+    return saturated({ ...figures, stalled: readFaults(run).stalled }, findFailure(run))
+  return loss >= HEAVY_LOSS ? lossy({ ...figures, loss }, findFailure(run)) : undefined
+}
+
+function describeRivals(run: ClusterRunState, leading: Leading, old: RaftNode): Caption {
+  const figures = {
+    ...leading,
+    leaders: run.world.leaders.count,
+    rival: nodeLetter(old.id),
+    rivalTerm: old.term,
+    uncommitted: old.log.last - old.commitIndex,
+    acknowledgements: pendingReplicaCount(old),
+    copiesNeeded: run.params.copiesNeeded,
+    isSafe: hasSafeQuorums(run.params),
+  }
+  return rivals(figures, run.latest(leaders.rival))
+}
+
+/** Describes the current leaders and whether they can safely commit writes. */
+function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
+  const { latest, now, params: values, world } = run
+  const { copiesNeeded, electionTimeout, votesNeeded } = values
+  const [leader, old] = findLeaders(world)
+  const { lost } = world.ledger.population
+  const stepDown = findRecent<'node' | 'term' | 'sender'>(run, DISRUPTION_NOTICE, roles.outdated)
+  if (stepDown?.event === world.disruptedBy && Number.isNaN(world.faultAt) && !old)
+    return deposed({ ...leading, ...stepDown.values }, stepDown)
+  if (!leader) {
+    const largestGroup = Math.max(...world.nodes.map((node) => countReachable(world, node)))
+    return noLeader({ largestGroup, votesNeeded }, latest(leaders.vacant))
+  }
+  const blocked = [leader, old].find((node) => node && remainingStall(world, node.id, now) > 0)
+  if (blocked) return stalled({ ...leading, stalled: nodeLetter(blocked.id), electionTimeout }, findFailure(run))
+  if (old) return describeRivals(run, leading, old)
+  const reached = countReachable(world, leader)
+  const isIsolated = leader.role === 'leader.unheard'
+  if (isIsolated || reached < copiesNeeded)
+    return noQuorum({ ...leading, reached, copiesNeeded }, isIsolated ? latest(roles.unheard) : findFailure(run))
+  if (world.replicas.partitioned) return partitioned(leading, findFailure(run))
+  if (lost > 0) return lostWrites({ ...leading, lost }, latest(decision.loses))
+  const commit = latest(decision.decides)
+  return (
+    describeFailures(run, leading, leader.id) ??
+    (hasSafeQuorums(values)
+      ? healthy({ ...leading, copiesNeeded }, commit)
+      : unsafe({ ...leading, nodes: values.nodes, votesNeeded, copiesNeeded }, commit))
+  )
+}
+
+/** Describes the requests that time out or are rejected despite a leader with a quorum, and a fault that explains it. */
+function describeFailures(run: ClusterRunState, leading: Leading, leader: number): Caption | undefined {
+  const { now, world } = run
+  const { failedAt, nodes, replicas, stalls, writes } = world
+  const outcome = (['unanswered', 'refused'] as const).find((key) => isRecentFailure(now - failedAt[key]))
+  if (!outcome) return undefined
+  const noun = writes[outcome] > 0 ? 'writes' : 'reads'
+  const counts = world[noun]
+  const stall = stalls.reduce((latest, other) => (other.until > latest.until ? other : latest))
+  const wasStalled = stall.until > 0 && isRecentFailure(now - stall.until)
+  const down = nodes.find(({ role }) => role === 'down')
+  const figures = {
+    ...leading,
+    noun,
+    outcome,
+    failedCount: counts[outcome],
+    askedCount: counts.asked,
+    isSlow: outcome === 'unanswered' && replicas.network.slowness[leader]! > 0,
+    lastStalled: wasStalled ? nodeLetter(stalls.indexOf(stall)) : undefined,
+    sinceStall: wasStalled ? counts[outcome] - stall.before[noun][outcome] : 0,
+    firstDown: down && nodeLetter(down.id),
+  } as const
+  return failing(figures, run.latest(request[outcome]) ?? findFailure(run))
+}
+
+/** Describes an event for the log. */
+export function describeEvent(event: ClusterEvent): string {
+  switch (event.type) {
+    case 'message':
+      return `${nodeLetter(event.to)} received ${event.message.kind} from ` + `${nodeLetter(event.message.from)}`
+    case 'timer':
+      return `The Raft timer on ${nodeLetter(event.node)} fired`
+    case 'arrival':
+    case 'sendOne':
+      return 'A client sent a request'
+    case 'forwarded':
+      return `A request was forwarded to ${nodeLetter(event.to)}`
+    case 'resumed':
+      return `${nodeLetter(event.to)} took up a request that had waited for its disk`
+    case 'stall':
+      return (
+        `The disk of ${event.node < 0 ? 'the leader' : nodeLetter(event.node)} stalled for ` +
+        `${formatDuration(event.duration)}`
+      )
+    case 'timeout':
+      return 'A request’s timeout timer fired'
+    default:
+      return describeReplicaEvent(event, nodeLetter)
+  }
+}

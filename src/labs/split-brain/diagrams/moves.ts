@@ -1,0 +1,49 @@
+import { formatCount, formatDuration, formatNumber, nodeLetter } from '../../../base/units.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
+import { NO_NODE } from '../../../engines/raft/node.ts'
+import type { ClusterWorld } from '../model/world.ts'
+import type { params } from '../params.ts'
+
+type ClusterMove = Move<typeof params, ClusterWorld>
+
+function explainRole({ before, key, params: values, world }: ClusterMove, node: number): string | undefined {
+  const [was, is] = [before.nodes[node]!, world.nodes[node]!]
+  const timeout = `its election timeout of ${formatDuration(Math.round(was.randomizedElectionTimeout))}`
+  const term = `term ${formatNumber(is.term)}`
+  switch (key) {
+    case 'asks':
+      return `It heard from no leader for ${timeout}, so it asks whether it could win.`
+    case 'timesOut':
+      return `It heard from no leader for ${timeout}, so it starts an election for ${term}.`
+    case 'splits':
+      return `It did not get ${formatCount(values.votesNeeded, 'votes')} within ${timeout}.`
+    case 'stands':
+      return `Its pre-vote got the ${formatCount(values.votesNeeded, 'votes')} needed, so it starts an election for ${term}.`
+    case 'hears':
+    case 'withdraws':
+    case 'concedes':
+      if (is.leader !== NO_NODE) return `It heard from ${nodeLetter(is.leader)}, the leader of ${term}.`
+      return is.term > was.term
+        ? `It saw the higher ${term}.`
+        : `So many nodes denied their vote that it cannot get ${values.votesNeeded}.`
+    default:
+      return undefined
+  }
+}
+
+export const markNode = ({ values: { node = 0 } }: ClusterMove): MoveDetails => ({ object: `node-${nodeLetter(node)}` })
+
+export function describeNode(move: ClusterMove): MoveDetails {
+  const { node = 0 } = move.values
+  return {
+    ...markNode(move),
+    actor: `Node ${nodeLetter(node)}`,
+    from: move.before.nodes[node]!.role,
+    reason: explainRole(move, node),
+  }
+}
+
+export const describeEntry = (move: ClusterMove): MoveDetails => ({
+  ...markNode(move),
+  actor: `Entry ${formatNumber(move.values['entry']!)}`,
+})
