@@ -17,7 +17,7 @@ test('a bad version is rolled back automatically, and Why lists the failed check
   await page.getByRole('button', { name: /Version 2 is rolled back/ }).click()
   await openTab(page, 'Why')
   const why = page.getByRole('tabpanel', { name: 'Why' })
-  await expect(why).toContainText('3 failed checks > 2 allowed')
+  await expect(why).toContainText('failed checks 3 > failure limit 2')
   await expect(why).toContainText('Failed checks in this release.')
   expect(errors).toEqual([])
 })

@@ -111,7 +111,7 @@ export const judgeFlow = defineFlow({
       label: 'no',
       description: 'The failure limit has not been exceeded.',
       numbers: failureNumbers,
-      rule: '{bad} failed ≤ {failureLimit} allowed',
+      rule: 'failed checks {bad} ≤ failure limit {failureLimit}',
       quiet: true,
     },
     rejects: {
@@ -120,7 +120,7 @@ export const judgeFlow = defineFlow({
       label: 'yes',
       description: 'The failure limit is exceeded. Argo rolls back immediately, Flagger one interval later.',
       numbers: failureNumbers,
-      rule: '{bad} failed > {failureLimit} allowed, or {errors} consecutive errors > 4',
+      rule: 'failed checks: {bad}, with {failureLimit} allowed; consecutive query errors: {errors}, with 4 allowed',
       message: 'The analysis failed at check {check}',
       tone: 'failed',
     },

@@ -14,10 +14,20 @@ export const reconcileFlow = defineFlow({
       description: 'The current step or max surge limits the number of pods.',
       shape: 'question',
     },
-    add: { label: 'Add pods', description: 'A replica set is scaled up.', shape: 'step' },
+    add: { label: 'Add pods', description: 'A replica set is scaled up.', shape: 'step', endsStep: true },
     down: { label: 'Can scale<br/>down?', description: 'Enough pods must stay available.', shape: 'question' },
-    sick: { label: 'Remove<br/>unavailable pods', description: 'Unavailable pods are removed first.', shape: 'step' },
-    cut: { label: 'Remove<br/>surplus pods', description: 'A replica set is scaled down.', shape: 'step' },
+    sick: {
+      label: 'Remove<br/>unavailable pods',
+      description: 'Unavailable pods are removed first.',
+      shape: 'step',
+      endsStep: true,
+    },
+    cut: {
+      label: 'Remove<br/>surplus pods',
+      description: 'A replica set is scaled down.',
+      shape: 'step',
+      endsStep: true,
+    },
     lost: {
       label: 'Any<br/>missing?',
       description: 'Checks whether a replica set has fewer pods than its replica count.',
@@ -27,6 +37,7 @@ export const reconcileFlow = defineFlow({
       label: 'Replace pods',
       description: 'A lost pod is replaced by a pod of the same version.',
       shape: 'step',
+      endsStep: true,
     },
     rest: {
       label: 'Nothing to do',
@@ -44,6 +55,7 @@ export const reconcileFlow = defineFlow({
       label: 'yes',
       description: 'More pods are needed and max surge allows them.',
       message: 'Version {version} is scaled up from {before} to {after}',
+      reason: 'Version {version} needs more pods and may have them, so it goes from {before} to {after}.',
     },
     full: {
       from: 'up',
@@ -58,6 +70,7 @@ export const reconcileFlow = defineFlow({
       label: 'unavailable',
       description: 'Removing unavailable pods does not reduce availability.',
       message: 'Version {version} is scaled down from {before} to {after} by removing unavailable pods',
+      reason: 'Version {version} goes from {before} to {after} pods by removing unavailable ones, which serve nobody.',
     },
     removes: {
       from: 'down',
@@ -65,6 +78,7 @@ export const reconcileFlow = defineFlow({
       label: 'surplus',
       description: 'The strategy does not need these pods any more.',
       message: 'Version {version} is scaled down from {before} to {after}',
+      reason: 'Enough other pods are available, so version {version} goes from {before} to {after}.',
     },
     keeps: { from: 'down', to: 'lost', label: 'no', description: 'Every pod is still needed.', quiet: true },
     replaces: {

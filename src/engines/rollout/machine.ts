@@ -5,7 +5,7 @@ const analysisFailed = {
   label: 'analysis failed',
   description: 'More checks failed than the failure limit allows. They need not be consecutive.',
   numbers: ['version', 'bad'],
-  rule: '{bad} failed checks > {failureLimit} allowed',
+  rule: 'failed checks {bad} > failure limit {failureLimit}',
   message: 'Version {version} is rolled back: failed check {bad} exceeded the failure limit',
   tone: 'failed',
 } as const
@@ -15,10 +15,15 @@ const manualAbort = {
   label: 'abort',
   description: 'An operator aborts the release.',
   message: 'Version {version} is rolled back manually',
+  reason: 'An operator aborted the release.',
   tone: 'failed',
 } as const
 
-const late = { numbers: ['version', 'waited:ms'], rule: '{waited} without progress > {deadline}' }
+const late = {
+  numbers: ['version', 'waited:ms'],
+  rule: 'time without progress {waited} > deadline {deadline}',
+  reason: 'It made no progress for {waited}, and its deadline is {deadline}.',
+}
 
 /** Release lifecycle for all strategies, including both automatic and manual transitions. */
 export const rolloutMachine = defineMachine({
@@ -75,6 +80,7 @@ export const rolloutMachine = defineMachine({
       description: 'The pod template has changed.',
       message: 'Version {version} is released',
       tone: 'caution',
+      reason: 'A new pod template started its release.',
     },
     ready: {
       from: 'progressing.addingPods',
@@ -91,6 +97,7 @@ export const rolloutMachine = defineMachine({
       numbers: ['version', 'weight:share'],
       message: 'The weight of version {version} is {weight}',
       tone: 'caution',
+      reason: 'Its traffic weight is now {weight}.',
     },
     steps: {
       from: 'progressing.watching',
@@ -124,6 +131,7 @@ export const rolloutMachine = defineMachine({
       description: 'More than four consecutive metrics queries have failed.',
       message: 'Version {version} is rolled back: its metrics cannot be read',
       tone: 'failed',
+      reason: 'Five metrics queries in a row failed.',
     },
     timesOut: {
       ...late,
@@ -143,6 +151,7 @@ export const rolloutMachine = defineMachine({
       description: 'The new version has no traffic left. Its pods may stay a little longer.',
       message: 'Version {version} gets no more traffic',
       tone: 'fine',
+      reason: 'The stable version has all the traffic again.',
     },
     retries: {
       from: 'degraded',
@@ -151,6 +160,7 @@ export const rolloutMachine = defineMachine({
       description: 'An aborted release restarts only on an operator’s command.',
       message: 'Version {version} is released again',
       tone: 'caution',
+      reason: 'It was released again, from the first step.',
     },
     startsOver: {
       from: ['progressing', 'paused', 'stuck'],

@@ -2,6 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
+import { account } from './captions/account.ts'
 import { caption, describeEvent, evidence } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
@@ -57,6 +58,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'newErrors'],
   sampleInterval: TICK_INTERVAL,
   caption,
+  account,
   evidence,
   presets,
   warnings,

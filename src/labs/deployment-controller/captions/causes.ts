@@ -1,39 +1,86 @@
 import { formatCount, formatDuration } from '../../../base/units.ts'
-import type { RunState } from '../../../contract/run-state.ts'
-import { isMissingData } from '../../../engines/rollout/analysis.ts'
+import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import type { CheckOutcome } from '../../../engines/canary-analysis/judge.ts'
+import { meanRate } from '../../../kits/load.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { ReleaseWorld } from '../model/world.ts'
+import {
+  countEndpoints,
+  getOverloadRatio,
+  getTrafficShare,
+  type ReleaseWorld,
+  TICK_INTERVAL,
+  trueErrorRate,
+} from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-type ReleaseState = RunState<typeof params, ReleaseWorld>
+export type ReleaseState = RunState<typeof params, ReleaseWorld>
 
 const { machine } = partRegistry.parts
 const rollbacks = ['fails', 'failsLate', 'errs', 'timesOut', 'aborts', 'abortsLate', 'undoes'] as const
 
-function describeFailedChecks({ checks, code, designSlot }: ReleaseWorld): string {
-  if (code) return 'your code aborted it'
-  if (designSlot) return 'your design rejected it'
-  const failures = checks.filter(({ isFailure }) => isFailure)
-  const reasons = failures.map(({ outcome }) => {
-    if (outcome === 'error') return 'failed queries'
-    if (isMissingData(outcome)) return outcome === 'few' ? 'too few requests' : 'no data'
-    return outcome === 'slow' ? 'high latency' : 'too many errors'
-  })
-  return `${formatCount(failures.length, 'checks')} failed with ${[...new Set(reasons)].join(' or ')}`
+const checkFailures: Readonly<Partial<Record<CheckOutcome, string>>> = {
+  error: 'failed queries',
+  few: 'too few requests',
+  empty: 'no data',
+  slow: 'high latency',
 }
 
-/** Returns the clause that says why the latest release was rolled back. */
-export function explainRollback({ count, last, params: set, world }: ReleaseState): string {
-  const [edge] = rollbacks.filter((key) => count(machine[key]) > 0).sort((a, b) => last(machine[b]) - last(machine[a]))
-  switch (edge) {
-    case 'fails':
-    case 'failsLate':
-      return describeFailedChecks(world)
-    case 'errs':
-      return 'its metrics queries kept failing or returning no data'
-    case 'timesOut':
-      return `its pods were not ready within ${formatDuration(set.deadline)}`
-    default:
-      return 'an operator aborted it'
+export type RollbackCause = Numbers<'failedChecks' | 'deadline'> & {
+  readonly cause: 'checks' | 'code' | 'design' | 'metrics' | 'deadline' | 'operator'
+  readonly checkFailures: string
+}
+
+export const findRollback = ({ latest }: ReleaseState): Occurrence | undefined =>
+  latest(...rollbacks.map((key) => machine[key]))
+
+/** Returns why the latest release was rolled back. A design records its own transition instead of `fails`. */
+export function readRollbackCause(run: ReleaseState): RollbackCause {
+  const { code, designSlot, failedChecks } = run.world
+  const part = findRollback(run)?.part
+  const failed = code ? 'code' : designSlot ? 'design' : 'checks'
+  const causes: Readonly<Record<number, RollbackCause['cause']>> = {
+    [machine.fails]: failed,
+    [machine.failsLate]: failed,
+    [machine.errs]: 'metrics',
+    [machine.timesOut]: 'deadline',
+  }
+  return {
+    cause: part === undefined ? failed : (causes[part] ?? 'operator'),
+    failedChecks: failedChecks.length,
+    checkFailures: [...new Set(failedChecks.map((outcome) => checkFailures[outcome] ?? 'too many errors'))].join(
+      ' or ',
+    ),
+    deadline: run.params.deadline,
+  }
+}
+
+/** Returns the clause that says why a release was rolled back. */
+export const describeRollbackCause = ({
+  cause,
+  checkFailures: reasons,
+  deadline,
+  failedChecks,
+}: RollbackCause): string =>
+  ({
+    checks: `${formatCount(failedChecks, 'checks')} failed with ${reasons}`,
+    code: 'your code aborted it',
+    design: 'your design rejected it',
+    metrics: 'its metrics queries kept failing or returning no data',
+    deadline: `its pods were not ready within ${formatDuration(deadline)}`,
+    operator: 'an operator aborted it',
+  })[cause]
+
+/** What makes requests fail. `demand` and `podCapacity` are those of the overloaded version, per second. */
+export type Faults = Numbers<'true1' | 'true2'> &
+  Readonly<Record<'overloadedVersion' | 'demand' | 'podCapacity', number | undefined>>
+
+export function readFaults({ now, params: set, world }: ReleaseState): Faults {
+  const version = ([1, 2] as const).find((each) => getOverloadRatio(world, set, each, now) > 0)
+  return {
+    true1: trueErrorRate(world, set, 1, now),
+    true2: trueErrorRate(world, set, 2, now),
+    overloadedVersion: version,
+    demand: version && meanRate(set, now, now + TICK_INTERVAL) * getTrafficShare(world, version),
+    podCapacity: version && countEndpoints(world, version) * set.capacity,
   }
 }

@@ -1,152 +1,282 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption } from '../../../contract/caption.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
 import type { DecisionEvidence } from '../../../contract/lab.ts'
-import type { RunState } from '../../../contract/run-state.ts'
-import { getRolloutSteps } from '../../../engines/rollout/rollout.ts'
+import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import { meanTime } from '../../../engines/canary-analysis/judge.ts'
+import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import {
-  getOverloadRatio,
-  getTrafficShare,
-  type ReleaseEvent,
-  type ReleaseWorld,
-  trueErrorRate,
-} from '../model/world.ts'
+import { getTrafficShare, type ReleaseEvent, type ReleaseWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { describeCheck } from '../view/data.ts'
-import { explainRollback } from './causes.ts'
+import {
+  describeRollbackCause,
+  type Faults,
+  findRollback,
+  type ReleaseState,
+  type RollbackCause,
+  readFaults,
+  readRollbackCause,
+} from './causes.ts'
+
+const { judge, machine, reconcile } = partRegistry.parts
 
 /** The error rate from which a stable version no longer counts as healthy. Lower rates are background errors. */
 const UNHEALTHY_ERROR_RATE = 0.05
+/** How long a caption reports requests that a release made fail. Releases play at ten times real speed or more. */
+const HARM_NOTICE_SECONDS = 15
+/** A faulty release can be over too quickly to read about, so the rollback before it stays the subject this long. */
+const RETRY_NOTICE: Millis = 20_000
 
-/** Summarises the release, and warns if the stable version is failing requests. */
-export function caption(state: RunState<typeof params, ReleaseWorld>): Caption {
-  const { now, params: set, world } = state
-  const { calls, rollout, seconds } = world
-  const summary = describeStaleEndpoints(state) ?? explainHarm(describeRelease(state), state)
-  const isFaulty = calls.failed > 0 && trueErrorRate(world, set, rollout.stable.version, now) >= UNHEALTHY_ERROR_RATE
-  const isAffectingUsers = calls.hurt > (seconds.at(-4)?.hurt ?? 0)
-  if (summary.tone !== 'fine' || !(isFaulty || isAffectingUsers)) return summary
-  const failed = `${formatNumber(calls.failed + calls.refused)} of ${formatCount(calls.offered, 'requests')}`
-  return { tone: 'caution', text: `${summary.text} ${failed} failed so far.` }
+/** The count covers all releases so far, so a pipeline does not show it. */
+type Affected = Numbers<'hurt'> & { readonly isPipeline: boolean }
+type Canary = Numbers<'canaryVersion' | 'canaryShare'>
+/** Set where a canary without a router gets a share of the traffic that differs from its weight. */
+type Rounding = { readonly plannedWeight: number | undefined }
+
+const describeAffected = ({ hurt, isPipeline }: Affected): string =>
+  isPipeline
+    ? 'Another release will follow.'
+    : hurt > 0
+      ? `The release affected ${formatCount(hurt, 'users')}.`
+      : 'No user was affected.'
+const describeShare = ({ canaryShare }: Canary): string => `${formatQuantity(canaryShare, 'share')} of the traffic`
+const describeRounding = ({ plannedWeight }: Rounding): string =>
+  plannedWeight === undefined
+    ? ''
+    : ` Its weight is ${plannedWeight}%, but without a router traffic is split by whole pods.`
+
+const unreleased = defineCaption('unreleased', 'fine', () => '**Version 1** serves all traffic.')
+
+const promoted = defineCaption(
+  'promoted',
+  'fine',
+  () => 'The release was **promoted**, and takes the old version’s place for the next one.',
+)
+
+const stable = defineCaption(
+  'stable',
+  ({ hurt }) => (hurt > 0 ? 'caution' : 'fine'),
+  (figures: Affected & Numbers<'stableVersion' | 'badGateway'>) =>
+    `Version ${figures.stableVersion} is **stable**` +
+    (figures.badGateway > 0
+      ? `. ${formatCount(figures.badGateway, 'requests')} got a 502 from stopped pods.`
+      : ' and is no longer analysed.') +
+    ` ${describeAffected(figures)}`,
+)
+
+const rolledBack = defineCaption(
+  'rolledBack',
+  ({ isHealthy, phase }) => (phase === 'aborting' ? 'failed' : phase === 'retrying' && !isHealthy ? 'caution' : 'idle'),
+  (
+    figures: Affected &
+      Canary &
+      RollbackCause & { readonly phase: 'aborting' | 'done' | 'retrying'; readonly isHealthy: boolean },
+  ) => {
+    const version = `Version ${figures.canaryVersion}`
+    const cause = describeRollbackCause(figures)
+    if (figures.phase === 'aborting')
+      return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeAffected(figures)}`
+    const next =
+      figures.phase === 'done' ? describeAffected(figures) : `Its next release has ${describeShare(figures)}.`
+    return `${version} was **rolled back** because ${cause}. ${next}`
+  },
+)
+
+const stalled = defineCaption(
+  'stalled',
+  'suspect',
+  (figures: Affected & Canary & Numbers<'deadline'>) =>
+    `Version ${figures.canaryVersion} is **stalled**, because no new pod became available for ` +
+    `${formatDuration(figures.deadline)}. ` +
+    `It will not be rolled back automatically. ${describeAffected(figures)}`,
+)
+
+const paused = defineCaption(
+  'paused',
+  ({ isHealthy }) => (isHealthy ? 'idle' : 'caution'),
+  (figures: Canary & Rounding & { readonly isInconclusive: boolean; readonly isHealthy: boolean }) =>
+    `Version ${figures.canaryVersion} is **paused** with ${describeShare(figures)}` +
+    `${figures.isInconclusive ? ', because its analysis is inconclusive' : ''}.${describeRounding(figures)} Resume ` +
+    'or abort the release.',
+)
+
+type Releasing = Canary &
+  Rounding &
+  Numbers<'canaryPods' | 'failuresLeft'> & {
+    readonly isHealthy: boolean
+    /** The outcome of the latest check, if it failed. */
+    readonly failedCheck: string | undefined
+  } & Partial<Numbers<'checkErrors' | 'checkRequests' | 'checkTime'>>
+
+function describeFailedCheck({ checkErrors = 0, checkRequests = 0, checkTime = 0, failedCheck }: Releasing): string {
+  if (failedCheck === 'bad') return `${formatNumber(checkErrors)} of ${formatNumber(checkRequests)} failed`
+  return { slow: formatDuration(checkTime), error: 'query failed', few: 'too few' }[failedCheck!] ?? 'no data'
 }
 
-const isOverloaded = ({ now, params: set, world }: RunState<typeof params, ReleaseWorld>): boolean =>
-  ([1, 2] as const).some((version) => getOverloadRatio(world, set, version, now) > 0)
+const releasing = defineCaption(
+  'releasing',
+  ({ failedCheck, isHealthy }) => (failedCheck ? 'failed' : isHealthy ? 'fine' : 'caution'),
+  (figures: Releasing) => {
+    const { canaryPods, canaryVersion, failedCheck, failuresLeft } = figures
+    if (!failedCheck)
+      return (
+        `Version ${canaryVersion} has **${describeShare(figures)}**, ` +
+        `on ${formatCount(canaryPods, 'ready pods')}.${describeRounding(figures)}`
+      )
+    const next = failuresLeft > 0 ? `After ${failuresLeft} more it is rolled back.` : 'The failure limit is exceeded.'
+    return (
+      `Version ${canaryVersion} has ${describeShare(figures)}, and failed a check ` +
+      `(**${describeFailedCheck(figures)}**). ${next}`
+    )
+  },
+)
 
-/** Names the failures that a rollback cannot end. */
-function explainHarm(summary: Caption, run: RunState<typeof params, ReleaseWorld>): Caption {
-  const { params: set, world } = run
-  if (isOverloaded(run)) return { tone: 'failed', text: `${summary.text} The pods are overloaded and reject requests.` }
-  if ((world.inheritedErrors ?? 0) > set.oldErrors)
-    return {
-      tone: 'failed',
-      text: `${summary.text} A faulty release got through, so errors last until a healthy one follows.`,
-    }
-  return summary
+const staleEndpoints = defineCaption(
+  'staleEndpoints',
+  'failed',
+  (
+    figures: Numbers<'badGateway' | 'endpointLag' | 'grace'> & {
+      readonly isOnePod: boolean
+      readonly isHookCut: boolean
+    },
+  ) =>
+    `The load balancer still routes to **${figures.isOnePod ? 'a stopped pod' : 'stopped pods'}**. ` +
+    (figures.isHookCut
+      ? `The grace period ends the preStop hook after ${formatDuration(figures.grace)}.`
+      : `Removing an endpoint takes ${formatDuration(figures.endpointLag)}.`) +
+    ` ${formatCount(figures.badGateway, 'requests')} got a 502 so far.`,
+)
+
+const overloaded = defineCaption('overloaded', 'failed', () => 'The pods are overloaded and reject requests.')
+
+const inherited = defineCaption(
+  'inherited',
+  'failed',
+  () => 'A faulty release got through, so errors last until a healthy one follows.',
+)
+
+const failedRequests = defineCaption(
+  'failedRequests',
+  'caution',
+  ({ calls, unserved }: Numbers<'calls' | 'unserved'>) =>
+    `${formatNumber(unserved)} of ${formatCount(calls, 'requests')} failed so far.`,
+)
+
+/** Requests record no parts, so harm to them is told with the controller's latest decision. */
+const findLatestDecision = ({ latest }: ReleaseState): Occurrence | undefined =>
+  latest(
+    ...Object.values(machine),
+    judge.good,
+    judge.bad,
+    judge.slow,
+    judge.unclear,
+    judge.few,
+    judge.empty,
+    judge.error,
+  ) ?? latest(reconcile.adds, reconcile.replaces, reconcile.removes, reconcile.rests)
+
+/** Summarises the release, and names the failures that a rollback cannot end. The figures include the current faults. */
+export function caption(run: ReleaseState): Caption {
+  const faults = readFaults(run)
+  const stale = describeStaleEndpoints(run)
+  const summary = stale ?? describeRelease(run, faults)
+  const joined = joinCaptions(summary, stale ? undefined : describeHarm(run, faults, summary))
+  return { ...joined, figures: { ...faults, ...joined.figures } }
 }
 
-function describeAffected({ params: set, world: { calls } }: RunState<typeof params, ReleaseWorld>): string {
-  // The count covers all releases so far.
-  if (set.releaseGap > 0) return 'Another release will follow.'
-  return calls.hurt > 0 ? `The release affected ${formatCount(calls.hurt, 'users')}.` : 'No user was affected.'
+function describeHarm(run: ReleaseState, faults: Faults, summary: Caption): Caption | undefined {
+  const { calls, inheritedErrors = 0, rollout, seconds } = run.world
+  const event = summary.event ?? findLatestDecision(run)
+  if (faults.overloadedVersion) return overloaded({}, event)
+  if (inheritedErrors > run.params.oldErrors) return inherited({}, event)
+  const isFaulty = calls.failed > 0 && faults[`true${rollout.stable.version}`] >= UNHEALTHY_ERROR_RATE
+  const isAffectingUsers = summary.tone === 'fine' && calls.hurt > (seconds.at(-1 - HARM_NOTICE_SECONDS)?.hurt ?? 0)
+  return (isFaulty && summary.tone !== 'failed') || isAffectingUsers
+    ? failedRequests({ calls: calls.offered, unserved: calls.failed + calls.refused }, event)
+    : undefined
 }
-
-/** Whether version 2 is at least as good as version 1 in every respect. */
-const isHealthyRelease = ({ now, params: set, world }: RunState<typeof params, ReleaseWorld>): boolean =>
-  trueErrorRate(world, set, 2, now) <= set.oldErrors && !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
 
 /** Explains the 502s while the load balancer sends requests to pods that have stopped. */
-function describeStaleEndpoints({
-  now,
-  params: set,
-  world,
-}: RunState<typeof params, ReleaseWorld>): Caption | undefined {
+function describeStaleEndpoints(run: ReleaseState): Caption | undefined {
+  const { now, params: set, world } = run
+  const { endpointLag, grace } = set
+  const { badGateway } = world.calls
   const routed = ([1, 2] as const).filter((version) => getTrafficShare(world, version) > 0)
   const { dead } = countStaleEndpoints(
     routed.flatMap((version) => world.staleEndpoints[version]),
     now,
   )
-  if (dead === 0 || world.calls.badGateway === 0) return undefined
-  const cause =
-    errorWindow(set) > 0 && set.grace < set.preStop
-      ? `The grace period ends the preStop hook after ${formatDuration(set.grace)}.`
-      : `Removing an endpoint takes ${formatDuration(set.endpointLag)}.`
-  return {
-    tone: 'failed',
-    text:
-      `The load balancer still routes to **${pluralize(dead, 'a stopped pod', 'stopped pods')}**. ${cause} ` +
-      `${formatCount(world.calls.badGateway, 'requests')} got a 502 so far.`,
-  }
+  if (dead === 0 || badGateway === 0) return undefined
+  const isHookCut = errorWindow(set) > 0 && grace < set.preStop
+  const stop = run.latest(reconcile.removes, reconcile.replaces) ?? findLatestDecision(run)
+  return staleEndpoints({ badGateway, endpointLag, grace, isHookCut, isOnePod: dead === 1 }, stop)
 }
 
-/** Explains why a canary without a router gets a share of the traffic that differs from its weight. */
-function explainRounding(world: ReleaseWorld): string {
+function findRoundedWeight(world: ReleaseWorld): number | undefined {
   const { config, rollout } = world
-  const { canary, manualWeight, stable, state, step } = rollout
-  if (config.strategy !== 'canary' || config.router || state === 'promoting') return ''
+  const { canary, manualWeight, state, step } = rollout
+  if (config.strategy !== 'canary' || config.router || state === 'promoting') return undefined
   const weight = Number.isNaN(manualWeight) ? (getRolloutSteps(config)[step]?.weight ?? 100) : manualWeight
-  const isScaling = [canary, stable].some(({ available, desired }) => available !== desired)
+  const isScaling = [canary, rollout.stable].some(({ available, desired }) => available !== desired)
   const percentage = Math.round(100 * getTrafficShare(world, canary.version))
-  if (isScaling || weight === 100 || percentage === weight) return ''
-  return ` Its weight is ${weight}%, but without a router traffic is split by whole pods.`
+  return isScaling || weight === 100 || percentage === weight ? undefined : weight
 }
 
-function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
-  const { params: set, world } = run
+/** Whether a pipeline is repeating a release that it rolled back, and that release is young or failing again. */
+const isRetrying = ({ last, now, params: set, world: { release, rollout } }: ReleaseState): boolean =>
+  set.releaseGap > 0 &&
+  rollout.state.startsWith('progressing') &&
+  last(machine.retries) === release.at &&
+  (now - release.at < RETRY_NOTICE || rollout.analysis.failed > 0)
+
+function describeRelease(run: ReleaseState, faults: Faults): Caption {
+  const { latest, params: set, world } = run
   const { calls, checks, config, release, rollout } = world
-  const { analysis, canary, stable, state } = rollout
-  const version = `Version ${canary.version}`
-  const hurt = describeAffected(run)
-  const share = `${formatQuantity(getTrafficShare(world, canary.version), 'share')} of the traffic`
-  const last = checks.at(-1)
-  if (state === 'stable' && Number.isNaN(release.at)) return { tone: 'fine', text: '**Version 1** serves all traffic.' }
-  if (state === 'stable' && set.releaseGap > 0)
-    return { tone: 'fine', text: 'The release was **promoted**, and takes the old version’s place for the next one.' }
-  if (state === 'stable' && calls.badGateway > 0)
-    return {
-      tone: 'caution',
-      text:
-        `Version ${stable.version} is **stable**. ` +
-        `${formatCount(calls.badGateway, 'requests')} got a 502 from stopped pods. ${hurt}`,
-    }
-  if (state === 'stable')
-    return {
-      tone: calls.hurt > 0 ? 'caution' : 'fine',
-      text: `Version ${stable.version} is **stable** and is no longer analysed. ${hurt}`,
-    }
-  if (state === 'degraded')
-    return { tone: 'idle', text: `${version} was **rolled back** because ${explainRollback(run)}. ${hurt}` }
-  if (state === 'rollingBack')
-    return {
-      tone: 'failed',
-      text: `${version} is **aborted** and has ${share}, because ${explainRollback(run)}. ${hurt}`,
-    }
-  if (state === 'stuck')
-    return {
-      tone: 'suspect',
-      text:
-        `${version} is **stalled**, because no new pod became available for ${formatDuration(set.deadline)}. ` +
-        `It will not be rolled back automatically. ${hurt}`,
-    }
+  const { analysis, canary, state } = rollout
+  const affected = { hurt: calls.hurt, isPipeline: set.releaseGap > 0 }
+  if (state === 'stable') {
+    if (Number.isNaN(release.at)) return unreleased({})
+    if (affected.isPipeline) return promoted({}, latest(machine.completes))
+    return stable(
+      { ...affected, stableVersion: rollout.stable.version, badGateway: calls.badGateway },
+      latest(machine.completes),
+    )
+  }
+  const isHealthy = faults.true2 <= set.oldErrors && !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
+  const figures = {
+    ...affected,
+    isHealthy,
+    canaryVersion: canary.version,
+    canaryShare: getTrafficShare(world, canary.version),
+  }
+  if (!isReleasing(rollout) || isRetrying(run)) {
+    const phase = state === 'rollingBack' ? 'aborting' : state === 'degraded' ? 'done' : 'retrying'
+    return rolledBack({ ...figures, ...readRollbackCause(run), phase }, findRollback(run) ?? findLatestDecision(run))
+  }
+  if (state === 'stuck') return stalled({ ...figures, deadline: set.deadline }, latest(machine.stalls))
+  const plannedWeight = findRoundedWeight(world)
   if (state === 'paused')
-    return {
-      tone: 'idle',
-      text:
-        `${version} is **paused** with ${share}` +
-        `${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.` +
-        `${explainRounding(world)} Resume or abort the release.`,
-    }
-  // Under overload, checks fail faster than each can be read.
-  if (last?.isFailure && state !== 'promoting' && !isOverloaded(run)) {
-    const left = config.failureLimit + 1 - analysis.failed
-    const next = left > 0 ? `After ${left} more it is rolled back.` : 'The failure limit is exceeded.'
-    return { tone: 'failed', text: `${version} failed a check (**${describeCheck(last, set).label}**). ${next}` }
+    return paused(
+      { ...figures, plannedWeight, isInconclusive: analysis.phase === 'inconclusive' },
+      latest(machine.pauses),
+    )
+  const check = checks.at(-1)
+  const failed = check?.isFailure && state !== 'promoting' ? check : undefined
+  const progress = {
+    plannedWeight,
+    canaryPods: canary.available,
+    failuresLeft: config.failureLimit + 1 - analysis.failed,
   }
-  return {
-    tone: isHealthyRelease(run) ? 'fine' : 'caution',
-    text: `${version} has **${share}**, on ${formatCount(canary.available, 'ready pods')}.${explainRounding(world)}`,
+  const measured = failed && {
+    checkErrors: failed.canary.failed,
+    checkRequests: failed.canary.total,
+    checkTime: meanTime(failed.canary) || 0,
   }
+  return releasing(
+    { ...figures, ...progress, ...measured, failedCheck: failed?.outcome },
+    (failed && latest(judge[failed.outcome])) ?? findLatestDecision(run),
+  )
 }
 
 const eventDescriptions = {

@@ -4,6 +4,7 @@ import { isDeployment, isReleasing } from '../../../engines/rollout/rollout.ts'
 import { getRolloutStatus, hasRollingLimits, type ReleaseWorld } from '../model/world.ts'
 import { hasCanaryAnalysis, type params, type ReleaseParams } from '../params/index.ts'
 import { formatStep } from '../view/data.ts'
+import { describeCheckMove, describePass, describeRelease } from './moves.ts'
 
 /** Suggests the next action for the current state. A Deployment cannot be aborted, only undone. */
 function nextAct({ config, rollout }: ReleaseWorld): string {
@@ -40,12 +41,14 @@ export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
       }
     },
     omits: unusedEdges,
+    describeMove: describeRelease,
     reserves: ['fails', ...rollback],
   },
-  { key: 'judge', tab: 'Analysis', highlight: () => ({ current: [] }) },
+  { key: 'judge', tab: 'Analysis', highlight: () => ({ current: [] }), describeMove: describeCheckMove },
   {
     key: 'reconcile',
     tab: 'Reconcile',
+    describeMove: describePass,
     highlight({ config, rollout }, set) {
       const {
         available,

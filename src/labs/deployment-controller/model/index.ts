@@ -141,6 +141,7 @@ function recordEdges(world: ReleaseWorld, newAnalysis: boolean, ctx: ReleaseCont
     // A user design rolls back through its own transition, so the built-in failure edge is not recorded.
     if (!world.designSlot || !edge.startsWith('fails'))
       ctx.recordPart(partRegistry.parts.machine[edge], version, number)
+    if (aborted) world.failedChecks = world.checks.flatMap(({ isFailure, outcome }) => (isFailure ? outcome : []))
     if (released) restorePlannedSteps(world, ctx.params)
     if (version === 2 && released) beginRelease(world, ctx)
     if (version === 2 ? aborted : released) world.release.undone = now

@@ -68,6 +68,8 @@ export interface ReleaseWorld extends HasDesignSlot, HasCode {
   judge: JudgeState
   readUntil: Millis
   checks: AnalysisCheckRecord[]
+  /** The outcomes of the failed checks of the latest release that was rolled back. */
+  failedChecks: readonly CheckResult['outcome'][]
   /** When version 2 was last released, rolled back and promoted. NaN if that has not happened. */
   release: Record<'at' | 'undone' | 'promoted', Millis>
   /** Randomly drawn quality of version 2, used when the `surprise` parameter is on. */
@@ -109,6 +111,7 @@ export function createWorld(params: ReleaseParams): ReleaseWorld {
     judge: createJudge(),
     readUntil: 0,
     checks: [],
+    failedChecks: [],
     release: { at: NaN, undone: NaN, promoted: NaN },
     surprise: undefined,
     inheritedErrors: undefined,
