@@ -24,7 +24,7 @@ export function opinionScore(wait: Millis, lost: number, { exp, log }: Maths): n
 
 /** Calls degrade above the first delay and recover at or below the second. The hysteresis prevents flapping. */
 const DEGRADED_DELAY: Millis = 150
-const RECOVERED_DELAY: Millis = 20
+export const RECOVERED_DELAY: Millis = 20
 
 /** Voice call quality over the last second. */
 export const callQualityMachine = defineMachine({
@@ -41,7 +41,7 @@ export const callQualityMachine = defineMachine({
       to: 'suffering',
       label: 'late or lost',
       description: 'Voice packet delay or loss was too high in the last second.',
-      rule: `p99 delay {wait} > ${DEGRADED_DELAY} ms, or quality {quality} < ${GOOD_MOS}`,
+      rule: `p99 delay is {wait}, with a limit of ${DEGRADED_DELAY} ms; quality is {quality}, with a minimum of ${GOOD_MOS}`,
       message: 'Voice calls degraded: p99 delay {wait}, quality {quality}',
       tone: 'failed',
     },

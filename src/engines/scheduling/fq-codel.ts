@@ -11,9 +11,9 @@ const FULL_PACKET = 1514
 /** Maximum number of packets dropped per overflow. */
 const DROP_BATCH = 64
 
-function transition(flow: SchedulerQueue, edge: FqEdge, context: RouterContext): void {
+function transition(flow: SchedulerQueue, connection: number, edge: FqEdge, context: RouterContext): void {
   flow.list = fqMachine.next(flow.list, edge)
-  context.onEdge(edge, flow.deficit, flow.size, 0)
+  context.onEdge(edge, flow.deficit, flow.size, connection)
 }
 
 function takeFromFlow(queue: SchedulerQueue, flow: SchedulerQueue): Packet {
@@ -30,7 +30,7 @@ export function enqueueFlow(queue: SchedulerQueue, packet: Packet, context: Rout
   if (flow.list === 'idle') {
     flow.deficit = queue.config.quantum
     queue.newFlows.push(packet.connection)
-    transition(flow, 'joins', context)
+    transition(flow, packet.connection, 'joins', context)
   }
   if (queue.size + 1 <= queue.config.capacity) return
   const longest = queue.classes.reduce<SchedulerQueue>(
@@ -56,7 +56,7 @@ export function dequeueFlow(queue: SchedulerQueue, context: RouterContext): Pack
     }
     const key = list.shift()!
     const spent = flow.deficit <= 0
-    transition(flow, list === newFlows ? 'ages' : spent ? 'rotates' : 'leaves', context)
+    transition(flow, key, list === newFlows ? 'ages' : spent ? 'rotates' : 'leaves', context)
     if (spent) flow.deficit += config.quantum
     if (flow.list === 'old') active.push(key)
   }

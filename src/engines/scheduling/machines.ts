@@ -32,26 +32,42 @@ export const htbMachine = defineMachine({
       to: 'mayBorrow',
       label: 'guarantee<br/>used up',
       description: 'The rate bucket is empty.',
+      reason: 'Its rate bucket is empty, at {tokens} bytes, so it must borrow to send.',
     },
-    refills: { from: 'mayBorrow', to: 'canSend', label: 'refilled', description: 'The rate bucket has tokens again.' },
+    refills: {
+      from: 'mayBorrow',
+      to: 'canSend',
+      label: 'refilled',
+      description: 'The rate bucket has tokens again.',
+      reason: 'Its rate bucket has refilled, so it is within its guarantee again.',
+    },
     reachesCeiling: {
       from: 'mayBorrow',
       to: 'cannotSend',
       label: 'at ceiling',
       description: 'The ceil bucket is empty too.',
+      reason: 'Its ceil bucket is empty, at {ctokens} bytes, so it must wait.',
     },
-    stops: { from: 'canSend', to: 'cannotSend', label: 'at ceiling', description: 'The ceil bucket is empty.' },
+    stops: {
+      from: 'canSend',
+      to: 'cannotSend',
+      label: 'at ceiling',
+      description: 'The ceil bucket is empty.',
+      reason: 'Its ceil bucket is empty, at {ctokens} bytes, so it must wait.',
+    },
     leavesCeiling: {
       from: 'cannotSend',
       to: 'mayBorrow',
       label: 'below ceiling',
       description: 'The ceil bucket has tokens again.',
+      reason: 'Its ceil bucket has refilled to {ctokens} bytes, but its rate bucket is still empty.',
     },
     resumes: {
       from: 'cannotSend',
       to: 'canSend',
       label: 'both refilled',
       description: 'Both buckets have tokens again.',
+      reason: 'Both of its buckets have refilled, so it is within its guarantee again.',
     },
   },
 })
@@ -75,7 +91,7 @@ export const fqMachine = defineMachine({
   },
   each: {
     quiet: true,
-    numbers: ['deficit', 'packets'],
+    numbers: ['deficit', 'packets', 'connection'],
     rule: 'deficit {deficit} bytes, {packets} queued',
   },
   edges: {
@@ -84,6 +100,7 @@ export const fqMachine = defineMachine({
       to: 'new',
       label: 'first packet',
       description: 'The flow joins the new list with one quantum of credit.',
+      reason: 'A packet arrived in its empty queue, so it goes first with a quantum of {deficit} bytes.',
     },
     ages: {
       from: 'new',
@@ -102,6 +119,7 @@ export const fqMachine = defineMachine({
       to: 'idle',
       label: 'empty',
       description: 'The flow was empty on its turn and leaves the list.',
+      reason: 'Its queue was empty when its turn came.',
     },
   },
 })

@@ -1,6 +1,7 @@
 import { defineFlow } from '../../machine/flow.ts'
 
-const dropped = (label: string, description: string) => ({ to: 'drop', label, description, tone: 'failed' }) as const
+const dropped = (label: string, description: string) =>
+  ({ to: 'drop', label, description, tone: 'failed', decides: true }) as const
 
 /** A packet's path through the router onto the link. Each optional stage has a bypass edge. */
 export const packetFlow = defineFlow({
@@ -29,6 +30,7 @@ export const packetFlow = defineFlow({
     quiet: true,
     numbers: ['packet', 'bytes', 'waited:ms'],
     rule: 'packet {packet}, {bytes} bytes, after {waited}',
+    reason: 'It has {bytes} bytes, and has been in the router for {waited}.',
   },
   edges: {
     metered: { from: 'arrival', to: 'meter', description: 'The packet’s traffic type has a rate limit.' },
@@ -66,12 +68,17 @@ export const packetFlow = defineFlow({
     },
     toModem: { from: 'turn', to: 'modem', description: 'The router forwards the packet to the modem immediately.' },
     toLine: { from: 'turn', to: 'line', description: 'The link is idle and starts transmitting the packet.' },
-    fromModem: { from: 'modem', to: 'line', description: 'The modem sends its oldest packet.' },
+    fromModem: { from: 'modem', to: 'line', description: 'The modem sends its oldest packet.', decides: true },
     overLimit: {
       from: 'meter',
       ...dropped('no', 'The packet exceeds its traffic type’s rate limit and cannot be queued.'),
+      reason: 'Its type’s bucket did not have tokens for its {bytes} bytes.',
     },
-    full: { from: 'queue', ...dropped('full', 'The queue is full.') },
+    full: {
+      from: 'queue',
+      ...dropped('full', 'The queue is full.'),
+      reason: 'Its queue had no room for another packet.',
+    },
     late: { from: 'turn', ...dropped('CoDel', 'CoDel drops the packet, so that its sender slows down.') },
     modemFull: { from: 'modem', ...dropped('full', 'The modem queue is full.') },
     lost: { from: 'line', ...dropped('lost', 'The packet was transmitted but lost elsewhere in the network.') },

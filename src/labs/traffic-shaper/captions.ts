@@ -1,12 +1,13 @@
 import { sum } from '../../base/math.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import type { RunState } from '../../contract/run-state.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
+import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { type Bucket, tokensOf } from '../../engines/scheduling/bucket.ts'
 import { queuedPackets } from '../../engines/scheduling/router.ts'
 import { MAX_WINDOW } from '../../engines/window-sender.ts'
 import { rateOf } from '../../kits/flows/counter.ts'
 import { percentile } from '../../kits/latencies.ts'
+import { partRegistry } from './diagrams/parts.ts'
 import type { ShaperEvent } from './model/index.ts'
 import {
   CALLS,
@@ -20,15 +21,117 @@ import {
   type ShaperWorld,
   totalGuaranteedRate,
   trafficNames,
+  VIDEO,
 } from './model/world.ts'
 import { type params, type ShaperParams, trafficTypes } from './params.ts'
 import { getVideoLag, getVideoShortfall, modemDelay, routerDelay, throughputByType, totalThroughput } from './probes.ts'
+
+type ShaperRunState = RunState<typeof params, ShaperWorld>
+
+const { calls: quality, packet } = partRegistry.parts
 
 /** Throughput this far above the root rate is a burst rather than a measurement effect. */
 const BURST_MARGIN = 1.1
 
 /** A modem backlog longer than this is reported. */
 const MAX_MODEM_DELAY: Millis = 50
+/** Random loss degrades the calls on and off, so the caption reports it for this long afterwards. */
+const RECOVERY_NOTICE: Millis = 1000
+
+type Calls = { readonly areCallsGood: boolean }
+
+const judgeByCalls = ({ areCallsGood }: Calls): CaptionTone => (areCallsGood ? 'caution' : 'failed')
+const describeThroughput = ({ served }: Numbers<'served'>): string =>
+  `Throughput is **${formatQuantity(served, 'Mbit/s')}**`
+const describeWait = ({ callP99 }: Numbers<'callP99'>): string =>
+  Number.isNaN(callP99) ? 'did not arrive' : `waited up to ${formatDuration(callP99)}`
+
+const bursting = defineCaption(
+  'bursting',
+  'caution',
+  (figures: Numbers<'served' | 'shapedRate'>) =>
+    `${describeThroughput(figures)}, above the ${formatQuantity(figures.shapedRate, 'Mbit/s')} limit, ` +
+    'until the bucket’s burst is spent.',
+)
+
+/** `guaranteed` is set if HTB's guarantees exceed its root rate, and `burst` if a burst explains the backlog. */
+type ModemCause = Numbers<'shapedRate'> & Partial<Numbers<'guaranteed' | 'burst'>> & { readonly isHtb: boolean }
+
+const modemBacklog = defineCaption('modemBacklog', judgeByCalls, (figures: Calls & ModemCause & Numbers<'inModem'>) => {
+  const { burst, guaranteed, inModem, isHtb, shapedRate } = figures
+  const holds = `The modem holds **${formatDuration(inModem)}** of packets.`
+  if (guaranteed !== undefined) return `${holds} The guarantees add up to ${formatNumber(guaranteed)} Mbit/s.`
+  if (burst === undefined) return `${holds} The router’s scheduler cannot reorder them.`
+  return (
+    `${holds} The ${isHtb ? 'root' : 'shaper'} burst of ${formatQuantity(burst, 'bytes')} lets the router exceed its ` +
+    `${formatQuantity(shapedRate, 'Mbit/s')} limit and fill the modem’s queue.`
+  )
+})
+
+const sharedQueue = defineCaption(
+  'sharedQueue',
+  judgeByCalls,
+  ({ backlog }: Calls & Numbers<'backlog'>) =>
+    `The queue holds **${formatDuration(backlog)}** of packets. Every voice packet waits behind them.`,
+)
+
+const rateLimited = defineCaption(
+  'rateLimited',
+  judgeByCalls,
+  (figures: Calls & Numbers<'served' | 'overLimit'>) =>
+    `${describeThroughput(figures)}. The rate limit has dropped ${formatCount(figures.overLimit, 'packets')}.`,
+)
+
+const windowLimited = defineCaption(
+  'windowLimited',
+  judgeByCalls,
+  (figures: Calls & Numbers<'served'>) =>
+    `${describeThroughput(figures)}. Each upload fills its **3 MB socket buffer** in one round trip, so the link is not full.`,
+)
+
+const starved = defineCaption(
+  'starved',
+  judgeByCalls,
+  ({ starvedClass }: Calls & { readonly starvedClass: string }) =>
+    `The “${starvedClass}” class is **starved**: it gets far less than its fair share of the link.`,
+)
+
+const degraded = defineCaption(
+  'degraded',
+  judgeByCalls,
+  (figures: Calls & Numbers<'callP99' | 'quality'> & { readonly isByLoss: boolean }) => {
+    const when = figures.areCallsGood ? 'a moment ago' : 'in the last second'
+    return figures.isByLoss
+      ? `Voice calls were **degraded** by packet loss ${when}. The voice packets that arrived ${describeWait(figures)}.`
+      : `Voice calls were **degraded** ${when}: voice packets ${describeWait(figures)}.`
+  },
+)
+
+const video = defineCaption('video', 'caution', (figures: Numbers<'filmP99'> & { readonly isShort: boolean }) =>
+  figures.isShort
+    ? 'The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.'
+    : `The **video is delayed**: its packets waited up to ${formatDuration(figures.filmP99)} for their turn.`,
+)
+
+const pageLoaded = defineCaption(
+  'pageLoaded',
+  'fine',
+  (figures: Numbers<'pageTime' | 'callP99'>) =>
+    `The last page took **${formatDuration(figures.pageTime)}**. Voice packets ${describeWait(figures)}.`,
+)
+
+const flowing = defineCaption(
+  'flowing',
+  'fine',
+  (figures: Numbers<'served' | 'callP99' | 'shapedRate'> & { readonly isShaped: boolean }) => {
+    if (!Number.isNaN(figures.callP99)) return `${describeThroughput(figures)}. Voice packets ${describeWait(figures)}.`
+    const shaped = figures.isShaped ? ` The shaper allows ${formatNumber(figures.shapedRate)} Mbit/s.` : ''
+    return `${describeThroughput(figures)}.${shaped}`
+  },
+)
+
+const mislabelling = defineCaption('mislabelled', 'idle', () => 'Mislabelled traffic counts as voice.')
+const separated = defineCaption('separated', 'idle', () => 'The uploads queue separately from the calls.')
 
 /** The token buckets of the HTB root or the shaper. */
 function listRootBuckets({ router }: ShaperWorld): readonly Bucket[] {
@@ -36,20 +139,16 @@ function listRootBuckets({ router }: ShaperWorld): readonly Bucket[] {
   return root ? [root.rate, root.ceil] : router.shaper ? [router.shaper] : []
 }
 
-/** Explains why packets wait in the modem instead of the router. */
-function explainModemBacklog(world: ShaperWorld, values: ShaperParams): string {
-  const isHtb = values.scheduler === 'htb'
-  if (isHtb && totalGuaranteedRate(values) > rootRate(values))
-    return `The guarantees add up to ${formatNumber(totalGuaranteedRate(values))} Mbit/s.`
+/** Finds why packets wait in the modem instead of the router. */
+function findModemCause(world: ShaperWorld, values: ShaperParams): ModemCause {
+  const cause = { isHtb: values.scheduler === 'htb', shapedRate: rootRate(values) }
+  if (cause.isHtb && totalGuaranteedRate(values) > rootRate(values))
+    return { ...cause, guaranteed: totalGuaranteedRate(values) }
   // If the shaped rate fits the link, including the modem's overhead, only a burst can build a backlog.
   const expansion = (FULL_PACKET_BYTES + MODEM_OVERHEAD) / (FULL_PACKET_BYTES + values.overhead)
   const fitsLink = values.shapedTo > 0 && rootRate(values) * MBIT * expansion < linkSpeed(values)
   const burst = Math.min(...listRootBuckets(world).map(({ capacity }) => capacity))
-  if (!fitsLink || burst / linkSpeed(values) <= MAX_MODEM_DELAY) return 'The router’s scheduler cannot reorder them.'
-  return (
-    `The ${isHtb ? 'root' : 'shaper'} burst of ${formatQuantity(burst, 'bytes')} lets the router exceed its ` +
-    `${formatQuantity(rootRate(values), 'Mbit/s')} limit and fill the modem’s queue.`
-  )
+  return fitsLink && burst / linkSpeed(values) > MAX_MODEM_DELAY ? { ...cause, burst } : cause
 }
 
 /** Whether the shaper or the HTB root can still pass more than a few packets at link speed. */
@@ -67,58 +166,65 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
 }
 
 /** Describes the link, and how the scheduler treats traffic that competes with the calls. */
-export function caption(run: RunState<typeof params, ShaperWorld>): Caption {
-  const { tone, text } = describeLink(run)
+export function caption(run: ShaperRunState): Caption {
+  const link = describeQueues(run) ?? describeTraffic(run)
   const { calls, mislabelled, uploads } = run.params
   const field = run.world.code ? undefined : getClassifierField(run.params)
-  if (tone !== 'fine' && mislabelled !== 'none' && field === 'mark')
-    return { tone, text: `Mislabelled traffic counts as voice. ${text}` }
-  const isProtected = tone === 'fine' && field !== undefined && calls > 0 && uploads > 0
-  return { tone, text: isProtected ? `The uploads queue separately from the calls. ${text}` : text }
+  if (link.tone !== 'fine' && mislabelled !== 'none' && field === 'mark') return joinCaptions(mislabelling({}), link)
+  return link.tone === 'fine' && field !== undefined && calls > 0 && uploads > 0
+    ? joinCaptions(separated({}), link)
+    : link
 }
 
-/** Describes the most serious current problem, or the throughput if there is none. */
-function describeLink({ now, params: values, world }: RunState<typeof params, ShaperWorld>): Caption {
-  const { state, wait: waited } = world.calls
-  const say = (text: string, tone: Caption['tone'] = state === 'good' ? 'caution' : 'failed') => ({ tone, text })
+/** Reports a burst, a backlog or a limit that holds for all traffic. */
+function describeQueues({ latest, now, params: values, world }: ShaperRunState): Caption | undefined {
+  const areCallsGood = world.calls.state === 'good'
+  const served = totalThroughput(world, values, now)
+  const sent = latest(packet.chosen)
+  if (hasBurstLeft(world, now) && served > BURST_MARGIN * rootRate(values))
+    return bursting({ served, shapedRate: rootRate(values) }, sent)
+  const inModem = modemDelay(world, values)
+  if (inModem > MAX_MODEM_DELAY)
+    return modemBacklog(
+      { areCallsGood, inModem, ...findModemCause(world, values) },
+      latest(packet.toModem, packet.shapedToModem),
+    )
   // Packets that wait for a per-type rate limit are not ahead of the voice packets.
   const fifo = values.scheduler === 'fifo' ? queuedPackets(world.router) : []
-  const routerBacklog = sum(fifo.map(({ bytes }) => bytes)) / drainSpeed(values)
-  const modemBacklog = modemDelay(world, values)
-  const calls = Number.isNaN(waited) ? 'did not arrive' : `waited up to ${formatDuration(waited)}`
+  const backlog = sum(fifo.map(({ bytes }) => bytes)) / drainSpeed(values)
+  if (values.calls > 0 && backlog > 100 && world.calls.wait > 50) return sharedQueue({ areCallsGood, backlog }, sent)
+  if (trafficTypes.some((type) => values[`${type}Limit`] !== 'none') && values.calls === 0)
+    return rateLimited({ areCallsGood, served, overLimit: world.packets.overLimit }, latest(packet.overLimit) ?? sent)
+  return isWindowLimited(world, values) ? windowLimited({ areCallsGood, served }, sent) : undefined
+}
+
+/** Reports the type of traffic that suffers most, or the throughput if none does. */
+function describeTraffic(run: ShaperRunState): Caption {
+  const { latest, now, params: values, world } = run
+  const { state, wait: callP99 } = world.calls
+  const areCallsGood = state === 'good'
+  const sent = latest(packet.chosen)
   const capacity = drainSpeed(values)
-  const starved = throughputByType(world, values, now, capacity).findIndex(
+  const type = throughputByType(world, values, now, capacity).findIndex(
     ({ fair, gets }) => now >= 1000 && fair > 1 && gets < fair / 20,
   )
-  const delivered = `Throughput is **${formatQuantity(totalThroughput(world, values, now), 'Mbit/s')}**`
-  if (hasBurstLeft(world, now) && totalThroughput(world, values, now) > BURST_MARGIN * rootRate(values)) {
-    const rate = formatQuantity(rootRate(values), 'Mbit/s')
-    return say(`${delivered}, above the ${rate} limit, until the bucket’s burst is spent.`, 'caution')
+  if (type >= 0) return starved({ areCallsGood, starvedClass: trafficNames[type]! }, sent)
+  const isByLoss = callP99 < 50 && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
+  if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_NOTICE, quality.recovers))) {
+    const drop =
+      values.lostOnWay > 0 ? latest(packet.lost) : latest(packet.full, packet.late, packet.modemFull, packet.overLimit)
+    return degraded(
+      { areCallsGood, callP99, quality: world.calls.quality, isByLoss },
+      (isByLoss ? drop : undefined) ?? sent,
+    )
   }
-  if (modemBacklog > MAX_MODEM_DELAY)
-    return say(`The modem holds **${formatDuration(modemBacklog)}** of packets. ${explainModemBacklog(world, values)}`)
-  if (values.calls > 0 && routerBacklog > 100 && waited > 50) {
-    return say(`The queue holds **${formatDuration(routerBacklog)}** of packets. Every voice packet waits behind them.`)
-  }
-  if (trafficTypes.some((type) => values[`${type}Limit`] !== 'none') && values.calls === 0) {
-    return say(`${delivered}. The rate limit has dropped ${formatCount(world.packets.overLimit, 'packets')}.`)
-  }
-  if (isWindowLimited(world, values))
-    return say(`${delivered}. Each upload fills its **3 MB socket buffer** in one round trip, so the link is not full.`)
-  if (starved >= 0)
-    return say(`The “${trafficNames[starved]}” class is **starved**: it gets far less than its fair share of the link.`)
-  if (state === 'suffering' && waited < 50 && rateOf(world.flows.dropped, CALLS, 1000, now) > 0)
-    return say(`Voice calls were **degraded** by packet loss in the last second. The other packets ${calls}.`)
-  if (state === 'suffering') return say(`Voice calls were **degraded** in the last second: packets ${calls}.`)
-  if (getVideoShortfall(world, now) > 0)
-    return say('The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.')
+  const isShort = getVideoShortfall(world, now) > 0
   const lag = getVideoLag(world, now)
-  if (lag > 0) return say(`The **video is delayed**: its packets waited up to ${formatDuration(lag)} for their turn.`)
-  const page = percentile(world.pageTimes, 1, now, 10_000, 1)
-  if (values.evenPages && page > 0)
-    return say(`The last page took **${formatDuration(page)}**. Voice packets ${calls}.`, 'fine')
-  const shaped = capacity < linkSpeed(values) ? ` The shaper allows ${formatNumber(rootRate(values))} Mbit/s.` : ''
-  return say(Number.isNaN(waited) ? `${delivered}.${shaped}` : `${delivered}. Voice packets ${calls}.`, 'fine')
+  if (isShort || lag > 0) return video({ isShort, filmP99: percentile(world.waits[VIDEO]!, 0.99, now, 1000) }, sent)
+  const pageTime = percentile(world.pageTimes, 1, now, 10_000, 1)
+  if (values.evenPages && pageTime > 0) return pageLoaded({ pageTime, callP99 }, sent)
+  const served = totalThroughput(world, values, now)
+  return flowing({ served, callP99, shapedRate: rootRate(values), isShaped: capacity < linkSpeed(values) }, sent)
 }
 
 const eventDescriptions: Readonly<Record<ShaperEvent['type'], string>> = {

@@ -1,5 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
+import { account } from './account.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
@@ -57,6 +58,7 @@ const lab = defineLab({
   dials: ['uploads', 'lostOnWay'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
+  account,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

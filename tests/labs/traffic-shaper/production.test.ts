@@ -3,6 +3,7 @@ import { trafficShaper } from '../../../src/labs/traffic-shaper/lab.ts'
 import { model } from '../../../src/labs/traffic-shaper/model/index.ts'
 import type { ShaperParams } from '../../../src/labs/traffic-shaper/params.ts'
 import { totalThroughput } from '../../../src/labs/traffic-shaper/probes.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { runnerOf } from '../runner.ts'
 import { withTools } from '../with-tools.ts'
 
@@ -15,7 +16,7 @@ function start(set: Partial<ShaperParams>) {
   const run = begin({ calls: 0, films: 0, pages: 0, ...set })
   return (time: number) => {
     run.advance({ time, event: Infinity })
-    return { rate: totalThroughput(run.world, run.params, run.now), caption: lab.caption(run).text }
+    return { rate: totalThroughput(run.world, run.params, run.now), caption: readCaption(lab, run).text }
   }
 }
 

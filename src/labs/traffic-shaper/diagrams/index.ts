@@ -7,6 +7,7 @@ import { rateOf } from '../../../kits/flows/counter.ts'
 import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig, totalDropped } from '../model/world.ts'
 import { classLabels, type params, type ShaperParams, usesFqCodel } from '../params.ts'
 import { drainTime, modemDelay } from '../probes.ts'
+import { describeClass, describeCodel, describeFlow, describePacket } from './moves.ts'
 import { partRegistry } from './parts.ts'
 
 function population(machine: 'htb' | 'fq' | 'codel', members: readonly string[]): Highlight {
@@ -74,9 +75,20 @@ export const diagrams: readonly Diagram<typeof params, ShaperWorld>[] = [
     highlight: packetHighlight,
     labels: ({ scheduler }) => ({ chosen: selectionRules[scheduler] }),
     omits,
+    describeMove: describePacket,
   },
-  { key: 'htb', tab: 'HTB', highlight: htbHighlight },
-  { key: 'fq', tab: 'fq_codel', highlight: (world) => ({ ...population('fq', lists(world)), notes: listNotes }) },
-  { key: 'codel', tab: 'CoDel', highlight: (world) => population('codel', codelStates(world)) },
+  { key: 'htb', tab: 'HTB', highlight: htbHighlight, describeMove: describeClass },
+  {
+    key: 'fq',
+    tab: 'fq_codel',
+    highlight: (world) => ({ ...population('fq', lists(world)), notes: listNotes }),
+    describeMove: describeFlow,
+  },
+  {
+    key: 'codel',
+    tab: 'CoDel',
+    highlight: (world) => population('codel', codelStates(world)),
+    describeMove: describeCodel,
+  },
   { key: 'calls', tab: 'Calls', highlight: ({ calls }) => ({ current: [calls.state], since: calls.since }) },
 ]
