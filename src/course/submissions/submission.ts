@@ -120,8 +120,8 @@ function asPasted({ task }: LabTask, source: string): string {
 export function readWrittenAnswer(about: LabTask, source: string, values: TaskAnswer): Submission {
   const design = values[DESIGN]
   const pasted = typeof design === 'string' ? { ...values, [DESIGN]: asPasted(about, design) } : values
-  // As on the page, an answer changes the starting settings. An edited system has its own.
-  const start = SPEC in values ? {} : about.task.starter
+  // As on the page, an answer changes a challenge's starting settings. An edited system has its own.
+  const start = about.task.kind === 'challenge' && !(SPEC in values) ? about.task.starter : {}
   const { answer, problems: unread } = readSavedValues(about.lab, about.task, { ...start, ...pasted })
   // Saved work may hold settings that a challenge fixes, but a written answer must not seem to change them.
   const problems = about.task.kind === 'challenge' ? validateAnswer(about.lab, about.task, pasted).problems : unread
