@@ -1,8 +1,10 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, evidence, followUpStats } from './captions/index.ts'
+import { describeEvent } from './captions/events.ts'
+import { caption } from './captions/index.ts'
 import { partMessages } from './captions/messages.ts'
+import { account, evidence, followUpStats } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -75,6 +77,7 @@ const lab = defineLab({
   dials: ['rate', 'crashRate'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
+  account,
   evidence,
   followUpStats,
   presets,

@@ -124,4 +124,21 @@ export const decisionEdges = {
     tone: 'idle',
     quiet: true,
   },
+  crashes: {
+    from: 'metrics',
+    to: 'evaluate',
+    label: 'crash',
+    description: 'Instances crashed. The policy notices only through the metrics of its next evaluation.',
+    numbers: ['evaluation'],
+    quiet: true,
+  },
+  backlogs: {
+    from: 'metrics',
+    to: 'evaluate',
+    label: 'backlog',
+    description: 'Requests are late or failing. The policy notices only through the metrics of its next evaluation.',
+    numbers: ['evaluation', 'queued:requests'],
+    rule: '{queued} in the queue',
+    quiet: true,
+  },
 } as const satisfies Readonly<Record<string, FlowEdge<DecisionNode>>>

@@ -1,11 +1,16 @@
-import { capitalize, formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import {
+  capitalize,
+  formatApart,
+  formatCount,
+  formatDuration,
+  formatNumber,
+  type Millis,
+  pluralize,
+} from '../../../base/units.ts'
 import type { HpaReason } from '../../../engines/autoscaling/hpa/hpa.ts'
-import type { MetricProposal } from '../../../engines/autoscaling/hpa/replicas.ts'
-import { instanceLimits } from '../model/config.ts'
 import type { DecisionReason, DecisionRecord } from '../model/decision-log.ts'
 import { describeMetric, formatMetricValue } from '../model/metric-units.ts'
-import type { ScalingWorld } from '../model/world.ts'
-import type { ScalingParams } from '../params/index.ts'
+import type { Evaluation } from './evaluation.ts'
 
 const wholeSeconds = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
 
@@ -23,7 +28,17 @@ function describeDecisionInput({ bound, cpu, measure, measured, memory, why }: D
   if (why === 'quiet') return 'CPU, memory and requests are all low'
   if (measure === 'nothing') return 'No metric is available'
   if (isHpa(why)) return `${capitalize(text)} (target ${formatMetricValue(measure, bound)})`
-  return `${capitalize(text)}, ${measured > bound ? 'above' : 'below'} ${formatMetricValue(measure, bound)}`
+  const { value, side } = compare({ bound, measure, measured })
+  return `${capitalize(measure === 'cpu' ? `CPU ${value}` : text)}, ${side}`
+}
+
+/** Formats a reading against its threshold, with decimals if both would be rounded to the same percentage. */
+function compare({ bound, measure, measured }: Pick<DecisionRecord, 'bound' | 'measure' | 'measured'>) {
+  const [value, limit] = [formatMetricValue(measure, measured), formatMetricValue(measure, bound)]
+  const side = Math.abs(measured - bound) < 1e-8 ? 'at' : measured > bound ? 'above' : 'below'
+  return value === limit && measure === 'cpu'
+    ? { value: formatApart(measured, bound, 'share'), side: `${side} ${formatApart(bound, measured, 'share')}` }
+    : { value, side: `${side} ${limit}` }
 }
 
 /** Completes the sentence "The autoscaler scaled up" with its reason. */
@@ -54,122 +69,93 @@ export function describeLimit({ current, desired, wanted, why }: DecisionRecord)
 }
 
 /** Explains what is blocking a recommended change, or returns undefined if nothing is. */
-export function explainBlockedScaling(
-  world: ScalingWorld,
-  params: ScalingParams,
-  last: DecisionRecord,
-  now: Millis,
-): string | undefined {
-  const verb = last.wanted === 1 ? 'is' : 'are'
-  const recommendation = `${describeDecisionInput(last)}: ${formatCount(last.wanted, 'instances')} ${verb} recommended`
+export function explainBlockedScaling(last: Evaluation): string | undefined {
+  const recommendation = `${describeDecisionInput(last)}: ${formatCount(last.wanted, 'instances')} ${pluralize(last.wanted, 'is', 'are')} recommended`
   const isSkipped = last.outcome === 'skipped' && !isHpa(last.why)
-  if ((isSkipped || last.outcome === 'ignored') && world.autoscaler.scaler.state === 'stable')
+  if ((isSkipped || last.outcome === 'ignored') && last.state === 'stable')
     return 'The **cooldown has ended**, so the next evaluation may scale'
-  if (isSkipped) return `${recommendation}, but scaling was **skipped**: ${describeCooldown(world, now)}`
-  if (last.outcome === 'ignored') return `Metrics were **ignored**: ${describeCooldown(world, now)}`
+  if (isSkipped) return `${recommendation}, but scaling was **skipped**: ${describeCooldown(last)}`
+  if (last.outcome === 'ignored') return `Metrics were **ignored**: ${describeCooldown(last)}`
   if (last.outcome === 'bounded' && !isHpa(last.why))
     return `${recommendation}, but ${last.desired} is the **${last.wanted > last.desired ? 'maximum' : 'minimum'}**`
-  return isHpa(last.why) ? hpaGuard(world, params, last, recommendation) : alarmGuard(world, params, last)
+  return isHpa(last.why) ? hpaGuard(last, recommendation) : alarmGuard(last)
 }
 
 /** Describes a correction forced by the limits, or by a schedule or forecast that raised the minimum. */
-export function describeCorrection(params: ScalingParams, { current, desired }: DecisionRecord): string {
-  const { min, max } = instanceLimits(params)
-  const floor = params.policy === 'scheduled' ? 'schedule' : 'forecast'
-  if (current >= min && current <= max) return `The **${floor}** requires at least ${desired}, up from ${current}`
+export function describeCorrection({ current, desired, max, min, policy }: Evaluation): string {
+  if (current >= min && current <= max)
+    return `The **${policy === 'scheduled' ? 'schedule' : 'forecast'}** requires at least ${desired}, up from ${current}`
   return `The count of ${current} was **outside the limits** of ${min} to ${max} and is now ${desired}`
 }
 
-/** Describes the state of the shared cooldown. */
-function describeCooldown({ autoscaler: { scaler }, marks }: ScalingWorld, now: Millis): string {
-  if (scaler.state !== 'cooldown.waiting') return 'the last action is still in progress'
-  const left = wholeSeconds(scaler.since + scaler.cooldown - now)
-  return `the cooldown after scaling from ${marks.from} to ${marks.to} has ${left} left`
-}
+const describeCooldown = ({ actedFrom, actedTo, cooldownLeft }: Evaluation): string =>
+  cooldownLeft === undefined
+    ? 'the last action is still in progress'
+    : `the cooldown after scaling from ${actedFrom} to ${actedTo} has ${wholeSeconds(cooldownLeft)} left`
 
 /** Explains why step scaling or target tracking is not scaling yet. */
-function alarmGuard({ autoscaler }: ScalingWorld, params: ScalingParams, last: DecisionRecord): string | undefined {
-  const steps = params.policy === 'steps'
-  const { high, low } = steps ? autoscaler.alarms : autoscaler.tracking.alarms
+function alarmGuard(last: Evaluation): string | undefined {
+  const input = describeDecisionInput(last)
   switch (last.why) {
-    case 'notYet': {
-      const needed = steps ? params.alarmPeriods : high > 0 ? params.periodsHigh : params.periodsLow
-      const times = formatCount(Math.max(high, low), 'times')
-      return `${describeDecisionInput(last)}, ${times} in a row: the alarm needs **${needed}**`
-    }
+    case 'notYet':
+      return `${input}, ${formatCount(last.breaches, 'times')} in a row: the alarm needs **${last.breachesNeeded}**`
     case 'onTheWay':
-      return `${describeDecisionInput(last)}: **recently launched** instances already cover it`
+      return `${input}: **recently launched** instances already cover it`
     case 'noScaleIn':
-      if (steps) return `${describeDecisionInput(last)}: scale-in is blocked **while instances warm up**`
-      if (params.disableScaleIn) return `${describeDecisionInput(last)}: scale-in is **disabled**`
-      return `${describeDecisionInput(last)}: a **cooldown** blocks scale-in`
+      if (last.policy === 'steps') return `${input}: scale-in is blocked **while instances warm up**`
+      return last.disableScaleIn ? `${input}: scale-in is **disabled**` : `${input}: a **cooldown** blocks scale-in`
     default:
       return undefined
   }
 }
 
 /** Explains why the HPA is not scaling, based on its condition reason. */
-function hpaGuard(
-  { lastHpaEvaluation }: ScalingWorld,
-  params: ScalingParams,
-  last: DecisionRecord,
-  recommendation: string,
-): string | undefined {
-  switch (last.why) {
+function hpaGuard(last: Evaluation, recommendation: string): string | undefined {
+  const { desired, failedMetrics, why } = last
+  switch (why) {
     case 'MetricsFailed':
-      return describeFailedMetrics(lastHpaEvaluation)
-    case 'ScaleUpStabilized': {
-      const window = formatDuration(params.hpaUpWindow)
-      return (
-        `${recommendation}; **stabilization** holds ${last.desired}, the lowest recommendation in ${window} ` +
-        '(ScaleUpStabilized)'
-      )
-    }
+      return failedMetrics === ''
+        ? 'The HPA has **no metric** and cannot scale'
+        : `${capitalize(failedMetrics)} **cannot be read** from any ready pod: ${last.hasOtherMetrics ? 'scale-down is blocked' : 'the HPA cannot scale'}`
+    case 'ScaleUpStabilized':
     case 'ScaleDownStabilized': {
-      const window = formatDuration(params.hpaDownWindow)
-      return (
-        `${recommendation}; **stabilization** holds ${last.desired}, the highest recommendation in ${window} ` +
-        '(ScaleDownStabilized)'
-      )
+      const [extreme, window] =
+        why === 'ScaleUpStabilized' ? ['lowest', last.hpaUpWindow] : ['highest', last.hpaDownWindow]
+      return `${recommendation}; **stabilization** holds ${desired}, the ${extreme} recommendation in ${formatDuration(window)} (${why})`
     }
     case 'ScaleUpLimit':
     case 'ScaleDownLimit':
-      return `${recommendation}; the **policies** allow no change now (${last.why})`
+      return `${recommendation}; the **policies** allow no change now (${why})`
     case 'TooManyReplicas':
-      return `${recommendation}; ${last.desired} is the **maximum** (TooManyReplicas)`
     case 'TooFewReplicas':
-      return `${recommendation}; ${last.desired} is the **minimum** (TooFewReplicas)`
-    default: {
-      const proposal = lastHpaEvaluation.metrics[lastHpaEvaluation.chosen]
-      return proposal && describeAdjustedPods(last, proposal)
-    }
+      return `${recommendation}; ${desired} is the **${why === 'TooManyReplicas' ? 'maximum' : 'minimum'}** (${why})`
+    default:
+      return describeAdjustedPods(last)
   }
 }
 
-/** Names the unavailable metrics and their effect on scaling. */
-function describeFailedMetrics({ metrics, specs }: ScalingWorld['lastHpaEvaluation']): string {
-  const failed = specs.filter((_, i) => metrics[i]?.reason === 'failed')
-  if (failed.length === 0) return 'The HPA has **no metric** and cannot scale'
-  const names = failed.map((spec) =>
-    spec.kind === 'resource' ? (spec.name === 'cpu' ? 'CPU' : spec.name) : 'requests',
-  )
-  const known = failed.length === specs.length ? 'the HPA cannot scale' : 'scale-down is blocked'
-  return `${capitalize(names.join(' and '))} **cannot be read** from any ready pod: ${known}`
+/** Explains when unready or unmeasured pods cancel a recommended change. */
+function describeAdjustedPods(last: Evaluation): string | undefined {
+  const { assumed, unmeasured, unready } = last
+  if (!assumed) return undefined
+  const pods = [
+    ...(assumed === 'idle' && unready > 0 ? [`${unready} not ready`] : []),
+    ...(unmeasured > 0 ? [`${unmeasured} without a metric`] : []),
+  ]
+  return `${describeDecisionInput(last)} on measured pods; with the **${pods.join(' and ')}** assumed ${assumed}, no scaling is needed`
 }
 
-/** Explains when unready or unmeasured pods cancel a recommended change. */
-function describeAdjustedPods(
-  last: DecisionRecord,
-  { reason, missing, ratio, unready }: MetricProposal,
-): string | undefined {
-  if (reason !== 'filledWithinTolerance' && reason !== 'filledTurns' && reason !== 'countTurns') return undefined
-  const up = ratio > 1
-  const pods = [
-    ...(up && unready > 0 ? [`${unready} not ready`] : []),
-    ...(missing > 0 ? [`${missing} without a metric`] : []),
-  ]
-  const taken = up ? 'assumed idle' : 'assumed fully used'
-  return `${describeDecisionInput(last)} on measured pods; with the **${pods.join(' and ')}** ${taken}, no scaling is needed`
+/** Tells an evaluation as one sentence, from its reading to its outcome. */
+export function explainEvaluation(last: Evaluation): string {
+  const { current, desired, measure, outcome, why } = last
+  if (outcome !== 'applied') {
+    const blocked = outcome === 'corrected' ? describeCorrection(last) : explainBlockedScaling(last)
+    return `${blocked?.replaceAll('**', '') ?? `With ${describeSteadyState(last)}, the policy keeps ${formatCount(current, 'instances')}`}.`
+  }
+  const action = `the autoscaler ${desired > current ? 'adds' : 'removes'} ${formatCount(Math.abs(desired - current), 'instances')}`
+  const isThreshold = measure === 'cpu' && !isHpa(why) && why !== 'overloaded' && why !== 'quiet'
+  const { value, side } = compare(last)
+  return `${isThreshold ? `CPU is ${value}, ${side}, so ${action}` : `${capitalize(action)} ${describeCause(last)}`}${describeLimit(last)}.`
 }
 
 /** Describes the metric of an evaluation that recommended no change. */

@@ -1,6 +1,10 @@
 import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
+import { explainEvaluation } from '../captions/decisions.ts'
+import { readEvaluation } from '../captions/evaluation.ts'
 import { hasSharedCooldown } from '../model/config.ts'
+import { lastDecision } from '../model/decision-log.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import { usesThresholds } from '../params/conditions.ts'
 import type { params, ScalingParams } from '../params/index.ts'
@@ -100,11 +104,38 @@ const machineOmits = (params: ScalingParams): readonly string[] =>
 const hpaOmits = (_: ScalingParams, taken: Taken): readonly string[] =>
   ['outside', 'disabled'].filter((part) => !taken(part))
 
+type ScalingMove = Move<typeof params, ScalingWorld>
+
+/** Gives the reading that decided the latest evaluation. */
+function describeEvaluation({ now, params: settings, world }: ScalingMove): MoveDetails {
+  const record = lastDecision(world.decisionLog)
+  return { object: 'autoscaler', reason: record && explainEvaluation(readEvaluation(world, settings, record, now)) }
+}
+
+const describeTransition = (move: ScalingMove): MoveDetails =>
+  move.key === 'exceeds' || move.key === 'underuses' ? describeEvaluation(move) : { object: 'autoscaler' }
+
 /** The decision flowchart, the anti-flapping state machine and the HPA flowchart. */
 export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
-  { key: 'decision', tab: 'Decision', highlight: decisionHighlight, labels: decisionLabels, omits: decisionOmits },
-  { key: 'machine', tab: 'Anti-flapping', highlight: machineHighlight, labels: machineLabels, omits: machineOmits },
-  { key: 'hpa', tab: 'Kubernetes HPA', highlight: hpaHighlight, omits: hpaOmits },
+  {
+    key: 'decision',
+    tab: 'Decision',
+    highlight: decisionHighlight,
+    labels: decisionLabels,
+    omits: decisionOmits,
+    // These happen between evaluations, so only captions and Why use them.
+    unselected: () => ['crashes', 'backlogs'],
+    describeMove: describeEvaluation,
+  },
+  {
+    key: 'machine',
+    tab: 'Anti-flapping',
+    highlight: machineHighlight,
+    labels: machineLabels,
+    omits: machineOmits,
+    describeMove: describeTransition,
+  },
+  { key: 'hpa', tab: 'Kubernetes HPA', highlight: hpaHighlight, omits: hpaOmits, describeMove: describeEvaluation },
 ]
 
 const threshold = (upper: number, lower: number): Labels => ({

@@ -108,6 +108,13 @@ export function actionsSince(
   return { actions, reversals }
 }
 
+/** Whether the last two actions had the same direction, and neither the gap between them nor the time since exceeds `interval`. */
+export function isRepeating({ actedAt, actions, reversed }: DecisionLog, now: Millis, interval: Millis): boolean {
+  if (actions < 2) return false
+  const [last, previous] = [(actions - 1) % ACTIONS, (actions - 2) % ACTIONS]
+  return reversed[last] === 0 && actedAt[last]! - actedAt[previous]! <= interval && now - actedAt[last]! <= interval
+}
+
 /** The last evaluation; undefined before the first. */
 export function lastDecision(log: DecisionLog): DecisionRecord | undefined {
   return log.total === 0 ? undefined : decisionAt(log, log.total - 1)

@@ -7,6 +7,7 @@ import {
 } from '../../../engines/autoscaling/fleet.ts'
 import { completeScalingAction } from '../../../engines/autoscaling/scaler.ts'
 import { notifyDesignReady } from '../design/driver.ts'
+import { partRegistry } from '../diagrams/parts.ts'
 import { fleetConfig } from './config.ts'
 import { markCrashed, updateInstanceHistory } from './instance-history.ts'
 import { processTraffic, updateCapacity } from './service.ts'
@@ -43,6 +44,7 @@ export function crashInstances(world: ScalingWorld, ctx: ScalingContext, amount:
     markCrashed(instanceHistory, victim.id)
     crashInstance(fleet, fleetConfig(ctx.params), victim.id, ctx.now, ctx.random.startUps)
   }
+  ctx.recordPart(partRegistry.parts.decision.crashes, world.decisionLog.total + 1)
   world.marks.loss = ctx.number
   world.marks.lossAt = ctx.now
   onFleetChanged(world, ctx)

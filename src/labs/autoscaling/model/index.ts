@@ -11,7 +11,7 @@ import { collectMetrics } from './metrics.ts'
 import { processTraffic, updateCapacity } from './service.ts'
 import { sendOne } from './tracking.ts'
 import { TRAFFIC_TICK, updateUtilization } from './traffic.ts'
-import { recordTransitions } from './transitions.ts'
+import { recordBacklog, recordTransitions } from './transitions.ts'
 import { createWorld, NEVER, parseLoadTrace, type ScalingContext, type ScalingWorld } from './world.ts'
 
 const HOUR = 3_600_000
@@ -42,6 +42,7 @@ const handle = createDispatcher<ScalingWorld, ScalingEvent, ScalingContext>({
   tick(world, event, ctx) {
     processTraffic(world, ctx)
     updateUtilization(world.traffic)
+    recordBacklog(world, ctx)
     ctx.after(TRAFFIC_TICK, event)
   },
   sample: samples.handle,

@@ -4,6 +4,7 @@ import type { ScalerEdge } from '../../../engines/autoscaling/machine.ts'
 import { cooldownEnd } from '../../../engines/autoscaling/scaler.ts'
 import { recordTrail } from '../../../machine/trail.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { TRAFFIC_TICK } from './traffic.ts'
 import { NEVER, type ScalingContext, type ScalingWorld } from './world.ts'
 
 const { decision, hpa, machine } = partRegistry.parts
@@ -45,4 +46,15 @@ export function recordDecisionPath(world: ScalingWorld, ctx: ScalingContext): vo
   const { autoscaler } = world
   if (ctx.params.policy === 'hpa') recordTrail<HpaEdge>(autoscaler.hpa.trail, hpa, ctx)
   else recordTrail<DecisionEdge>(autoscaler.scaler.decisionTrail, decision, ctx)
+}
+
+/** Whether the queue holds half a second of work or more. */
+export const isBacklogged = ({ traffic: { capacity, queue } }: ScalingWorld): boolean =>
+  queue.waiting > 0 && queue.waiting >= capacity * 500
+
+/** Records that requests are late, or have failed since the last tick. */
+export function recordBacklog(world: ScalingWorld, ctx: ScalingContext): void {
+  const { failedAt, queue } = world.traffic
+  if (isBacklogged(world) || ctx.now - failedAt <= TRAFFIC_TICK)
+    ctx.recordPart(decision.backlogs, world.decisionLog.total + 1, queue.waiting)
 }

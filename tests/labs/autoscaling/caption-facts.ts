@@ -1,0 +1,66 @@
+import { instanceLimits } from '../../../src/labs/autoscaling/model/config.ts'
+import { type DecisionRecord, decisionAt } from '../../../src/labs/autoscaling/model/decision-log.ts'
+import type { ScalingWorld } from '../../../src/labs/autoscaling/model/world.ts'
+import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
+import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
+
+const worldOf = (run: RunRecorder) => run.world as ScalingWorld
+
+/** Returns the latest evaluation or, for a scaling action, the latest that changed the count. */
+function findDecision(run: RunRecorder, isAction: boolean): DecisionRecord {
+  const { decisionLog } = worldOf(run)
+  for (let index = decisionLog.total - 1; ; index -= 1) {
+    const record = decisionAt(decisionLog, index)
+    if (!isAction || record.desired !== record.current) return record
+  }
+}
+
+const fields = [
+  'event',
+  'at',
+  'cpu',
+  'memory',
+  'rps',
+  'current',
+  'wanted',
+  'desired',
+  'measured',
+  'bound',
+  'left',
+] as const
+const logged = ['scaled', 'holding', 'overloaded'].flatMap((kind) =>
+  fields.map((field): [string, FigureReader] => [
+    `${kind}.${field}`,
+    (run) => findDecision(run, kind === 'scaled')[field],
+  ]),
+)
+
+const alarmsOf = (run: RunRecorder) => {
+  const { alarms, tracking } = worldOf(run).autoscaler
+  return run.params['policy'] === 'steps' ? alarms : tracking.alarms
+}
+const proposalOf = (run: RunRecorder) => worldOf(run).lastHpaEvaluation.metrics[worldOf(run).lastHpaEvaluation.chosen]
+
+export const facts: CaptionFacts = {
+  figures: {
+    ...Object.fromEntries(logged),
+    fleetSize: (run) => run.probe('desired'),
+    min: (run) => instanceLimits(run.params as never).min,
+    max: (run) => instanceLimits(run.params as never).max,
+    actedFrom: (run) => worldOf(run).marks.from,
+    actedTo: (run) => worldOf(run).marks.to,
+    cooldownLeft: (run) => {
+      const start = run.latest(['machine.added', 'machine.removed'])
+      return run.last(start) + run.number(start, 'cooldown') - run.now
+    },
+    breaches: (run) => Math.max(alarmsOf(run).high, alarmsOf(run).low),
+    breachesNeeded: (run) =>
+      run.setting(
+        run.params['policy'] === 'steps' ? 'alarmPeriods' : alarmsOf(run).high > 0 ? 'periodsHigh' : 'periodsLow',
+      ),
+    unready: (run) => proposalOf(run)?.unready ?? 0,
+    unmeasured: (run) => proposalOf(run)?.missing ?? 0,
+  },
+  countHarm: (run) => run.probe('refused') + run.probe('gaveUp'),
+  isHarmed: (run) => run.probe('waiting') > run.probe('capacity'),
+}
