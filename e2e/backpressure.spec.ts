@@ -12,7 +12,7 @@ test('a slow consumer triggers backpressure, and Why traces it to the slowdown',
     .getByRole('button', { name: /Backpressure on at depth/ })
     .first()
     .click()
-  await expect(page.locator('.caption')).toContainText('Backpressure started')
+  await expect(page.locator('.caption')).toContainText(/Backpressure (started|switches on and off)/)
   await openTab(page, 'Why')
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Guard')).toBeVisible()

@@ -14,7 +14,13 @@ export const creditFlow = defineFlow({
       tone: 'caution',
     },
     queue: { label: 'Queue', description: 'Holds the items that were sent against credit.', shape: 'cell' },
-    consumer: { label: 'Consumer', description: 'Processes items and requests more.', shape: 'step', tone: 'fine' },
+    consumer: {
+      label: 'Consumer',
+      description: 'Processes items and requests more.',
+      shape: 'step',
+      tone: 'fine',
+      endsStep: true,
+    },
   },
   each: { quiet: true, numbers: ['item'] },
   edges: {
@@ -23,15 +29,22 @@ export const creditFlow = defineFlow({
       to: 'queue',
       label: 'yes',
       description: 'The producer spends one credit and sends an item.',
+      reason: 'Its producer had credit, so it was sent and queued',
     },
     runsOut: {
       from: 'check',
       to: 'waiting',
       label: 'no',
       description: 'The producer has spent its last credit.',
+      reason: 'Its producer spent its last credit on it, and must wait for more',
       tone: 'caution',
     },
-    takes: { from: 'queue', to: 'consumer', description: 'A consumer takes the oldest item.' },
+    takes: {
+      from: 'queue',
+      to: 'consumer',
+      description: 'A consumer takes the oldest item.',
+      reason: 'It was sent against credit, and a consumer has now taken it',
+    },
     grants: {
       from: 'consumer',
       to: 'check',

@@ -59,6 +59,8 @@ export const signalEdges = {
     to: 'unheard',
     label: 'lost',
     description: 'The signal is lost, so the producer keeps following the previous one.',
+    reason: 'The signal to producer {producer} was lost, so that producer keeps its rate',
+    decides: true,
     numbers: ['item', 'producer'],
     message: 'Signal to producer {producer} was lost',
     tone: 'failed',

@@ -1,0 +1,275 @@
+import {
+  capitalize,
+  formatCount,
+  formatDuration,
+  formatEventTime,
+  formatNumber,
+  formatPercent,
+  type Millis,
+  pluralize,
+} from '../../../base/units.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
+import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
+import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
+import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
+import { withFailureNotice } from '../../../kits/failure-notice.ts'
+import { topLevelState } from '../../../machine/machine.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import {
+  effectiveCapacity,
+  isCompliant,
+  limitConfigOf,
+  serviceRateOf,
+  totalBaseRate,
+  totalSlowdown,
+} from '../model/config.ts'
+import { rateAt } from '../model/producers.ts'
+import { type PressureWorld, totalLost } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+
+type PressureRunState = RunState<typeof params, PressureWorld>
+
+const { codel, flow, inbound, machine, outbound } = partRegistry.parts
+
+/** A shorter wait changes with every item, too quickly to be read. */
+const NOTABLE_WAIT: Millis = 1000
+/** How long the caption reports a full queue or CoDel's drops, which recur faster than they can be read. */
+const LOSS_DURATION: Millis = 3000
+/** Under overload, backpressure that started this recently counts as switching on and off. */
+const CYCLE_DURATION: Millis = 10_000
+
+/** `oldestWait` is 0 for an empty queue. */
+type Queue = Numbers<'depth' | 'oldestWait' | 'lost'>
+
+const queued = (depth: number): string => `${formatCount(depth, 'items')} ${pluralize(depth, 'is', 'are')} queued`
+const describeWait = ({ depth, oldestWait }: Queue): string =>
+  depth === 0 ? 'nothing is waiting' : `${queued(depth)}, the oldest for ${formatDuration(Math.round(oldestWait))}`
+const describeRate = (sendRate: number): string =>
+  `The producers now send ${formatCount(Math.round(sendRate * 10) / 10, 'items')} per second.`
+
+const stopped = defineCaption(
+  'stopped',
+  'failed',
+  ({ consumers }: Numbers<'consumers'>) => `The ${pluralize(consumers, 'consumer', 'consumers')} stopped.`,
+)
+
+const overload = defineCaption(
+  'overload',
+  'caution',
+  ({
+    consumers,
+    depth,
+    isSlow,
+  }: Numbers<'consumers' | 'depth' | 'fullRate' | 'serviceRate'> & { readonly isSlow: boolean }) => {
+    const who = `${isSlow ? 'slow ' : ''}${pluralize(consumers, 'consumer', 'consumers')}`
+    if (depth === 0) return `The full load is more than the ${who} can sustain.`
+    return isSlow ? `The ${who} cannot keep up.` : `The load is too high for the ${who}.`
+  },
+)
+
+const unbounded = defineCaption(
+  'unbounded',
+  'caution',
+  (queue: Queue) => `The queue is **unbounded**: ${describeWait(queue)}.`,
+)
+
+const outOfMemory = defineCaption(
+  'outOfMemory',
+  'failed',
+  (queue: Queue) => `The queue ran **out of memory**, which would crash a real process: ${describeWait(queue)}.`,
+)
+
+const dropping = defineCaption(
+  'dropping',
+  'failed',
+  (figures: Queue & Numbers<'codelTarget'>) =>
+    `Queue delay stayed above ${formatDuration(figures.codelTarget)}, so CoDel **dropped** items at the head. ` +
+    `${capitalize(describeWait(figures))}; ${formatNumber(figures.lost)} lost so far.`,
+)
+
+const bottlenecks = {
+  limit: ' The concurrency limit keeps consumers idle.',
+  credit: ' Producers wait for credit.',
+  none: '',
+} as const
+
+const accepting = defineCaption(
+  'accepting',
+  ({ capacity, depth, oldestWait }) => (depth * 2 > capacity || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
+  ({
+    bottleneck,
+    depth,
+    heldBack,
+    oldestWait,
+  }: Queue & Numbers<'capacity' | 'heldBack'> & { readonly bottleneck: keyof typeof bottlenecks }) =>
+    `The queue is **accepting** new items, and ${oldestWait >= NOTABLE_WAIT ? `the oldest has waited ${formatDuration(Math.round(oldestWait))}` : queued(depth)}.` +
+    (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
+)
+
+const justLost = defineCaption('justLost', 'caution', () => 'Items were just lost.')
+
+const notReading = defineCaption(
+  'notReading',
+  'caution',
+  ({ mark, startedAt }: Numbers<'mark' | 'startedAt'>) =>
+    `The queue crossed its watermark of ${formatNumber(mark)} and has applied **backpressure** since ${formatEventTime(startedAt)}: the application has stopped reading.`,
+)
+
+const ignored = defineCaption(
+  'ignored',
+  'caution',
+  ({ depth, lost }: Queue) =>
+    `${queued(depth)} and **nothing slows** the producers${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
+)
+
+const onCredit = defineCaption(
+  'onCredit',
+  'caution',
+  ({ depth }: Queue) => `${queued(depth)}. Producers send only while they have **credit**.`,
+)
+
+/** One wording serves while the signal travels and after it, so that the rate on screen follows the picture. */
+const pressuring = defineCaption(
+  'pressuring',
+  'caution',
+  ({ isCycling, sendRate }: Numbers<'sendRate'> & { readonly isCycling: boolean }) =>
+    `**Backpressure** ${isCycling ? 'switches on and off as the queue fills and drains' : 'started, and its signal slows the producers once it reaches them'}. ${describeRate(sendRate)}`,
+)
+
+const blocking = defineCaption(
+  'blocking',
+  'caution',
+  ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
+    `The queue became **full**. Its depth is ${formatNumber(depth)}, and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
+)
+
+const full = defineCaption(
+  'full',
+  'failed',
+  ({ isFull, lost, obeys }: Queue & Readonly<{ isFull: boolean; obeys: boolean }>) =>
+    `The queue ${isFull ? 'is' : 'became'} **full** because ${obeys ? 'the producers did not slow down in time' : 'nothing slows the producers'}${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
+)
+
+const bufferNames = { application: 'The application buffer', tcp: 'The TCP buffer', os: 'The OS buffer' } as const
+
+type Buffer = Numbers<'bufferFill' | 'osItems'> & Readonly<{ layer: BufferLayer; isOutbound: boolean; obeys: boolean }>
+
+function describeUpstreamEffect({ isOutbound, layer, obeys, osItems }: Buffer): string {
+  const reason = 'because “Propagate backpressure” is off'
+  if (isOutbound)
+    return obeys
+      ? { application: 'consumers stop dequeuing', tcp: 'writes block', os: 'TCP waits' }[layer]
+      : `${{ application: 'consumers keep', tcp: 'the application keeps', os: 'TCP keeps' }[layer]} sending ${reason}`
+  return {
+    application: obeys ? 'the application stops reading its socket' : `the application keeps reading ${reason}`,
+    tcp: 'the window is closed and producers stop',
+    os: `${formatNumber(osItems)} sent before the window closed`,
+  }[layer]
+}
+
+const buffer = defineCaption(
+  'buffer',
+  'caution',
+  (figures: Buffer) =>
+    `${bufferNames[figures.layer]} is ${formatPercent(figures.bufferFill)} full and applies **backpressure**: ${describeUpstreamEffect(figures)}.`,
+)
+
+/** Describes the current state of the queue, and the overload behind it. */
+export function caption(run: PressureRunState): Caption {
+  const { consumers, consumerState } = run.params
+  const [fullRate, serviceRate] = [totalBaseRate(run.params), serviceRateOf(run.params)]
+  const isOverloaded = consumerState === 'stopped' || fullRate > serviceRate
+  const queue = describeQueue(run, isOverloaded)
+  if (!isOverloaded) return queue
+  const figures = {
+    consumers,
+    depth: run.world.queue.fifo.size,
+    fullRate,
+    serviceRate,
+    isSlow: totalSlowdown(run.params) > 1,
+  }
+  return joinCaptions(queue, (consumerState === 'stopped' ? stopped : overload)(figures, queue.event))
+}
+
+function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
+  const { last, latest, now, params: values, world } = run
+  const { fifo, peakDepth } = world.queue
+  const queue = {
+    depth: fifo.size,
+    oldestWait: fifo.size > 0 ? now - arrivalTimeAt(fifo, 0) : 0,
+    lost: totalLost(world.totals),
+  }
+  const state = topLevelState(world.queue.state)
+  const arrival = latest(flow.green, flow.yellow, flow.red)
+  if (!values.bounded && fifo.size > values.capacity)
+    return (peakDepth < effectiveCapacity(values) ? unbounded : outOfMemory)(queue, arrival)
+  const overflow = findRecent(run, LOSS_DURATION, flow.loses, flow.waitsOutside)
+  if (state === 'rejecting' || overflow) {
+    const event = overflow ?? latest(machine.fillsUp)
+    if (values.overflow === 'block') return blocking({ depth: fifo.size, outside: world.queue.blocked.size }, event)
+    return full({ ...queue, isFull: state === 'rejecting', obeys: values.reaction !== 'ignore' }, event)
+  }
+  const drop = values.overflow === 'codel' ? findRecent(run, LOSS_DURATION, codel.begins, codel.drops) : undefined
+  if (drop) return dropping({ ...queue, codelTarget: values.target }, drop)
+  const isCycling = isOverloaded && values.system === 'queue' && now - last(machine.relaxes) < CYCLE_DURATION
+  if (state === 'pressuring' || isCycling) return describePressure(run, queue, isCycling)
+  const notice = () => justLost({}, latest(flow.loses, flow.givesUp, flow.tooLate, inbound.loses) ?? arrival)
+  const heldBack = world.senders.pending.reduce((sum, pending) => sum + pending, 0)
+  const figures = { ...queue, capacity: values.capacity, heldBack, bottleneck: findBottleneck(run) }
+  return describeBuffers(run) ?? withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice)
+}
+
+function describePressure(
+  { latest, params: values, world }: PressureRunState,
+  queue: Queue,
+  isCycling: boolean,
+): Caption {
+  const event = latest<'mark'>(machine.presses)
+  if (values.system === 'inbound')
+    return notReading({ mark: event?.values.mark ?? 0, startedAt: world.episode.startedAt }, event)
+  if (values.reaction === 'ignore') return ignored(queue, event)
+  if (values.reaction === 'credit') return onCredit(queue, event)
+  return pressuring(
+    { isCycling, sendRate: world.producers.reduce((sum, _, index) => sum + rateAt(world, values, index), 0) },
+    event,
+  )
+}
+
+/** Names what limits throughput while the queue is still accepting. */
+function findBottleneck({ params: values, world }: PressureRunState): keyof typeof bottlenecks {
+  const limit = currentLimit(world.limiter, limitConfigOf(values))
+  if (world.queue.fifo.size > 0 && limit < values.consumers && world.busy >= limit) return 'limit'
+  const isSpent =
+    values.reaction === 'credit' &&
+    world.producers.some(({ demand }, index) => demand < 1 && isCompliant(values, index))
+  return isSpent ? 'credit' : 'none'
+}
+
+/** The arrows by which each buffer starts backpressure, furthest upstream first. */
+const bufferSignals = {
+  queue: [],
+  outbound: [
+    ['application', outbound.slowsDown],
+    ['tcp', outbound.tcpSignals],
+    ['os', outbound.osSignals],
+  ],
+  inbound: [
+    ['os', inbound.osSignals],
+    ['tcp', inbound.window],
+    ['application', inbound.applicationSignals],
+  ],
+} as const
+
+/** Describes the furthest upstream buffer that is applying backpressure, if any. */
+function describeBuffers({
+  latest,
+  params: { bufferSize, obeys, system },
+  world: { chain },
+}: PressureRunState): Caption | undefined {
+  const [layer, part] = bufferSignals[system].find(([each]) => chain.buffers[each].backpressured) ?? []
+  if (!layer) return undefined
+  const fill = { bufferFill: bufferedCount(chain, layer) / bufferSize, osItems: bufferedCount(chain, 'os') }
+  return buffer({ ...fill, layer, obeys, isOutbound: system === 'outbound' }, latest(part!))
+}

@@ -1,0 +1,42 @@
+import { arrivalTimeAt } from '../../../src/engines/backpressure/timed-queue.ts'
+import { serviceRateOf, totalBaseRate } from '../../../src/labs/backpressure/model/config.ts'
+import type { PressureWorld } from '../../../src/labs/backpressure/model/world.ts'
+import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
+import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
+
+const worldOf = (run: RunRecorder) => run.world as PressureWorld
+const oldestWait = (run: RunRecorder) =>
+  run.probe('depth') > 0 ? run.now - arrivalTimeAt(worldOf(run).queue.fifo, 0) : 0
+
+/** These figures are live, although events record values of the same names. */
+const live = [
+  'accepting',
+  'unbounded',
+  'outOfMemory',
+  'dropping',
+  'ignored',
+  'onCredit',
+  'blocking',
+  'full',
+  'overload',
+  'stopped',
+].flatMap((kind) =>
+  ['depth', 'lost', 'outside'].map((name): [string, FigureReader] => [`${kind}.${name}`, (run) => run.probe(name)]),
+)
+
+export const facts: CaptionFacts = {
+  figures: {
+    ...Object.fromEntries(live),
+    oldestWait,
+    heldBack: (run) => worldOf(run).senders.pending.reduce((sum, pending) => sum + pending, 0),
+    sendRate: (run) => worldOf(run).flows.sources.rate.reduce((sum, rate) => sum + rate, 0),
+    fullRate: (run) => totalBaseRate(run.params as never),
+    serviceRate: (run) => serviceRateOf(run.params as never),
+    codelTarget: (run) => run.setting('target'),
+    startedAt: (run) => run.last('machine.presses'),
+    bufferFill: (run, { layer }) => run.probe(`${layer}Fill`),
+    osItems: (run) => run.probe('osFill') * run.setting('bufferSize'),
+  },
+  countHarm: (run) => run.probe('lost'),
+  isHarmed: (run) => oldestWait(run) > 2000,
+}
