@@ -1,7 +1,9 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, evidence, followUpStats } from './captions.ts'
+import { describeEvent } from './captions/events.ts'
+import { caption } from './captions/index.ts'
+import { account, evidence, followUpStats } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -48,6 +50,7 @@ const lab = defineLab({
   dials: ['rumorRate', 'loss'],
   sampleInterval: 50,
   caption,
+  account,
   evidence,
   followUpStats,
   presets,

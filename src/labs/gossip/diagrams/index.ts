@@ -1,6 +1,7 @@
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
+import { describeMemberMove, describeRumorMove } from './moves.ts'
 
 function rumorHighlight({ replicas, rumor }: GossipWorld, { interest }: GossipParams): Highlight {
   const { nodes, up } = replicas
@@ -60,7 +61,8 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
     tab: 'Member states',
     highlight: membersHighlight,
     omits: membersOmits,
+    describeMove: describeMemberMove,
     reserves: ['suspects', 'refutes', 'accuses', 'confirms', 'drops', 'rejoins', 'renews'],
   },
-  { key: 'rumor', tab: 'Rumor states', highlight: rumorHighlight, omits: rumorOmits },
+  { key: 'rumor', tab: 'Rumor states', highlight: rumorHighlight, omits: rumorOmits, describeMove: describeRumorMove },
 ]

@@ -36,6 +36,8 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   world.isOvertaking = world.complete === NEVER && world.rumor.infective > 0
   world.lastMissed = world.number > 0 && world.complete === NEVER ? world.replicas.up - world.rumor.informed : 0
   if (world.lastMissed > 0) world.incompleteRumors += 1
+  world.previousStop = world.isOvertaking ? undefined : world.lastStop
+  world.lastStop = undefined
   world.informedBy = {}
   world.totalsBefore = { ...world.totals }
   world.number += 1
@@ -131,7 +133,15 @@ function applyStopRule(world: GossipWorld, ctx: GossipContext, node: number, use
   const { config, round, rumor } = world
   if (config.interest === 'kept' || !isInfective(rumor, node)) return
   recordTransmission(rumor, config, node, useful, ctx.random.interest)
-  if (!isInfective(rumor, node)) ctx.recordPart(parts.tires, node, rumor.count[node] as number, round.number)
+  if (isInfective(rumor, node)) return
+  ctx.recordPart(parts.tires, node, rumor.count[node] as number, round.number)
+  if (rumor.infective === 0)
+    world.lastStop = {
+      part: parts.tires,
+      event: ctx.number,
+      time: ctx.now,
+      values: { node, vain: rumor.count[node] as number, round: round.number },
+    }
 }
 
 /** Delivers the rumor and sends feedback if the stop rule needs it. */

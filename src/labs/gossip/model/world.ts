@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Occurrence } from '../../../contract/run-state.ts'
 import type { HasDesignSlot } from '../../../design/driver.ts'
 import { createRumor, type Rumor, type RumorConfig } from '../../../engines/gossip/rumor.ts'
 import type { Swim } from '../../../engines/gossip/swim.ts'
@@ -97,6 +98,9 @@ export interface GossipWorld extends HasDesignSlot {
   /** The running nodes that the previous rumor never reached, and the number of earlier rumors that missed any. */
   lastMissed: number
   incompleteRumors: number
+  /** When the last infective node stopped spreading the current rumor and the previous one, if that has happened. */
+  lastStop: Occurrence | undefined
+  previousStop: Occurrence | undefined
   /** In a cluster that is drawn as a ring, the node from which each one received the current rumor. */
   informedBy: Record<number, number>
   /** The rumor that the user sent, identified by the latest node in its chain. */
@@ -165,6 +169,8 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     totalsBefore: totals(),
     isOvertaking: false,
     lastMissed: 0,
+    lastStop: undefined,
+    previousStop: undefined,
     incompleteRumors: 0,
     informedBy: {},
     tracked: createTracking(),

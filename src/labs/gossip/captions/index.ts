@@ -1,0 +1,121 @@
+import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
+import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import type { Numbers, RunState } from '../../../contract/run-state.ts'
+import { withFailureNotice } from '../../../kits/failure-notice.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { type GossipWorld, NEVER } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+import { describeChange, findLatestChange, summarizeMembers } from './members.ts'
+
+type GossipRunState = RunState<typeof params, GossipWorld>
+
+const { rumor: parts } = partRegistry.parts
+
+/** From this rate on, message loss slows a rumor noticeably. */
+const HEAVY_LOSS = 0.25
+
+const obstacles = {
+  partition: ' Messages cannot cross the partition.',
+  loss: ' The network drops many of the messages.',
+  replacement: ' This rumor replaced the previous one before that reached every node.',
+  none: '',
+} as const
+
+/** The current rumor. It is `spreading` until it has reached every node or no node sends it any more. */
+export type Progress = Numbers<'rumorNumber' | 'informedNodes' | 'up'> &
+  Readonly<{ phase: 'spreading' | 'complete' | 'stopped'; obstacle: keyof typeof obstacles }>
+
+type Round = Numbers<'source' | 'roundNumber' | 'callers' | 'fanout' | 'rounds'> &
+  Readonly<{ isPush: boolean; isWasteful: boolean }>
+
+const nodes = (count: number): string => formatCount(count, 'nodes')
+const describeShare = ({ informedNodes, up }: Progress): string =>
+  `**${formatNumber(informedNodes)} of ${formatNumber(up)}** ${pluralize(informedNodes, 'is', 'are')} informed`
+const describeSpread = (progress: Progress): string =>
+  `${progress.rumorNumber > 1 ? `Rumor ${formatNumber(progress.rumorNumber)} is spreading, and` : 'So far,'} ${describeShare(progress)}.${obstacles[progress.obstacle]}`
+
+/** A rumor can reach every node within a second, so one kind follows it from its start to its end. */
+const spreading = defineCaption(
+  'rumor',
+  ({ obstacle, phase, roundNumber }) =>
+    phase === 'complete' ? 'fine' : obstacle !== 'none' ? 'caution' : roundNumber === 0 ? 'idle' : 'fine',
+  (figures: Progress & Round) => {
+    const { callers, fanout, isPush, isWasteful, obstacle, phase, roundNumber, rounds, source, up } = figures
+    if (phase === 'complete')
+      return `**All ${formatNumber(up)}** ${pluralize(up, 'node was', 'nodes were')} informed in ${formatCount(rounds, 'rounds')}.${isWasteful ? ' They cannot know that, so they keep sending duplicates.' : ''}`
+    if (obstacle !== 'none') return describeSpread(figures)
+    if (roundNumber === 0) return `A rumor begins at n${source}: ${describeShare(figures)}.`
+    const peers = `${fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`}${callers === 1 ? '' : ' each'}`
+    const outcome = isWasteful ? ' Most messages now reach a node that already has the rumor.' : ''
+    return `In this round, ${nodes(callers)} ${isPush ? 'sent the rumor to' : 'contacted'} ${peers}, and ${describeShare(figures)}.${outcome}`
+  },
+)
+
+/** Reports the latest rumor that has missed nodes: the current one once it has stopped, and until then the previous one. */
+const missed = defineCaption(
+  'missed',
+  'caution',
+  (figures: Progress & Numbers<'missedNodes'> & { readonly hasDetector: boolean }) => {
+    const { hasDetector, missedNodes, obstacle, phase, rumorNumber } = figures
+    if (phase === 'spreading')
+      return `Rumor ${formatNumber(rumorNumber - 1)} missed ${nodes(missedNodes)}. ${describeSpread(figures)}`
+    const traffic = hasDetector && obstacle !== 'none' ? ' Failure detection keeps sending its own messages.' : ''
+    return `The rumor **missed ${nodes(missedNodes)}**, and no node is spreading it any more.${obstacles[obstacle]}${traffic}`
+  },
+)
+
+const falseDeath = defineCaption('falseDeath', 'caution', () => 'A running node was just declared dead.')
+
+/** Describes the cluster, and warns of false positives that the observer may not have heard of. */
+export const caption = (run: GossipRunState): Caption =>
+  withFailureNotice(describeCluster(run), run.now - run.world.stats.falseDeathAt, () =>
+    falseDeath({}, findLatestChange(run) ?? run.latest(parts.begins)),
+  )
+
+function findObstacle({ params: values, world }: GossipRunState): Progress['obstacle'] {
+  if (world.replicas.partitioned) return 'partition'
+  if (values.loss >= HEAVY_LOSS) return 'loss'
+  return world.isOvertaking && world.rumor.infective > 0 ? 'replacement' : 'none'
+}
+
+/** Describes the current round while a rumor is spreading, and otherwise the observer's latest membership change. */
+function describeCluster(run: GossipRunState): Caption {
+  const { latest, params: values, world } = run
+  const { complete, replicas, round, rumor } = world
+  const phase = complete !== NEVER ? 'complete' : rumor.infective > 0 || world.inFlight > 0 ? 'spreading' : 'stopped'
+  const progress = {
+    rumorNumber: world.number,
+    informedNodes: rumor.informed,
+    up: replicas.up,
+    phase,
+    obstacle: findObstacle(run),
+  } as const
+  const isUrgent = phase === 'spreading' || (phase === 'stopped' && world.number > 0 && progress.obstacle !== 'none')
+  const change = isUrgent ? undefined : describeChange(run)
+  if (change) return change
+  if (world.number === 0) return summarizeMembers(run)
+  const hasDetector = world.detector !== 'off'
+  if (phase === 'stopped')
+    return missed(
+      { ...progress, missedNodes: replicas.up - rumor.informed, hasDetector },
+      world.lastStop ?? latest(parts.falls, parts.returns, parts.begins),
+    )
+  if (phase === 'spreading' && world.lastMissed > 0)
+    return missed(
+      { ...progress, missedNodes: world.lastMissed, hasDetector },
+      world.previousStop ?? latest(parts.begins),
+    )
+  const figures = {
+    source: world.source,
+    roundNumber: round.number,
+    callers: round.callers,
+    fanout: values.fanout,
+    rounds: world.rounds,
+    isPush: values.way === 'push',
+    isWasteful: phase === 'complete' ? rumor.infective > 0 : round.known > round.news,
+  }
+  return spreading(
+    { ...progress, ...figures },
+    latest(parts.begins, parts.hears, ...(phase === 'complete' ? [] : [parts.lost])),
+  )
+}

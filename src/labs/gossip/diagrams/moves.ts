@@ -1,0 +1,60 @@
+import { formatCount } from '../../../base/units.ts'
+import type { Move, MoveDetails } from '../../../contract/step.ts'
+import { isInfective, SUSCEPTIBLE } from '../../../engines/gossip/rumor.ts'
+import { MEMBER_UNKNOWN, MEMBERSHIP_HISTORY_CAPACITY } from '../model/history.ts'
+import type { GossipWorld } from '../model/world.ts'
+import type { GossipParams, params } from '../params/index.ts'
+
+type GossipMove = Move<typeof params, GossipWorld>
+
+/** Says when a node stops spreading a rumor, as the end of a sentence. */
+export function describeStopRule({ interest, k, response }: GossipParams): string {
+  const messages = response === 'blind' ? 'messages' : 'duplicates'
+  return interest === 'counter'
+    ? `after sending ${formatCount(k, messages)}`
+    : `with a chance of 1 in ${k} for each of its ${messages}`
+}
+
+export function describeRumorMove({
+  before: { rumor },
+  key,
+  params: settings,
+  values: { node = 0 },
+}: GossipMove): MoveDetails {
+  const state = rumor.state[node] === SUSCEPTIBLE ? 'ignorant' : isInfective(rumor, node) ? 'telling' : 'silent'
+  return {
+    actor: `n${node}`,
+    object: `n${node}`,
+    from: key === 'falls' ? state : undefined,
+    reason: key === 'tires' ? `A node stops spreading the rumor ${describeStopRule(settings)}.` : undefined,
+  }
+}
+
+const memberStates: Readonly<Record<number, string>> = {
+  0: 'alive',
+  1: 'suspect',
+  2: 'dead',
+  3: 'left',
+  [MEMBER_UNKNOWN]: 'unknown',
+}
+
+/** Returns the latest state that an observer has recorded for a member. */
+function findBelief({ stats: { history } }: GossipWorld, observer: number, member: number): string | undefined {
+  for (let index = history.total - 1; index >= Math.max(0, history.total - MEMBERSHIP_HISTORY_CAPACITY); index -= 1) {
+    const slot = index % MEMBERSHIP_HISTORY_CAPACITY
+    const state = memberStates[history.state[slot]!]
+    if (state && history.observer[slot] === observer && history.member[slot] === member) return state
+  }
+  return undefined
+}
+
+export const describeMemberMove = ({
+  before,
+  key,
+  values: { member = 0, observer = 0, accuser },
+}: GossipMove): MoveDetails => ({
+  actor: `n${member}, as n${observer} sees it`,
+  object: `n${member}`,
+  from: findBelief(before, observer, member) ?? (key === 'beats' ? 'unknown' : 'alive'),
+  reason: key === 'suspects' && accuser === observer ? `The probes from n${observer} got no ack from it.` : undefined,
+})

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest'
+import { formatMetrics } from '../../src/contract/display/text.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { formatStepTitle } from '../../src/contract/step.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { listSteps } from '../contract/explaining/steps.ts'
+import { listAnswers } from '../contract/explaining/why.ts'
+import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
+
+async function changePlay(id: string, set: ParamValues) {
+  const lab = (await loadLab(id))!
+  return { lab, scenario: playScenario(lab, {}, [1, { name: 'change', set }]) }
+}
+
+test.each<readonly [string, ParamValues, string, RegExp]>([
+  [
+    'health-checks',
+    { hungShare: 0.5 },
+    'container.livenessKills',
+    /^\w+-\d: NotReady → Stopping\. Its liveness probe failed 4 times/,
+  ],
+  [
+    'rate-limiting',
+    { background: 20 },
+    'bucket.lacks',
+    /^Request \d+: Rejected\. The bucket holds 0\.\d+ tokens, and a call needs 1/,
+  ],
+  [
+    'autoscaling',
+    { rate: 730 },
+    'machine.exceeds',
+    /^Stable → Scaling up\. CPU is \d+%, above 80%, so the autoscaler adds 2 instances/,
+  ],
+  ['autoscaling', { rate: 730 }, 'machine.expires', /^Cooldown → Stable\./],
+])('in %s with %o, the step of %s has its actor, drawn states and deciding value', async (id, set, part, line) => {
+  const { lab, scenario } = await changePlay(id, set)
+  const { step } = [...listSteps(lab, scenario, virtualTime(lab, 15))].find((each) => each.step.part === part)!
+  expect(`${formatStepTitle(step)}. ${step.reason}`).toMatch(line)
+})
+
+test('Why is about the rumor that the caption says has missed nodes', async () => {
+  const { lab, scenario } = await changePlay('gossip', { loss: 0.8 })
+  const { caption, why } = [...listAnswers(lab, scenario)].find((each) => each.caption.kind === 'missed')!
+  const { missedNodes, phase, rumorNumber } = caption.figures!
+  const rumor = Number(rumorNumber) - (phase === 'spreading' ? 1 : 0)
+  expect(why.account!.join(' ')).toMatch(new RegExp(`Message loss.*[Rr]umor ${rumor}\\b.* reached ${missedNodes} node`))
+})
+
+test('the limiter’s headline counts say that they restart with its limits', async () => {
+  const lab = (await loadLab('rate-limiting'))!
+  const counts = formatMetrics(lab, playParams(lab), { admitted: 2, refused: 5 }).filter(
+    ({ probe }) => probe === 'admitted' || probe === 'refused',
+  )
+  expect(counts.map(({ note }) => note)).toEqual(Array(2).fill('calls since the limits were set'))
+})

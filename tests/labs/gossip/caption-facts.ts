@@ -1,0 +1,35 @@
+import type { GossipWorld } from '../../../src/labs/gossip/model/world.ts'
+import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
+import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
+
+const worldOf = (run: RunRecorder) => run.world as GossipWorld
+const size = (run: RunRecorder) => worldOf(run).replicas.nodes.used
+const up = (run: RunRecorder) => size(run) - run.probe('down')
+const informed = (run: RunRecorder) => Math.round(run.probe('informed') * up(run)) || 0
+
+/** A notice of a false positive replaces the event of a membership change. */
+const changed = ['member', 'observer', 'accuser', 'silent', 'phi'].map((name): [string, FigureReader] => [
+  `memberChange.${name}`,
+  (run, { edge }) => run.number(`members.${edge}`, name),
+])
+
+export const facts: CaptionFacts = {
+  figures: {
+    ...Object.fromEntries(changed),
+    up,
+    clusterSize: size,
+    informedNodes: informed,
+    rumorNumber: (run) => run.times('rumor.begins'),
+    missedNodes: (run, { phase }) => (phase === 'stopped' ? up(run) - informed(run) : worldOf(run).lastMissed),
+    source: (run) => run.number('rumor.begins', 'node'),
+    roundNumber: (run) => worldOf(run).round.number,
+    callers: (run) => worldOf(run).round.callers,
+    rounds: (run) => worldOf(run).rounds,
+    downFor: (run, { member }) => run.now - worldOf(run).stats.downAt[member!]!,
+    watcher: (run) => worldOf(run).stats.observer,
+    seenAlive: (run) => run.countInStates('members', ['alive']),
+    seenSuspect: (run) => run.probe('suspected'),
+    seenDead: (run) => run.probe('dead'),
+  },
+  countHarm: (run) => run.probe('falseDeaths'),
+}
