@@ -12,7 +12,7 @@ import type { DecisionReason, DecisionRecord } from '../model/decision-log.ts'
 import { describeMetric, formatMetricValue } from '../model/metric-units.ts'
 import type { Evaluation } from './evaluation.ts'
 
-const wholeSeconds = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
+export const wholeSeconds = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
 
 /** HPA reasons are capitalized, like Kubernetes condition reasons. */
 const isHpa = (why: DecisionReason): why is HpaReason => /^[A-Z]/.test(why)

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { instanceLimits } from '../model/config.ts'
+import { hasSharedCooldown, instanceLimits } from '../model/config.ts'
 import type { DecisionRecord } from '../model/decision-log.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { ScalingParams } from '../params/index.ts'
@@ -26,6 +26,10 @@ export function readEvaluation(world: ScalingWorld, params: ScalingParams, recor
     state,
     unready,
     cooldownLeft: state === 'cooldown.waiting' ? since + cooldown - now : undefined,
+    hasCooldown:
+      hasSharedCooldown(params) &&
+      record.outcome === 'applied' &&
+      (marks.to > marks.from ? params.cooldownUp : params.cooldownDown) > 0,
     actedFrom: marks.from,
     actedTo: marks.to,
     breaches: Math.max(high, low),

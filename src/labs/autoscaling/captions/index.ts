@@ -22,6 +22,7 @@ import {
   describeLimit,
   describeSteadyState,
   explainBlockedScaling,
+  wholeSeconds,
 } from './decisions.ts'
 import { type Evaluation, readEvaluation } from './evaluation.ts'
 
@@ -47,6 +48,11 @@ function describeInProgress({ pending, starting, warming, terminating }: Service
   if (starting > 0) return `${formatNumber(starting)} ${are(starting)} still starting`
   if (warming > 0) return `${formatNumber(warming)} ${are(warming)} still warming up`
   return terminating > 0 ? `${formatNumber(terminating)} ${are(terminating)} still terminating` : undefined
+}
+
+function describeWait({ cooldownLeft, hasCooldown, state }: Evaluation): string {
+  if (cooldownLeft !== undefined) return ` The cooldown has ${wholeSeconds(cooldownLeft)} left.`
+  return hasCooldown && state === 'stable' ? ' The cooldown has ended.' : ''
 }
 
 const crash = defineCaption('crash', 'caution', () => 'A crash has reduced capacity.')
@@ -86,7 +92,7 @@ const scaled = defineCaption(
     const progress = describeInProgress(figures) ?? `${instances(ready)} ${are(ready)} ready`
     const after = isLate ? `${progress}, with ${formatNumber(waiting)} queued` : progress
     if (outcome === 'corrected') return `${describeCorrection(figures)}; ${after}.`
-    return `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ${describeCause(figures)}${describeLimit(figures)}. Now ${after}.`
+    return `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ${describeCause(figures)}${describeLimit(figures)}. Now ${after}.${describeWait(figures)}`
   },
 )
 
