@@ -70,10 +70,10 @@ test('dragging the load and failure sliders changes the diagram, caption and cha
   await expect(button(page, 'Pause')).toBeVisible()
 })
 
-test('stepping shows the guard with its values and links to Why', async ({ page }) => {
+test('a step gives its deciding value and links to Why', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 7858)
   await page.getByRole('button', { name: 'Next transition' }).click()
-  await expect(page.getByTestId('guard')).toContainText(/Open.*5.*≥.*5/)
+  await expect(page.getByTestId('guard')).toContainText(/Closed → Open.*5.*threshold is 5/)
   await page.getByRole('button', { name: 'Next transition' }).click()
   await expect(page.getByTestId('guard')).toContainText('Open → Half-open')
   await page.keyboard.press('Shift+Comma')

@@ -5,6 +5,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Occurrence } from '../contract/run-state.ts'
+import type { Step } from '../contract/step.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import { isSameAct } from '../scenario/scenario.ts'
@@ -31,8 +32,8 @@ export interface WhyQuery {
   /** Defaults to the part's latest occurrence. */
   readonly event?: number | undefined
   readonly caption?: Caption
-  /** The values that the occurrence recorded, if its event took the part more than once. Defaults to the last time. */
-  readonly numbers?: readonly number[] | undefined
+  /** Set if the question is about a step, whose values tell apart several occurrences in one event. */
+  readonly step?: Step | undefined
   /** True if a lesson or task has scheduled the acts. */
   readonly isScripted?: boolean | undefined
 }
@@ -60,7 +61,8 @@ export function* explain(
   const replayed = yield* replayThrough(copy, event, budget)
   const entry = journal.events.get(event)
   const occurrences = entry?.parts.filter((each) => each.part === part) ?? []
-  const found = occurrences.findLast(({ numbers }) => numbers.join() === query.numbers?.join()) ?? occurrences.at(-1)
+  const found =
+    occurrences.findLast(({ numbers }) => numbers.join() === query.step?.numbers.join()) ?? occurrences.at(-1)
   const taken = found && { ...found, event }
   if (!taken && !caption) return { part: name }
   if (!taken) copy.advance(asked)
@@ -74,7 +76,8 @@ export function* explain(
     !query.isScripted && !scheduled.some((act) => isSameAct(act, history.acts[index]!))
   const actions = causes.controls.map((uses) => describeUses(lab, history, uses, isOwn(uses.at(-1)!), speed))
   const story =
-    lab.account?.(createInquiry(lab, journal, replayed, taken, caption)) ?? (taken && tellMove(lab, taken, replayed))
+    lab.account?.(createInquiry(lab, journal, replayed, taken, caption)) ??
+    (taken && (query.step?.reason ?? tellMove(lab, taken, replayed)))
   const account = [...actions, ...(story ? [story] : []), ...(causes.isTooFarBack ? [TOO_FAR_BACK] : [])]
   const causalActs = causes.controls.map((uses) => uses.at(-1)!)
   if (!taken || !entry) return { part: undefined, account, causalActs }

@@ -338,7 +338,7 @@ export class Session {
     const caption = part === undefined && !step ? readCaption(lab, run.simulation) : undefined
     const query: WhyQuery = caption
       ? { part: caption.event?.part, event: caption.event?.event, caption }
-      : { part: names.indexOf(part ?? step!.part), event: event ?? step?.event, numbers: step?.numbers }
+      : { part: names.indexOf(part ?? step!.part), event: event ?? step?.event, step }
     const subject =
       part === undefined ? { time: run.simulation.now, ...(step ? { step } : { caption: caption! }) } : undefined
     const acts = { acts: this.#acts, events: recorder.actEvents, params: scenario.params }

@@ -69,7 +69,7 @@ export function StopNote() {
   )
 }
 
-/** Announces a step at once, and a caption when its kind changes, so that live figures do not interrupt the reader. */
+/** Announces a step at once, and a caption when its kind or tone changes, so that live figures do not interrupt the reader. */
 function CaptionAnnouncer() {
   const [text, setText] = useState('')
   const step = useSession(({ frame }) => frame?.step && `${formatStepTitle(frame.step)}. ${frame.step.reason}`)
@@ -77,8 +77,9 @@ function CaptionAnnouncer() {
     let spoken: string | undefined
     const timer = setInterval(() => {
       const { frame, playing } = useSession.getState()
-      if (!frame || (playing && frame.caption.kind === spoken)) return
-      spoken = frame.caption.kind
+      const condition = `${frame?.caption.kind} ${frame?.caption.tone}`
+      if (!frame || (playing && condition === spoken)) return
+      spoken = condition
       setText((frame.caption.unqualified ?? frame.caption.text).replaceAll('**', ''))
     }, ANNOUNCE_INTERVAL)
     return () => clearInterval(timer)
