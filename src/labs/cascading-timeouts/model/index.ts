@@ -3,6 +3,7 @@ import type { Millis } from '../../../base/units.ts'
 import { passesDeadlineCheck } from '../../../engines/deadline.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
 import { createDispatcher } from '../../../kits/events.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { type Phase, QUEUED, USER } from '../../../kits/requests/calls.ts'
@@ -217,6 +218,8 @@ function updateWorkState(world: ChainWorld, ctx: ChainContext): void {
 
 /** Keeps the strip from showing health while C's work is useful, but most requests never get it. */
 function updateRequestState(world: ChainWorld, ctx: ChainContext): void {
+  // At a low rate, old failures would otherwise stay among the last requests long after their cause has ended.
+  if (!isRecentFailure(ctx.now - world.stats.failedAt)) world.outcomes.failed.fill(0)
   let failures = 0
   for (const failed of world.outcomes.failed) failures += failed
   if (world.use === 'users' && failures > JUDGED_REQUESTS / 2) {
@@ -224,7 +227,7 @@ function updateRequestState(world: ChainWorld, ctx: ChainContext): void {
     ctx.recordPart(use.fallsShort, failures)
   } else if (world.use === 'unserved' && failures <= JUDGED_REQUESTS / 4) {
     world.use = 'users'
-    ctx.recordPart(use.catchesUp, JUDGED_REQUESTS - failures)
+    ctx.recordPart(use.catchesUp)
   }
 }
 
@@ -234,6 +237,7 @@ function updateFaultState(world: ChainWorld, ctx: ChainContext): void {
   const isFailing = ctx.params.errorShare >= FAILING_ERROR_RATE
   if ((world.use === 'stopped' && !isStopped) || (world.use === 'failing' && !isFailing)) {
     ctx.recordPart(world.use === 'stopped' ? use.resumes : use.stopsFailing)
+    world.outcomes.failed.fill(0)
     world.use = 'users'
   }
   if ((world.use === 'users' || world.use === 'unserved') && (isStopped || isFailing)) {

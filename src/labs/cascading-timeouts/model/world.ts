@@ -120,7 +120,7 @@ export function createWorld(params: ChainParams, now: Millis) {
       512,
     ),
     use: 'users' as 'users' | 'nobody' | 'stopped' | 'failing' | 'unserved',
-    /** Whether each of the last user requests was rejected or failed. Unlike `users`, it is never reset. */
+    /** Whether each of the last user requests was rejected or failed, since the last fault or quiet period ended. */
     outcomes: createCircularLog({ failed: new Uint8Array() }, JUDGED_REQUESTS),
     /** Whether each recently completed user request succeeded. */
     users: createCircularLog({ good: new Uint8Array() }, 200),
