@@ -384,8 +384,8 @@ const rules = [
   },
   {
     name: 'no-product-in-tooling',
-    comment: 'In tooling, only the diagram generator and the worker’s loader may import product code',
-    from: { path: '^src/tooling/', pathNot: '^src/tooling/(diagram|source-worker)' },
+    comment: 'In tooling, only the generators of derived files and the worker’s loader may import product code',
+    from: { path: '^src/tooling/', pathNot: '^src/tooling/(diagram|regenerate|source-worker)' },
     to: { path: '^src/', pathNot: '^src/tooling/' },
   },
   {

@@ -17,7 +17,7 @@ test('a paused holder causes a write conflict, and Why traces it to the pause', 
   await openTab(page, 'Why')
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Guard')).toBeVisible()
-  await expect(why.getByText(/pause of 4.5 s/)).toBeVisible()
+  await expect(why.getByText(/pause of 4.5 s/).first()).toBeVisible()
   expect(errors).toEqual([])
 })
 

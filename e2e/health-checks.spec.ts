@@ -40,6 +40,6 @@ test('a liveness probe that checks the database kills replicas, and Why traces i
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Guard')).toBeVisible()
   await expect(why.getByText('The latest liveness probes of this replica.')).toBeVisible()
-  await expect(why.getByText('database down')).toBeVisible()
+  await expect(why.getByText('database down', { exact: true })).toBeVisible()
   expect(errors).toEqual([])
 })

@@ -32,7 +32,8 @@ test('a user watches the breaker trip, rewinds to it, reads why, and shares a li
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Guard')).toBeVisible()
   await expect(why.getByText('Causal chain')).toBeVisible()
-  await expect(why.getByText('backend down')).toBeVisible()
+  await expect(why.getByTestId('account')).toContainText('Take backend down')
+  await expect(why.getByText('backend down', { exact: true })).toBeVisible()
 
   await button(page, 'Share').click()
   const dialog = page.getByRole('dialog', { name: 'Share this run' })

@@ -8,15 +8,9 @@ const NOTICE_DURATION: Millis = 3000
 /** Whether a failure is recent enough for a caption to report. NaN means that there has been none. */
 export const isRecentFailure = (sinceFailure: Millis): boolean => sinceFailure < NOTICE_DURATION
 
-/** Adds a notice to a healthy caption while requests are failing. A mechanism can be in its normal state and still miss failures. */
+/**
+ * Adds a notice to a healthy caption while requests are failing. A mechanism can be in its normal state and still miss
+ * failures.
+ */
 export const withFailureNotice = (caption: Caption, sinceFailure: Millis, notice: () => Caption): Caption =>
   isCalm(caption) && isRecentFailure(sinceFailure) ? joinCaptions(caption, notice()) : caption
-
-/**
- * Turns a healthy caption into a warning while requests are failing. A mechanism can be in its normal state and still
- * miss failures.
- */
-export function addFailureNotice(caption: Caption, sinceFailure: Millis, notice: string): Caption {
-  const isMisleading = caption.tone === 'fine' && isRecentFailure(sinceFailure)
-  return isMisleading ? { tone: 'caution', text: `${caption.text} ${notice}` } : caption
-}

@@ -39,7 +39,8 @@ const erring = defineCaption(
   'erring',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
   ({ errors }: Numbers<'errors'> & { readonly isCollapsed: boolean }) =>
-    `Requests fail, and the cause is not overload: the service **returns errors** for ${formatQuantity(errors, 'share')} of attempts.`,
+    'Requests fail, and the cause is not overload: ' +
+    `the service **returns errors** for ${formatQuantity(errors, 'share')} of attempts.`,
 )
 
 /** Attempts and the retries among them are those of the last second. */
@@ -48,7 +49,9 @@ type Load = Numbers<'attempts' | 'retries' | 'capacity'>
 function describeLoad({ attempts, retries, capacity: exact }: Load): string {
   const capacity = Math.round(exact)
   if (attempts <= capacity) return 'Attempts are within the capacity, so **the queue can drain**.'
-  const load = `The service receives **${formatCount(attempts, 'attempts')} per second** but can handle only ${formatNumber(capacity)}.`
+  const load =
+    `The service receives **${formatCount(attempts, 'attempts')} ` +
+    `per second** but can handle only ${formatNumber(capacity)}.`
   return attempts - retries <= capacity ? `${load} Only the retries keep it overloaded.` : load
 }
 
@@ -111,16 +114,28 @@ export function account({ caption: asked, now, occurrence, params, world }: Feed
     return 'So many recent attempts failed that clients now drop some requests themselves, which lets the queue drain.'
   const { attempts, retries, capacity } = measureLoad(world)
   const first = formatCount(attempts - retries, 'new requests')
-  const load = `In the last second, ${retries > 0 ? `${first} and ${formatNumber(retries)} ${pluralize(retries, 'retry', 'retries')}` : first} met a capacity of ${formatNumber(Math.round(capacity))}.`
+  const load =
+    'In the last second, ' +
+    `${retries > 0 ? `${first} and ${formatNumber(retries)} ${pluralize(retries, 'retry', 'retries')}` : first} ` +
+    `met a capacity of ${formatNumber(Math.round(capacity))}.`
   const timeouts = counterIncrease(world, 'timeouts', EVALUATIONS_PER_SECOND)
   if (timeouts > 0) {
     const loop = retries > 0 ? ', and their retries refill the queue' : ''
-    return `${load} The queue holds ${queue}, and clients wait only ${formatDuration(params.timeout)}. The service still processes requests that have timed out${loop}.`
+    return (
+      `${load} The queue holds ${queue}, and clients wait only ${formatDuration(params.timeout)}. ` +
+      `The service still processes requests that have timed out${loop}.`
+    )
   }
   if (params.errors > 0)
-    return `The service returns an error for ${formatQuantity(params.errors, 'share')} of attempts${retries > 0 ? ', and each retry is one more attempt' : ''}. ${load}`
+    return (
+      `The service returns an error for ${formatQuantity(params.errors, 'share')} of ` +
+      `attempts${retries > 0 ? ', and each retry is one more attempt' : ''}. ${load}`
+    )
   const wasPaused = world.resumeAt >= 0 && now - world.resumeAt < params.timeout
-  return `${wasPaused ? 'Requests piled up during the pause. ' : ''}${load} The queue holds ${queue}, and clients wait only ${formatDuration(params.timeout)}.`
+  return (
+    `${wasPaused ? 'Requests piled up during the pause. ' : ''}${load} The queue holds ${queue}, ` +
+    `and clients wait only ${formatDuration(params.timeout)}.`
+  )
 }
 
 export function describeEvent(event: FeedbackEvent): string | undefined {

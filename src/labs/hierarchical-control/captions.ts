@@ -50,14 +50,16 @@ const losingReports = defineCaption(
   'losingReports',
   ({ expired }) => (expired > 0 ? 'failed' : 'caution'),
   ({ expired }: Numbers<'expired'>) =>
-    `Reports to the parent are being lost, and **${expired} of ${CELL_COUNT} leases** ${pluralize(expired, 'has', 'have')} expired.`,
+    'Reports to the parent are being lost, ' +
+    `and **${expired} of ${CELL_COUNT} leases** ${pluralize(expired, 'has', 'have')} expired.`,
 )
 
 const expiredLeases = defineCaption(
   'expired',
   'failed',
   ({ expired }: Numbers<'expired'>) =>
-    `**${expired} ${pluralize(expired, 'cell has', 'cells have')} no lease**, because no renewal from the parent arrived in time.`,
+    `**${expired} ${pluralize(expired, 'cell has', 'cells have')} no lease**, ` +
+    'because no renewal from the parent arrived in time.',
 )
 
 const overBudget = defineCaption('overBudget', 'failed', () => 'Together, the cells overload the database.')
@@ -148,12 +150,19 @@ export function account({
     case report.unheard:
       return `${loss}, so a report of cell ${cell} did not renew its lease. A lease lasts ${term} from its last renewal.`
     case lease.expires:
-      return `${cell <= world.cut || values.loss > 0 ? `${loss}. ` : ''}No report of cell ${cell} arrived for the ${term} of its lease, so it now ${FALLBACKS[values.alone]}.`
+      return (
+        `${cell <= world.cut || values.loss > 0 ? `${loss}. ` : ''}No report of cell ` +
+        `${cell} arrived for the ${term} of its lease, so it now ${FALLBACKS[values.alone]}.`
+      )
     case call.exceeds:
-      return `A cell whose lease had expired kept its old limit, while the parent leased that budget to others. Together they admit more than the ${perSecond(values.budget)} requests per second that the database can take.`
+      return (
+        'A cell whose lease had expired kept its old limit, while the parent leased that budget to others. Together ' +
+        `they admit more than the ${perSecond(values.budget)} requests per second that the database can take.`
+      )
     case call.parentNo:
       return reached
-        ? `The cells receive ${perSecond(total)} requests per second, and a request found the budget of ${perSecond(values.budget)} used up.`
+        ? `The cells receive ${perSecond(total)} requests per second, ` +
+            `and a request found the budget of ${perSecond(values.budget)} used up.`
         : `${loss}. A request without the parent’s approval is rejected.`
     case call.quarterNo:
       return `${receives}, and its static quota is ${perSecond(limit)}. It cannot use what the other cells leave idle.`
@@ -170,7 +179,10 @@ export function account({
     }
     case budget.moves:
     case budget.again:
-      return `The hotspot moved to cell ${cell}. Its quota can grow only with its next reports, every ${formatDuration(values.reportEvery)}.`
+      return (
+        `The hotspot moved to cell ${cell}. ` +
+        `Its quota can grow only with its next reports, every ${formatDuration(values.reportEvery)}.`
+      )
     default:
       return undefined
   }

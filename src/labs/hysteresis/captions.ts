@@ -29,7 +29,8 @@ const flapping = defineCaption(
   'failed',
   (figures: Numbers<'recentChanges' | 'changes' | 'singleChanges'>) =>
     `The spare pool is **flapping**: it switched ${figures.recentChanges} times in the last ` +
-    `${formatDuration(FLAPPING_READINGS * CONTROL_PERIOD)}. The switch has changed state ${formatCount(figures.changes, 'times')}` +
+    (`${formatDuration(FLAPPING_READINGS * CONTROL_PERIOD)}. ` +
+      `The switch has changed state ${formatCount(figures.changes, 'times')}`) +
     `${describeComparison(figures)}.`,
 )
 
@@ -49,7 +50,10 @@ const pool = defineCaption(
     const state = `${isOn ? 'on' : 'off'} ${isOn === isNeeded ? 'and' : 'but'} ${isNeeded ? 'needed' : 'not needed'}`
     const history =
       count === 0 ? 'not changed state' : `changed state ${count === 1 ? 'once' : formatCount(count, 'times')}`
-    return `The spare pool is **${state}**${isOn === isNeeded ? '' : `, because ${why}`}. The switch has ${history}${describeComparison(figures)}.`
+    return (
+      `The spare pool is **${state}**${isOn === isNeeded ? '' : `, because ${why}`}. ` +
+      `The switch has ${history}${describeComparison(figures)}.`
+    )
   },
 )
 

@@ -22,7 +22,8 @@ const observed = defineCaption(
   'observed',
   'idle',
   ({ missed, delay }: Numbers<'missed' | 'delay'>) =>
-    `**${instances(Math.abs(missed))} ${Math.round(missed) < 0 ? 'too many' : 'missing'}**, as of ${formatDuration(delay)} ago. Newer data is hidden.`,
+    `**${instances(Math.abs(missed))} ${Math.round(missed) < 0 ? 'too many' : 'missing'}**, ` +
+    `as of ${formatDuration(delay)} ago. Newer data is hidden.`,
 )
 
 const swinging = defineCaption(

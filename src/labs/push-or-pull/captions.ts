@@ -27,7 +27,8 @@ type Fleet = Numbers<'right' | 'agents' | 'desired'> & { readonly way: keyof typ
 
 /** Agents fall behind and catch up faster than a sentence can be read, so only its figures change. */
 const describeFleet = ({ right, agents, desired, way }: Fleet): string =>
-  `${captionPrefixes[way]}, **${formatNumber(right)} of ${formatCount(agents, 'agents')}** ${pluralize(right, 'runs', 'run')} the desired ` +
+  `${captionPrefixes[way]}, **${formatNumber(right)} of ` +
+  `${formatCount(agents, 'agents')}** ${pluralize(right, 'runs', 'run')} the desired ` +
   `${formatCount(desired, 'workers')}.`
 
 /** Declares the caption of a lasting condition. `behind` is its tone while any agent is out of sync. */
@@ -135,24 +136,46 @@ export function account({
   }[way]
   switch (occurrence?.part) {
     case controller.changes:
-      return `The desired count changed to ${world.desired.workers}. ${way === 'pull' ? `Each agent polls for it every ${formatDuration(pullEvery)}` : `The controller sent it to every agent, which takes ${formatDuration(latency)}`}.`
+      return (
+        `The desired count changed to ${world.desired.workers}. ` +
+        (way === 'pull'
+          ? `Each agent polls for it every ${formatDuration(pullEvery)}.`
+          : `The controller sent it to every agent, which takes ${formatDuration(latency)}.`)
+      )
     case controller.crashes:
-      return 'The controller crashed, which broke every watch stream and dropped its pending retries. Agents keep their workers, but hear of no change until it restarts.'
+      return (
+        'The controller crashed, which broke every watch stream and dropped its pending retries. ' +
+        'Agents keep their workers, but hear of no change until it restarts.'
+      )
     case controller.unheard:
       return `The desired count changed while the controller was down, so no command was sent. ${repair}`
     case push.workerDies:
     case ack.workerDies:
       return `A worker of ${agent} died, which the controller does not hear of. ${repair}`
     case push.lost:
-      return `${network}, and the command to ${agent} did not arrive. Push sends each command once, so the agent stays as it is until a later one arrives.`
+      return (
+        `${network}, and the command to ${agent} did not arrive. ` +
+        'Push sends each command once, so the agent stays as it is until a later one arrives.'
+      )
     case ack.lost:
     case ack.ackLost:
-      return `${network}, and no acknowledgement came from ${agent}. The controller sends the command again every ${formatDuration(retryEvery)}.`
+      return (
+        `${network}, and no acknowledgement came from ${agent}. ` +
+        `The controller sends the command again every ${formatDuration(retryEvery)}.`
+      )
     case reconcile.pollLost:
-      return `${network}, and a poll of ${agent} got no response. It keeps its workers, and polls again after ${formatDuration(pullEvery)}.`
+      return (
+        `${network}, and a poll of ${agent} got no response. ` +
+        `It keeps its workers, and polls again after ${formatDuration(pullEvery)}.`
+      )
     case watch.breaks:
     case watch.refused:
-      return `${network}, so ${agent} ${occurrence?.part === watch.breaks ? 'lost its watch stream' : 'could not reopen its watch stream'}. It misses every change until both a watch request and the first event get through.`
+      return (
+        `${network}, ` +
+        `so ${agent} ` +
+        `${occurrence?.part === watch.breaks ? 'lost its watch stream' : 'could not reopen its watch stream'}. ` +
+        'It misses every change until both a watch request and the first event get through.'
+      )
     case undefined:
       return world.disturbedAt > 0 ? `No change has been sent yet. ${repair}` : 'The desired count has not changed yet.'
     default:

@@ -42,14 +42,18 @@ const toneOf = ({ bad, refused }: Harm): CaptionTone => (bad > 0 ? 'failed' : re
 
 const price = defineCaption('price', toneOf, ({ good, bad, refused }: Harm & Numbers<'good'>) => {
   const share = formatQuantity(bad > 0 ? bad / (good + bad) : 0, 'share')
-  return `**${share}** of ${formatCount(good + bad, 'reads')} returned a stale price, and ${formatCount(refused, 'requests')} ${pluralize(refused, 'was', 'were')} rejected.`
+  return (
+    `**${share}** of ${formatCount(good + bad, 'reads')} returned a stale price, ` +
+    `and ${formatCount(refused, 'requests')} ${pluralize(refused, 'was', 'were')} rejected.`
+  )
 })
 
 const basket = defineCaption(
   'basket',
   ({ overwritten, resurrected }) => (overwritten + resurrected > 0 ? 'caution' : 'fine'),
   ({ overwritten, resurrected }: Numbers<'overwritten' | 'resurrected'>) =>
-    `**${overwritten} of ${ITEM_COUNT} items** ${pluralize(overwritten, 'is', 'are')} incorrect with last-writer-wins, ${resurrected} with set union, and none with the CRDT.`,
+    `**${overwritten} of ${ITEM_COUNT} items** ${pluralize(overwritten, 'is', 'are')} ` +
+    `incorrect with last-writer-wins, ${resurrected} with set union, and none with the CRDT.`,
 )
 
 const likes = defineCaption(
@@ -59,7 +63,10 @@ const likes = defineCaption(
     const counted = `Once merged, the replicas have counted **${formatCount(good, 'likes')}**.`
     if (bad > 0) return `${counted} Last-writer-wins has lost ${formatNumber(bad)} more.`
     if (refused > 0) return `${counted} Shops that could not reach a majority rejected the others.`
-    return `${counted} ${isEverywhere ? 'Every shop shows that count' : 'Each shop shows only the likes that it has heard about'}.`
+    return (
+      `${counted} ` +
+      `${isEverywhere ? 'Every shop shows that count' : 'Each shop shows only the likes that it has heard about'}.`
+    )
   },
 )
 
@@ -67,11 +74,16 @@ const likes = defineCaption(
 type Sale = Harm & Numbers<'good' | 'stock' | 'most'> & Readonly<Record<'way' | 'shop', string>>
 
 const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, way, shop }: Sale) => {
-  const summary = `**${formatNumber(good + bad)} of ${formatCount(stock, 'tickets')}** ${pluralize(good + bad, 'has', 'have')} been sold ${soldBy[way]}.`
+  const summary =
+    `**${formatNumber(good + bad)} of ${formatCount(stock, 'tickets')}** ` +
+    `${pluralize(good + bad, 'has', 'have')} been sold ${soldBy[way]}.`
   if (way === 'majority' && refused > 0)
     return `${summary} Shops that could not reach a majority rejected buyers while tickets remained.`
   if (!(most > 0)) return `${summary} No shop shows any tickets left.`
-  return `${summary} Shop ${shop} ${way === 'rights' ? 'has a remaining quota of' : 'thinks it can still sell'} ${formatNumber(most)}.`
+  return (
+    `${summary} Shop ${shop} ` +
+    `${way === 'rights' ? 'has a remaining quota of' : 'thinks it can still sell'} ${formatNumber(most)}.`
+  )
 })
 
 const lossIgnored = defineCaption(
@@ -145,16 +157,30 @@ export function account({ caption: asked, occurrence, params, world }: ShopInqui
     return `${delay} Two shops can raise the same old count, and last-writer-wins keeps only one of the results.`
   switch (occurrence?.part) {
     case buyer.oversells:
-      return `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, but the replica of ${shop} still showed ${formatNumber(left)} left, so it sold ticket ${sold}.`
+      return (
+        `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, ` +
+        `but the replica of ${shop} still showed ${formatNumber(left)} left, so it sold ticket ${sold}.`
+      )
     case replica.oversells:
-      return `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, but the replica of ${shop} still showed some, so it sold another.`
+      return (
+        `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, ` +
+        `but the replica of ${shop} still showed some, so it sold another.`
+      )
     case replica.lost:
     case line.cuts:
       return `${delay} Each shop keeps deciding from a replica that lacks the others’ latest updates.`
     case buyer.rightNo:
-      return `Each shop may sell only its own quota, and ${shop} had none left. ${world.wasPartitioned ? 'The partition keeps it from getting quota from the other side' : 'It rejects buyers until another shop hands over some of its own'}.`
+      return (
+        `Each shop may sell only its own quota, and ${shop} had none left. ` +
+        (world.wasPartitioned
+          ? 'The partition keeps it from getting quota from the other side.'
+          : 'It rejects buyers until another shop hands over some of its own.')
+      )
     case buyer.answersOld:
-      return `The read waited for ${params.readAnswers} of the price’s three replicas, and none of those that responded had received the latest write.`
+      return (
+        `The read waited for ${params.readAnswers} of the price’s three replicas, ` +
+        'and none of those that responded had received the latest write.'
+      )
     case buyer.answersNo:
       return 'Too few of the price’s three replicas were reachable for a quorum, so the request was rejected.'
     case undefined:

@@ -75,7 +75,8 @@ export const corrections: readonly Correction<Params>[] = [
   {
     semantics: 5,
     description:
-      'A fix no longer counts if it only postpones the harm or gives up a timeout that a hang needs, and weak points include a stuck replica.',
+      'A fix no longer counts if it only postpones the harm or gives up a ' +
+      'timeout that a hang needs, and weak points include a stuck replica.',
     affects: () => false,
   },
 ]

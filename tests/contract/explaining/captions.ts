@@ -106,7 +106,8 @@ export const captionRules: readonly ContractRule[] = [
       for (const { name, scenario } of listGestureStories(lab)) {
         const brief = listBriefKinds(lab, scenario)
         if (brief.length > MAX_BRIEF_KINDS)
-          yield `with ${name} and seed ${scenario.seed}, ${brief.length} captions last less than ${READING_TIME} s: ${brief.slice(0, 6).join(', ')}`
+          yield `with ${name} and seed ${scenario.seed}, ${brief.length} captions last less than ${READING_TIME} s: ` +
+            `${brief.slice(0, 6).join(', ')}`
       }
     },
   },

@@ -93,7 +93,8 @@ export const stepRules: readonly ContractRule[] = [
           const faults = [...findStepFaults(lab, step, diagram, params, isShared)]
           if (faults.length === 0 || reported.has(step.part)) continue
           reported.add(step.part)
-          yield `${step.part}, “${formatStepTitle(step)}. ${step.reason}”: ${faults.join('; ')} in ${linkTo(lab, scenario, step.position)}`
+          yield `${step.part}, “${formatStepTitle(step)}. ${step.reason}”: ` +
+            `${faults.join('; ')} in ${linkTo(lab, scenario, step.position)}`
         }
     },
   },

@@ -19,7 +19,8 @@ const limiting = defineCaption(
   'limiting',
   'caution',
   ({ limit, rejected }: Numbers<'limit' | 'rejected'>) =>
-    `The bulkhead has reached its limit of ${formatNumber(limit)}, and has **rejected ${formatCount(rejected, 'requests')}** so far.`,
+    `The bulkhead has reached its limit of ${formatNumber(limit)}, ` +
+    `and has **rejected ${formatCount(rejected, 'requests')}** so far.`,
 )
 
 /** Says whether the bulkhead has been full recently. Its state alone changes too often to be read. */

@@ -70,7 +70,9 @@ export function describeLimit({ current, desired, wanted, why }: DecisionRecord)
 
 /** Explains what is blocking a recommended change, or returns undefined if nothing is. */
 export function explainBlockedScaling(last: Evaluation): string | undefined {
-  const recommendation = `${describeDecisionInput(last)}: ${formatCount(last.wanted, 'instances')} ${pluralize(last.wanted, 'is', 'are')} recommended`
+  const recommendation =
+    `${describeDecisionInput(last)}: ` +
+    `${formatCount(last.wanted, 'instances')} ${pluralize(last.wanted, 'is', 'are')} recommended`
   const isSkipped = last.outcome === 'skipped' && !isHpa(last.why)
   if ((isSkipped || last.outcome === 'ignored') && last.state === 'stable')
     return 'The **cooldown has ended**, so the next evaluation may scale'
@@ -116,12 +118,16 @@ function hpaGuard(last: Evaluation, recommendation: string): string | undefined 
     case 'MetricsFailed':
       return failedMetrics === ''
         ? 'The HPA has **no metric** and cannot scale'
-        : `${capitalize(failedMetrics)} **cannot be read** from any ready pod: ${last.hasOtherMetrics ? 'scale-down is blocked' : 'the HPA cannot scale'}`
+        : `${capitalize(failedMetrics)} **cannot be read** from any ready pod: ` +
+            `${last.hasOtherMetrics ? 'scale-down is blocked' : 'the HPA cannot scale'}`
     case 'ScaleUpStabilized':
     case 'ScaleDownStabilized': {
       const [extreme, window] =
         why === 'ScaleUpStabilized' ? ['lowest', last.hpaUpWindow] : ['highest', last.hpaDownWindow]
-      return `${recommendation}; **stabilization** holds ${desired}, the ${extreme} recommendation in ${formatDuration(window)} (${why})`
+      return (
+        `${recommendation}; **stabilization** holds ${desired}, ` +
+        `the ${extreme} recommendation in ${formatDuration(window)} (${why})`
+      )
     }
     case 'ScaleUpLimit':
     case 'ScaleDownLimit':
@@ -142,7 +148,10 @@ function describeAdjustedPods(last: Evaluation): string | undefined {
     ...(assumed === 'idle' && unready > 0 ? [`${unready} not ready`] : []),
     ...(unmeasured > 0 ? [`${unmeasured} without a metric`] : []),
   ]
-  return `${describeDecisionInput(last)} on measured pods; with the **${pods.join(' and ')}** assumed ${assumed}, no scaling is needed`
+  return (
+    `${describeDecisionInput(last)} on measured pods; ` +
+    `with the **${pods.join(' and ')}** assumed ${assumed}, no scaling is needed`
+  )
 }
 
 /** Tells an evaluation as one sentence, from its reading to its outcome. */
@@ -150,12 +159,18 @@ export function explainEvaluation(last: Evaluation): string {
   const { current, desired, measure, outcome, why } = last
   if (outcome !== 'applied') {
     const blocked = outcome === 'corrected' ? describeCorrection(last) : explainBlockedScaling(last)
-    return `${blocked?.replaceAll('**', '') ?? `With ${describeSteadyState(last)}, the policy keeps ${formatCount(current, 'instances')}`}.`
+    if (blocked !== undefined) return `${blocked.replaceAll('**', '')}.`
+    return `With ${describeSteadyState(last)}, the policy keeps ${formatCount(current, 'instances')}.`
   }
-  const action = `the autoscaler ${desired > current ? 'adds' : 'removes'} ${formatCount(Math.abs(desired - current), 'instances')}`
+  const action =
+    `the autoscaler ${desired > current ? 'adds' : 'removes'} ` +
+    `${formatCount(Math.abs(desired - current), 'instances')}`
   const isThreshold = measure === 'cpu' && !isHpa(why) && why !== 'overloaded' && why !== 'quiet'
   const { value, side } = compare(last)
-  return `${isThreshold ? `CPU is ${value}, ${side}, so ${action}` : `${capitalize(action)} ${describeCause(last)}`}${describeLimit(last)}.`
+  return (
+    `${isThreshold ? `CPU is ${value}, ${side}, so ${action}` : `${capitalize(action)} ${describeCause(last)}`}` +
+    `${describeLimit(last)}.`
+  )
 }
 
 /** Describes the metric of an evaluation that recommended no change. */

@@ -61,7 +61,8 @@ const crashing = defineCaption(
   'crashing',
   ({ isLate }) => (isLate ? 'failed' : 'caution'),
   ({ ready, waiting, warming }: Service) =>
-    `**Instances keep crashing**, and each replacement takes time to start. ${instances(ready + warming)} ${are(ready + warming)} ` +
+    '**Instances keep crashing**, and each replacement takes time to start. ' +
+    `${instances(ready + warming)} ${are(ready + warming)} ` +
     `serving, and ${formatCount(waiting, 'requests')} ${are(waiting)} queued.`,
 )
 
@@ -92,7 +93,10 @@ const scaled = defineCaption(
     const progress = describeInProgress(figures) ?? `${instances(ready)} ${are(ready)} ready`
     const after = isLate ? `${progress}, with ${formatNumber(waiting)} queued` : progress
     if (outcome === 'corrected') return `${describeCorrection(figures)}; ${after}.`
-    return `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ${describeCause(figures)}${describeLimit(figures)}. Now ${after}.${describeWait(figures)}`
+    return (
+      `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ` +
+      `${describeCause(figures)}${describeLimit(figures)}. Now ${after}.${describeWait(figures)}`
+    )
   },
 )
 
@@ -139,8 +143,11 @@ const unevaluated = defineCaption(
 const holding = defineCaption(
   'holding',
   (figures) => (explainBlockedScaling(figures) ? 'idle' : 'fine'),
-  (figures: Evaluation & Service) =>
-    `${explainBlockedScaling(figures) ?? `The autoscaler keeps **${instances(figures.ready + figures.warming)}**, with ${describeSteadyState(figures)}`}.`,
+  (figures: Evaluation & Service) => {
+    const blocked = explainBlockedScaling(figures)
+    if (blocked !== undefined) return `${blocked}.`
+    return `The autoscaler keeps **${instances(figures.ready + figures.warming)}**, with ${describeSteadyState(figures)}.`
+  },
 )
 
 export function readService({ now, params: settings, world }: ScalingRunState): Service {

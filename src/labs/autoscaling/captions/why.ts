@@ -36,7 +36,10 @@ export function account(inquiry: ScalingInquiry): string | undefined {
   const load = describeLoad(service, settings.capacity)
   const startup = formatDuration(settings.startUp)
   if (hasKind(caption, 'crashing') || hasKind(caption, 'crash'))
-    return `A crashed instance stops serving at once, and its replacement takes ${startup} to start. ${load}.${hasKind(caption, 'scaled') ? ` ${evaluation}` : ''}`
+    return (
+      `A crashed instance stops serving at once, and its replacement takes ${startup} to start. ` +
+      `${load}.${hasKind(caption, 'scaled') ? ` ${evaluation}` : ''}`
+    )
   if (hasKind(caption, 'noMetrics') || hasKind(caption, 'frozen'))
     return `The autoscaler sees only its metrics, and they no longer follow the load. ${load}.`
   if (hasKind(caption, 'manual')) return 'A manual count applies at once, and holds until the next evaluation.'

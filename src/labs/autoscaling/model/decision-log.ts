@@ -108,7 +108,10 @@ export function actionsSince(
   return { actions, reversals }
 }
 
-/** Whether the last two actions had the same direction, and neither the gap between them nor the time since exceeds `interval`. */
+/**
+ * Whether the last two actions had the same direction, and neither the gap between them nor the time since exceeds
+ * `interval`.
+ */
 export function isRepeating({ actedAt, actions, reversed }: DecisionLog, now: Millis, interval: Millis): boolean {
   if (actions < 2) return false
   const [last, previous] = [(actions - 1) % ACTIONS, (actions - 2) % ACTIONS]

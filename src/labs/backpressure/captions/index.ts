@@ -104,7 +104,9 @@ const accepting = defineCaption(
     heldBack,
     oldestWait,
   }: Queue & Numbers<'capacity' | 'heldBack'> & { readonly bottleneck: keyof typeof bottlenecks }) =>
-    `The queue is **accepting** new items, and ${oldestWait >= NOTABLE_WAIT ? `the oldest has waited ${formatDuration(Math.round(oldestWait))}` : queued(depth)}.` +
+    'The queue is **accepting** new items, ' +
+    'and ' +
+    `${oldestWait >= NOTABLE_WAIT ? `the oldest has waited ${formatDuration(Math.round(oldestWait))}` : queued(depth)}.` +
     (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
 )
 
@@ -114,7 +116,8 @@ const notReading = defineCaption(
   'notReading',
   'caution',
   ({ mark, startedAt }: Numbers<'mark' | 'startedAt'>) =>
-    `The queue crossed its watermark of ${formatNumber(mark)} and has applied **backpressure** since ${formatEventTime(startedAt)}: the application has stopped reading.`,
+    `The queue crossed its watermark of ${formatNumber(mark)} and has applied ` +
+    `**backpressure** since ${formatEventTime(startedAt)}: the application has stopped reading.`,
 )
 
 const ignored = defineCaption(
@@ -135,21 +138,26 @@ const pressuring = defineCaption(
   'pressuring',
   'caution',
   ({ isCycling, sendRate }: Numbers<'sendRate'> & { readonly isCycling: boolean }) =>
-    `**Backpressure** ${isCycling ? 'switches on and off as the queue fills and drains' : 'started, and its signal slows the producers once it reaches them'}. ${describeRate(sendRate)}`,
+    isCycling
+      ? `**Backpressure** switches on and off as the queue fills and drains. ${describeRate(sendRate)}`
+      : `**Backpressure** started, and its signal slows the producers once it reaches them. ${describeRate(sendRate)}`,
 )
 
 const blocking = defineCaption(
   'blocking',
   'caution',
   ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
-    `The queue became **full**. Its depth is ${formatNumber(depth)}, and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
+    `The queue became **full**. Its depth is ${formatNumber(depth)}, ` +
+    `and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
 )
 
 const full = defineCaption(
   'full',
   'failed',
   ({ isFull, lost, obeys }: Queue & Readonly<{ isFull: boolean; obeys: boolean }>) =>
-    `The queue ${isFull ? 'is' : 'became'} **full** because ${obeys ? 'the producers did not slow down in time' : 'nothing slows the producers'}${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
+    `The queue ${isFull ? 'is' : 'became'} **full** because ` +
+    `${obeys ? 'the producers did not slow down in time' : 'nothing slows the producers'}` +
+    `${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
 )
 
 const bufferNames = { application: 'The application buffer', tcp: 'The TCP buffer', os: 'The OS buffer' } as const
@@ -173,7 +181,8 @@ const buffer = defineCaption(
   'buffer',
   'caution',
   (figures: Buffer) =>
-    `${bufferNames[figures.layer]} is ${formatPercent(figures.bufferFill)} full and applies **backpressure**: ${describeUpstreamEffect(figures)}.`,
+    `${bufferNames[figures.layer]} is ${formatPercent(figures.bufferFill)} full and applies **backpressure**: ` +
+    `${describeUpstreamEffect(figures)}.`,
 )
 
 /** Describes the current state of the queue, and the overload behind it. */

@@ -29,12 +29,18 @@ function describeBalance({ caption, findEvent, now, params: values, world }: Pre
     (burst.time >= world.episode.startedAt || burst.time === now) &&
     world.queue.fifo.size > 1
   )
-    return `A burst of ${formatCount(burst.event.items, 'items')} arrived at once, and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}`
+    return (
+      `A burst of ${formatCount(burst.event.items, 'items')} arrived at once, ` +
+      `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}`
+    )
   if (fullRate <= serviceRate && values.system === 'queue' && world.queue.fifo.size >= effectiveCapacity(values) - 1)
     return 'Earlier, items arrived faster than they were served'
   const network =
     values.system === 'outbound' ? ` over a network that carries ${formatQuantity(values.networkRate, '/s')}` : ''
-  return `At full rate the producers send ${formatQuantity(Number(fullRate), '/s')}, and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}${network}`
+  return (
+    `At full rate the producers send ${formatQuantity(Number(fullRate), '/s')}, ` +
+    `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}${network}`
+  )
 }
 
 function describeReaction({ params: { feedbackDelay, prefetch, reaction } }: PressureInquiry): string {
@@ -52,10 +58,16 @@ export function account(inquiry: PressureInquiry): string | undefined {
   if (hasKind(caption, 'unbounded') || hasKind(caption, 'outOfMemory'))
     return `${balance}. The queue has no limit, so it keeps every item that has not been served.`
   if (hasKind(caption, 'buffer'))
-    return `${balance}. Items collect in front of the slowest stage, and each buffer that passes its high watermark signals the stage before it.`
+    return (
+      `${balance}. Items collect in front of the slowest stage, ` +
+      'and each buffer that passes its high watermark signals the stage before it.'
+    )
   switch (occurrence?.part) {
     case machine.presses:
-      return `${balance}. The queue grew to ${formatCount(depth, 'items')}, and its watermark is ${formatNumber(mark)}. ${describeReaction(inquiry)}.`
+      return (
+        `${balance}. The queue grew to ${formatCount(depth, 'items')}, ` +
+        `and its watermark is ${formatNumber(mark)}. ${describeReaction(inquiry)}.`
+      )
     case machine.fillsUp:
     case machine.drops:
     case machine.dropsMore:
@@ -67,18 +79,25 @@ export function account(inquiry: PressureInquiry): string | undefined {
           : values.overflow === 'dropOldest'
             ? 'displace the oldest'
             : 'are rejected'
-      return `${balance}. ${describeReaction(inquiry)}, so the queue reached its limit of ${formatNumber(effectiveCapacity(values))} and new items ${effect}.`
+      return (
+        `${balance}. ${describeReaction(inquiry)}, so the queue reached its limit ` +
+        `of ${formatNumber(effectiveCapacity(values))} and new items ${effect}.`
+      )
     }
     case codel.begins:
     case codel.drops:
     case flow.tooLate:
-      return `${balance}. Items waited for ${formatDuration(values.target)} or more throughout an interval of ${formatDuration(values.interval)}, so CoDel drops the oldest to shorten the queue.`
+      return (
+        `${balance}. Items waited for ${formatDuration(values.target)} or more throughout an interval ` +
+        `of ${formatDuration(values.interval)}, so CoDel drops the oldest to shorten the queue.`
+      )
     case flow.givesUp:
       return `${balance}. A blocked producer reached its timeout and discarded its item.`
     default:
       return (
         caption &&
-        `${balance}.${hasKind(caption, 'accepting') ? ' The queue is under its high watermark, so it sends no backpressure signal.' : ''}`
+        `${balance}.` +
+          `${hasKind(caption, 'accepting') ? ' The queue is under its high watermark, so it sends no backpressure signal.' : ''}`
       )
   }
 }

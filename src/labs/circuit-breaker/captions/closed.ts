@@ -53,13 +53,18 @@ function describeProgress({
   tripRate,
 }: Progress): string {
   const isRate = isSlow || trip === 'rate'
-  const opens = `the breaker opens ${isRate && operator === 'above' ? 'above' : 'at'} ${isRate ? formatQuantity(tripRate, 'share') : formatNumber(tripCount)}`
+  const opens =
+    `the breaker opens ${isRate && operator === 'above' ? 'above' : 'at'} ` +
+    `${isRate ? formatQuantity(tripRate, 'share') : formatNumber(tripCount)}`
   if (!isSlow && trip === 'consecutive') return `${formatCount(bad, 'calls')} in a row **failed**: ${opens}.`
   const sample =
     among === 1 ? 'The only recorded call' : `${formatNumber(bad)} of the last ${formatNumber(among)} calls`
   const found = `${sample} ${isSlow ? `${pluralize(bad, 'was', 'were')} **slow**` : '**failed**'}`
   if (lacking > 0)
-    return `${found}: ${formatNumber(lacking)} more ${pluralize(lacking, 'call is', 'calls are')} needed before the ${isRate ? 'rate' : 'count'} is evaluated.`
+    return (
+      `${found}: ${formatNumber(lacking)} more ${pluralize(lacking, 'call is', 'calls are')} ` +
+      `needed before the ${isRate ? 'rate' : 'count'} is evaluated.`
+    )
   const next = `the threshold is checked on the next ${evaluatedOn === 'failure' ? 'failure' : 'result'}`
   return `${found}${isRate ? `, ${formatQuantity(bad / among, 'share')}` : ''}: ${bad >= tripCount ? next : opens}.`
 }

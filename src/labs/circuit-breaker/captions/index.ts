@@ -17,7 +17,8 @@ const forced = defineCaption(
   'forced',
   'failed',
   ({ forcedAt, rejectedSince, fallback }: Numbers<'forcedAt' | 'rejectedSince'> & { readonly fallback: boolean }) =>
-    `The breaker was **forced open** at ${formatEventTime(forcedAt)} and has rejected ${formatCount(rejectedSince, 'calls')} since${fallback ? ', using the fallback' : ''}.`,
+    `The breaker was **forced open** at ${formatEventTime(forcedAt)} and has rejected ` +
+    `${formatCount(rejectedSince, 'calls')} since${fallback ? ', using the fallback' : ''}.`,
 )
 
 const overloadCycle = defineCaption(
@@ -40,7 +41,8 @@ const unprotected = defineCaption(
   'unprotected',
   ({ backend }) => (backend === 'up' ? 'idle' : backend === 'down' || backend === 'overloaded' ? 'failed' : 'caution'),
   ({ backend, retries }: Readonly<{ backend: keyof typeof backendTexts; retries: boolean }>) =>
-    `There is **no breaker**${backendTexts[backend]}${backend === 'overloaded' && retries ? ' Their retries refill the queue.' : ''}`,
+    `There is **no breaker**${backendTexts[backend]}` +
+    `${backend === 'overloaded' && retries ? ' Their retries refill the queue.' : ''}`,
 )
 
 /** Describes the breaker's current state and the measurements that caused it. */

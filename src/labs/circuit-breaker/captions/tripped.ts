@@ -56,7 +56,8 @@ function describeCause({ badProbes, failures, isByRate, limit, rule, seen, slow,
     case 'slowProbes': {
       const result = rule === 'failedProbes' ? 'failed' : `${isByRate && badProbes > 1 ? 'were' : 'was'} slow`
       return isByRate
-        ? `${formatNumber(badProbes)} of ${formatCount(seen, 'probes')} ${result}, reaching the threshold of ${formatNumber(limit)}`
+        ? `${formatNumber(badProbes)} of ${formatCount(seen, 'probes')} ${result}, ` +
+            `reaching the threshold of ${formatNumber(limit)}`
         : `A probe ${result}`
     }
     default:
@@ -114,7 +115,8 @@ const probeHangs = defineCaption(
   'probeHangs',
   'failed',
   ({ probeAge, callTimeout, isUp }: Numbers<'probeAge' | 'callTimeout'> & { readonly isUp: boolean }) =>
-    `A probe has **hung** for ${formatDuration(Math.floor(probeAge / 1000) * 1000)} and holds its permit, so the half-open breaker ` +
+    `A probe has **hung** for ${formatDuration(Math.floor(probeAge / 1000) * 1000)} and holds its permit, ` +
+    'so the half-open breaker ' +
     `rejects every call${isUp ? ' although the backend is up' : ''}. The call timeout is ${formatDuration(callTimeout)}.`,
 )
 

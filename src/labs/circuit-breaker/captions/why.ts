@@ -22,7 +22,10 @@ function describeDelay({ params: values, world }: BreakerInquiry): string | unde
   if (values.backend === 'slow') return `The backend was ${formatNumber(values.slowFactor)} times slower than usual`
   const queued = world.requests.services.waiting[0]!
   if (queued > 0)
-    return `Calls arrived faster than the backend’s ${formatCount(values.workers, 'workers')} could serve them and its queue grew to ${formatNumber(queued)}`
+    return (
+      `Calls arrived faster than the backend’s ${formatCount(values.workers, 'workers')} ` +
+      `could serve them and its queue grew to ${formatNumber(queued)}`
+    )
   return values.lostAnswers > 0
     ? `The network lost ${formatQuantity(values.lostAnswers, 'share')} of the responses`
     : undefined
@@ -54,14 +57,18 @@ function explainFailure(inquiry: BreakerInquiry): string {
     case CLIENT_ERROR:
       return 'The backend responded with 4xx errors.'
     case TIMEOUT:
-      return `${describeDelay(inquiry) ?? 'Responses did not arrive in time'}, so calls timed out after ${formatDuration(values.callTimeout)}.`
+      return (
+        `${describeDelay(inquiry) ?? 'Responses did not arrive in time'}, ` +
+        `so calls timed out after ${formatDuration(values.callTimeout)}.`
+      )
     default:
       return `${describeDelay(inquiry) ?? 'Calls to the backend failed'}.`
   }
 }
 
 const explainSlowness = (inquiry: BreakerInquiry): string =>
-  `${describeDelay(inquiry) ?? 'The backend responded slowly'}, so calls exceeded the slow call limit of ${formatDuration(inquiry.world.config.slowAfter)}.`
+  `${describeDelay(inquiry) ?? 'The backend responded slowly'}, ` +
+  `so calls exceeded the slow call limit of ${formatDuration(inquiry.world.config.slowAfter)}.`
 
 /** Tells what made calls fail, and how the breaker's thresholds turned that into its state. */
 export function account(inquiry: BreakerInquiry): string | undefined {
@@ -72,10 +79,14 @@ export function account(inquiry: BreakerInquiry): string | undefined {
   if (hasKind(caption, 'probeHangs'))
     return (
       `${describeDelay(inquiry) ?? 'The backend did not respond'} when the breaker sent its probe, so no response has come. ` +
-      `The probe keeps its permit until the call timeout of ${formatDuration(values.callTimeout)}, and the breaker cannot close without its result.`
+      (`The probe keeps its permit until the call timeout of ${formatDuration(values.callTimeout)}, ` +
+        'and the breaker cannot close without its result.')
     )
   if (hasKind(caption, 'unprotected'))
-    return `${backend === 'up' ? '' : `${explainFailure(inquiry)} `}The breaker is disabled, so it ignores results and sends every call.`
+    return (
+      `${backend === 'up' ? '' : `${explainFailure(inquiry)} `}The breaker is disabled, ` +
+      'so it ignores results and sends every call.'
+    )
   if (hasKind(caption, 'tolerating')) {
     const cause = isSlow ? explainSlowness(inquiry) : explainFailure(inquiry)
     if (bad === 0) return `${cause} Those failures are not in the breaker’s count, so it stays closed.`
@@ -86,17 +97,33 @@ export function account(inquiry: BreakerInquiry): string | undefined {
   }
   switch (occurrence?.part) {
     case machine.opens:
-      return `${explainFailure(inquiry)} With ${formatCount(failures, 'failures')} in ${formatCount(seen, 'calls')}, the breaker reached its threshold of ${formatNumber(limit)} and opened for ${wait}.`
+      return (
+        `${explainFailure(inquiry)} With ${formatCount(failures, 'failures')} in ${formatCount(seen, 'calls')}, ` +
+        `the breaker reached its threshold of ${formatNumber(limit)} and opened for ${wait}.`
+      )
     case machine.opensSlow:
-      return `${explainSlowness(inquiry)} With ${formatCount(slow, 'slow calls')} out of ${formatNumber(seen)}, the breaker reached its threshold of ${formatNumber(limit)} and opened for ${wait}.`
+      return (
+        `${explainSlowness(inquiry)} With ${formatCount(slow, 'slow calls')} out of ${formatNumber(seen)}, ` +
+        `the breaker reached its threshold of ${formatNumber(limit)} and opened for ${wait}.`
+      )
     case machine.reopens:
-      return `${world.failedAt >= now - values.callTimeout ? explainFailure(inquiry) : explainSlowness(inquiry)} The same happened to ${formatCount(failures, 'probes')} after the recovery timeout, so the breaker reopened for ${wait}.`
+      return (
+        `${world.failedAt >= now - values.callTimeout ? explainFailure(inquiry) : explainSlowness(inquiry)} ` +
+        `The same happened to ${formatCount(failures, 'probes')} after the recovery timeout, ` +
+        `so the breaker reopened for ${wait}.`
+      )
     case machine.closes:
-      return 'The open breaker kept calls away from the backend, and then let probes through. Enough of them succeeded, so it closed.'
+      return (
+        'The open breaker kept calls away from the backend, and then let probes through. ' +
+        'Enough of them succeeded, so it closed.'
+      )
     case machine.givesUp:
       return `Too few probes finished within ${formatDuration(stayed)}, so the breaker reopened for ${wait}.`
     case threads.overflows:
-      return `Each call spends ${formatDuration(values.sectionTime)} in the critical section, so calls arrive faster than they can pass it, and its queue is full.`
+      return (
+        `Each call spends ${formatDuration(values.sectionTime)} in the critical section, ` +
+        'so calls arrive faster than they can pass it, and its queue is full.'
+      )
     case undefined:
       return 'No call has finished yet, so the breaker has nothing to count.'
     default:

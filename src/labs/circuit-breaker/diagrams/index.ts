@@ -150,7 +150,10 @@ function explainAnswer(move: BreakerMove): string | undefined {
         : 'It failed, but the breaker’s state does not change.'
     case 'limitReached':
     case 'tooManyBad':
-      return `That makes ${failures ?? slow} ${slow === undefined ? 'failed' : 'slow'} out of ${formatCount(seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${limit}.`
+      return (
+        `That makes ${failures ?? slow} ${slow === undefined ? 'failed' : 'slow'} out of ` +
+        `${formatCount(seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${limit}.`
+      )
     case 'enoughProbes':
       return `${successes} of ${formatCount(seen, 'probes')} succeeded, and the breaker needs ${needed} to close.`
     case 'moreProbes': {

@@ -62,26 +62,45 @@ export function account(inquiry: LockInquiry): string | undefined {
   const { user, owner, pauseLeft } = caption?.figures ?? {}
   if (typeof user === 'number' && user > 0 && (user !== owner || pauseLeft))
     return user === owner
-      ? `Client ${user} was paused while it held the lock. It sends no heartbeats, so the lock expires unless it wakes within its ${formatDuration(values.ttl)} TTL.`
+      ? `Client ${user} was paused while it held the lock. It sends no heartbeats, ` +
+          `so the lock expires unless it wakes within its ${formatDuration(values.ttl)} TTL.`
       : `Client ${user} has lost the lock, and learns that only from its next heartbeat or write.`
   switch (occurrence?.part) {
     case storage.rejects:
-      return `${describeLoss(inquiry, client)} Client ${client} then wrote with token ${formatNumber(token)}, and the storage had already seen ${formatNumber(highest)}.`
+      return (
+        `${describeLoss(inquiry, client)} Client ${client} then wrote with token ${formatNumber(token)}, ` +
+        `and the storage had already seen ${formatNumber(highest)}.`
+      )
     case storage.conflicts: {
       const check = values.fencing === 'none' ? 'which checks no token' : 'which had not seen a higher token'
-      return `${describeLoss(inquiry, client)} Client ${client} then wrote while client ${holder} was working, and the storage, ${check}, accepted it.`
+      return (
+        `${describeLoss(inquiry, client)} Client ${client} then wrote while ` +
+        `client ${holder} was working, and the storage, ${check}, accepted it.`
+      )
     }
     case life.expires:
     case life.invalid:
       return `${describeSilence(inquiry, client)}, so the service expired its lock.`
     case life.snatches:
-      return `${describeSilence(inquiry, client)}, so its lock passed to client ${holder}. The service does not check owner IDs, so the release from client ${client} freed that lock.`
+      return (
+        `${describeSilence(inquiry, client)}, so its lock passed to client ${holder}. ` +
+        `The service does not check owner IDs, so the release from client ${client} freed that lock.`
+      )
     case clientParts.crashes:
-      return `Client ${client} crashed without releasing anything. A lock that it held stays taken until its ${formatDuration(values.ttl)} TTL ends.`
+      return (
+        `Client ${client} crashed without releasing anything. ` +
+        `A lock that it held stays taken until its ${formatDuration(values.ttl)} TTL ends.`
+      )
     case clientParts.givesUp:
-      return `Other clients kept the lock busy, so client ${client} reached its acquire timeout after ${formatRoundedDuration(waited)}.`
+      return (
+        'Other clients kept the lock busy, ' +
+        `so client ${client} reached its acquire timeout after ${formatRoundedDuration(waited)}.`
+      )
     case election.stops:
-      return `${describeSilence(inquiry, client)}, so it reached its renew deadline of ${formatDuration(values.renewDeadline)} and exited.`
+      return (
+        `${describeSilence(inquiry, client)}, ` +
+        `so it reached its renew deadline of ${formatDuration(values.renewDeadline)} and exited.`
+      )
     case undefined:
       return values.service === 'election'
         ? 'No candidate has found the Lease free or expired yet.'

@@ -32,7 +32,8 @@ const nodes = (count: number): string => formatCount(count, 'nodes')
 const describeShare = ({ informedNodes, up }: Progress): string =>
   `**${formatNumber(informedNodes)} of ${formatNumber(up)}** ${pluralize(informedNodes, 'is', 'are')} informed`
 const describeSpread = (progress: Progress): string =>
-  `${progress.rumorNumber > 1 ? `Rumor ${formatNumber(progress.rumorNumber)} is spreading, and` : 'So far,'} ${describeShare(progress)}.${obstacles[progress.obstacle]}`
+  `${progress.rumorNumber > 1 ? `Rumor ${formatNumber(progress.rumorNumber)} is spreading, and` : 'So far,'} ` +
+  `${describeShare(progress)}.${obstacles[progress.obstacle]}`
 
 /** A rumor can reach every node within a second, so one kind follows it from its start to its end. */
 const spreading = defineCaption(
@@ -42,12 +43,19 @@ const spreading = defineCaption(
   (figures: Progress & Round) => {
     const { callers, fanout, isPush, isWasteful, obstacle, phase, roundNumber, rounds, source, up } = figures
     if (phase === 'complete')
-      return `**All ${formatNumber(up)}** ${pluralize(up, 'node was', 'nodes were')} informed in ${formatCount(rounds, 'rounds')}.${isWasteful ? ' They cannot know that, so they keep sending duplicates.' : ''}`
+      return (
+        `**All ${formatNumber(up)}** ${pluralize(up, 'node was', 'nodes were')} informed in ` +
+        `${formatCount(rounds, 'rounds')}.` +
+        `${isWasteful ? ' They cannot know that, so they keep sending duplicates.' : ''}`
+      )
     if (obstacle !== 'none') return describeSpread(figures)
     if (roundNumber === 0) return `A rumor begins at n${source}: ${describeShare(figures)}.`
     const peers = `${fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`}${callers === 1 ? '' : ' each'}`
     const outcome = isWasteful ? ' Most messages now reach a node that already has the rumor.' : ''
-    return `In this round, ${nodes(callers)} ${isPush ? 'sent the rumor to' : 'contacted'} ${peers}, and ${describeShare(figures)}.${outcome}`
+    return (
+      `In this round, ${nodes(callers)} ${isPush ? 'sent the rumor to' : 'contacted'} ${peers}, ` +
+      `and ${describeShare(figures)}.${outcome}`
+    )
   },
 )
 

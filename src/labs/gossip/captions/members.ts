@@ -102,7 +102,8 @@ const membership = defineCaption(
     up,
     watcher,
   }: Numbers<'watcher' | 'seenAlive' | 'seenSuspect' | 'seenDead' | 'up' | 'clusterSize'>) =>
-    `n${watcher} sees **${formatNumber(seenAlive)} alive, ${formatNumber(seenSuspect)} suspect, ${formatNumber(seenDead)} dead**. ` +
+    `n${watcher} sees **${formatNumber(seenAlive)} alive, ` +
+    `${formatNumber(seenSuspect)} suspect, ${formatNumber(seenDead)} dead**. ` +
     `Actually, ${formatNumber(up)} of ${formatCount(clusterSize, 'nodes')} ${pluralize(up, 'is', 'are')} up.`,
 )
 

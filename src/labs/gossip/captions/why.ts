@@ -42,9 +42,15 @@ function explainMiss(inquiry: GossipInquiry, missed: string): string {
   const { findEarlier, now, occurrence, params: values, world } = inquiry
   const { node, round } = occurrence?.values ?? {}
   if (occurrence?.part === rumor.tires)
-    return `${describeDeliveries(inquiry)} A node stops ${describeStopRule(values)}, and the last one, n${node}, stopped in round ${round}. The rumor never reached ${missed}.`
+    return (
+      `${describeDeliveries(inquiry)} A node stops ${describeStopRule(values)}, ` +
+      `and the last one, n${node}, stopped in round ${round}. The rumor never reached ${missed}.`
+    )
   if (occurrence?.part !== rumor.begins || world.lastMissed === 0)
-    return `A node loses the rumor when it goes down, and comes up without it. No running node is spreading it, so it does not reach ${missed}.`
+    return (
+      'A node loses the rumor when it goes down, and comes up without it. ' +
+      `No running node is spreading it, so it does not reach ${missed}.`
+    )
   const previous = findEarlier(rumor.begins, ({ event }) => event < occurrence.event)
   const age = previous ? ` had spread for ${formatRoundedDuration(now - previous.time)} and` : ''
   const obstacle = world.replicas.partitioned
@@ -71,30 +77,48 @@ export function account(inquiry: GossipInquiry): string | undefined {
   const { accuser, member = 0, observer, phi = 0, silent = 0 } = occurrence?.values ?? {}
   const { missedNodes, obstacle, phase } = caption?.figures ?? {}
   if (hasKind(caption, 'falseDeath'))
-    return 'Messages to or from a running node were lost or late for longer than a detector waits, so that detector declared it dead.'
+    return (
+      'Messages to or from a running node were lost or late for longer than a detector waits, ' +
+      'so that detector declared it dead.'
+    )
   if (hasKind(caption, 'missed')) return explainMiss(inquiry, formatCount(Number(missedNodes), 'nodes'))
   if (hasKind(caption, 'rumor')) {
     const blocked =
       obstacle === 'partition' && phase === 'spreading'
         ? ' Only the nodes on its side of the partition can get it.'
         : ''
-    return `${describeDeliveries(inquiry)} Each ${values.way === 'push' ? 'infective ' : ''}node contacts ${formatCount(values.fanout, 'peers')} every ${formatDuration(values.roundPeriod)}.${blocked}`
+    return (
+      `${describeDeliveries(inquiry)} Each ${values.way === 'push' ? 'infective ' : ''}node contacts ` +
+      `${formatCount(values.fanout, 'peers')} every ${formatDuration(values.roundPeriod)}.${blocked}`
+    )
   }
   const cause = describeSilence(inquiry, member)
   switch (occurrence?.part) {
     case members.suspects:
-      return `${cause}, so a probe from n${accuser} got no ack. ${accuser === observer ? `Node n${observer} therefore suspects it.` : `That suspicion reached n${observer} by gossip.`}`
+      return (
+        `${cause}, so a probe from n${accuser} got no ack. ` +
+        `${accuser === observer ? `Node n${observer} therefore suspects it.` : `That suspicion reached n${observer} by gossip.`}`
+      )
     case members.confirms:
-      return `${cause}, so it was suspected. No refutation reached n${observer} before the suspicion timeout, so n${observer} declared it dead.`
+      return (
+        `${cause}, so it was suspected. ` +
+        `No refutation reached n${observer} before the suspicion timeout, so n${observer} declared it dead.`
+      )
     case members.condemns:
       return `${cause}, so n${accuser} declared it dead. That report reached n${observer}, which accepted it.`
     case members.drops:
       return `${cause}, so the probe from n${observer} got no ack. Suspicion is disabled, so that counts as death.`
     case members.quiets:
     case members.expires:
-      return `${cause}. No heartbeat reached n${observer} for ${formatDuration(silent)}, which is its ${occurrence.part === members.quiets ? 'suspect' : 'dead'} timeout.`
+      return (
+        `${cause}. No heartbeat reached n${observer} for ${formatDuration(silent)}, ` +
+        `which is its ${occurrence.part === members.quiets ? 'suspect' : 'dead'} timeout.`
+      )
     case members.convicts:
-      return `${cause}. After ${formatDuration(silent)} without a heartbeat, phi at n${observer} was ${formatNumber(phi)}, and the threshold is ${formatNumber(values.phiThreshold)}.`
+      return (
+        `${cause}. After ${formatDuration(silent)} without a heartbeat, ` +
+        `phi at n${observer} was ${formatNumber(phi)}, and the threshold is ${formatNumber(values.phiThreshold)}.`
+      )
     case undefined:
       return world.detector === 'off'
         ? 'No failure detector runs, so no node learns of a crash.'

@@ -69,7 +69,9 @@ const restartStorm = defineCaption(
   'failed',
   (figures: Numbers<'down' | 'pods' | 'kills' | 'killsDuringStartup' | 'falseRestarts' | 'restarts' | 'startTime'>) => {
     const { down, falseRestarts, kills, killsDuringStartup, pods, restarts, startTime } = figures
-    const young = `, ${formatNumber(killsDuringStartup)} of which had not finished starting (startup takes ${formatDuration(startTime)})`
+    const young =
+      `, ${formatNumber(killsDuringStartup)} of which had not ` +
+      `finished starting (startup takes ${formatDuration(startTime)})`
     const healthy = falseRestarts > 0 ? `, ${formatNumber(falseRestarts)} of them healthy` : ''
     const pending = restarts > 0 && restarts < kills ? `, with ${formatCount(restarts, 'restarts')} so far` : ''
     return (
@@ -94,7 +96,8 @@ const takenOut = defineCaption(
   'takenOut',
   'failed',
   (change: Change<'inRow'>) =>
-    `Replica ${hostName(change.replica)} went **out of rotation** because ${describeStreak(change.inRow)} failed. ${describeRemaining(change)}`,
+    `Replica ${hostName(change.replica)} went **out of rotation** because ` +
+    `${describeStreak(change.inRow)} failed. ${describeRemaining(change)}`,
 )
 
 /** A kill does not take a replica out of rotation, so a count of available replicas may still include it. */
@@ -116,14 +119,16 @@ const ejected = defineCaption(
   'ejected',
   'caution',
   (change: Change<'errors'>) =>
-    `Replica ${hostName(change.replica)} was **ejected**: ${formatCount(change.errors, 'requests')} in a row failed. ${describeRemaining(change)}`,
+    `Replica ${hostName(change.replica)} was **ejected**: ` +
+    `${formatCount(change.errors, 'requests')} in a row failed. ${describeRemaining(change)}`,
 )
 
 const letIn = defineCaption(
   'letIn',
   'fine',
   (change: Change<'inRow'>) =>
-    `Replica ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed. ${describeRemaining(change)}`,
+    `Replica ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed. ` +
+    `${describeRemaining(change)}`,
 )
 
 const returned = defineCaption(
@@ -136,22 +141,26 @@ const panic = defineCaption(
   'panic',
   'caution',
   ({ services, panicThreshold }: Numbers<'panicThreshold'> & { readonly services: string }) =>
-    `**Panic** at ${services}: fewer than ${formatQuantity(panicThreshold, 'share')} of the replicas are available, so all get traffic.`,
+    `**Panic** at ${services}: ` +
+    `fewer than ${formatQuantity(panicThreshold, 'share')} of the replicas are available, so all get traffic.`,
 )
 
 const empty = defineCaption(
   'empty',
   'failed',
   ({ services, checks, refused }: Numbers<'refused'> & Readonly<Record<'services' | 'checks', string>>) =>
-    `**No replicas in rotation for ${services}**${checks && ` (failing: ${checks})`}: ${formatCount(refused, 'requests')} rejected so far.`,
+    `**No replicas in rotation for ${services}**${checks && ` (failing: ${checks})`}: ` +
+    `${formatCount(refused, 'requests')} rejected so far.`,
 )
 
 const ejectionLimit = defineCaption(
   'ejectionLimit',
   'caution',
   (figures: Numbers<'outlierShare' | 'replicas' | 'outlierErrors' | 'overflows'>) =>
-    `**No replica can be ejected**: ${formatQuantity(figures.outlierShare, 'share')} of ${replicas(figures.replicas)} is less than one. ` +
-    `The threshold of ${formatCount(figures.outlierErrors, 'errors')} was reached ${formatCount(figures.overflows, 'times')} with no effect.`,
+    '**No replica can be ejected**: ' +
+    `${formatQuantity(figures.outlierShare, 'share')} of ${replicas(figures.replicas)} is less than one. ` +
+    (`The threshold of ${formatCount(figures.outlierErrors, 'errors')} was ` +
+      `reached ${formatCount(figures.overflows, 'times')} with no effect.`),
 )
 
 /** Describes the most important recent event or, if there is none, the current health. */

@@ -56,7 +56,9 @@ function explainProbe(inquiry: HealthInquiry, host: number, source: number): str
   const name = hostName(host)
   const { outcome, sentAt = now } = replica.probeRuns[source]?.at(-1) ?? {}
   if (outcome === 'timedOut') {
-    const effect = `so its probes got no response within ${formatDuration(getCheckConfig(world.rules, source)?.timeout ?? now - sentAt)}.`
+    const effect =
+      'so its probes got no response within ' +
+      `${formatDuration(getCheckConfig(world.rules, source)?.timeout ?? now - sentAt)}.`
     if (replica.fault === HUNG) return `Pod ${name} hung, ${effect}`
     if (values.sharedThreads && replica.overloadedAt >= sentAt)
       return `Requests occupied every thread of ${name}, which has ${formatNumber(values.capacity)}, ${effect}`
@@ -71,7 +73,11 @@ function explainProbe(inquiry: HealthInquiry, host: number, source: number): str
     return `Pod ${name} was still starting, which takes ${formatDuration(values.startTime)}.`
   const failing = replica.checks.findIndex(({ verdict }, at) => verdict === 'fail' && world.rules.critical[at])
   if (failing >= 0) return `${explainCheck(inquiry, host, failing)}, and the pod responded to probes with 503.`
-  return `Pod ${name} ${replica.container.state === 'stopping' ? 'was shutting down' : 'had no passing result for a critical check'}, so it responded to probes with 503.`
+  return (
+    `Pod ${name} ` +
+    `${replica.container.state === 'stopping' ? 'was shutting down' : 'had no passing result for a critical check'}, ` +
+    'so it responded to probes with 503.'
+  )
 }
 
 /** Tells how a replica was removed or killed, if the event did that. */
@@ -128,12 +134,16 @@ function explainFault({ caption, params: values }: HealthInquiry): string {
 function explainFailures({ params: values, world }: HealthInquiry): string {
   const broken = dependencies.findIndex((name) => values[name] !== 'up')
   if (broken >= 0)
-    return `The ${dependencyNames[broken]} is ${values[dependencies[broken]!]}, which affects the requests that need it. No probe has removed a pod for that.`
+    return (
+      `The ${dependencyNames[broken]} is ${values[dependencies[broken]!]}, ` +
+      'which affects the requests that need it. No probe has removed a pod for that.'
+    )
   if (world.replicas.some(({ inFlight }) => inFlight >= values.capacity))
     return `A pod handles at most ${formatCount(values.capacity, 'requests')} at once, and fails those beyond that.`
   return world.replicas.some(({ fault }) => fault === HUNG || fault === LEAKING || fault === GRAY_FAILURE)
     ? 'Requests that were sent to a faulty pod failed.'
-    : `Requests failed while their pod was starting, overloaded or out of rotation, or timed out after ${formatDuration(values.patience)}.`
+    : 'Requests failed while their pod was starting, overloaded or out of rotation, ' +
+        `or timed out after ${formatDuration(values.patience)}.`
 }
 
 /** Tells what made probes fail, and what Kubernetes or the load balancer did about it. */
@@ -142,7 +152,10 @@ export function account(inquiry: HealthInquiry): string | undefined {
   const { check: id = 0, available, hosts, inRow, replica = 0 } = occurrence?.values ?? {}
   if (hasKind(caption, 'faulty')) return explainFault(inquiry)
   if (hasKind(caption, 'ejectionLimit'))
-    return `Outlier detection may eject ${formatQuantity(values.outlierShare, 'share')} of a service’s replicas, which rounds down to none, so a failing pod stays in rotation.`
+    return (
+      `Outlier detection may eject ${formatQuantity(values.outlierShare, 'share')} of a service’s replicas, ` +
+      'which rounds down to none, so a failing pod stays in rotation.'
+    )
   if (hasKind(caption, 'failures')) return explainFailures(inquiry)
   const loss = explainLoss(inquiry)
   if (loss) return hasKind(caption, 'empty') ? `${loss} A service with no pod in rotation rejects every request.` : loss
@@ -152,17 +165,29 @@ export function account(inquiry: HealthInquiry): string | undefined {
     case check.exceeds:
       return `${explainCheck(inquiry, Math.floor(id / CHECK_COUNT), id % CHECK_COUNT)}.`
     case flow.letsIn:
-      return `Pod ${hostName(replica)} responded to ${inRow === 1 ? 'its latest probe' : `${inRow} probes in a row`} as healthy, which reaches the success threshold, so it gets traffic.`
+      return (
+        `Pod ${hostName(replica)} responded to ${inRow === 1 ? 'its latest probe' : `${inRow} probes in a row`} ` +
+        'as healthy, which reaches the success threshold, so it gets traffic.'
+      )
     case flow.panics: {
       const removal = inquiry.findEarlier([flow.takesOut, flow.ejects])
       const cause = removal?.event === occurrence.event ? explainLoss({ ...inquiry, occurrence: removal }) : undefined
-      return `${cause ? `${cause} ` : ''}With ${available} of ${hosts} available, the load balancer ignores health and sends traffic to every replica.`
+      return (
+        `${cause ? `${cause} ` : ''}With ${available} of ${hosts} available, ` +
+        'the load balancer ignores health and sends traffic to every replica.'
+      )
     }
   }
   if (hasKind(caption, 'overloaded'))
-    return `Requests occupy every thread of a pod, which has ${formatNumber(values.capacity)}. It fails further requests, and probes that find no free thread time out.`
+    return (
+      `Requests occupy every thread of a pod, which has ${formatNumber(values.capacity)}. ` +
+      'It fails further requests, and probes that find no free thread time out.'
+    )
   if (hasKind(caption, 'slowProbes'))
-    return `Each probe queries a dependency that takes ${formatDuration(values.slowLatency)}, so it times out although the pod is healthy.`
+    return (
+      `Each probe queries a dependency that takes ${formatDuration(values.slowLatency)}, ` +
+      'so it times out although the pod is healthy.'
+    )
   if (hasKind(caption, 'hanging'))
     return 'The affected pods hang again as soon as they restart, so probes cannot cure them.'
   if (!hasKind(caption, 'status')) return undefined

@@ -10,7 +10,9 @@ export function describeReading(
   const { consecutiveBreaches, mean, on } = own.switch
   const wasOn = answer === 'switched' ? !on : on
   const limit = wasOn ? rule.low : rule.high
-  const value = `${averaged > 1 ? `The mean of ${averaged} noisy readings` : 'The noisy reading'} was ${formatApart(mean, limit, 'share')}`
+  const value =
+    `${averaged > 1 ? `The mean of ${averaged} noisy readings` : 'The noisy reading'} ` +
+    `was ${formatApart(mean, limit, 'share')}`
   const threshold = `${wasOn ? 'below' : 'above'} the threshold of ${formatApart(limit, mean, 'share')}`
   const state = on ? 'on' : 'off'
   if (answer === 'unchanged') return `${value}, not ${threshold}, so the pool stayed ${state}.`

@@ -56,7 +56,9 @@ function describeWatcher(move: FleetMove): MoveDetails {
     breaks: `Its stream broke, because ${obstacle}.`,
     resumes: `Its watch request arrived, so the controller sends revision ${world.desired.revision}.`,
     refused: `Its watch request got no response, because ${obstacle}.`,
-    expired: `The revision that it knows is older than the ${formatDuration(values.history)} of history that the controller keeps.`,
+    expired:
+      'The revision that it knows is older than the ' +
+      `${formatDuration(values.history)} of history that the controller keeps.`,
   }
   return { ...describeAgent(move), from: states[before.stream[agent]!], reason: reasons[key] }
 }

@@ -53,7 +53,10 @@ const fairness = defineCaption(
   ({ hasEarlierLoss, limiter, othersLost, rejectsFirst }: Fairness) => {
     const name = capitalize(nameInSentence(limiter))
     if (othersLost > 0)
-      return `${name} has rejected ${rejectsFirst ? 'calls from user 1, and also ' : ''}**${formatQuantity(othersLost, 'share')}** of other users’ calls.`
+      return (
+        `${name} has rejected ${rejectsFirst ? 'calls from user 1, and also ' : ''}` +
+        `**${formatQuantity(othersLost, 'share')}** of other users’ calls.`
+      )
     if (!rejectsFirst) return `${name} has **allowed every call** from every user.`
     // The metrics also count what the previously charted limiters rejected.
     const rest = hasEarlierLoss ? 'Other users lost calls under an earlier limiter.' : 'The other users are unaffected.'
@@ -82,8 +85,10 @@ const randomLoss = defineCaption(
     lostShare,
     since,
   }: Numbers<'arrived' | 'since' | 'lostShare' | 'expectedRefused'> & { readonly limiter: LaneKey }) =>
-    `Of ${formatCount(arrived, 'calls')} arriving at random${since > 0 ? ` since ${formatEventTime(since)}` : ''}, ${nameInSentence(limiter)} ` +
-    `rejected **${formatQuantity(lostShare, 'share')}**. Theory predicts a long-run rate of ${formatQuantity(expectedRefused, 'share')}.`,
+    `Of ${formatCount(arrived, 'calls')} arriving at random${since > 0 ? ` since ${formatEventTime(since)}` : ''}, ` +
+    `${nameInSentence(limiter)} ` +
+    (`rejected **${formatQuantity(lostShare, 'share')}**. ` +
+      `Theory predicts a long-run rate of ${formatQuantity(expectedRefused, 'share')}.`),
 )
 
 /** Compares the charted limiter's rejection rate under Poisson traffic with theory. */

@@ -82,7 +82,8 @@ const violation = defineCaption('violation', 'failed', (figures: Violation) => {
   const units = `**${formatNumber(peak)}**`
   return (
     `${capitalize(nameInSentence(limiter))} allowed ${cost === 1 ? `${units} calls` : `a total cost of ${units}`} in the ` +
-    `${formatDuration(window)} from ${formatEventTime(peakAt - window)}, exceeding its limit of ${formatNumber(nominal)}: ${explainExcess(figures)}.`
+    (`${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
+      `exceeding its limit of ${formatNumber(nominal)}: ${explainExcess(figures)}.`)
   )
 })
 
@@ -106,14 +107,16 @@ const tooLarge = defineCaption(
   'tooLarge',
   'failed',
   ({ cost, largest, limiter }: Limiter & Numbers<'cost' | 'largest'>) =>
-    `A call costs ${formatNumber(cost)}, but ${nameInSentence(limiter)} allows at most ${formatNumber(largest)}, so the call is **never** allowed.`,
+    `A call costs ${formatNumber(cost)}, but ${nameInSentence(limiter)} ` +
+    `allows at most ${formatNumber(largest)}, so the call is **never** allowed.`,
 )
 
 const waiting = defineCaption(
   'waiting',
   'caution',
   ({ waiting: count, longestWait }: Numbers<'waiting' | 'longestWait'>) =>
-    `${count === 1 ? '1 call **waits** for its' : `${formatCount(count, 'calls')} **wait** for their`} tokens; calls that would wait ` +
+    `${count === 1 ? '1 call **waits** for its' : `${formatCount(count, 'calls')} **wait** for their`} tokens; ` +
+    'calls that would wait ' +
     `longer than ${formatDuration(longestWait)} are rejected immediately.`,
 )
 
@@ -130,7 +133,8 @@ const balanceUsed = defineCaption(
   'balanceUsed',
   'fine',
   (figures: Numbers<'balance' | 'setAt' | 'elapsed' | 'left' | 'cost'>) =>
-    `${describeBalance(figures)} After ${formatDuration(figures.elapsed)} a call found ${formatNumber(figures.left + figures.cost)} and left **${formatNumber(figures.left)}**.`,
+    `${describeBalance(figures)} After ${formatDuration(figures.elapsed)} a call found ` +
+    `${formatNumber(figures.left + figures.cost)} and left **${formatNumber(figures.left)}**.`,
 )
 
 /** Describes the most significant recent event. */

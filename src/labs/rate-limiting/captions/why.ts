@@ -40,7 +40,10 @@ function describeDemand({ now, params: settings, world: { history } }: LimiterIn
     if (history.call[historySlot(index)] !== 0) calls += 1
   const isTruncated = index >= 0 && index < oldestHistoryIndex(history)
   const source = settings.users > 1 ? ' for the watched user’s key' : ''
-  return `${isTruncated ? 'At least ' : ''}${formatCount(calls, 'calls')} arrived${source} within ${formatDuration(settings.window)}, and ${describeLimit(settings)}.`
+  return (
+    `${isTruncated ? 'At least ' : ''}${formatCount(calls, 'calls')} arrived${source} ` +
+    `within ${formatDuration(settings.window)}, and ${describeLimit(settings)}.`
+  )
 }
 
 /** Tells how the load met the limit, and what decided the call. */
@@ -49,21 +52,40 @@ export function account(inquiry: LimiterInquiry): string | undefined {
   const { peak = 0, largest = 0 } = caption?.figures ?? {}
   switch (caption?.kind) {
     case 'outage':
-      return `The gateways cannot read the shared count while its server is down. They are set to fail ${settings.unreachable}, so they ${settings.unreachable === 'open' ? 'allow' : 'reject'} every call.`
+      return (
+        'The gateways cannot read the shared count while its server is down. They are set to fail ' +
+        `${settings.unreachable}, so they ${settings.unreachable === 'open' ? 'allow' : 'reject'} every call.`
+      )
     case 'overloaded':
-      return `${describeDemand(inquiry)} It let ${formatNumber(Number(peak))} through within one window, and the backend can handle ${formatNumber(settings.backendLimit)}.`
+      return (
+        `${describeDemand(inquiry)} It let ${formatNumber(Number(peak))} through within one window, ` +
+        `and the backend can handle ${formatNumber(settings.backendLimit)}.`
+      )
     case 'violation': {
       const figures = caption.figures as Violation
-      return `${capitalize(nameInSentence(figures.limiter))} checked each call against its limit of ${formatNumber(figures.nominal)}, but ${explainExcess(figures)}. It therefore allowed ${formatNumber(figures.peak)} within ${formatDuration(figures.window)}.`
+      return (
+        `${capitalize(nameInSentence(figures.limiter))} checked each call against its limit ` +
+        `of ${formatNumber(figures.nominal)}, but ${explainExcess(figures)}. ` +
+        `It therefore allowed ${formatNumber(figures.peak)} within ${formatDuration(figures.window)}.`
+      )
     }
     case 'queueing':
-      return `Earlier calls arrived faster than the ${formatQuantity(settings.refill, '/s')} that the queue releases, so each new call waits behind them.`
+      return (
+        `Earlier calls arrived faster than the ${formatQuantity(settings.refill, '/s')} ` +
+        'that the queue releases, so each new call waits behind them.'
+      )
     case 'tooLarge':
-      return `The limiter never has room for more than ${formatNumber(Number(largest))}, so waiting cannot make a cost of ${formatNumber(settings.cost)} fit.`
+      return (
+        `The limiter never has room for more than ${formatNumber(Number(largest))}, ` +
+        `so waiting cannot make a cost of ${formatNumber(settings.cost)} fit.`
+      )
     case 'badTtl':
       return 'The naive code sets a TTL of the window plus 1 s, and the server accepts only whole seconds.'
     case 'gcraBacklog':
-      return 'Earlier calls moved the theoretical arrival time ahead under the old limits. GCRA rejects calls until that time is within the new burst tolerance.'
+      return (
+        'Earlier calls moved the theoretical arrival time ahead under the old limits. ' +
+        'GCRA rejects calls until that time is within the new burst tolerance.'
+      )
     case 'noCalls':
     case 'balanceSet':
       return 'A limiter decides only when a call arrives, and none has.'

@@ -12,7 +12,10 @@ export function explainDecision({ configs, limiters: { gates } }: LimiterWorld):
   )
   const [slowest] = failed.toSorted((a, b) => b.wait - a.wait)
   if (!slowest) return 'every limit had quota for it'
-  return `the ${limitNames[slowest.by]} limit had no quota for it${slowest.wait < Infinity ? ` for another ${formatDuration(slowest.wait)}` : ''}`
+  return (
+    `the ${limitNames[slowest.by]} limit had no quota for ` +
+    `it${slowest.wait < Infinity ? ` for another ${formatDuration(slowest.wait)}` : ''}`
+  )
 }
 
 export const describeTierMove = ({ key, world }: Move<typeof params, LimiterWorld>): MoveDetails => ({

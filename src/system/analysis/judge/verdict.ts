@@ -52,7 +52,8 @@ export function describeToll(own: Toll, other: Toll): string {
   const { isQueue, name, undone } = own
   const isMostlyUndone = 2 * (undone - other.undone) >= costOf(own) - costOf(other)
   return isMostlyUndone
-    ? `${formatCount(undone)} ${name} ${isQueue ? 'are lost, repeated or left waiting' : 'fail'} instead of ${formatCount(other.undone)}`
+    ? `${formatCount(undone)} ${name} ${isQueue ? 'are lost, repeated or left waiting' : 'fail'} ` +
+        `instead of ${formatCount(other.undone)}`
     : `${name} wait much longer`
 }
 

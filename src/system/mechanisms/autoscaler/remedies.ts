@@ -37,7 +37,9 @@ function shortenDelays(service: ServicePlan, { metricDelay = 0, period }: Autosc
       label:
         `Scale ${plainTitle(service)} on a metric that is ${formatDuration(QUICKEST.metricDelay)} old` +
         (syncs ? `, every ${formatDuration(QUICKEST.period)}` : ''),
-      reason: `Its autoscaler sees a rise in load only after ${formatDuration(metricDelay)}, and acts on it up to ${formatDuration(period)} later.`,
+      reason:
+        `Its autoscaler sees a rise in load only after ${formatDuration(metricDelay)}, ` +
+        `and acts on it up to ${formatDuration(period)} later.`,
       set: {
         [`${key}.metricDelay`]: duration(QUICKEST.metricDelay),
         ...(syncs && { [`${key}.period`]: duration(QUICKEST.period) }),

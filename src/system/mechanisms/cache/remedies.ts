@@ -64,7 +64,9 @@ export function proposeCache(evidence: RemedyEvidence): CacheProposal | undefine
   const hint = service.spec.external ? '' : ` If someone else sets its limit, mark ${title} as external.`
   const withKeys = (keys: number): Remedy => ({
     label: `Cache the responses of ${title} in ${callers} for ${formatDuration(TTL)}`,
-    reason: `A hit skips the call, so ${title} receives only the misses. That suits lookups, but not a payment or a write.${hint}`,
+    reason:
+      `A hit skips the call, so ${title} receives only the misses. ` +
+      `That suits lookups, but not a payment or a write.${hint}`,
     assumes:
       `${callers} can reuse a response of ${title} for ${formatDuration(TTL)}, ` +
       `and the calls read at most ${formatCount(keys, 'distinct keys')}`,

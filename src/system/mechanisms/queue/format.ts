@@ -57,7 +57,8 @@ export const queueSection: Section = {
     ),
     partitions: integer(
       'Partitions',
-      'The most deliveries that run at once, however many workers are free. It also models a consumer’s concurrency limit for one queue. Defaults to no limit.',
+      'The most deliveries that run at once, however many workers are free. ' +
+        'It also models a consumer’s concurrency limit for one queue. Defaults to no limit.',
       {
         max: 10_000,
         capacity: ['limit', 'partitions'],

@@ -128,7 +128,9 @@ function spareDependencies(evidence: RemedyEvidence, queue: QueuePlan): readonly
     const limit = throughput === quotaOf(plan, operation) ? 'its rate limit admits' : 'it can serve'
     return {
       deliveries: ((spare / calls) * usual) / 1000,
-      reason: `Too many deliveries at once send ${plainTitle(service)} more than the ${formatNumber(tidy(throughput))} requests per second that ${limit}.`,
+      reason:
+        `Too many deliveries at once send ${plainTitle(service)} more than the ` +
+        `${formatNumber(tidy(throughput))} requests per second that ${limit}.`,
     }
   })
 }
