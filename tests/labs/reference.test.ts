@@ -4,7 +4,7 @@ import { loadLabsWithTools } from './with-tools.ts'
 
 for (const { path, introduction, describeLab } of referencePages) {
   testDerivedFile(path, async () => {
-    const sections = await Promise.all((await loadLabsWithTools()).map(describeLab))
+    const sections = await Promise.all((await loadLabsWithTools()).map(async (lab) => describeLab(lab)))
     return `${introduction}\n${sections.join('\n\n')}\n`
   })
 }
