@@ -2,10 +2,11 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { findCodeSlot } from '../../src/contract/design/code-slot.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
 import { checkTask } from '../../src/course/check/task-check.ts'
 import { describeVerdict } from '../../src/course/model/verdict-text.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
-import { loadCourseTasks } from '../../src/labs/task-catalog.ts'
+import { loadCodingTask, loadCourseTasks } from '../../src/labs/task-catalog.ts'
 
 /** Judges an answer that was written from a task's text, and so does not resemble the reference. */
 async function judge(name: string, file: string): Promise<string> {
@@ -30,6 +31,51 @@ test.each([
   ['circuit-breaker/1.1', 'wait-never-reset', /^Missed .* must start again after each recovery/],
 ])('%s fails %s for its cause', async (name, file, cause) => {
   expect(await judge(name, file)).toMatch(cause)
+})
+
+test.each([
+  {
+    id: 'circuit-breaker',
+    bug: 'a late result frees a probe slot',
+    correct: 'if (permit !== this.generation) return',
+    wrong: 'if (permit !== this.generation) return void (this.probes = Math.max(0, this.probes - 1))',
+    cause: /^Missed “Late results are discarded”.* 2 probes in flight, and maxProbes is 2/,
+  },
+  {
+    id: 'api-gateway',
+    bug: 'failures need not be in a row',
+    correct: 'windowSize: failureThreshold,',
+    wrong: 'windowSize: 2 * failureThreshold,',
+    cause: /serves two, and fails another.* only failures in a row count/,
+  },
+  {
+    id: 'rate-limiting',
+    bug: 'each request rounds the tokens',
+    correct: 'if (!this.hasTokens(key, now, cost)) {',
+    wrong: `this.buckets.set(key, { tokens: Math.round(100 * this.tokensAt(key, now)) / 100, at: now })
+      if (!this.hasTokens(key, now, cost)) {`,
+    cause: /^Missed “The limit holds under random traffic.* The bucket should hold/,
+  },
+  {
+    id: 'rate-limiting',
+    bug: 'the cost is capped at the capacity',
+    correct: '+ EPSILON >= cost',
+    wrong: '+ EPSILON >= Math.min(cost, this.config.capacity)',
+    cause: /Expected false\. The bucket should hold (\d+) of \1 tokens/,
+  },
+  {
+    id: 'deployment-controller',
+    bug: 'restarts count against the next release',
+    correct: 'if (canary.restarts > 0) return true',
+    wrong: 'if ((this.hasCrashed ||= canary.restarts > 0)) return true',
+    cause: /^Missed “Judge the next release afresh”.* keep crashing.* aborted this good release/,
+  },
+])('$id/code fails an edit of its reference in which $bug', async ({ id, correct, wrong, cause }) => {
+  const lab = (await loadLab(id))!
+  const task = (await loadCodingTask(id))!
+  await findCodeSlot(lab)!.load()
+  const design = designOf(task.reference).replace(correct, wrong)
+  expect(describeVerdict(task, checkTask(lab, task, { design }))).toMatch(cause)
 })
 
 test('a commit on half of an even cluster is safe, and passes', async () => {

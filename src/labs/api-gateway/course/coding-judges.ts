@@ -122,7 +122,7 @@ export function failsAtMost(limit: number, from: Millis = 0, until: Millis = Inf
 export const alwaysRoutes: Judge = ({ world: { counts }, params: { errorsInRow } }) =>
   counts.stopped.balancer > 0
     ? `route() returned undefined after ${formatCount(counts.stopped.backend, 'failures')}, ` +
-      `but failureThreshold is ${errorsInRow}.`
+      `but failureThreshold is ${errorsInRow}, and only failures in a row count.`
     : undefined
 
 /** How long the gateway may take to notice that a backend has recovered. */

@@ -117,11 +117,16 @@ const eagerBreakers = drawChecks(1, (between) => {
   return run(situation, openWait, story, () => [admitsCorrectly(), failsAtMost(4)])
 })
 
+/** Each outage stays below the threshold. Together they exceed it, but two successes separate them. */
 const patientBreakers = drawChecks(1, (between) => {
   const at = 100 * between(3, 9) + 50
   const fixed = { ...ample, backends: 1, arrivalRate: 10, errorsInRow: between(11, 14) }
-  const acts = [setBackend(at, 0, 'fails'), setBackend(at + 700, 0, 'healthy')]
-  return run('The only backend fails seven requests in a row.', at + 1500, { fixed, acts }, () => [alwaysRoutes])
+  const failures = fixed.errorsInRow - 3
+  const outage = 100 * failures
+  const second = at + outage + 200
+  const acts = [at, second].flatMap((from) => [setBackend(from, 0, 'fails'), setBackend(from + outage, 0, 'healthy')])
+  const situation = `The only backend fails ${failures} requests in a row, serves two, and fails another ${failures}.`
+  return run(situation, second + outage + 500, { fixed, acts }, () => [alwaysRoutes])
 })
 
 const relapses = drawChecks(1, (between) => {

@@ -49,7 +49,10 @@ const check = ({ acts, set, until }: Case): Check<typeof params> => ({
 const rule = (key: string, title: string, story: Case, ...drawn: readonly Check<typeof params>[]) =>
   requirement(key, title, check(story), ...drawn)
 
-/** Two spells of errors with a reset between them. Calls overlap, so results arrive late and out of order. */
+/**
+ * Two spells of errors with a reset between them. Calls overlap, so results arrive late and out of order. In the later
+ * runs, many calls outlast the recovery timeout and end while probes are in flight.
+ */
 const drawn = drawChecks(4, (between, turn) => {
   const windowCalls = 3 + 3 * turn + between(0, 2)
   const spell = (at: Millis): readonly PlannedAct[] => [
@@ -60,7 +63,8 @@ const drawn = drawChecks(4, (between, turn) => {
     set: {
       arrivalRate: 30,
       serviceDistribution: 'exponential',
-      serviceTime: between(30, 120),
+      serviceTime: between(30, 120) + 200 * turn,
+      callTimeout: 250 + 1000 * turn,
       clientErrors: 0.15,
       countsClientErrors: false,
       windowCalls,
@@ -109,7 +113,8 @@ export const rules: readonly Requirement<typeof params>[] = [
     until: 2000,
   }),
   // Calls take 1 s. Results arrive late in three ways: of a call while half-open, of a probe in the next half-open
-  // period, and of a call that times out after the breaker has closed again.
+  // period, and of a call that times out after the breaker has closed again. The call at 2,300 ms finds both probe slots
+  // taken, although a late result has arrived.
   rule('late', 'Late results are discarded', {
     set: {
       serviceTime: 1000,
@@ -125,7 +130,7 @@ export const rules: readonly Requirement<typeof params>[] = [
       ...send(900, 'S'),
       { at: 1000, do: 'call', with: { fault: TIMEOUT } },
       ...send(1400, 'F'),
-      ...send(2200, 'S'),
+      ...send(2200, 'SS'),
       ...send(2700, 'S'),
     ],
     until: 6500,

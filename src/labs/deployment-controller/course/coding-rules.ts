@@ -136,13 +136,18 @@ const goodThenBad = drawChecks(1, (between) => {
   )
 })
 
-const stalledThenGood = drawChecks(1, (between) => {
-  const at = 1000 * between(80, 90)
-  const acts = [release, { ...release, at, set: { neverReady: false } }]
+/** The second release starts after the time limits for the abort and the rollback. */
+const brokenThenGood = drawChecks(2, (between, turn) => {
+  const { fault, fixed, earliest } =
+    turn === 0
+      ? { fault: 'never become ready', fixed: { neverReady: true }, earliest: 80 }
+      : { fault: 'keep crashing', fixed: { crashAfter: 15_000 }, earliest: 95 }
+  const at = 1000 * between(earliest, earliest + 10)
+  const acts = [release, { ...release, at, set: { neverReady: false, crashAfter: 0 } }]
   return run(
-    `A release whose pods never become ready is followed by a good one at ${formatDuration(at)}.`,
+    `A release whose pods ${fault} is followed by a good one at ${formatDuration(at)}.`,
     at + 40_000,
-    { fixed: { neverReady: true }, acts },
+    { fixed, acts },
     () => [completesWithin(RELEASE_TIME, at)],
   )
 })
@@ -244,7 +249,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
         () => [completesWithin(RELEASE_TIME, 75_000), limitsExposure(0.25, 30_000)],
       ),
       ...goodThenBad,
-      ...stalledThenGood,
+      ...brokenThenGood,
     ],
   },
 ]

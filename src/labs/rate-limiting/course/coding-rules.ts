@@ -52,7 +52,10 @@ const check = ({ acts, set, until = 3000, note }: Case): Check<typeof params> =>
 const rule = (key: string, title: string, story: Case, ...drawn: readonly Check<typeof params>[]) =>
   requirement(key, title, check(story), ...drawn)
 
-/** Users overdraw their buckets, pause briefly or for minutes, and return with requests of another cost. */
+/**
+ * The first request costs more than a full bucket holds. Then users overdraw their buckets, pause briefly or for minutes, and
+ * return with requests of another cost. At the end, one retries so often that each request earns a tiny fraction of a token.
+ */
 const drawn = drawChecks(3, (between, turn) => {
   const refill = [0.25, 2.5, 8][turn]!
   const capacity = between(7, 12) + 6 * turn
@@ -64,9 +67,14 @@ const drawn = drawChecks(3, (between, turn) => {
     { at: at + 3000, set: { background: 0 } },
   ]
   return check({
-    set: { capacity, refill, users },
-    acts: [...busy(between(100, 900), 1 + turn), ...busy(back, 3 - turn)],
-    until: back + 3000,
+    set: { capacity, refill, users, cost: capacity + 1 + turn },
+    acts: [
+      burst(50, 1),
+      ...busy(between(100, 900), 1 + turn),
+      ...busy(back, 3 - turn),
+      { at: back + 3000, set: { pattern: 'steady', patternRate: between(110, 190) } },
+    ],
+    until: back + 3000 + 500 * turn,
     note: `In this run it gains ${refill} tokens per second.`,
   })
 })
