@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import { type Caption, hasKind } from '../contract/caption.ts'
+import { type Caption, hasKind, isCalm } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
@@ -120,11 +120,12 @@ class Replays {
     return 'gone'
   }
 
-  /** True also if the question is not about a caption. */
+  /** One kind can report both health and trouble. True also if the question is not about a caption. */
   #showsCaption(copy: AnySimulation): boolean {
-    const kinds = this.#effect.caption?.kind?.split('+')
-    const other = kinds && readCaption(this.#lab, copy)
-    return kinds?.every((kind) => hasKind(other, kind)) ?? true
+    const { caption } = this.#effect
+    if (caption?.kind === undefined) return true
+    const other = readCaption(this.#lab, copy)
+    return caption.kind.split('+').every((kind) => hasKind(other, kind)) && (isCalm(caption) || !isCalm(other))
   }
 
   #planWithout(without: readonly number[], { acted, now }: AnySimulation): readonly AnyIntervention[] {
@@ -137,7 +138,7 @@ class Replays {
 }
 
 /** Groups the acts before an event by their slider or button, most recently used last. */
-function groupByControl({ acts, events }: ActHistory, event: number): readonly ControlUses[] {
+export function groupByControl({ acts, events }: ActHistory, event: number): readonly ControlUses[] {
   const controls = new Map<string, number[]>()
   for (const [index, act] of acts.entries()) {
     if (!(events[index]! <= event)) break

@@ -1,5 +1,5 @@
 import { formatNumber } from '../base/units.ts'
-import type { Caption, Inquiry } from '../contract/caption.ts'
+import { type Caption, type Inquiry, isCalm } from '../contract/caption.ts'
 import { formatGuard, valuesByName } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
@@ -13,15 +13,18 @@ import type { Budget } from '../sim/budget.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import { describeUses } from './action-text.ts'
 import { chainOf } from './causal-chain.ts'
-import { type ActHistory, type Effect, findCausalActs } from './counterfactual.ts'
+import { type ActHistory, type Effect, findCausalActs, groupByControl } from './counterfactual.ts'
 import { Journal } from './journal.ts'
-import type { WhyExplanation } from './protocol.ts'
+import { recallHarm } from './past-harm.ts'
+import type { HarmSpan, WhyExplanation } from './protocol.ts'
 import { describeMove, type Replayed, replayThrough, type Taken } from './step.ts'
 
 /** Number of preceding events that are replayed to find an event's causes. */
 const LOOKBACK_EVENTS = 50_000
 
 const TOO_FAR_BACK = 'Earlier actions are too far back to test whether they caused this.'
+
+const LED_HERE = 'That led to this step.'
 
 type Run = Timeline<unknown, unknown, unknown>
 
@@ -34,6 +37,8 @@ export interface WhyQuery {
   readonly caption?: Caption
   /** Set if the question is about a step, whose values tell apart several occurrences in one event. */
   readonly step?: Step | undefined
+  /** When the caption has reported harm. */
+  readonly harms?: readonly HarmSpan[]
   /** True if a lesson or task has scheduled the acts. */
   readonly isScripted?: boolean | undefined
 }
@@ -75,10 +80,23 @@ export function* explain(
   const isOwn = (index: number): boolean =>
     !query.isScripted && !scheduled.some((act) => isSameAct(act, history.acts[index]!))
   const actions = causes.controls.map((uses) => describeUses(lab, history, uses, isOwn(uses.at(-1)!), speed))
-  const story =
-    lab.account?.(createInquiry(lab, journal, replayed, taken, caption)) ??
-    (taken && (query.step?.reason ?? tellMove(lab, taken, replayed)))
-  const account = [...actions, ...(story ? [story] : []), ...(causes.isTooFarBack ? [TOO_FAR_BACK] : [])]
+  const own = lab.account?.(createInquiry(lab, journal, replayed, taken, caption))
+  const story = own ?? (taken && (query.step?.reason ?? tellMove(lab, taken, replayed)))
+  // A step's reason gives only the last link, which can be a recovery.
+  const bridge = actions.length > 0 && query.step && own === undefined ? [LED_HERE] : []
+  const latest = history.events.findLastIndex((each) => each <= asked.event)
+  const isOver = caption !== undefined && isCalm(caption) && actions.length === 0 && latest >= 0
+  const action = { at: history.acts[latest]?.at ?? 0, event: history.events[latest] ?? 0 }
+  const past = isOver ? yield* recallHarm(lab, run, query.harms ?? [], action, budget) : undefined
+  const account = [
+    ...(past
+      ? [describeUses(lab, history, groupByControl(history, asked.event).at(-1)!, isOwn(latest), speed), past]
+      : []),
+    ...actions,
+    ...bridge,
+    ...(story ? [story] : []),
+    ...(causes.isTooFarBack ? [TOO_FAR_BACK] : []),
+  ]
   const causalActs = causes.controls.map((uses) => uses.at(-1)!)
   if (!taken || !entry) return { part: undefined, account, causalActs }
 

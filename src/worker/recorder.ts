@@ -12,7 +12,7 @@ import { FlowPaths } from './flow-paths.ts'
 import { HarmHistory } from './harm-history.ts'
 import { SampleHistory } from './history.ts'
 import { anyFails, type Check } from './invariant-checks.ts'
-import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
+import type { FlowPath, FrameDetail, HarmSpan, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
 import { isUnlogged } from './unlogged.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
@@ -108,6 +108,10 @@ export class Recorder implements Observer<unknown> {
     const entered = this.outer.filter((state, part) => state !== undefined && counts[part]! > 0)
     const state = (entered.length === 1 ? entered[0] : undefined) ?? topLevelState(main.initial)
     this.#spans.push({ from: 0, event: 0, state })
+  }
+
+  get harms(): readonly HarmSpan[] {
+    return this.#harms?.spans ?? []
   }
 
   onPart(part: number, a: number, b: number, c: number, d: number): void {
@@ -242,7 +246,7 @@ export class Recorder implements Observer<unknown> {
         const until = spans[i + 1]?.from ?? Infinity
         return until - span.from >= min || (until >= from && span.from <= to)
       })
-    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.#harms?.spans ?? [] }
+    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.harms }
   }
 
   /** Returns the recent flow paths as of `position`, oldest first. */

@@ -337,7 +337,7 @@ export class Session {
     const step = part === undefined ? this.#currentStep : undefined
     const caption = part === undefined && !step ? readCaption(lab, run.simulation) : undefined
     const query: WhyQuery = caption
-      ? { part: caption.event?.part, event: caption.event?.event, caption }
+      ? { part: caption.event?.part, event: caption.event?.event, caption, harms: recorder.harms }
       : { part: names.indexOf(part ?? step!.part), event: event ?? step?.event, step }
     const subject =
       part === undefined ? { time: run.simulation.now, ...(step ? { step } : { caption: caption! }) } : undefined

@@ -40,6 +40,13 @@ describe('Why', () => {
     expect(why.causalActs).toEqual([0])
   })
 
+  test('recalls the harm of an action that is over', () => {
+    const acts = [{ at: 2000, do: 'burst' }]
+    const [action, harm] = askWhy(openPlay(templateLab, acts, 20_000, { rate: 1 })).account!
+    expect(action).toMatch(/^You pressed/)
+    expect(harm).toMatch(/^After that, at 00:0[2-5].*has rejected \d+ requests/)
+  })
+
   test('says so if an action is too far back to test', () => {
     const acts = [{ at: 2000, do: 'burst' }]
     const why = askWhy(openPlay(templateLab, acts, 3_000_000, { rate: 100, limit: 1 }))

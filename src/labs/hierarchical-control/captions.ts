@@ -142,13 +142,16 @@ export function account({
   const receives = `Cell ${cell} receives ${perSecond(demand)} requests per second`
   const loss =
     cell <= world.cut
-      ? `Cell ${cell} is cut off from the parent`
+      ? `Cell ${cell} cannot reach the parent`
       : `The network loses ${formatQuantity(values.loss, 'share')} of the messages to the parent`
   const term = formatDuration(values.lease * values.reportEvery)
   const total = values.rate * (CELL_COUNT - 1 + values.crowd)
   switch (occurrence.part) {
     case report.unheard:
-      return `${loss}, so a report of cell ${cell} did not renew its lease. A lease lasts ${term} from its last renewal.`
+      return (
+        `${loss}, so a report went unanswered and did not renew the lease of cell ${cell}. ` +
+        `A lease lasts ${term} from its last renewal.`
+      )
     case lease.expires:
       return (
         `${cell <= world.cut || values.loss > 0 ? `${loss}. ` : ''}No report of cell ` +

@@ -74,7 +74,7 @@ export function caption({ latest, params, world: { loop, own, single } }: Switch
 
 /** Compares the reading that the switch acted on with its threshold, and with the true utilization. */
 export function account({ occurrence, params, world }: SwitchingInquiry): string | undefined {
-  const truth = `Utilization is ${percent(params.level)}, and the pool is needed above ${percent(params.threshold)}.`
+  const truth = `Utilization is ${percent(params.level)}, and the pool is really needed above ${percent(params.threshold)}.`
   if (!occurrence) return `${truth} The switch has not had a reading yet.`
   if (Object.values<number>(partRegistry.parts.single).includes(occurrence.part)) return undefined
   return `${truth} ${describeReading(world, params)}`

@@ -146,6 +146,15 @@ function explainFailures({ params: values, world }: HealthInquiry): string {
         `or timed out after ${formatDuration(values.patience)}.`
 }
 
+function describeLastKill({ findEarlier }: HealthInquiry): string {
+  const kill = findEarlier<'container'>([container.livenessKills, container.startupKills])
+  if (!kill) return ''
+  return (
+    `Pod ${hostName(kill.values.container)} kept failing its probes, ` +
+    `so Kubernetes killed it at ${formatTimestamp(kill.time)}. `
+  )
+}
+
 /** Tells what made probes fail, and what Kubernetes or the load balancer did about it. */
 export function account(inquiry: HealthInquiry): string | undefined {
   const { caption, occurrence, params: values } = inquiry
@@ -193,7 +202,7 @@ export function account(inquiry: HealthInquiry): string | undefined {
   if (!hasKind(caption, 'status')) return undefined
   return caption?.tone === 'fine'
     ? 'No pod has failed enough probes in a row to leave the rotation.'
-    : 'A pod gets traffic only once it has started and passes its readiness probe.'
+    : `${describeLastKill(inquiry)}A pod gets traffic only once it has started and passes its readiness probe.`
 }
 
 /** Maximum number of history badges in the Why panel. */
