@@ -30,7 +30,7 @@ export class HarmHistory {
   record(time: Millis, simulation: Simulation<unknown, unknown, unknown>): void {
     if (time < this.#nextReading) return
     this.#nextReading = time + Math.max(this.#period, time / MAX_READINGS)
-    const caption = readCaption(this.#lab, simulation)
+    const caption = readCaption(this.#lab, simulation, time)
     const harm = isCalm(caption) ? undefined : caption.tone === 'failed' ? 'failed' : 'caution'
     if (harm !== this.#spans.at(-1)?.harm) this.#spans = [...this.#spans, { from: time, harm }]
   }

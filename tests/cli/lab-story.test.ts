@@ -39,7 +39,8 @@ test.each([
   ['api-gateway', 'flaky=1'],
 ])('%s shows a change after its fault, and has the digest of the piped run', async (lab, fault) => {
   const options = `--lab ${lab} --act 5s:${fault} --until 20s`
-  const [text, piped] = [await print(options), await print(options, false)]
+  const text = await print(options)
+  const piped = await print(options, false)
   expect(text).toMatch(/00:05\.0 +Action: .*\n +00:\d\d\.\d to /)
   expect(text.split('\n')[0]).toBe(piped.split('\n')[0])
   expect(piped).not.toContain('The run ends')

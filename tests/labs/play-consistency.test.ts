@@ -49,10 +49,10 @@ const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp
   [
     'hierarchical-control',
     { crowd: 6 },
-    /The busiest cell rejects.*its quota covers its average load/s,
-    /quota of 2\d\d\. The busiest/,
+    /rejected the requests above its quota.*its quota now covers its average load/s,
+    /quota of 2\d\d\. Cell \d rejected the requests above/,
   ],
-  ['push-or-pull', { loss: 0.5 }, /stale agents can match by chance/],
+  ['push-or-pull', { loss: 0.5 }, /Lost messages break the streams/],
   ['traffic-shaper', { scheduler: 'drr', uploads: 4 }, /video is delayed/],
   ['without-consensus', { way: 'majority', loss: 0.5 }, /loss is not modelled for quorums/],
 ]

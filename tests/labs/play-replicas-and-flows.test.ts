@@ -84,5 +84,5 @@ test('a new sale has a full stock, even with gossip of the previous sale in flig
 
 test('a pushed command in flight is not reported as undetected drift', async () => {
   const { caption } = await play('push-or-pull', { way: 'push', changes: 0 }, { 1: 'more' }, 1.1)
-  expect(caption.text).toContain('on its way')
+  expect([caption.kind, caption.tone]).toEqual(['delivering', 'idle'])
 })

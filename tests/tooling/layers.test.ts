@@ -43,7 +43,7 @@ test.each([
   ['app/charts', 'app/diagram', 'app-charts'],
   ['app/diagram', 'app/features/sharing/share', 'app-diagram'],
   ['app/features/sharing/share', 'app/shell', 'app-features'],
-  ['app/features/sharing/embed', 'app/features/sharing/share', 'feature-embed'],
+  ['app/features/sharing/embed', 'app/features/sharing/share', 'feature-sharing/embed'],
   ['app/features/play/new', 'app/features/sharing/share', 'feature-unlisted'],
 ])('%s may not import %s', async (from, to, rule) => {
   expect(await violations(projectWithImport(from, to))).toEqual([`${rule}: src/${from}/a.ts`])

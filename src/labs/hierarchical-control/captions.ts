@@ -115,9 +115,10 @@ export function caption(run: BudgetRunState): Caption {
 }
 
 function describeRejection({ latest, now, params: values, world }: BudgetRunState, part: number): Caption | undefined {
-  const rejection = latest<'cell' | 'limit'>(part)
+  const rejection = latest<'cell'>(part)
   if (!rejection || !isRecentFailure(now - rejection.time)) return undefined
-  const { cell, limit } = rejection.values
+  const { cell } = rejection.values
+  const limit = values.way === 'own' ? values.budget / CELL_COUNT : world.leases[cell - 1]!.limit
   return rejecting({ cell, isSpike: cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit }, rejection)
 }
 

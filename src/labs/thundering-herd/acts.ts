@@ -1,6 +1,6 @@
 import { act, durationParam, numberParam } from '../../contract/declare.ts'
 import type { Act } from '../../contract/lab.ts'
-import { eventDescriptions } from './captions.ts'
+import { eventDescriptions } from './captions/index.ts'
 import { type HerdEvent, selectedEntryIndex } from './model/world.ts'
 import { params } from './params.ts'
 

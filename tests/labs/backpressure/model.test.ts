@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
+import { createRunState } from '../../../src/experiment/run-state.ts'
 import { total } from '../../../src/kits/flows/counter.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
@@ -246,7 +247,7 @@ test('the caption reports that consumers keep sending when backpressure is not p
   const set = { system: 'outbound', reaction: 'ignore', offered: 200, networkRate: 50, capacity: 1000 } as const
   const captionText = (obeys: boolean): string => {
     const run = play(4000, { ...set, obeys })
-    return backpressure.caption({ ...run, world: run.world, params: run.params, now: run.now } as never).text
+    return backpressure.caption(createRunState(backpressure, run) as never).text
   }
   expect(captionText(true)).toContain('consumers stop dequeuing')
   expect(captionText(false)).toContain('consumers keep sending because “Propagate backpressure” is off')

@@ -241,8 +241,7 @@ describe('traffic and faults', () => {
     run.until(4000)
     expect(caption()).toEqual({
       tone: 'failed',
-      cause: 'Service b fails 100% of its requests.',
-      text: expect.stringContaining('Service b fails 100%'),
+      text: expect.stringContaining('Service b fails 100% of its requests.'),
     })
     run.until(8000)
     expect([caption().tone, run.count('status.fails'), run.count('status.recovers')]).toEqual(['fine', 1, 1])

@@ -13,8 +13,17 @@ const { backend, breaker, gates, tries, users } = partRegistry.parts
 
 /** The events that the state of the backends explains. */
 const poolParts: readonly number[] = [
-  ...[tries.fails, tries.timesOut, tries.givesUp, tries.noBudget, tries.nobody],
-  ...[backend.barred, backend.failsTrial, backend.panics, breaker.barred, breaker.failsTrial, users.slows],
+  tries.fails,
+  tries.timesOut,
+  tries.givesUp,
+  tries.noBudget,
+  tries.nobody,
+  backend.barred,
+  backend.failsTrial,
+  backend.panics,
+  breaker.barred,
+  breaker.failsTrial,
+  users.slows,
 ]
 
 const formatRate = (rate: number): string => `${formatNumber(Math.round(rate))} per second`

@@ -34,7 +34,8 @@ function describeDecisionInput({ bound, cpu, measure, measured, memory, why }: D
 
 /** Formats a reading against its threshold, with decimals if both would be rounded to the same percentage. */
 function compare({ bound, measure, measured }: Pick<DecisionRecord, 'bound' | 'measure' | 'measured'>) {
-  const [value, limit] = [formatMetricValue(measure, measured), formatMetricValue(measure, bound)]
+  const value = formatMetricValue(measure, measured)
+  const limit = formatMetricValue(measure, bound)
   const side = Math.abs(measured - bound) < 1e-8 ? 'at' : measured > bound ? 'above' : 'below'
   return value === limit && measure === 'cpu'
     ? { value: formatApart(measured, bound, 'share'), side: `${side} ${formatApart(bound, measured, 'share')}` }

@@ -114,7 +114,8 @@ export function actionsSince(
  */
 export function isRepeating({ actedAt, actions, reversed }: DecisionLog, now: Millis, interval: Millis): boolean {
   if (actions < 2) return false
-  const [last, previous] = [(actions - 1) % ACTIONS, (actions - 2) % ACTIONS]
+  const last = (actions - 1) % ACTIONS
+  const previous = (actions - 2) % ACTIONS
   return reversed[last] === 0 && actedAt[last]! - actedAt[previous]! <= interval && now - actedAt[last]! <= interval
 }
 

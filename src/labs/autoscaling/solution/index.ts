@@ -47,6 +47,7 @@ export const solutions: readonly Solution<typeof params>[] = [
     limits: 'It omits metric collection, target tracking, forecasts and the Kubernetes HPA.',
     requires: { policy: ['thresholds', 'matrix'], cooldownFrom: ['decision'], inCooldown: ['evaluates'] },
     diagrams: () => ['machine', 'decision'],
+    external: ['decision.backlogs', 'decision.crashes'],
     anchors: ({ policy }) => (policy === 'matrix' ? matrixAnchors : thresholdAnchors),
   },
 ]

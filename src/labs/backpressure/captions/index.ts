@@ -188,7 +188,8 @@ const buffer = defineCaption(
 /** Describes the current state of the queue, and the overload behind it. */
 export function caption(run: PressureRunState): Caption {
   const { consumers, consumerState } = run.params
-  const [fullRate, serviceRate] = [totalBaseRate(run.params), serviceRateOf(run.params)]
+  const fullRate = totalBaseRate(run.params)
+  const serviceRate = serviceRateOf(run.params)
   const isOverloaded = consumerState === 'stopped' || fullRate > serviceRate
   const queue = describeQueue(run, isOverloaded)
   if (!isOverloaded) return queue

@@ -136,7 +136,8 @@ function readOpening(
     .filter((slot) => history.event[slot]! <= event)
     .slice(0, values.seen)
   const count = (flag: number): number => probes.filter((slot) => (history.flags[slot]! & flag) !== 0).length
-  const [failed, slow] = [count(FAILED), count(SLOW)]
+  const failed = count(FAILED)
+  const slow = count(SLOW)
   if (failed + slow === 0) return { ...common, rule: 'ignoredProbe' }
   return failed >= values.limit || slow === 0
     ? { ...common, rule: 'failedProbes', badProbes: failed }

@@ -41,7 +41,9 @@ const rejection = defineCaption(
 const expiry = defineCaption(
   'expiry',
   'caution',
-  ({ client }: Numbers<'client'>) => `The lease of client ${client} **expired** because it was not renewed in time.`,
+  ({ client, wroteSafely }: Numbers<'client'> & { readonly wroteSafely: boolean }) =>
+    `The lease of client ${client} **expired** because it was not renewed in time.` +
+    (wroteSafely ? ' Its late write was safe: no other client had the lock.' : ''),
 )
 
 const orphaned = defineCaption(
@@ -109,7 +111,10 @@ function describeHarm(run: LockRunState): Caption | undefined {
 
 function describeExpiry(run: LockRunState): Caption | undefined {
   const expired = findRecent<'client'>(run, CAPTION_DURATION, life.expires)
-  return expired && expiry(expired.values, expired)
+  if (!expired) return undefined
+  const wroteAt = run.last(storage.harmless)
+  const wroteSafely = run.params.resources === 1 && wroteAt > expired.time && !(run.last(life.acquires) > expired.time)
+  return expiry({ ...expired.values, wroteSafely }, expired)
 }
 
 function describeHolder({ latest, now, params: values, world }: LockRunState): Caption {

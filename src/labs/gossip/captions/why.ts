@@ -24,7 +24,8 @@ const { members, rumor } = partRegistry.parts
 /** Says what became of the messages that carried the current rumor. */
 function describeDeliveries({ params: values, world }: GossipInquiry): string {
   const since = (name: 'transmissions' | 'lost' | 'known'): number => world.totals[name] - world.totalsBefore[name]
-  const [sent, lost] = [since('transmissions'), since('lost')]
+  const sent = since('transmissions')
+  const lost = since('lost')
   const messages = `${formatCount(sent, 'messages')} with rumor ${formatNumber(world.number)}`
   if (sent === 0) return `Rumor ${formatNumber(world.number)} began at n${world.source}, and no node has sent it yet.`
   if (lost === 0)

@@ -131,7 +131,8 @@ function describeContainer({ key, values: { container = 0, inRow = 0, needed }, 
 }
 
 function describeCheck({ values: { check = 0 }, before }: HealthMove): MoveDetails {
-  const [host, source] = [Math.floor(check / CHECK_COUNT), check % CHECK_COUNT]
+  const host = Math.floor(check / CHECK_COUNT)
+  const source = check % CHECK_COUNT
   const from = before.replicas[host]?.checks[source]?.state
   return { actor: `${checkTitles[source]} check of ${hostName(host)}`, object: hostName(host), from }
 }

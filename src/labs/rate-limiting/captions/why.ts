@@ -24,7 +24,8 @@ type LimiterInquiry = Inquiry<typeof params, LimiterWorld, LimiterEvent>
 
 /** States the selected limiter's limit, as the end of a sentence. */
 function describeLimit({ capacity, focus, limit, refill, window }: LimiterParams): string {
-  const [name, rate] = [nameInSentence(focus), formatQuantity(refill, '/s')]
+  const name = nameInSentence(focus)
+  const rate = formatQuantity(refill, '/s')
   if (focus === 'tokenBucket') return `${name} holds up to ${formatCount(capacity, 'tokens')} and refills at ${rate}`
   if (focus === 'leakyQueue') return `${name} holds up to ${formatCount(capacity, 'calls')} and releases ${rate}`
   if (focus === 'leakyMeter' || focus === 'gcra')
@@ -35,7 +36,8 @@ function describeLimit({ capacity, focus, limit, refill, window }: LimiterParams
 
 /** Sets the calls of the last window against the limit. */
 function describeDemand({ now, params: settings, world: { history } }: LimiterInquiry): string {
-  let [calls, index] = [0, history.total - 1]
+  let calls = 0
+  let index = history.total - 1
   for (; index >= oldestHistoryIndex(history) && history.time[historySlot(index)]! > now - settings.window; index -= 1)
     if (history.call[historySlot(index)] !== 0) calls += 1
   const isTruncated = index >= 0 && index < oldestHistoryIndex(history)

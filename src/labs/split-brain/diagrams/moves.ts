@@ -7,7 +7,8 @@ import type { params } from '../params.ts'
 type ClusterMove = Move<typeof params, ClusterWorld>
 
 function explainRole({ before, key, params: values, world }: ClusterMove, node: number): string | undefined {
-  const [was, is] = [before.nodes[node]!, world.nodes[node]!]
+  const was = before.nodes[node]!
+  const is = world.nodes[node]!
   const timeout = `its election timeout of ${formatDuration(Math.round(was.randomizedElectionTimeout))}`
   const term = `term ${formatNumber(is.term)}`
   switch (key) {

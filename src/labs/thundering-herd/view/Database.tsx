@@ -6,7 +6,7 @@ import { Node } from '../../../view/scene/Node.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
-import { formatQueries } from '../captions.ts'
+import { formatQueries } from '../captions/index.ts'
 import type { CacheViewProps } from './data.ts'
 
 /** An idle database shows an empty cell per core, up to this many. */

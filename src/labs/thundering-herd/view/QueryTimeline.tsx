@@ -4,7 +4,7 @@ import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { TimeBar } from '../../../view/TimeBar.tsx'
 import { AXIS_TOP_MARGIN, createTimeScale } from '../../../view/time-scale.ts'
-import { formatQueries } from '../captions.ts'
+import { formatQueries } from '../captions/index.ts'
 import type { QueryBar } from '../model/trace.ts'
 import type { readQueryTimeline } from './data.ts'
 

@@ -1,4 +1,4 @@
-import { entryRow } from '../../base/circular-log.ts'
+import { entryRow } from '../../../base/circular-log.ts'
 import {
   formatCount,
   formatDuration,
@@ -7,20 +7,20 @@ import {
   formatRoundedDuration,
   type Millis,
   pluralize,
-} from '../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
-import type { DecisionEvidence } from '../../contract/lab.ts'
-import type { Numbers, Occurrence, RunState } from '../../contract/run-state.ts'
-import { isRecentFailure } from '../../kits/failure-notice.ts'
-import { describeRequestEvent } from '../../kits/requests/probes.ts'
-import { resolveCallSettings } from '../../kits/requests/settings.ts'
-import { serviceCapacity } from './charts.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE, SLOW_CALL_FACTOR } from './model/world.ts'
-import { type params, selectedServiceIndex } from './params/index.ts'
-import { probes } from './probes.ts'
-import { readChain } from './view/chain.ts'
-import { findRecentlyFinishedCalls } from './view/data.ts'
+} from '../../../base/units.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import type { DecisionEvidence } from '../../../contract/lab.ts'
+import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
+import { describeRequestEvent } from '../../../kits/requests/probes.ts'
+import { resolveCallSettings } from '../../../kits/requests/settings.ts'
+import { serviceCapacity } from '../charts.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE, SLOW_CALL_FACTOR } from '../model/world.ts'
+import { type params, selectedServiceIndex } from '../params/index.ts'
+import { probes } from '../probes.ts'
+import { readChain } from '../view/chain.ts'
+import { findRecentlyFinishedCalls } from '../view/data.ts'
 
 type ChainRunState = RunState<typeof params, ChainWorld>
 

@@ -1,12 +1,12 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../base/units.ts'
-import { hasKind, type Inquiry } from '../../contract/caption.ts'
-import { serviceName } from '../../kits/requests/worst-case.ts'
-import { serviceCapacity } from './charts.ts'
-import { describeRejection, formatRounded } from './diagrams/moves.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import { type ChainEvent, type ChainWorld, SLOW_CALL_FACTOR } from './model/world.ts'
-import type { params } from './params/index.ts'
-import { probes } from './probes.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { serviceName } from '../../../kits/requests/worst-case.ts'
+import { serviceCapacity } from '../charts.ts'
+import { describeRejection, formatRounded } from '../diagrams/moves.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { type ChainEvent, type ChainWorld, SLOW_CALL_FACTOR } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+import { probes } from '../probes.ts'
 
 type ChainInquiry = Inquiry<typeof params, ChainWorld, ChainEvent>
 

@@ -1,14 +1,14 @@
-import { sum } from '../../base/math.ts'
-import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../base/units.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
-import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
-import { type Bucket, tokensOf } from '../../engines/scheduling/bucket.ts'
-import { queuedPackets } from '../../engines/scheduling/router.ts'
-import { MAX_WINDOW } from '../../engines/window-sender.ts'
-import { rateOf } from '../../kits/flows/counter.ts'
-import { percentile } from '../../kits/latencies.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import type { ShaperEvent } from './model/index.ts'
+import { sum } from '../../../base/math.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { type Bucket, tokensOf } from '../../../engines/scheduling/bucket.ts'
+import { queuedPackets } from '../../../engines/scheduling/router.ts'
+import { MAX_WINDOW } from '../../../engines/window-sender.ts'
+import { rateOf } from '../../../kits/flows/counter.ts'
+import { percentile } from '../../../kits/latencies.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import type { ShaperEvent } from '../model/index.ts'
 import {
   CALLS,
   drainSpeed,
@@ -22,9 +22,16 @@ import {
   totalGuaranteedRate,
   trafficNames,
   VIDEO,
-} from './model/world.ts'
-import { type params, type ShaperParams, trafficTypes } from './params.ts'
-import { getVideoLag, getVideoShortfall, modemDelay, routerDelay, throughputByType, totalThroughput } from './probes.ts'
+} from '../model/world.ts'
+import { type params, type ShaperParams, trafficTypes } from '../params.ts'
+import {
+  getVideoLag,
+  getVideoShortfall,
+  modemDelay,
+  routerDelay,
+  throughputByType,
+  totalThroughput,
+} from '../probes.ts'
 
 type ShaperRunState = RunState<typeof params, ShaperWorld>
 

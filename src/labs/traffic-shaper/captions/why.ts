@@ -1,9 +1,9 @@
-import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../base/units.ts'
-import { hasKind, type Inquiry } from '../../contract/caption.ts'
-import { GOOD_MOS, RECOVERED_DELAY } from '../../engines/call-quality.ts'
-import { rateOf } from '../../kits/flows/counter.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import type { ShaperEvent } from './model/index.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
+import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { GOOD_MOS, RECOVERED_DELAY } from '../../../engines/call-quality.ts'
+import { rateOf } from '../../../kits/flows/counter.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import type { ShaperEvent } from '../model/index.ts'
 import {
   CALLS,
   drainSpeed,
@@ -14,9 +14,9 @@ import {
   type ShaperWorld,
   trafficNames,
   VIDEO,
-} from './model/world.ts'
-import { params } from './params.ts'
-import { drainTime, modemDelay, throughputByType } from './probes.ts'
+} from '../model/world.ts'
+import { params } from '../params.ts'
+import { drainTime, modemDelay, throughputByType } from '../probes.ts'
 
 type ShaperInquiry = Inquiry<typeof params, ShaperWorld, ShaperEvent>
 

@@ -6,13 +6,13 @@ import {
   formatRoundedDuration,
   type Millis,
   pluralize,
-} from '../../base/units.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
-import type { Numbers, Occurrence, RunState } from '../../contract/run-state.ts'
-import { isRecentFailure } from '../../kits/failure-notice.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import { type HerdEvent, type HerdWorld, SLOW_THRESHOLD } from './model/world.ts'
-import { params } from './params.ts'
+} from '../../../base/units.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { type HerdEvent, type HerdWorld, SLOW_THRESHOLD } from '../model/world.ts'
+import { params } from '../params.ts'
 
 type HerdRunState = RunState<typeof params, HerdWorld>
 

@@ -1,10 +1,10 @@
-import { formatCount, formatDuration, formatEventTime, formatNumber } from '../../base/units.ts'
-import { hasKind, type Inquiry } from '../../contract/caption.ts'
-import { formatQueries } from './captions.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import { coreSpeed } from './model/reads.ts'
-import type { HerdEvent, HerdWorld } from './model/world.ts'
-import type { params } from './params.ts'
+import { formatCount, formatDuration, formatEventTime, formatNumber } from '../../../base/units.ts'
+import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { coreSpeed } from '../model/reads.ts'
+import type { HerdEvent, HerdWorld } from '../model/world.ts'
+import type { params } from '../params.ts'
+import { formatQueries } from './index.ts'
 
 type HerdInquiry = Inquiry<typeof params, HerdWorld, HerdEvent>
 
