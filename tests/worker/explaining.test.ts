@@ -41,7 +41,7 @@ describe('Why', () => {
   })
 
   test('recalls the harm of an action that is over', () => {
-    const acts = [{ at: 2000, do: 'burst' }]
+    const acts = [{ at: 2300, do: 'burst' }]
     const [action, harm] = askWhy(openPlay(templateLab, acts, 20_000, { rate: 1, limit: 4 })).account!
     expect(action).toMatch(/^You pressed/)
     expect(harm).toMatch(/^After that, at 00:0[2-5].*has rejected \d+ requests/)
