@@ -12,6 +12,7 @@ import {
   pausedEventOf,
   playPast,
   release,
+  tabTo,
   waitForLab,
 } from './page.ts'
 import { kinds, show } from './pictures.ts'
@@ -129,9 +130,8 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await page.getByRole('tab', { name: 'Charts' }).focus()
   await page.keyboard.press('ArrowRight')
   await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused()
-  await expect(page.getByText('Why did it happen?')).toBeVisible()
-  // The first tab stop is the "Show all transitions" switch.
-  await page.keyboard.press('Tab')
+  await expect(page.getByTestId('account')).toBeVisible()
+  await tabTo(page, page.getByRole('switch', { name: 'Show all transitions' }))
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/^Occurred/).first()).toBeVisible()

@@ -30,6 +30,7 @@ import {
   extended,
   labTab,
   release,
+  tabTo,
 } from './page.ts'
 import {
   dragHandleTo,
@@ -67,14 +68,6 @@ async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: St
   await expect.soft(page.locator('.metric strong'), step.key).toContainText(metrics.map(({ value }) => value))
   if (!step.prediction) return
   await expect(announced).toContainText(findCorrectOptions(step.prediction, result)[0] === 0 ? 'Correct' : 'Not quite')
-}
-
-async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
-  for (let presses = 0; presses < 30; presses += 1) {
-    if (await target.evaluate((element) => element === document.activeElement)) break
-    await page.keyboard.press(key)
-  }
-  await expect(target).toBeFocused()
 }
 
 async function pressWithKeyboard(page: Page, target: Locator): Promise<void> {

@@ -168,3 +168,11 @@ export async function findViolations(page: Page, within?: string): Promise<reado
 export async function expectAccessible(page: Page): Promise<void> {
   expect.soft(await findViolations(page)).toEqual([])
 }
+
+export async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
+  for (let presses = 0; presses < 30; presses += 1) {
+    if (await target.evaluate((element) => element === document.activeElement)) break
+    await page.keyboard.press(key)
+  }
+  await expect(target).toBeFocused()
+}

@@ -20,6 +20,7 @@ export function useReferenceStateHistory(): StateHistory | undefined {
   const replaced = useSession((state) => state.lab?.designSlot?.replaces)
   const machine = useReferenceRun(({ lab }) => (lab && lab.main === replaced ? getMainStateMachine(lab) : undefined))
   const spans = useReferenceRun((state) => machine && state.detail?.spans)
+  const harms = useReferenceRun((state) => machine && state.detail?.harms)
   const end = useReferenceRun((state) => (machine && state.frame?.end.time) ?? 0)
-  return machine && { title: 'Reference', machine, spans: spans ?? [], end }
+  return machine && { title: 'Reference', machine, spans: spans ?? [], harms, end }
 }
