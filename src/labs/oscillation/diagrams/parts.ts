@@ -7,7 +7,7 @@ const settles = {
   label: 'settles',
   description: 'The error has stayed within one instance for ten evaluations.',
   numbers: ['recovery:ms'],
-  reason: 'The error has stayed within one instance for ten evaluations. Settling took {recovery}.',
+  reason: 'Settling took {recovery}, and ten evaluations since then have found the count within one instance.',
   message: 'Settled {recovery} after the load changed',
   tone: 'fine',
 } as const
