@@ -53,6 +53,7 @@ export type Command =
   /** Opens a scenario and goes to a position in it. */
   | {
       readonly kind: 'open'
+      readonly budget?: Millis
       readonly scenario: Scenario
       readonly position?: Position
       readonly breakpoints?: readonly string[]

@@ -86,7 +86,7 @@ export class Session {
 
   /** Executes a request until its budget expires. Throws if no scenario is open or the lab has a bug. */
   handle(request: Request): Frame {
-    this.#until = this.#clock() + ('budget' in request ? request.budget : SLICE)
+    this.#until = this.#clock() + (('budget' in request ? request.budget : undefined) ?? SLICE)
     const done = this.#execute(request)
     const step = this.#currentStep
     const frame = buildFrame(

@@ -187,7 +187,8 @@ function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
     const acts = scenario.acts.filter(({ at }) => at <= position.time)
     useSession.setState({ pauseAt: undefined })
     if (action.do !== undefined && acts.length < scenario.acts.length) {
-      void sendOpenCommand({ kind: 'open', scenario: { ...scenario, acts }, position, breakpoints })
+      // The act would cancel an unfinished replay and happen too early. A pause point is near, so the replay is short.
+      void sendOpenCommand({ kind: 'open', scenario: { ...scenario, acts }, position, breakpoints, budget: Infinity })
     }
   }
   if (action.set) useSession.setState({ requested: action.set })
