@@ -54,7 +54,7 @@ for (const [screen, size] of screens) {
         await expect.poll(() => clockOf(page)).toBe(125_000)
         await openTab(page, 'Why')
         await page.getByRole('switch', { name: 'Show all transitions' }).click()
-        await page.getByRole('tabpanel', { name: 'Why' }).getByRole('listitem').getByRole('button').first().click()
+        await page.locator('.part-list').getByRole('button').first().click()
         await expect(page.locator('.why-subject')).toBeVisible()
       })
       expect(errors).toEqual([])
