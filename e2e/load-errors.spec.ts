@@ -67,7 +67,7 @@ test('a worker that fails to load is reported, and a reload restores the run wit
 
 test('a lesson or importer that fails to load is reported as a load error', async ({ page }) => {
   await openLab(page, '/rate-limiting?at=1000')
-  await blockFiles(page, '**/{lesson,read}-*.js')
+  await blockFiles(page, '**/{about,read}-*.js')
   await openTool(page, 'About this lab')
   await expect(page.getByRole('alert')).toContainText('The text could not be loaded.')
   const dataTransfer = await page.evaluateHandle(() => {

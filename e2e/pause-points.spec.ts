@@ -69,11 +69,11 @@ test('a scenario does not pause once it has been seen or changed', async ({ page
   await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(20_000)
 })
 
-test('after the user takes control, the caption names the action that continues the scenario', async ({ page }) => {
+test('after the user takes control, a notice names the action that continues the scenario', async ({ page }) => {
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
-  await expect(page.locator('.caption')).toContainText(/To continue the scenario, press .*backend/, { timeout: 30_000 })
+  await expect(page.getByText(/To continue the scenario, press .*backend/)).toBeVisible({ timeout: 30_000 })
 })
 
 test('changing a setting before the pause point keeps the scenario’s fault', async ({ page }) => {

@@ -10,7 +10,7 @@ import type { HarmSpan } from './protocol.ts'
 const MAX_EVENTS = 50_000
 
 /** Returns the middle of the longest period of the worst harm between two times. */
-function findWorstMoment(harms: readonly HarmSpan[], from: Millis, to: Millis): Millis | undefined {
+function findWorstTime(harms: readonly HarmSpan[], from: Millis, to: Millis): Millis | undefined {
   const periods = harms.flatMap(({ from: start, harm }, index) => {
     const length = Math.min(harms[index + 1]?.from ?? to, to) - start
     return harm && start >= from && length > 0 ? [{ start, length, isFailed: harm === 'failed' }] : []
@@ -30,7 +30,7 @@ export function* recallHarm(
   action: { readonly at: Millis; readonly event: number },
   budget: Budget,
 ): Generator<number, string | undefined> {
-  const time = findWorstMoment(harms, action.at, run.simulation.now)
+  const time = findWorstTime(harms, action.at, run.simulation.now)
   if (time === undefined) return undefined
   const copy = run.replay(action.event)
   while (copy.advance({ time, event: action.event + MAX_EVENTS }, budget) === 'behind') yield 0
