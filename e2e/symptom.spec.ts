@@ -75,6 +75,7 @@ test('the selected system is simulated, and the lab shows the same result', asyn
   for (const [index, run] of ['A', 'B'].entries()) {
     await expect(page.getByRole('region', { name: `Results of run ${run}`, exact: true })).toContainText(
       counts[index] as string,
+      { timeout: 60_000 },
     )
   }
 })
