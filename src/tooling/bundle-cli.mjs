@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { renameSync, writeFileSync } from 'node:fs'
+import { readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
 import { licences } from './licences.mjs'
@@ -55,9 +55,8 @@ export async function bundleServeCommand(outDir) {
  */
 export async function bundleApi(outDir) {
   await bundleChunks({ index: 'src/api/index.ts', ...commandEntries }, outDir)
-  const sources = ['index', 'types', 'answer-types', 'import-types', 'review-types', 'weakness-types', 'error'].map(
-    (name) => `src/api/${name}.ts`,
-  )
+  const typeFiles = readdirSync('src/api').filter((name) => name.endsWith('types.ts'))
+  const sources = ['index.ts', 'error.ts', ...typeFiles].map((name) => `src/api/${name}`)
   const flags = ['--ignoreConfig', '--noResolve', '--noCheck', '--declaration', '--emitDeclarationOnly']
   const { code } = await runTool('typescript tsc', [...flags, '--outDir', outDir, ...sources])
   if (code !== 0) throw new Error('The type declarations could not be generated. See the error above.')
