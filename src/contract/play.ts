@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Params, Values } from './param.ts'
+import type { Without } from './without.ts'
 
 /** The key of the preset that Play opens. It starts healthy, schedules no fault and never pauses by itself. */
 export const PLAY = 'play'
@@ -54,6 +55,8 @@ export interface Playground<P extends Params, World> {
   readonly sendOne?: SendOne<World>
   /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
   readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
+  /** The same run without the mechanism. */
+  readonly without?: Without<P, World>
 }
 
 /** Returns the virtual time per wall-clock time at which a lab's Play opens. */

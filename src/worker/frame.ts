@@ -2,6 +2,7 @@ import { CODE, isTabInactive } from '../contract/display/layout.ts'
 import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
 import type { ParamValues, Scoped } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -67,6 +68,7 @@ export function buildFrame(
     latest: latest(running),
     caption: readCaption(lab, simulation),
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
+    ...(lab.play?.without ? { outcome: readOutcome(lab.play.without, simulation as never) } : {}),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

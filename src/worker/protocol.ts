@@ -14,6 +14,7 @@ import type {
   TraceQuery,
   TraceResult,
 } from '../contract/system/tracing.ts'
+import type { RunOutcome } from '../contract/without.ts'
 import type { PresetResult } from '../course/check/preset-result.ts'
 import type { DemonstrationResult } from '../course/model/claim.ts'
 import type { SolvedTable } from '../course/model/table-task.ts'
@@ -265,6 +266,8 @@ export interface Frame {
   readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */
   readonly readings: Readings
+  /** The totals that compare this run with one without the mechanism. The system builder has none. */
+  readonly outcome?: RunOutcome
   /** The data of the requested view. */
   readonly view?: { readonly key: string; readonly data: unknown }
   /** Chart, log and invariant data. Present only if the request asked for it. */

@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { BreakerWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, BreakerWorld> = {
   charts: ['outcomes', 'failures', 'rates'],
@@ -10,4 +11,5 @@ export const play: Playground<typeof params, BreakerWorld> = {
     state === 'disabled'
       ? { text: 'The breaker is disabled, so it never opens.', label: 'Enable breaker', set: {}, act: 'reset' }
       : undefined,
+  without,
 }

@@ -3,6 +3,7 @@ import type { Playground } from '../../contract/play.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { without } from './without.ts'
 
 /** A lock with this TTL does not expire while a user watches. */
 const ENDLESS_TTL: Millis = 600_000
@@ -26,4 +27,5 @@ export const play: Playground<typeof params, LockWorld> = {
     }
   },
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
+  without,
 }

@@ -165,6 +165,7 @@ function completeCall(world: BreakerWorld, ctx: BreakerContext, row: number, out
 function attributeFailure(world: BreakerWorld, ctx: BreakerContext, row: number, outcome: Outcome): void {
   const { milestones, requests, totals } = world
   totals.failed += 1
+  if (outcome === TIMEOUT) totals.timedOut += 1
   world.failedAt = ctx.now
   const absent = ctx.params.backend !== 'up' || milestones.outageEndedAt >= requests.calls.sentAt[row]!
   const away = absent && outcome !== CLIENT_ERROR

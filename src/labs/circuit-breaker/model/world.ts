@@ -44,6 +44,8 @@ const columns = {
 /** Cumulative counters. */
 export interface BreakerTotals {
   failed: number
+  /** Failed calls whose caller waited for the timeout. */
+  timedOut: number
   /** Rejected calls served by the fallback. `rejected` counts those that got an error instead. */
   fallback: number
   rejected: number
@@ -128,6 +130,7 @@ export interface BreakerWorld extends HasDesignSlot {
 
 const createTotals = (): BreakerTotals => ({
   failed: 0,
+  timedOut: 0,
   fallback: 0,
   rejected: 0,
   retries: 0,

@@ -1,0 +1,32 @@
+import { DESIGN } from '../contract/design/design-slot.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
+import type { PlannedAct } from '../contract/preset.ts'
+import type { AnyWithout } from '../contract/without.ts'
+import { type Scenario, withDesign, withSettings } from './scenario.ts'
+
+/** Returns what remains of an act once it can neither operate the mechanism nor change the settings that turn it off. */
+function keepOff(lab: AnyLab, { set, omittedActs = [] }: AnyWithout, act: PlannedAct): readonly PlannedAct[] {
+  const declared = lab.acts[act.do ?? '']
+  if (!declared) return [act]
+  if (omittedActs.includes(act.do ?? '')) return []
+  const changed = Object.keys(declared.sets ?? {})
+  const fixed = changed.filter((name) => Object.hasOwn(set, name))
+  if (fixed.length === 0) return [act]
+  if (fixed.length === changed.length && !declared.event) return []
+  const kept = Object.fromEntries(fixed.map((name) => [name, set[name]])) as ParamValues
+  return [{ ...act, set: { ...act.set, ...kept } }]
+}
+
+/**
+ * Returns the same scenario with the lab's mechanism off from time 0, and with the user's load, faults and other
+ * settings. Each act gives at most one act, whatever follows it, so a second run can replay them as they come.
+ */
+export function withoutMechanism(scenario: Scenario, lab: AnyLab): Scenario {
+  const without = lab.play?.without as AnyWithout | undefined
+  if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
+  const builtIn = without.keepsDesign || !scenario.params[DESIGN] ? scenario : withDesign(lab, scenario, '')
+  const off = withSettings(builtIn, without.set)
+  const acts = off.acts.flatMap((act) => keepOff(lab, without, act))
+  return { ...off, acts: without.act ? [{ at: 0, do: without.act }, ...acts] : acts }
+}
