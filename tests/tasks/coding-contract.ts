@@ -3,7 +3,7 @@ import { findCodeSlot } from '../../src/contract/design/code-slot.ts'
 import { DESIGN, designOf } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { checkTask } from '../../src/course/check/task-check.ts'
-import { findUnknownSetting } from '../../src/course/model/code-outline.ts'
+import { findUnknownName } from '../../src/course/model/code-outline.ts'
 import { codeScenario } from '../../src/course/model/task-run.ts'
 import { startRun } from '../../src/experiment/condition.ts'
 import { runDigest } from '../../src/experiment/run-digest.ts'
@@ -57,9 +57,9 @@ export async function describeCodingTask(lab: AnyLab, { answers, bugs }: TestCod
       else expect(calls?.at(-1)?.expected, text).toBeDefined()
     })
 
-    test('finds no unknown setting in any correct answer', () => {
+    test('finds no unknown name in any correct answer', () => {
       const sources = Object.values({ solution: designOf(task.reference), ...answers })
-      expect(sources.flatMap((source) => findUnknownSetting(source, designOf(task.starter)) ?? [])).toEqual([])
+      expect(sources.flatMap((source) => findUnknownName(source, designOf(task.starter)) ?? [])).toEqual([])
     })
 
     test.each(Object.entries(answers))('passes %s', (_, source) => {

@@ -22,14 +22,10 @@ async function writeSystems(lab: AnyLab, { challenge, reference, starter }: Chal
   return { starter: await write(starter), reference: await write(reference), answer: await write(answer) }
 }
 
-/** A misspelt setting is undefined, which breaks a rule in a way that hides the cause. The parser loads only for this. */
-async function leadWithUnknownSetting(
-  failure: TaskVerdict,
-  task: CourseTask,
-  answer: TaskAnswer,
-): Promise<TaskVerdict> {
-  const { findUnknownSetting } = await import('../model/code-outline.ts')
-  const unknown = findUnknownSetting(designOf(answer), designOf(task.starter))
+/** A misspelt setting or field is undefined, which breaks a rule in a way that hides the cause. The parser loads only for this. */
+async function leadWithUnknownName(failure: TaskVerdict, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
+  const { findUnknownName } = await import('../model/code-outline.ts')
+  const unknown = findUnknownName(designOf(answer), designOf(task.starter))
   return unknown ? { ...failure, text: `${unknown.message} ${failure.text}`, line: unknown.line } : failure
 }
 
@@ -81,7 +77,7 @@ function measureReference(lab: AnyLab, task: ChallengeTask | DiagramTask, check:
 /** Checks an answer to any task. */
 export async function checkAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
   const first = checkTask(lab, task, answer)
-  if (task.kind === 'code' && !first.passed && first.run) return await leadWithUnknownSetting(first, task, answer)
+  if (task.kind === 'code' && !first.passed && first.run) return await leadWithUnknownName(first, task, answer)
   if (!first.passed || !('challenge' in task) || !task.challenge) return first
   const verdict = task.kind === 'challenge' && isSystem(lab) ? await checkSystem(lab, task, answer, first) : first
   if (!verdict.passed || isSameJson(answer, task.reference)) return verdict

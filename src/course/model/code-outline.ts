@@ -38,6 +38,7 @@ class Outline {
   readonly #nodes: Node[] = []
   /** The keys of all variables. */
   readonly #variables: ReadonlySet<string>
+  #declarations: ReadonlyMap<string, Node> | undefined
 
   constructor(source: string) {
     this.#source = source.slice(0, MAX_CODE_LENGTH)
@@ -73,10 +74,13 @@ class Outline {
 
   /** Returns the name in the declaration of a variable or field. */
   findDeclaration(node: Node): Node | undefined {
-    const key = this.keyOf(node)
-    return this.select(/^(Variable|(Private)?Property)Definition$/).find((name) =>
-      this.#declaredKeys(name).includes(key),
+    // The first declaration of a key counts, so it is entered last.
+    this.#declarations ??= new Map(
+      this.select(/^(Variable|(Private)?Property)Definition$/)
+        .toReversed()
+        .flatMap((name) => this.#declaredKeys(name).map((key) => [key, name] as const)),
     )
+    return this.#declarations.get(this.keyOf(node))
   }
 
   /** Returns the type that follows a declared name, or an empty string. */
@@ -85,13 +89,16 @@ class Outline {
     return next?.name === 'TypeAnnotation' ? this.text(next.lastChild) : ''
   }
 
-  /** Returns the members of a named type, each with its own type. */
-  findTypeMembers(type: string): ReadonlyMap<string, string> {
-    const body = this.select(/^TypeDefinition$/)
-      .find((node) => this.text(node) === type)
-      ?.parent?.getChild('ObjectType')
+  /** Returns the members of a named type and of those that it extends, each with its own type. */
+  findTypeMembers(type: string, visited = new Set<string>()): ReadonlyMap<string, string> {
+    if (visited.has(type)) return new Map()
+    visited.add(type)
+    const declaration = this.select(/^TypeDefinition$/).find((node) => this.text(node) === type)?.parent
+    const body = declaration?.getChild('ObjectType')
+    const bases = declaration?.getChildren('TypeName') ?? []
+    const inherited = bases.flatMap((base) => [...this.findTypeMembers(this.text(base), visited)])
     const members = this.select(MEMBER).filter((node) => body && node.parent?.parent?.from === body.from)
-    return new Map(members.map((node) => [this.text(node), this.annotationOf(node)]))
+    return new Map([...inherited, ...members.map((node) => [this.text(node), this.annotationOf(node)] as const)])
   }
 
   /** Lists the fields and methods of the class around a node. */
@@ -145,10 +152,14 @@ class Outline {
     })
   }
 
+  listAssignedProperties(): readonly string[] {
+    return this.select(/^MemberExpression$/).flatMap((node) => (isAssigned(node) ? this.text(node.lastChild) : []))
+  }
+
   /** Lists the properties that the code assigns, or declares in a type. */
   listOwnProperties(): readonly string[] {
     return [
-      ...this.select(/^MemberExpression$/).flatMap((node) => (isAssigned(node) ? this.text(node.lastChild) : [])),
+      ...this.listAssignedProperties(),
       ...this.select(/^PropertyType$/).map((node) => this.text(node.getChild('PropertyDefinition'))),
     ]
   }
@@ -156,6 +167,8 @@ class Outline {
 
 /** Bounds the search through declarations, because unfinished code can define a name by itself. */
 const MAX_TYPE_STEPS = 12
+
+const withoutNullish = (type: string): string => type.replace(/\s*\|\s*(?:undefined|null)\b/g, '')
 
 /** Follows declarations to the type of an expression. A type is its source text, and empty if it is unknown. */
 class TypeFinder {
@@ -170,8 +183,14 @@ class TypeFinder {
     this.#settingsHolders = code.listSettingsHolders(skeleton)
   }
 
+  /** Starts a new search, and returns the type of an expression's value where it has one. */
+  find(node: Node): string {
+    this.#steps = 0
+    return withoutNullish(this.#typeOf(node))
+  }
+
   membersOf(node: Node | null | undefined): ReadonlyMap<string, string> {
-    const type = this.#typeOf(node).replace(/\s*\|\s*(?:undefined|null)\b/g, '')
+    const type = withoutNullish(this.#typeOf(node))
     if (type.startsWith('{')) return new Outline(`type Inline = ${type}`).findTypeMembers('Inline')
     // The skeleton has the members that the simulation really provides.
     const provided = this.#skeleton.findTypeMembers(type)
@@ -236,13 +255,31 @@ export function listCompletions(source: string, offset: number, skeleton: string
 /** A name within this many edits of a setting is taken for a typing error, even if it has a fallback or a declaration. */
 const MAX_TYPING_ERRORS = 2
 
+interface UnknownName {
+  readonly message: string
+  readonly line: number
+}
+
+/** Names what is missing, with the nearest known name, or else with `list`. */
+function describeUnknown(
+  source: string,
+  node: Node,
+  kind: string,
+  known: readonly string[],
+  list: string,
+): UnknownName {
+  const name = source.slice(node.from, node.to)
+  const line = lineAt(source, node.from)
+  const [near] = similarNames(name, known)
+  const advice = near ? `Did you mean “${near}”?` : `${list} ${known.join(', ')}.`
+  return { message: `Line ${line}: ${kind} “${name.slice(0, 40)}”. ${advice}`, line }
+}
+
 /**
  * Finds the first use of a setting that the skeleton does not declare, and whose value is therefore undefined.
  * A class may declare further settings for methods that the task never calls.
  */
-export function findUnknownSetting(source: string, skeleton: string): { message: string; line: number } | undefined {
-  const code = new Outline(source)
-  const declared = new Outline(skeleton)
+function findUnknownSetting(source: string, code: Outline, declared: Outline): UnknownName | undefined {
   const settings = [...declared.findTypeMembers(SETTINGS).keys()]
   const findTypo = (name: string): string | undefined =>
     similarNames(name, settings).find(
@@ -256,9 +293,29 @@ export function findUnknownSetting(source: string, skeleton: string): { message:
       ({ name, hasFallback }) =>
         !settings.includes(name) && (findTypo(name) !== undefined || (!hasFallback && !own.includes(name))),
     )
-  if (!unknown) return undefined
-  const line = lineAt(source, unknown.node.from)
-  const [near] = similarNames(unknown.name, settings)
-  const advice = near ? `Did you mean “${near}”?` : `The settings are ${settings.join(', ')}.`
-  return { message: `Line ${line}: There is no setting “${unknown.name.slice(0, 40)}”. ${advice}`, line }
+  return unknown && describeUnknown(source, unknown.node, 'There is no setting', settings, 'The settings are')
+}
+
+/** Finds the first read of a field that one of the skeleton's other types lacks, unless the code adds that field itself. */
+function findUnknownField(source: string, code: Outline, declared: Outline): UnknownName | undefined {
+  const types = new TypeFinder(code, declared)
+  const provided = declared.select(/^TypeDefinition$/).map((node) => declared.text(node))
+  const assigned = code.listAssignedProperties()
+  for (const { firstChild: receiver, lastChild: field, nextSibling } of code.select(/^MemberExpression$/)) {
+    const name = code.text(field)
+    if (field?.name !== 'PropertyName' || nextSibling?.name === 'ArgList' || assigned.includes(name)) continue
+    const type = types.find(receiver!)
+    if (type === SETTINGS || !provided.includes(type)) continue
+    const fields = [...declared.findTypeMembers(type).keys()]
+    if (fields.length > 0 && !fields.includes(name) && !code.findTypeMembers(type).has(name))
+      return describeUnknown(source, field, `${type} has no field`, fields, 'Its fields are')
+  }
+  return undefined
+}
+
+/** Finds a setting or a field that the code reads, but the simulation does not provide. */
+export function findUnknownName(source: string, skeleton: string): UnknownName | undefined {
+  const code = new Outline(source)
+  const declared = new Outline(skeleton)
+  return findUnknownSetting(source, code, declared) ?? findUnknownField(source, code, declared)
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import { asCode } from '../../../src/contract/param.ts'
-import { findUnknownSetting, listCompletions } from '../../../src/course/model/code-outline.ts'
+import { findUnknownName, listCompletions } from '../../../src/course/model/code-outline.ts'
 import { transpile } from '../../../src/design/code/transpile.ts'
 import { labIds } from '../../../src/labs/catalog.ts'
 import { loadCodingTask } from '../../../src/labs/task-catalog.ts'
@@ -70,7 +70,7 @@ describe('an unknown setting', () => {
     'const { refillRate, capasity } = this.config',
     'const c = this.config; return c.capasity > 1',
   ])('is named with its line in %j', (body) => {
-    expect(findUnknownSetting(withBody(body), bucket)).toEqual({
+    expect(findUnknownName(withBody(body), bucket)).toEqual({
       message: 'Line 22: There is no setting “capasity”. Did you mean “capacity”?',
       line: 22,
     })
@@ -78,10 +78,8 @@ describe('an unknown setting', () => {
 
   test('is found under any name for the settings, and if the interface has the same error', () => {
     const renamed = 'export class TokenBucket {\n  constructor(o) { this.size = o.refilRate }\n}'
-    expect(findUnknownSetting(renamed, bucket)?.message).toMatch(/^Line 2: .*“refillRate”/)
-    expect(findUnknownSetting(withBody('this.config.capacity').replaceAll('capacity', 'capasity'), bucket)?.line).toBe(
-      22,
-    )
+    expect(findUnknownName(renamed, bucket)?.message).toMatch(/^Line 2: .*“refillRate”/)
+    expect(findUnknownName(withBody('this.config.capacity').replaceAll('capacity', 'capasity'), bucket)?.line).toBe(22)
   })
 
   test.each([
@@ -90,17 +88,17 @@ describe('an unknown setting', () => {
     'const sizeOf = (config) => config.initial',
   ])('is not reported in the helper %j', (helper) => {
     for (const source of [`${helper}\n${bucket}`, `${bucket}\n${helper}`])
-      expect(findUnknownSetting(source, bucket)).toBeUndefined()
+      expect(findUnknownName(source, bucket)).toBeUndefined()
   })
 
   test('is found in the pattern of an unfinished constructor', () => {
-    expect(findUnknownSetting('export class TokenBucket { constructor({ burst }) { if (', bucket)?.message).toContain(
+    expect(findUnknownName('export class TokenBucket { constructor({ burst }) { if (', bucket)?.message).toContain(
       '“burst”',
     )
   })
 
   test('that resembles none gets the list', () => {
-    expect(findUnknownSetting(withBody('this.config.burst'), bucket)?.message).toContain('are capacity, refillRate.')
+    expect(findUnknownName(withBody('this.config.burst'), bucket)?.message).toContain('are capacity, refillRate.')
   })
 
   test.each([
@@ -110,19 +108,51 @@ describe('an unknown setting', () => {
     'const { capacity: size, maxKeys = 9 } = this.config',
     'this.config.extra = 1; return this.config.extra',
     'return other.config.size',
-  ])('is not reported in %j', (body) => expect(findUnknownSetting(withBody(body), bucket)).toBeUndefined())
+  ])('is not reported in %j', (body) => expect(findUnknownName(withBody(body), bucket)).toBeUndefined())
 
   test.each(labIds.slice(0, 7))(
     'is not in the skeleton or the reference of %s, but in a misspelt copy',
     async (lab) => {
       const { starter, reference } = (await loadCodingTask(lab))!
       const skeleton = designOf(starter)
-      expect(findUnknownSetting(skeleton, skeleton)).toBeUndefined()
-      expect(findUnknownSetting(designOf(reference), skeleton)).toBeUndefined()
+      expect(findUnknownName(skeleton, skeleton)).toBeUndefined()
+      expect(findUnknownName(designOf(reference), skeleton)).toBeUndefined()
       const misspelt = skeleton.replace(/\}\s*$/, 'get x() { return this.config.zzz } }')
-      expect(findUnknownSetting(misspelt, skeleton)?.message).toMatch(/“zzz”\. The settings are \w/)
+      expect(findUnknownName(misspelt, skeleton)?.message).toMatch(/“zzz”\. The settings are \w/)
     },
   )
+})
+
+const gateway = await skeletonOf('api-gateway')
+
+describe('an unknown field', () => {
+  const find = (body: string) => findUnknownName(gateway.replace("return 'allow'", body), gateway)?.message
+
+  test.each([
+    [
+      'const { token } = request; token.expires',
+      /^Line \d+: Token has no field “expires”\. Did you mean “expiresAt”\?$/,
+    ],
+    ['request.token?.scope', /Token has no field “scope”\. Did you mean “scopes”/],
+    ['request.verified', /Request has no field “verified”\. Its fields are id, user, scope, token\./],
+  ])('is named in %j', (body, message) => expect(find(body)).toMatch(message))
+
+  test.each([
+    'request.token.scopes.length',
+    'request.seen = true; request.seen',
+    'request.hasOwnProperty("token")',
+    'request[name]',
+    'const own = { expires: 1 }; own.expires',
+    'interface Loop extends Loop {}\nconst own: Loop = load(); own.any',
+  ])('is not reported in %j', (body) => expect(find(body)).toBeUndefined())
+
+  test('is not one that a type inherits', async () => {
+    const skeleton = await skeletonOf('split-brain')
+    const read = (field: string) =>
+      findUnknownName(`${skeleton}\nconst read = (voter: Voter) => voter.${field}`, skeleton)
+    expect(read('lastLogTerm')).toBeUndefined()
+    expect(read('lastLogTern')?.message).toContain('Did you mean “lastLogTerm”?')
+  })
 })
 
 describe('another language', () => {

@@ -24,7 +24,7 @@ function useTypingError(lab: AnyLab, text: string, skeleton: string): CodeProble
     // If the parser cannot be loaded, Run still reports the error.
     const parse = (): void =>
       void Promise.all([slot?.findSyntaxError(text), import('../../../../course/model/code-outline.ts')]).then(
-        ([error, { findUnknownSetting }]) => setFound({ text, error: error ?? findUnknownSetting(text, skeleton) }),
+        ([error, { findUnknownName }]) => setFound({ text, error: error ?? findUnknownName(text, skeleton) }),
         () => undefined,
       )
     const timer = setTimeout(parse, PARSE_DELAY)
@@ -33,7 +33,7 @@ function useTypingError(lab: AnyLab, text: string, skeleton: string): CodeProble
   return found?.text === text ? found.error : undefined
 }
 
-/** Returns what is known to be wrong with a source: its length, its syntax, a setting's name, or why its run was stopped. */
+/** Returns what is known to be wrong with a source: its length, its syntax, an unknown name, or why its run was stopped. */
 export function useCodeProblem(lab: AnyLab, text: string, skeleton: string): CodeProblem | undefined {
   const typing = useTypingError(lab, text, skeleton)
   const stop = useSession(({ design, stop }) => (stop?.isCodeFailure && design === asCode(text) ? stop : undefined))
