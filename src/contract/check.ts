@@ -43,6 +43,8 @@ export interface RuleViolation {
   readonly expected: string
   /** Why, in one or two sentences with the run's numbers: "The bucket holds 0.2 tokens, and the request costs 1." */
   readonly reason: string
+  /** The key of the rule that it breaks, if the calls show that. Defaults to the rule whose run this is. */
+  readonly rule?: string | undefined
   /** Selects the earlier calls that are shown with it. Defaults to those of the same instance. */
   readonly isRelated?: (call: CodeCall) => boolean
 }

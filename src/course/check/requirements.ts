@@ -36,6 +36,13 @@ function* runRequirements(attempt: Attempt, requirements: readonly Requirement[]
 const isUnexplained = ({ check, objection, run }: CheckResult): boolean =>
   check.createJudge !== undefined && objection === undefined && !run.halted
 
+/** Returns the index of the requirement that a judge names. A run can meet the subject of another one than its own. */
+function findNamedRule({ objection }: CheckResult, requirements: readonly Requirement[]): number | undefined {
+  const rule = typeof objection?.what === 'object' ? objection.what.rule : undefined
+  const index = requirements.findIndex(({ key }) => key === rule)
+  return index < 0 ? undefined : index
+}
+
 /** Judges requirements up to the first that fails. A pass shows the first run, in which the problem is set. */
 export function checkRequirements(
   attempt: Attempt,
@@ -49,9 +56,13 @@ export function checkRequirements(
       if (!shown.run)
         shown = { run: { scenario: result.scenario, position: endOf(endTimeOf(result.check)) }, shown: index }
       runs += 1
-    } else if (isUnexplained(result)) failure ??= { index, result }
+      continue
+    }
+    const found = { index: findNamedRule(result, requirements) ?? index, result }
+    // The requirements before the failed one count as met, so they must all have run.
+    if (isUnexplained(result) || found.index > index) failure ??= found
     else {
-      failure = { index, result }
+      failure = found
       break
     }
   }

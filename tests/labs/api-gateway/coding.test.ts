@@ -10,6 +10,26 @@ await describeCodingTask(apiGateway, {
       rule: 'authentication',
       says: /an expired token/,
     },
+    'it checks the scope before the expiry': {
+      replace: ['now > token.expiresAt', '(now > token.expiresAt && token.scopes.includes(scope))'],
+      rule: 'authentication',
+      says: /an expired token that also lacked the scope.* returned "forbidden"/,
+    },
+    'it matches a scope as a substring': {
+      replace: ['scopes.includes', 'scopes.join().includes'],
+      rule: 'authorization',
+      says: /whose scopes, \[.+\], lack "\w+", but admit\(\) returned "allow"/,
+    },
+    'it matches a scope as a prefix': {
+      replace: ['includes(scope)', 'some((each) => each.startsWith(scope))'],
+      rule: 'authorization',
+      says: /-log"\], lack/,
+    },
+    'the scope is a constant': {
+      replace: ['includes(scope)', "includes('orders')"],
+      rule: 'authorization',
+      says: /lack "invoices"/,
+    },
     'it selects a backend that does not exist': {
       replace: ['this.pool.indexOf(chosen)', '3'],
       rule: 'authentication',

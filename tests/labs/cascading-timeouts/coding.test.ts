@@ -6,8 +6,13 @@ await describeCodingTask(cascadingTimeouts, {
   answers,
   bugs: {
     'the timeout is too short': { replace: ['5 * this', '2 * this'], rule: 'chain', says: /slow response/ },
+    'the timeout has a fixed cap': {
+      replace: ['Math.min(timeLeft,', 'Math.min(10000, timeLeft,'],
+      rule: 'chain',
+      says: /C takes 12 s instead of 4 s/,
+    },
     'it ignores the deadline': {
-      replace: ['Math.min(timeLeft,', 'Math.min(5000,'],
+      replace: ['Math.min(timeLeft,', 'Math.min(Math.max(5000, timeLeft),'],
       rule: 'deadline',
       says: /timeout of 5000 ms/,
     },

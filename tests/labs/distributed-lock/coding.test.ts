@@ -22,7 +22,7 @@ await describeCodingTask(distributedLock, {
     'a lease never expires': { replace: ['now + this.config.ttl', 'Infinity'], rule: 'expiry', says: /has expired/ },
     'a denied request extends the lease': {
       replace: ['return undefined', 'return void (this.until = now + this.config.ttl)'],
-      rule: 'expiry',
+      rule: 'denied',
     },
     'the token is constant': { replace: ['++this.token', '1'], rule: 'tokens', says: /Expected a token above 1\./ },
     'a release resets the token': {
@@ -38,6 +38,11 @@ await describeCodingTask(distributedLock, {
     'anybody can extend': { replace: ['!this.isHolder(owner, token, now)', 'now > this.until'], rule: 'stale' },
     'neither the owner nor the token is compared': { replace: ['owner === this.owner && ', ''], rule: 'stale' },
     'anybody can release': { replace: ['if (owner === this.owner) this', 'this'], rule: 'owner', says: /still valid/ },
+    'a client can release its own later lease': {
+      replace: ['if (owner === this.owner) this', "if (owner.split('#')[0] === this.owner.split('#')[0]) this"],
+      rule: 'owner',
+      says: /still valid\. client-\d#\d+ has just called release\(\), but did not hold the lock/,
+    },
     'a rejected heartbeat extends the successor’s lease': {
       replace: ['return false', '{ if (now <= this.until) this.until = now + this.config.ttl; return false }'],
       rule: 'rejected',

@@ -43,6 +43,14 @@ await describeCodingTask(gossip, {
       replace: ['this.since[member] = now', 'this.since[member] = this[member] ??= now'],
       rule: 'again',
     },
+    'a verdict on a suspect is ignored': {
+      replace: [
+        "{ this.states[member] = 'dead' }",
+        "{ if (this.states[member] !== 'suspect') this.states[member] = 'dead' }",
+      ],
+      rule: 'dead',
+      says: /returned "suspect"\. Expected "dead"/,
+    },
     'other nodes’ verdicts are ignored': { replace: ["{ this.states[member] = 'dead' }", '{}'], rule: 'dead' },
     'death is final': {
       replace: ['alive(member) {', "alive(member) { if (this.states[member] === 'dead') return;"],

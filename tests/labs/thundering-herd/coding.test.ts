@@ -25,6 +25,14 @@ await describeCodingTask(thunderingHerd, {
       rule: 'stale',
       says: /told to wait/,
     },
+    'readers wait after a failed refresh': {
+      replace: [
+        'this.next[key] = succeeded',
+        'if (!succeeded) this.config = { ...this.config, grace: 0 }\nthis.next[key] = succeeded',
+      ],
+      rule: 'stale',
+      says: /database is down\. A reader was told to wait/,
+    },
     'it serves a missing value': { replace: ["'wait'", "'serve'"], rule: 'cold', says: /no value to serve/ },
     'it keeps the lock after a success': { replace: ['succeeded ? now :', ''], rule: 'cold', says: /must not delay/ },
     'all keys share a lock': {
@@ -37,7 +45,7 @@ await describeCodingTask(thunderingHerd, {
     'it ignores the end of the grace period': {
       replace: ['now < expiresAt + grace', 'expiresAt > 0'],
       rule: 'grace',
-      says: /more than the grace period/,
+      says: /for up to [\d.]+ m?s more than the grace period of 800 ms/,
     },
     'it repeats a failed query at once': {
       replace: ['now + 500', 'now'],

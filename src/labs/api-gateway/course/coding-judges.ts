@@ -1,5 +1,6 @@
 import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
 import type { Judge as AnyJudge } from '../../../contract/check.ts'
+import { findScopes } from '../design/code.ts'
 import type { GatewayRequest } from '../model/request.ts'
 import type { GatewayCounters, GatewayWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
@@ -24,15 +25,19 @@ const answers: Readonly<Record<string, string>> = {
   user: 'user-limit',
   global: 'global-limit',
 }
-const flaws: Readonly<Record<string, string>> = {
-  missing: 'no token',
-  expired: 'an expired token',
-  noScope: 'a valid token without the required scope',
+
+function describeFlaw(request: GatewayRequest): string {
+  const { granted, required } = findScopes(request)
+  if (request.token === 'missing') return 'no token'
+  if (request.token === 'noScope') return `a valid token whose scopes, ${JSON.stringify(granted)}, lack "${required}"`
+  const token = request.token === 'expired' ? 'an expired token' : 'an unverified token'
+  return granted.includes(required) ? token : `${token} that also lacked the scope`
 }
 
 /** Bad tokens get their own status, and ordinary users are rejected by no limit other than `allowedLimit`. */
 export const admitsCorrectly = (allowedLimit?: string): Judge =>
-  eachResponse(({ number, sender, steps, token, user }) => {
+  eachResponse((request) => {
+    const { number, sender, steps, token, user } = request
     const answer = answers[steps.at(-1)!.gate] ?? 'allow'
     const returned = `but admit() returned "${answer}".`
     if (token !== 'valid') {
@@ -40,7 +45,7 @@ export const admitsCorrectly = (allowedLimit?: string): Judge =>
       // Limiting a forger before authentication is sound, as long as nobody else pays for it.
       if (answer === expected || (answer === 'user-limit' && token !== 'noScope' && sender !== 'noisy'))
         return undefined
-      return `Request ${number} had ${flaws[token] ?? 'a token that is not verified'}, ${returned} Expected "${expected}".`
+      return `Request ${number} had ${describeFlaw(request)}, ${returned} Expected "${expected}".`
     }
     if (answer === 'allow' || answer === allowedLimit) return undefined
     if (sender === 'noisy')

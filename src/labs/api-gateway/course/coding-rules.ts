@@ -152,16 +152,16 @@ const relapses = drawChecks(1, (between) => {
 export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
   {
     key: 'authentication',
-    title: 'Only a missing, unverified or expired token is unauthenticated',
+    title: 'Only a missing, unverified or expired token is unauthenticated, whatever its scopes',
     checks: [
       run('Half of the tokens are invalid.', 3000, { fixed: { ...ample, badTokens: 0.5 } }, () => [admitsCorrectly()]),
     ],
   },
   {
     key: 'authorization',
-    title: 'A token without the required scope is forbidden',
+    title: 'A valid token without the request’s exact scope is forbidden',
     checks: [
-      run('Some tokens lack the scope.', 1000, { fixed: { ...ample, noScope: 0.4 } }, () => [admitsCorrectly()]),
+      run('Some tokens lack the scope.', 2000, { fixed: { ...ample, noScope: 0.4 } }, () => [admitsCorrectly()]),
     ],
   },
   {

@@ -30,12 +30,35 @@ const rejectingStages = {
   'global-limit': 'global',
 } as const
 
-function describeToken({ issuedAt, token }: GatewayRequest, { now, params }: GatewayContext): CodeValue {
+const SCOPES = ['orders', 'invoices']
+
+/**
+ * Returns the scope that a request needs, and those of its token. Both follow from the request's number, so that they take
+ * no random numbers from the run.
+ */
+export function findScopes({ number, token }: GatewayRequest): { required: string; granted: readonly string[] } {
+  const required = SCOPES[number % SCOPES.length]!
+  const turn = Math.floor(number / SCOPES.length)
+  const all = ['profile', ...SCOPES]
+  if (token === 'valid') return { required, granted: all }
+  const insufficient = [
+    all.filter((scope) => scope !== required),
+    ['profile', `archived-${required}`],
+    [`${required}-log`],
+    [],
+  ]
+  // An invalid token may have the scope or not.
+  const lists = token === 'noScope' ? insufficient : [all, ['profile']]
+  return { required, granted: lists[turn % lists.length]! }
+}
+
+function describeToken(request: GatewayRequest, { now, params }: GatewayContext): CodeValue {
+  const { issuedAt, token } = request
   if (token === 'missing') return undefined
   return {
     verified: token === 'valid' || token === 'noScope' || token === 'expired',
     expiresAt: Math.floor(token === 'expired' ? (now - 1) / 2 : Math.max(now + 2, issuedAt + params.tokenLife)),
-    scopes: token === 'noScope' ? ['profile'] : ['profile', 'orders'],
+    scopes: findScopes(request).granted,
   }
 }
 
@@ -44,7 +67,7 @@ export function askToAdmit(world: GatewayWorld, request: GatewayRequest, ctx: Ga
   const shown = {
     id: request.number,
     user: `user-${request.user}`,
-    scope: 'orders',
+    scope: findScopes(request).required,
     token: describeToken(request, ctx),
   }
   return rejectingStages[project.call(world, ctx, 'admit', [shown, ctx.now], admission) ?? 'allow']

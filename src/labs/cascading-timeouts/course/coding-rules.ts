@@ -114,8 +114,16 @@ const errors = (from: Millis, to: Millis): readonly PlannedAct[] => [
   { at: to, set: { errorShare: 0 } },
 ]
 
-const otherServiceTimes = drawChecks(2, (between, turn) => {
-  const serviceTime = 100 * (turn === 0 ? between(3, 5) : between(10, 15))
+/** C's usual times, up to the longest that the task names. */
+const SERVICE_TIMES = [
+  { min: 300, max: 500 },
+  { min: 1000, max: 1500 },
+  { min: 4000, max: 4000 },
+]
+
+const otherServiceTimes = drawChecks(SERVICE_TIMES.length, (between, turn) => {
+  const { min, max } = SERVICE_TIMES[turn]!
+  const serviceTime = 100 * between(min / 100, max / 100)
   const set = { ...slowChain, serviceTime, patience: 20 * serviceTime, service: 'slow' } as const
   return run(
     `C takes ${formatDuration(3 * serviceTime)} instead of ${formatDuration(serviceTime)}, ` +

@@ -46,6 +46,14 @@ function applyCall({ args: [owner], method, result, time }: CodeCall, grant: Gra
 /** Hides the questions that the simulation asks in order to draw the holder. */
 const isRelated = ({ method }: CodeCall): boolean => method !== 'isHolder'
 
+/** Returns the client whose release() has just freed a valid lease that was not its own, if a wrong response shows that. */
+function findWrongReleaser(calls: readonly CodeCall[], wrong: CodeCall, holder: Grant | undefined): CodeValue {
+  const treatsAsFree = wrong.method === 'acquire' ? wrong.result !== undefined : wrong.result === false
+  const last = calls.slice(0, calls.indexOf(wrong)).findLast(isRelated)
+  const followsRelease = last?.method === 'release' && last.time === wrong.time
+  return holder && treatsAsFree && followsRelease ? last.args[0] : undefined
+}
+
 /** Follows the lease through the calls, and returns the first response that contradicts it. */
 export function findWrongResponse(
   calls: readonly CodeCall[],
@@ -63,7 +71,10 @@ export function findWrongResponse(
       const reason = isReplaced
         ? `${call.args[0]} lost the lock before it was granted to ${grant?.owner}.`
         : describeGrant(grant, call.time, ttl)
-      return { call, expected, reason, isRelated }
+      const releaser = findWrongReleaser(calls, call, holderAt(call.time))
+      if (releaser === undefined) return { call, expected, reason, isRelated }
+      const cause = `${releaser} has just called release(), but did not hold the lock.`
+      return { call, expected, reason: `${reason} ${cause}`, rule: 'owner', isRelated }
     }
     const next = applyCall(call, grant)
     if (checksTokens && grant && next && next.owner !== grant.owner && next.token <= grant.token) {

@@ -17,6 +17,15 @@ const scripted: Partial<LockParams> = {
   restartTime: 60_000,
 }
 
+/** All clients ask at the same instant and do not retry, so no request arrives during the lease. */
+const singleRequests: Partial<LockParams> = {
+  clients: 3,
+  acquireTimeout: 0,
+  latency: 10,
+  latencyDistribution: 'constant',
+}
+
+const crash: PlannedAct = { at: 300, do: 'crash' }
 const pause = (at: Millis, time: Millis): PlannedAct => ({ at, do: 'pause', with: { time } })
 
 interface Case {
@@ -69,23 +78,26 @@ const drawn = drawChecks(2, (between, turn) => {
 export const rules: readonly Requirement<typeof params>[] = [
   rule('exclusive', 'One client holds the lock at a time', { until: 500 }),
   rule('release', 'A release frees the lock', { until: 1050 }),
-  // The last request arrives 0.5 ms after the second crashed holder's lease has expired. The simulation has not asked
-  // isHolder() by then, so acquire() must notice the expiry itself.
-  rule('expiry', 'A lease expires after its TTL', {
-    set: { clients: 3, latency: 10, latencyDistribution: 'constant' },
-    acts: [
-      { at: 300, do: 'crash' },
-      { at: 3000, set: { acquireTimeout: 0 } },
-      { at: 3000, do: 'everybody' },
-      { at: 3200, do: 'crash' },
-      { at: 4000, set: { latency: 10.5 } },
-      { at: 4000, do: 'everybody' },
-    ],
-    until: 4100,
+  rule(
+    'expiry',
+    'A lease expires after its TTL',
+    { set: singleRequests, acts: [crash], until: 1500 },
+    // The last request arrives 0.5 ms after the lease has expired. The simulation has not asked isHolder() by then, so
+    // acquire() must notice the expiry itself.
+    check({
+      set: singleRequests,
+      acts: [crash, { at: 1100, set: { latency: 10.5 } }, { at: 1100, do: 'everybody' }],
+      until: 1200,
+    }),
+  ),
+  rule('denied', 'A denied request does not extend the holder’s lease', {
+    set: { clients: 3 },
+    acts: [crash],
+    until: 2000,
   }),
   rule('tokens', 'Every grant has a higher token', {
     set: { clients: 3 },
-    acts: [{ at: 300, do: 'crash' }],
+    acts: [crash],
     until: 2500,
     checksTokens: true,
   }),

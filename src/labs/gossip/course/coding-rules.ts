@@ -46,7 +46,10 @@ function findWrongStatus(calls: readonly CodeCall[]): RuleViolation | undefined 
     else if (method === 'status') {
       const { reason, statuses } = expectStatus(entry, time, timeout)
       const isRelated = (other: CodeCall): boolean => other.args[0] === subject || other.method === 'constructor'
-      if (!statuses.includes(String(result))) violations.push({ call, expected: `"${statuses[0]}"`, reason, isRelated })
+      // Other nodes declare a member dead in the runs of several rules.
+      const rule = entry?.report === 'dead' ? 'dead' : undefined
+      if (!statuses.includes(String(result)))
+        violations.push({ call, expected: `"${statuses[0]}"`, reason, rule, isRelated })
     } else if (method !== 'suspect' || !entry || entry.report === 'alive')
       entries.set(subject, { report: method, at: time })
   }

@@ -35,10 +35,10 @@ const maxWait =
 
 /** Only the readers that refresh may wait. */
 const nobodyWaits =
-  (advice: string, until: Millis = Infinity) =>
+  (advice: string) =>
   (): Judge =>
-  ({ calls, now }) =>
-    now < until && calls.at(-1)?.result === 'wait'
+  ({ calls }) =>
+    calls.at(-1)?.result === 'wait'
       ? `A reader was told to wait, although the cached value could be served. ${advice}`
       : undefined
 
@@ -52,11 +52,17 @@ const isRefreshedBy =
 
 const withinGrace =
   (): Judge =>
-  ({ params: { grace }, world: { violations } }) =>
-    violations.age > 0
-      ? `A reader got a value that had been stale for more than the grace period of ${formatDuration(grace)}. ` +
-        'After that, readers must refresh or wait.'
-      : undefined
+  ({ calls, params: { grace }, world: { violations } }) => {
+    if (violations.age === 0) return undefined
+    return () => {
+      const served = calls.filter(({ method, result }) => method === 'read' && result === 'serve')
+      const stalest = served.reduce((max, { args: [, expiresAt], time }) => Math.max(max, time - Number(expiresAt)), 0)
+      return (
+        `Readers got a value that had been stale for up to ${formatDuration(Math.ceil(stalest - grace))} ` +
+        `more than the grace period of ${formatDuration(grace)}. After expiresAt + grace, readers must refresh or wait.`
+      )
+    }
+  }
 
 interface Case {
   readonly set?: Partial<HerdParams>
@@ -104,16 +110,20 @@ const repeatedCrashes = drawChecks(1, (between) => {
   )
 })
 
-const otherGracePeriods = drawChecks(2, (between, turn) => {
-  const grace = 100 * (turn === 0 ? between(1, 3) : between(30, 40))
-  const ttl = 100 * between(5, 9)
-  return run(
-    `The value expires at ${formatDuration(ttl)} while the database is down.`,
-    { set: { ttl, grace, database: 'down', clients: 200 }, until: ttl + grace + 500 },
-    withinGrace,
-    nobodyWaits(`The grace period lasts until ${formatDuration(ttl + grace)}.`, ttl + grace - 50),
-  )
-})
+/** Every refresh fails, so the value stays stale. Each run lasts until `margin` after the end of the grace period. */
+function expiriesInOutage(margin: Millis, createJudge: (graceEnd: Millis) => () => Judge) {
+  const expiry = (ttl: Millis, grace: Millis, clients: number) =>
+    run(
+      `The value expires at ${formatDuration(ttl)} while the database is down.`,
+      { set: { ttl, grace, database: 'down', clients }, until: ttl + grace + margin },
+      createJudge(ttl + grace),
+    )
+  const drawn = drawChecks(2, (between, turn) => {
+    const grace = 100 * (turn === 0 ? between(1, 3) : between(30, 40))
+    return expiry(100 * between(5, 9), grace, 200)
+  })
+  return [expiry(1000, 800, 300), ...drawn]
+}
 
 /** Few clients keep the waiting readers, and so the time of a check, small. */
 const longOutages = drawChecks(1, (between) => {
@@ -180,6 +190,7 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         nobodyWaits('A stale value is usable until expiresAt + grace.'),
         isRefreshedBy(2000),
       ),
+      ...expiriesInOutage(-50, (graceEnd) => nobodyWaits(`The grace period lasts until ${formatDuration(graceEnd)}.`)),
     ],
   },
   {
@@ -240,15 +251,7 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
   {
     key: 'grace',
     title: 'No value is served after its grace period',
-    checks: [
-      run(
-        'The value expires at 1 s while the database is down.',
-        { set: { ttl: 1000, grace: 800, database: 'down', clients: 300 }, until: 2200 },
-        withinGrace,
-        nobodyWaits('The grace period lasts until 1.8 s.', 1750),
-      ),
-      ...otherGracePeriods,
-    ],
+    checks: expiriesInOutage(500, () => withinGrace),
   },
   {
     key: 'outage',
