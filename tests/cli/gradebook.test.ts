@@ -159,6 +159,26 @@ describe('an email address', () => {
   })
 })
 
+test.each<[string, Files, string]>([
+  [
+    'a login that only a roster’s column explains',
+    {
+      'roster.csv': 'Last Name,First Name,Username\nLi,Bo,bli',
+      'all/Lab 1_bli_attempt_2026-01-05-10-00-00_a.txt': RIGHT,
+    },
+    'Username',
+  ],
+  [
+    'another address than the roster’s',
+    { 'roster.csv': 'Name,Email\nAda,ada@example.org', 'form.csv': `Email,Name,Link\nada@example.com,Ada,${RIGHT}` },
+    'name',
+  ],
+  ['a number with two names', { 'form.csv': `Name,Number,Link\nAda,20261,${WRONG}\nA. King,20261,${RIGHT}` }, 'Number'],
+])('%s gives one row with the option that its warning names', async (_, files, by) => {
+  expect(await grade(files)).toMatchObject({ sheet: { length: 2 }, stderr: expect.stringContaining('--learner-by') })
+  expect((await grade(files, [...ONE, '--learner-by', by])).sheet).toEqual([expect.stringMatching(/\|solved$/)])
+})
+
 describe('a diagram or class that is handed in as text', () => {
   const lock = requireTask(course, undefined, '3.2')
   const bucket = requireTask(course, 'rate-limiting', 'code')

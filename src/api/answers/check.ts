@@ -61,7 +61,9 @@ function describeUnlisted(learners: readonly Learner[]): readonly string[] {
     const work = submissions.find((each) => !isBlank(each))
     if (isInRoster || !work) return []
     const subject = name === '' ? 'This work has no name, so it' : quoteUntrusted(name)
-    return `${work.source}: ${subject} matches nobody in the roster, and may belong to a listed learner without answers.`
+    const advice =
+      name === '' ? '' : ' If a column of the roster identifies this learner, give its heading to --learner-by.'
+    return `${work.source}: ${subject} matches nobody in the roster, and may belong to a listed learner without answers.${advice}`
   })
 }
 
