@@ -4,7 +4,7 @@ import type { AnyLab } from '../src/contract/lab.ts'
 import type { LessonStep, StepMove } from '../src/contract/lesson-step.ts'
 import { runDemonstration } from '../src/course/check/demonstration.ts'
 import { findCorrectOptions } from '../src/course/model/claim.ts'
-import { runAfterMove } from '../src/course/model/step-move.ts'
+import { listStepControls, runAfterMove } from '../src/course/model/step-move.ts'
 import { listStepMetrics } from '../src/course/model/step-screen.ts'
 import { reportStep, withoutTermMarks } from '../src/course/model/step-text.ts'
 import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/steps.ts'
@@ -358,6 +358,16 @@ async function expectResultToFit(page: Page, lab: AnyLab, step: LessonStep): Pro
     .toEqual([])
 }
 
+/** A slider or a row of buttons that the picture has is not repeated in the step's text. */
+async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep): Promise<void> {
+  for (const { param } of listStepControls(step)) {
+    const inPicture = page.locator(`.step-picture :is(.grip, .press-row > .press)[data-changes="${param}"]`)
+    if ((await inPicture.count()) === 0) continue
+    const control = card(page).locator('.control', { has: page.getByText(lab.params[param].label, { exact: true }) })
+    await expect(control.locator('[type="range"], [type="radio"], [role="switch"], select')).toHaveCount(0)
+  }
+}
+
 for (const lab of catalog) {
   // `tests/lessons` checks the results of the other steps without a browser.
   test(`${lab.id}: loads within its budget, and a goal is met on the picture`, extended, async ({ page }) => {
@@ -370,6 +380,7 @@ for (const lab of catalog) {
       await skipToResult(page, step)
       wasTouched = await solveGoal(page, step.turn)
       await expectResultToFit(page, lab, step)
+      await expectEachControlOnce(page, lab, step)
     }
     expect(wasTouched, 'a goal can be met on the picture').toBe(true)
     expect(errors).toEqual([])
@@ -382,6 +393,7 @@ for (const lab of catalog) {
       await expect(card(page)).toHaveAttribute('data-step', step.key)
       await (step.turn ? showSolution(page) : skipToResult(page, step))
       await expectResultToFit(page, lab, step)
+      await expectEachControlOnce(page, lab, step)
       if (step !== all.at(-1)) await button(page, 'Next').click()
     }
     expect(errors).toEqual([])

@@ -94,7 +94,7 @@ export interface Prediction {
   readonly options: readonly PredictionOption[]
 }
 
-/** What is on screen during a step. Everything else is in the full workbench. */
+/** What is on screen during a step. Everything else is in Play. */
 export interface StepScreen<P extends Params = Params> {
   /** Key of a custom view, map or curve, or false for none. Defaults to the lab's system view. */
   readonly picture?: string | false

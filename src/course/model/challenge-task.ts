@@ -11,7 +11,7 @@ import { challengeTaskKey } from './challenge-key.ts'
 import { type Requirement, toFurtherRequirement, withFurtherKey } from './check.ts'
 import type { TaskBase } from './course-task.ts'
 
-/** A challenge in the form of a task. Its answer may also have settings that were changed in the workbench. */
+/** A challenge in the form of a task. Its answer may also have settings that were changed in Play or in the builder. */
 export interface ChallengeTask extends TaskBase {
   readonly kind: 'challenge'
   readonly challenge: Challenge<never>

@@ -1,3 +1,4 @@
+import { useLayoutEffect } from 'react'
 import { usePictureControls } from './controls.ts'
 import './touch.css'
 
@@ -21,6 +22,9 @@ export function Options({ current, label, options, param }: OptionsProps) {
     })
     return action ? [{ value, ...action }] : []
   })
+  const { onOptions } = controls
+  const values = offered.map(({ value }) => value).join()
+  useLayoutEffect(() => (values === '' ? undefined : onOptions?.(param, values.split(','))), [onOptions, param, values])
   if (offered.length === 0) return null
   return (
     <fieldset className="press-row" aria-label={label}>

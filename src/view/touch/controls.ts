@@ -41,6 +41,8 @@ export interface PictureAction {
 export interface PictureControls {
   /** The settings have sliders beside the picture, so a gauge only shows how close its level is to the setting. */
   readonly hasSliders?: boolean
+  /** Called while the picture has buttons for these values of a setting. It returns the function to call when they are gone. */
+  readonly onOptions?: (param: string, values: readonly string[]) => (() => void) | undefined
   number(param: string): PictureNumber | undefined
   action(request: PressRequest): PictureAction | undefined
 }

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import View from '../../../src/labs/health-checks/View.tsx'
 import { readDashboard } from '../../../src/labs/health-checks/view/data/dashboard.ts'
 import { readStatusTimeline } from '../../../src/labs/health-checks/view/data/strips.ts'
@@ -94,6 +94,25 @@ function summarize(run: HealthRun): string | undefined {
   act(() => root.render(<View view="system" data={readFrame(run)} params={run.params} {...viewProps} />))
   return page.querySelector('.system > .unseen')?.textContent
 }
+
+test('a lesson’s picture has the cache, on which its outage steps depend', () => {
+  // This DOM has no layout, and a scene without a size is empty.
+  class FixedSize {
+    readonly report: (entries: readonly object[]) => void
+    constructor(report: FixedSize['report']) {
+      this.report = report
+    }
+    observe = ({ className }: Element) =>
+      this.report([{ contentRect: { width: 800, height: className.includes('scene-controls') ? 0 : 300 } }])
+    disconnect = nothing
+  }
+  vi.stubGlobal('ResizeObserver', FixedSize)
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const run = playPreset('shared', 1000)
+  act(() => root.render(<View view="system" compact data={readFrame(run)} params={run.params} {...viewProps} />))
+  expect(page.querySelector('.scene')?.textContent).toContain('Cache')
+  expect(page.querySelector('.scene')?.textContent).not.toContain('Queue')
+})
 
 test('a hung pod collects requests until its probes time out', () => {
   const hang = [{ at: 1000, do: 'hang', with: { replica: 4 } }]

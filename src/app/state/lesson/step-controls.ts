@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { StepMove } from '../../../contract/lesson-step.ts'
 import type { ParamValue } from '../../../contract/param.ts'
-import { listStepControls } from '../../../course/model/step-move.ts'
+import { listStepControls, narrowParam } from '../../../course/model/step-move.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
 import { createPictureControls } from '../page/picture-controls.ts'
 import type { ActiveStep } from '../session/lesson.ts'
@@ -20,7 +20,7 @@ export function toggleStepFault(move: StepMove, key: string): void {
   makeMove({ ...move, faults: adds ? [...others, key] : others }, { played: adds })
 }
 
-/** The number of handles that the step's picture has for each setting. The step's text then needs no slider for it. */
+/** The number of handles or rows of buttons that the step's picture has for each setting. Its text does not repeat them. */
 export const usePictureHandles = create<Readonly<Record<string, number>>>(() => ({}))
 
 function onHandle(param: string): () => void {
@@ -32,12 +32,18 @@ function onHandle(param: string): () => void {
 
 /** Offers a step's settings and faults on its picture. */
 export function createStepControls(lab: AnyLab, { step, move, scenario }: ActiveStep): PictureControls {
+  const offered = listStepControls(step)
   const settings = createPictureControls(lab, {
-    settings: listStepControls(step),
+    settings: offered,
     values: scenario.params,
     onSet: (name, value) => changeStepSetting(move, name, value),
   })
   return {
+    onOptions(name, values) {
+      const param = narrowParam(lab.params[name], offered.find((control) => control.param === name)!)
+      const all = param.kind === 'choice' ? Object.keys(param.options) : ['false', 'true']
+      return all.every((value) => values.includes(value)) ? onHandle(name) : undefined
+    },
     number(name) {
       const setting = settings.number(name)
       return setting && { ...setting, onHandle }

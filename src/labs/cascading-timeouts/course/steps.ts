@@ -304,7 +304,7 @@ export const lesson: Lesson<P> = {
       screen: compare('With your check', { pictureHeight: 195, metrics: [wasted, succeeded], chart: 'work' }),
       controls: ['begins'],
       turn: {
-        goal: 'Choose a [deadline check](rules) with which C wastes less than 30% of its work at 30 s.',
+        goal: 'In the picture, choose a [deadline check](rules) with which C wastes less than 30% of its work at 30 s.',
         hint: 'A call that has not expired yet can still have less time left than the work takes.',
         solution: { set: { begins: 'canFinish' } },
         misses: [

@@ -260,7 +260,9 @@ export const lesson: Lesson<P> = {
       screen: { ...bothRuns('With your quotas', 'refused'), pictureHeight: 185, diagram: 'line' },
       controls: ['firstShare', { param: 'asksBelow', min: 0, max: 6 }],
       turn: {
-        goal: 'Choose how to divide the stock, so that the [shops](shops) reject at most 5 buyers in the first 6 s.',
+        goal:
+          'In the picture, choose [how to divide the stock](rules), so that the [shops](shops) reject at most 5 buyers ' +
+          'in the first 6 s.',
         hint: 'No quota can cross the partition. Where must it be before the network fails?',
         solution: { set: { firstShare: 'demand' } },
         misses: [

@@ -18,16 +18,21 @@ interface StepControlsProps {
 
 /** The settings and faults that a step offers. Using one reruns the step. */
 export function StepControls({ lab, active }: StepControlsProps) {
-  const controls = useMemo(() => listStepControls(active.step), [active.step])
+  const offered = useMemo(() => listStepControls(active.step), [active.step])
+  const inPicture = usePictureHandles()
+  // A number keeps its field, for values that its handle cannot reach.
+  const controls = offered.filter(
+    ({ param }) =>
+      isSettingVisible(lab, param, active.scenario.params) &&
+      (lab.params[param].kind === 'number' || !inPicture[param]),
+  )
   const faults = active.step.turn?.faults ?? []
   if (controls.length + faults.length === 0) return null
   return (
     <fieldset className="step-controls" aria-label="For this step">
-      {controls
-        .filter(({ param }) => isSettingVisible(lab, param, active.scenario.params))
-        .map((control) => (
-          <Setting key={control.param} lab={lab} active={active} control={control} />
-        ))}
+      {controls.map((control) => (
+        <Setting key={control.param} lab={lab} active={active} control={control} />
+      ))}
       {faults.map((fault) => (
         <FaultToggle key={fault.key} active={active} fault={fault} />
       ))}
