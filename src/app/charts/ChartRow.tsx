@@ -4,11 +4,14 @@ import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Readings, Samples } from '../../worker/protocol.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
-import type { RowLayout } from './column-layout.ts'
-import { Legend } from './Legend.tsx'
+import type { ChartRowLayout } from './column-layout.ts'
+import { EndLabels } from './EndLabels.tsx'
+import { Legend, type LegendEntry } from './Legend.tsx'
 import { Plot } from './Plot.tsx'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { type ChartRowData, prepareRowData } from './row-data.ts'
+import { OTHER_RUN_STYLE, type SeriesStyle, seriesStyles } from './series-style.ts'
+import type { ShownSeries } from './shown-series.ts'
 import { TimeAxis } from './TimeAxis.tsx'
 import { TimeShift } from './TimeShift.tsx'
 import { emptiestCorner, formatTheoryCitation } from './theory-note.ts'
@@ -31,7 +34,8 @@ const MIN_WIDTH_FOR_NOTE = 450
 interface ChartRowProps {
   readonly lab: AnyLab
   readonly chart: Chart
-  readonly row: RowLayout
+  readonly shown: ShownSeries
+  readonly row: ChartRowLayout
   readonly left: number
   readonly width: number
   readonly newest: RefObject<LatestChartData>
@@ -51,7 +55,7 @@ interface ChartRowProps {
  * One chart with its legend and axes. Between scheduled redraws, a CSS transform keeps it aligned with the time axis.
  */
 export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
-  const { lab, chart, row, left, width, at, gauges, hidden, onToggle } = props
+  const { lab, chart, shown, row, left, width, at, hidden, onToggle } = props
   const element = useRef<HTMLDivElement>(null)
   const data = useRowData(props, element)
   const factor = getChartUnitMultiplier(chart, lab.probes)
@@ -66,15 +70,30 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
       ),
     [chart, data, time, factor],
   )
-  const current = chart.series.map(({ probe }, i) => {
-    const value = gauges?.[probe]
-    return value === undefined ? (values[i] ?? '') : formatChartValue(value, factor)
+  const styles = useMemo(() => seriesStyles(chart), [chart])
+  const entries = shown.own.map((series): LegendEntry => {
+    const index = chart.series.findIndex(({ probe }) => probe === series.probe)
+    const gauge = props.gauges?.[series.probe]
+    const value = gauge === undefined ? (values[index] ?? '') : formatChartValue(gauge, factor)
+    return { series, style: styles[index] as SeriesStyle, value: hidden.has(series.probe) ? 'off' : orUnknown(value) }
   })
-  const summary = chart.series.map((series, i) => `${series.label} ${values[i]}`).join(', ')
+  const other = useOtherEntry(props, data, factor)
+  const summary = [
+    ...chart.series.map((series, i) => `${series.label} ${values[i]}`),
+    ...(other ? [`${other.series.label} ${other.value}`] : []),
+  ].join(', ')
   return (
     <div ref={element} className="chart-row" data-chart={chart.key} style={{ top: row.top, height: row.height }}>
       <div className="chart-label" style={{ top: -row.header }}>
-        <Legend chart={chart} values={current} time={at} hidden={hidden} onToggle={onToggle} />
+        <Legend
+          chart={chart}
+          names={row.names}
+          entries={entries}
+          other={other}
+          time={at}
+          hidden={hidden}
+          onToggle={onToggle}
+        />
       </div>
       <div
         className="chart-plot"
@@ -85,11 +104,14 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
         <ValueAxis range={data.range} factor={factor} width={width} height={row.height} />
         <div className="chart-clip">
           <TimeShift drawn={data.view} width={width}>
-            <Curves chart={chart} data={data} width={width} height={row.height} hidden={hidden} />
+            <Curves chart={chart} shown={shown} data={data} width={width} height={row.height} hidden={hidden} />
           </TimeShift>
         </div>
         <ThresholdLines chart={chart} marks={props.marks} data={data} width={width} height={row.height} />
-        <TimeAxis width={width} />
+        {row.names === 'ends' && (
+          <EndLabels chart={chart} entries={entries} data={data} width={width} height={row.height} />
+        )}
+        {row.hasAxis && <TimeAxis width={width} />}
         {width >= MIN_WIDTH_FOR_NOTE && <Note chart={chart} data={data} />}
         {data.empty && (
           <p className="chart-empty">
@@ -103,36 +125,56 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
 
 interface Drawn extends ChartRowData {
   readonly samples: Samples | undefined
+  readonly besideSamples: Samples | undefined
+}
+
+const orUnknown = (value: string): string => (value === '–' ? 'n/a' : value)
+
+function useOtherEntry(
+  { chart, shown: { other }, at }: ChartRowProps,
+  data: Drawn,
+  factor: number,
+): LegendEntry | undefined {
+  return useMemo(() => {
+    const samples = data.besideSamples
+    if (!other) return undefined
+    const value = samples ? seriesValueAt(chart, other, samples, data.beside.bars, at ?? samples.here.time) : Number.NaN
+    return { series: other, style: OTHER_RUN_STYLE, value: orUnknown(formatChartValue(value, factor)) }
+  }, [chart, other, data, at, factor])
 }
 
 /** The data to plot, updated only at this chart's scheduled redraws. */
 function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | null>): Drawn {
   const { chart, newest, levels, hidden } = props
+  const isOverlaid = props.shown.other !== undefined
   const shown = useScheduledValue(props.scheduler, chart.key, element, newest)
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
     const before = last.current && hasSameSpan(last.current.view, shown.view) ? last.current.range : undefined
-    const data = prepareRowData({ ...shown, chart, levels, hidden }, before, performance.now())
+    const data = prepareRowData({ ...shown, chart, levels, hidden, isOverlaid }, before, performance.now())
     last.current = data
-    return { ...data, samples: shown.samples }
-  }, [shown, chart, levels, hidden])
+    return { ...data, samples: shown.samples, besideSamples: shown.beside }
+  }, [shown, chart, levels, hidden, isOverlaid])
 }
 
 interface CurvesProps {
   readonly chart: Chart
+  readonly shown: ShownSeries
   readonly data: ChartRowData
   readonly width: number
   readonly height: number
   readonly hidden: ReadonlySet<string>
 }
 
-const Curves = memo(function Curves({ chart, data, width, height, hidden }: CurvesProps) {
+const Curves = memo(function Curves({ chart, shown, data, width, height, hidden }: CurvesProps) {
   if (data.empty) return null
   const { rows, bars, known, view, range } = data
   return (
     <Plot
       chart={chart}
+      shown={shown}
       rows={rows}
+      otherRows={data.beside.rows}
       span={bars?.span ?? 0}
       known={known}
       view={view}

@@ -11,10 +11,17 @@ import { ChartRow, type LatestChartData } from './ChartRow.tsx'
 import { ChartTools } from './ChartTools.tsx'
 import { Cursor } from './Cursor.tsx'
 import type { ChartsProps, StateHistory } from './chart-props.ts'
-import { type ChartColumnLayout, layoutChartColumn, listVisibleCharts, type RowLayout } from './column-layout.ts'
+import {
+  type ChartColumnLayout,
+  type ChartRowLayout,
+  layoutChartColumn,
+  listVisibleCharts,
+  type RowLayout,
+} from './column-layout.ts'
 import { markHarm } from './harm.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { StateRow } from './StateRow.tsx'
+import { type ShownSeries, selectSeries } from './shown-series.ts'
 import { TimeRangeContext, TimeShift } from './TimeShift.tsx'
 import { chartThresholds, goalThresholds, plottedGauges, type Threshold } from './thresholds.ts'
 import { getMainStateMachine, stateLabel } from './tones.ts'
@@ -32,9 +39,10 @@ export default function Charts(props: ChartsProps) {
   const isMainInactive = lab.main !== undefined && isTabInactive(lab, lab.main, params)
   const figure = useRef<HTMLElement>(null)
   const charts = useMemo(() => listVisibleCharts(lab, params, only), [lab, params, only])
+  const shown = useShownSeries(props, charts)
   const layout = useMemo(
-    () => layoutChartColumn(lab, charts, { width: props.width, height, hasReference, isMainInactive }),
-    [lab, charts, props.width, height, hasReference, isMainInactive],
+    () => layoutChartColumn(lab, charts, { width: props.width, height, hasReference, isMainInactive, shown }),
+    [lab, charts, props.width, height, hasReference, isMainInactive, shown],
   )
   const newest = useLatestData({ samples: detail?.samples, beside: beside?.samples, view: props.view })
   const width = Math.max(80, props.width - layout.left - layout.right)
@@ -60,7 +68,8 @@ export default function Charts(props: ChartsProps) {
             key={chart.key}
             lab={lab}
             chart={chart}
-            row={layout.rows[i] as RowLayout}
+            shown={shown[i] as ShownSeries}
+            row={layout.rows[i] as ChartRowLayout}
             left={layout.left}
             width={width}
             newest={newest}
@@ -101,6 +110,20 @@ function useMarks(
   ])
   const text = JSON.stringify(marks)
   return useMemo(() => JSON.parse(text) as typeof marks, [text])
+}
+
+/** The series that each chart draws. They keep their identity until another series appears. */
+function useShownSeries({ detail, beside, keepsZeros }: ChartsProps, charts: readonly Chart[]): readonly ShownSeries[] {
+  const text = useMemo(
+    () =>
+      JSON.stringify(
+        charts.map((chart) =>
+          keepsZeros ? { own: chart.series } : selectSeries(chart, detail?.samples, beside?.samples, beside?.name),
+        ),
+      ),
+    [charts, detail?.samples, beside?.samples, beside?.name, keepsZeros],
+  )
+  return useMemo(() => JSON.parse(text) as ShownSeries[], [text])
 }
 
 type Hidden = Readonly<Record<string, ReadonlySet<string>>>

@@ -1,14 +1,23 @@
-import { type KeyboardEvent, memo, useState } from 'react'
+import { type KeyboardEvent, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
-import type { Chart } from '../../contract/chart.ts'
-import { legendEntryWidth } from './column-layout.ts'
+import type { Chart, Series } from '../../contract/chart.ts'
+import { type ChartRowLayout, legendEntryWidth } from './column-layout.ts'
 import { LegendSwatch } from './LegendMark.tsx'
-import { type SeriesStyle, seriesStyles } from './series-style.ts'
+import type { SeriesStyle } from './series-style.ts'
+
+/** A series with its formatted value at the cursor. */
+export interface LegendEntry {
+  readonly series: Series
+  readonly style: SeriesStyle
+  readonly value: string
+}
 
 interface LegendProps {
   readonly chart: Chart
-  /** The formatted value of each series at the cursor. */
-  readonly values: readonly string[]
+  readonly names: ChartRowLayout['names']
+  readonly entries: readonly LegendEntry[]
+  /** The series of another run, which cannot be hidden. */
+  readonly other: LegendEntry | undefined
   /** The time that the values describe. Undefined during playback. */
   readonly time: Millis | undefined
   readonly hidden: ReadonlySet<string>
@@ -22,65 +31,74 @@ function formatUnit({ title, unit }: Chart): string {
   return /^(per|in|of) |\(/.test(unit) ? unit : `(${unit})`
 }
 
-/** A chart's title, unit and series values. Clicking a series hides or shows it. */
-export const Legend = memo(function Legend(props: LegendProps) {
-  const { chart, time } = props
+/** A chart's title, unit and series values. Clicking a series in a legend hides or shows it. */
+export function Legend(props: LegendProps) {
+  const { chart, names, entries, time } = props
+  const only = names === 'title' ? entries[0] : undefined
   return (
     <>
       <div className="chart-heading">
         <p className="chart-title" title={`${chart.title} ${chart.unit}`}>
           {chart.title} <span>{formatUnit(chart)}</span>
         </p>
+        {only && (
+          <p className="chart-series">
+            <Entry kind={chart.kind} {...only} />
+          </p>
+        )}
         {time !== undefined && <span className="chart-time">{formatTimestamp(time)}</span>}
       </div>
-      <Toggles {...props} />
+      {names === 'legend' && <Toggles {...props} />}
     </>
   )
-})
+}
 
 /** The legend's show/hide buttons. They share one tab stop, and arrow keys move between them. */
-function Toggles({ chart, values, hidden, onToggle }: LegendProps) {
-  const [reached, setReached] = useState(0)
+function Toggles({ chart, entries, other, hidden, onToggle }: LegendProps) {
+  const [last, setReached] = useState(0)
+  const reached = Math.min(last, entries.length - 1)
   const move = (event: KeyboardEvent) => {
     const by = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key] ?? 0
     if (by === 0) return
     event.preventDefault()
     event.stopPropagation()
-    const next = (reached + by + chart.series.length) % chart.series.length
+    const next = (reached + by + entries.length) % entries.length
     setReached(next)
     event.currentTarget.querySelectorAll('button')[next]?.focus()
   }
   return (
     <div role="toolbar" className="chart-legend" aria-label={`${chart.title} series`} onKeyDown={move}>
-      {chart.series.map(({ probe, label, theory }, i) => (
+      {entries.map(({ series, style, value }, i) => (
         <button
-          key={probe}
+          key={series.probe}
           type="button"
           className="chart-series"
-          style={{ width: legendEntryWidth({ probe, label }) }}
+          style={{ width: legendEntryWidth(series) }}
           tabIndex={i === reached ? 0 : -1}
-          aria-pressed={!hidden.has(probe)}
-          data-off={hidden.has(probe) || undefined}
-          title={theory === undefined ? label : `${label}, ${theory}`}
+          aria-pressed={!hidden.has(series.probe)}
+          data-off={hidden.has(series.probe) || undefined}
+          title={series.theory === undefined ? series.label : `${series.label}, ${series.theory}`}
           onFocus={() => setReached(i)}
-          onClick={() => onToggle(chart.key, probe)}
+          onClick={() => onToggle(chart.key, series.probe)}
         >
-          <Line chart={chart} i={i} value={hidden.has(probe) ? 'off' : (values[i] ?? '')} />
+          <Entry kind={chart.kind} series={series} style={style} value={value} />
         </button>
       ))}
+      {other && (
+        <p className="chart-series" style={{ width: legendEntryWidth(other.series) }}>
+          <Entry kind="lines" {...other} />
+        </p>
+      )}
     </div>
   )
 }
 
-function Line({ chart, i, value }: { readonly chart: Chart; readonly i: number; readonly value: string }) {
-  const series = chart.series[i]
-  const seriesStyle = seriesStyles(chart)[i]
-  if (!series || !seriesStyle) return null
+function Entry({ kind, series, style, value }: LegendEntry & Pick<Chart, 'kind'>) {
   return (
     <>
-      <LegendSwatch chart={chart} series={series} seriesStyle={seriesStyle as SeriesStyle} />
-      <span className="chart-series-label">{value ? `${series.label}:` : series.label}</span>
-      <span className="chart-value">{value === '–' ? 'n/a' : value}</span>
+      <LegendSwatch kind={kind} series={series} seriesStyle={style} />
+      <span className="chart-series-label">{`${series.label}:`}</span>
+      <span className="chart-value">{value}</span>
     </>
   )
 }

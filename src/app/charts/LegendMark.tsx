@@ -3,18 +3,17 @@ import { ToneShape } from '../../view/ToneShape.tsx'
 import type { SeriesStyle } from './series-style.ts'
 
 interface LegendMarkProps {
-  readonly chart: Chart
+  readonly kind: Chart['kind']
   readonly series: Series
   readonly seriesStyle: SeriesStyle
 }
 
 /** The legend swatch: a status icon for bars, or a line sample for curves. */
-export function LegendSwatch({ chart, series: { tone = 'plain' }, seriesStyle }: LegendMarkProps) {
-  if (chart.kind === 'bars' && tone !== 'refused' && tone !== 'plain')
-    return <ToneShape tone={tone} className="chart-mark" />
+export function LegendSwatch({ kind, series: { tone = 'plain' }, seriesStyle }: LegendMarkProps) {
+  if (kind === 'bars' && tone !== 'refused' && tone !== 'plain') return <ToneShape tone={tone} className="chart-mark" />
   return (
     <svg className="chart-mark" width="12" height="12" aria-hidden="true" focusable="false">
-      {chart.kind === 'bars' ? (
+      {kind === 'bars' ? (
         <rect x="1" y="1" width="10" height="10" rx="1" fill={seriesStyle.fill} />
       ) : (
         <Piece seriesStyle={seriesStyle} />

@@ -3,13 +3,17 @@ import { Curve, Surface } from 'recharts'
 import type { Millis } from '../../base/units.ts'
 import type { Chart, Series } from '../../contract/chart.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { LINE_SPACING, spreadApart } from './line-spacing.ts'
 import type { AxisRange } from './range.ts'
 import type { ChartPoint } from './samples.ts'
-import { hasAreaFill, type SeriesStyle, seriesStyles, sortSeriesForStacking } from './series-style.ts'
+import { hasAreaFill, OTHER_RUN_STYLE, type SeriesStyle, seriesStyles, sortSeriesForStacking } from './series-style.ts'
+import type { ShownSeries } from './shown-series.ts'
 
 interface PlotProps {
   readonly chart: Chart
+  readonly shown: ShownSeries
   readonly rows: readonly ChartPoint[]
+  readonly otherRows: readonly ChartPoint[]
   /** Duration of one bar. */
   readonly span: Millis
   /** Time of the latest sample. An incomplete bar ends here. */
@@ -32,13 +36,18 @@ const BLEED = 2
 export const Plot = memo(function Plot(props: PlotProps) {
   const { chart, width, height, hidden } = props
   const styles = useMemo(() => seriesStyles(chart), [chart])
-  const shown = chart.series.filter(({ probe }) => !hidden.has(probe))
-  const seriesStyle = (series: Series) => styles[chart.series.indexOf(series)] as SeriesStyle
+  const { own, other } = props.shown
+  const visible = own.filter(({ probe }) => !hidden.has(probe))
+  const seriesStyle = (series: Series) =>
+    styles[chart.series.findIndex(({ probe }) => probe === series.probe)] as SeriesStyle
+  // The bars that the other run's line is compared with start at zero, as the line does.
+  const isCompared = ({ probe }: Series): number => Number(probe === other?.probe)
+  const stack = sortSeriesForStacking(visible).toSorted((a, b) => isCompared(b) - isCompared(a))
   return (
     <Surface width={width} height={height + 2 * BLEED}>
-      {chart.kind === 'bars'
-        ? barsFor(sortSeriesForStacking(shown), seriesStyle, props)
-        : shown.map(curvesFor(seriesStyle, props))}
+      {chart.kind === 'bars' && barsFor(stack, seriesStyle, props)}
+      {other && otherRunLine(other, props)}
+      {chart.kind === 'lines' && curvesFor(visible, seriesStyle, props)}
     </Surface>
   )
 })
@@ -56,22 +65,27 @@ function scaleOf({ view, range, width, height }: PlotProps) {
   }
 }
 
-/** Draws a series as a line. The area below is filled if it is the only measured series. */
-const curvesFor =
-  (seriesStyle: StyleLookup, props: PlotProps) =>
-  (series: Series): ReactElement => {
+/** Draws the series as lines, side by side where they coincide. The area below the only measured series is filled. */
+function curvesFor(lines: readonly Series[], seriesStyle: StyleLookup, props: PlotProps): readonly ReactElement[] {
+  const { chart, rows, height } = props
+  const { x, y } = scaleOf(props)
+  const heights = rows.map((row) => {
+    // A measurement that matches its theory is meant to lie on it.
+    const exact = lines.map(({ probe }) => (typeof row[probe] === 'number' ? y(row[probe]) - BLEED : null))
+    const measured = exact.map((value, i) =>
+      lines[i]?.theory === undefined && value !== null && value >= 0 ? value : null,
+    )
+    const spread = lines.length > 1 ? spreadApart(measured, LINE_SPACING, height) : exact
+    return exact.map((value, i) => (value === null ? null : (spread[i] ?? value) + BLEED))
+  })
+  return lines.map((series, line) => {
     const { probe, theory } = series
     const { stroke, width, dash, round } = seriesStyle(series)
-    const { x, y } = scaleOf(props)
-    const points = props.rows.map((row) => {
-      const value = row[probe] ?? null
-      return { x: x(row.time), y: value === null ? null : y(value) }
-    })
-    const stepped = props.chart.kind === 'lines' && props.chart.stepped && theory === undefined
-    const type = stepped ? 'stepAfter' : 'linear'
+    const points = rows.map((row, i) => ({ x: x(row.time), y: heights[i]?.[line] ?? null }))
+    const type = chart.kind === 'lines' && chart.stepped && theory === undefined ? 'stepAfter' : 'linear'
     return (
       <Fragment key={probe}>
-        {hasAreaFill(props.chart) && theory === undefined && (
+        {hasAreaFill(chart) && theory === undefined && (
           <Curve type={type} points={points} baseLine={y(0)} fill={stroke} fillOpacity={0.12} />
         )}
         <Curve
@@ -87,7 +101,22 @@ const curvesFor =
         />
       </Fragment>
     )
-  }
+  })
+}
+
+/** The other run's series. Over bars, it follows the tops that its own bars would have. */
+function otherRunLine({ probe }: Series, props: PlotProps): ReactElement {
+  const { chart, otherRows, span, known } = props
+  const { x, y } = scaleOf(props)
+  const points = otherRows.flatMap((row) => {
+    const top = typeof row[probe] === 'number' ? y(row[probe]) : null
+    const times = chart.kind === 'bars' ? [row.time - span / 2, Math.min(row.time + span / 2, known)] : [row.time]
+    return times.map((time) => ({ x: x(time), y: top }))
+  })
+  const type = chart.kind === 'lines' && chart.stepped ? 'stepAfter' : 'linear'
+  const { stroke, width } = OTHER_RUN_STYLE
+  return <Curve type={type} points={points} fill="none" stroke={stroke} strokeWidth={width} strokeLinejoin="round" />
+}
 
 /** Stacks the series in the given order. One path per series is much cheaper than one element per bar. */
 function barsFor(stack: readonly Series[], seriesStyle: StyleLookup, props: PlotProps): readonly ReactElement[] {

@@ -9,6 +9,8 @@ import type { TimeRange } from '../state/session/time-range.ts'
 export interface ComparedRun {
   readonly params: ParamValues
   readonly samples: Samples | undefined
+  /** With a name, such as "without", each chart also draws one of that run's series in grey. */
+  readonly name?: string | undefined
 }
 
 /** The states of a machine over time. */
@@ -55,6 +57,8 @@ export interface ChartsProps {
   readonly height?: number | undefined
   /** Keys of the charts to show. Defaults to all. */
   readonly only?: readonly string[] | undefined
+  /** Also draws the series that have been zero throughout, because a text may point at them. */
+  readonly keepsZeros?: boolean | undefined
   readonly onCursor: (time: Millis | undefined) => void
   readonly onSeek: (time: Millis) => void
   /** Reports a selected time range, or undefined to follow playback again. */

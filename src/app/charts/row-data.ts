@@ -22,6 +22,8 @@ export interface ChartRowData {
   readonly range: AxisRange
   readonly view: TimeRange
   readonly empty: boolean
+  /** The other run in a comparison. */
+  readonly beside: Pick<ChartRowData, 'rows' | 'bars'>
 }
 
 /** Maximum number of bars in a chart. It is fixed so that bar values do not depend on the screen size. */
@@ -33,6 +35,8 @@ interface Input {
   readonly view: TimeRange
   /** Samples of the other run in a comparison, which the y-axis must also include. */
   readonly beside?: Samples | undefined
+  /** Whether that run is drawn in this chart. */
+  readonly isOverlaid?: boolean
   /** Extra values that the y-axis must include, such as thresholds. */
   readonly levels: readonly number[]
   readonly hidden: ReadonlySet<string>
@@ -45,14 +49,20 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const { rows, settled, bars } = toRows(input, samples, probes)
   const stacked = chart.kind === 'bars'
   const visible = probes.filter((probe) => !hidden.has(probe))
-  const shown = extent([...settled, ...toRows(input, input.beside, probes).settled], visible, stacked)
-  const all = extent(rows, probes, stacked)
+  const beside = toRows(input, input.beside, probes)
+  const shown = extent([...settled, ...beside.settled], visible, stacked)
+  const all = extent(input.isOverlaid ? [...rows, ...beside.rows] : rows, probes, stacked)
   const high = Math.max(shown.high, chart.floor ?? 0, ...levels)
   // Two compared charts have different histories, so their common scale must depend on the data alone.
-  const range = updateAxisRange(input.beside ? undefined : before, Math.min(shown.low, ...levels), high, at)
+  const range = updateAxisRange(
+    input.beside && !input.isOverlaid ? undefined : before,
+    Math.min(shown.low, ...levels),
+    high,
+    at,
+  )
   // A chart of a newly selected part has only the previous selection's samples until its next redraw.
   const known = probes.some((probe) => samples?.values[probe]) ? (samples?.time.at(-1) ?? 0) : 0
-  return { rows, known, bars, range, view, empty: stacked ? all.high <= 0 : !all.known }
+  return { rows, known, bars, range, view, beside, empty: stacked ? all.high <= 0 : !all.known }
 }
 
 /** Converts samples to points or bars. */

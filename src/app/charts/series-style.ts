@@ -24,6 +24,15 @@ export const toneColour = (tone: Tone): string =>
 /** Returns the SVG fill for a status: its hatch pattern or its colour. */
 export const toneFill = (tone: Tone): string => (HATCHED.has(tone) ? `url(#hatch-${tone})` : toneColour(tone))
 
+/** The line of another run. It is wider than this run's lines, so that it differs without colour too. */
+export const OTHER_RUN_STYLE: SeriesStyle = {
+  stroke: 'var(--idle)',
+  width: 3,
+  dash: undefined,
+  round: true,
+  fill: 'none',
+}
+
 const DASHES = { solid: undefined, dashed: '5 3', dotted: '1.5 2.5' } as const
 const WIDTHS = { solid: 2.25, dashed: 1.75, dotted: 1.75 } as const
 const PATTERNS = ['solid', 'dashed', 'dotted'] as const

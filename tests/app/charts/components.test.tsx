@@ -159,7 +159,7 @@ test('legend values do not depend on the width', () => {
 })
 
 test('during playback a legend shows the current gauge values, unless the user points at another time', () => {
-  const legend = () => page.querySelectorAll('.chart-legend')[1]?.textContent
+  const legend = () => page.querySelector('.chart-heading > .chart-series')?.textContent
   charts({ playing: true, gauges: { load: 7 } })
   charts({ playing: true, gauges: { load: 8 } })
   expect(legend()).toBe('load:8')

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { layoutChartColumn, listVisibleCharts } from '../../../src/app/charts/column-layout.ts'
 import { chartsToCsv } from '../../../src/app/charts/csv.ts'
+import { spreadApart } from '../../../src/app/charts/line-spacing.ts'
 import { RedrawScheduler } from '../../../src/app/charts/redraw-scheduler.ts'
 import { prepareRowData } from '../../../src/app/charts/row-data.ts'
 import { hasAreaFill, seriesStyles, sortSeriesForStacking } from '../../../src/app/charts/series-style.ts'
+import { selectSeries } from '../../../src/app/charts/shown-series.ts'
 import { emptiestCorner, formatTheoryCitation } from '../../../src/app/charts/theory-note.ts'
 import { placeThresholdLabels } from '../../../src/app/charts/threshold-labels.ts'
 import { chartThresholds } from '../../../src/app/charts/thresholds.ts'
@@ -47,14 +49,53 @@ const partRegistry = { diagrams: { machine: { kind: 'machine' } } }
 const lab = (main: string | undefined) =>
   ({ partRegistry, charts: [calls, latency], main, params: {} }) as unknown as AnyLab
 
-test('each chart starts below the time axis of the previous one', () => {
-  const { strip, rows, axis, total } = layoutChartColumn(lab('machine'), [calls, latency], { width: 340 })
-  let bottom = strip!.top + strip!.height
-  for (const { top, header, height } of rows) {
-    expect(top - header).toBeGreaterThan(bottom)
-    bottom = top + height + 20
-  }
-  expect([rows.length, axis, total]).toEqual([2, bottom - 20, bottom])
+test('charts share one time axis, and the first gets the most height', () => {
+  const { strip, rows, axis, total } = layoutChartColumn(lab('machine'), [calls, calls], { width: 340, height: 500 })
+  const [first, second] = rows
+  expect(first.top - first.header).toBeGreaterThan(strip.top + strip.height)
+  expect(second.top - second.header).toBeGreaterThan(first.top + first.height)
+  expect(rows.map(({ hasAxis }) => hasAxis)).toEqual([false, true])
+  expect(first.height).toBeGreaterThan(1.3 * second.height)
+  expect([axis, total]).toEqual([480, 500])
+})
+
+test('lines are named at their ends where the names fit, and a single line beside its title', () => {
+  const long = { ...latency, series: ['acting as holder', 'waiting'].map((label) => ({ probe: label, label })) }
+  const single = { ...latency, series: latency.series.slice(1) }
+  const names = (width) =>
+    layoutChartColumn(lab(), [latency, long, single, calls], { width }).rows.map((row) => row.names)
+  expect(names(330)).toEqual(['ends', 'legend', 'title', 'legend'])
+  expect(names(500)).toEqual(['ends', 'ends', 'title', 'legend'])
+})
+
+const sampled = (values) => ({ time: Float64Array.of(1, 2), values, here: { levels: {}, totals: {} } })
+
+test('a series that is zero throughout is left out, and its plot takes the space', () => {
+  const shown = selectSeries(calls, sampled({ refused: [0, 0], answered: [0, 4], failed: [Number.NaN, 0] }))
+  expect(shown.own.map(({ probe }) => probe)).toEqual(['answered'])
+  const all = layoutChartColumn(lab(), [calls], { width: 280 })
+  const few = layoutChartColumn(lab(), [calls], { width: 280, shown: [shown] })
+  expect(few.rows[0].height).toBeGreaterThan(all.rows[0].height)
+  expect(few.total).toBe(all.total)
+  expect(selectSeries(calls, undefined).own).toHaveLength(1)
+})
+
+test('a series that is zero only in the visible range stays', () => {
+  const late = { time: [900, 910], values: {}, here: { levels: { p50: 0, p99: 0 }, totals: { refused: 0, failed: 3 } } }
+  expect(selectSeries(calls, late).own.map(({ probe }) => probe)).toEqual(['failed'])
+  expect(selectSeries(latency, late).own).toHaveLength(2)
+})
+
+test('another run is shown by the harm of which it has more, even if a healthy series differs more', () => {
+  const own = sampled({ refused: [0, 9], answered: [20, 20], failed: [0, 1] })
+  const other = sampled({ refused: [0, 0], answered: [0, 0], failed: [0, 3] })
+  expect(selectSeries(calls, own, other, 'without').other).toEqual({ probe: 'failed', label: 'failed, without' })
+  expect(selectSeries(calls, own, other).other).toBeUndefined()
+})
+
+test('lines on one value are drawn side by side within the plot, and others stay where they are', () => {
+  expect(spreadApart([50, 50, null, 50, 80], 4, 100)).toEqual([46, 50, null, 54, 80])
+  expect(spreadApart([100, 100, 0, 1], 4, 100)).toEqual([96, 100, 0, 4])
 })
 
 test('the header grows by a line for each wrapped line of the legend', () => {

@@ -70,20 +70,20 @@ test('labels stay apart and within the axis at any time and zoom', () => {
   )
 })
 
-test('the time axis grows in steps and stays at least half full', () => {
-  expect([0, 8001, 10_000, 10_001].map((end) => elapsedRange(end, 100).to)).toEqual([2000, 10_000, 10_000, 15_000])
+test('the time axis grows in steps and stays at least 80% full', () => {
+  expect([0, 8001, 10_000, 10_001].map((end) => elapsedRange(end, 100).to)).toEqual([2000, 10_000, 10_000, 12_000])
   fc.assert(
-    fc.property(fc.integer({ min: 1000, max: 1e8 }), (end) => {
+    fc.property(fc.integer({ min: 2000, max: 1e8 }), (end) => {
       const { from, to } = elapsedRange(end, 100)
-      return from === 0 && to >= end && to <= 2 * end
+      return from === 0 && to >= end && 0.8 * to <= end
     }),
   )
 })
 
-test('in a long run, the range moves by a quarter when the position leaves it', () => {
+test('in a long run, the range moves by an eighth when the position leaves it', () => {
   const view = { from: 0, to: 120_000 }
   expect(slidingRange(view, 120_000, 120_000)).toBe(view)
-  expect(slidingRange(view, 120_001, 120_000)).toEqual({ from: 30_000, to: 150_000 })
+  expect(slidingRange(view, 120_001, 120_000)).toEqual({ from: 15_000, to: 135_000 })
 })
 
 test('a sliding range always contains the position', () => {
@@ -97,7 +97,7 @@ test('a sliding range always contains the position', () => {
 })
 
 test('faster playback allows a longer range', () => {
-  expect([1, 100].map((speed) => maxAutoChartSpan(100, speed))).toEqual([120_000, 3_600_000])
+  expect([1, 100].map((speed) => maxAutoChartSpan(100, speed))).toEqual([120_000, 3_000_000])
   expect(maxAutoChartSpan(100, 1, 10_800_000)).toBe(10_800_000)
 })
 

@@ -19,7 +19,7 @@ const PLAY_BUDGET: Millis = 32
 /** The worker is not restarted after this many consecutive failures. */
 const MAX_FAILURES = 3
 /** Play's charts start with room for this much playback, so that their axis holds still at first. */
-const PLAY_AXIS: Millis = 20_000
+const PLAY_AXIS: Millis = 6000
 const NOT_STARTED = 'The simulation could not be started.'
 
 let scheduler: FrameScheduler | undefined

@@ -11,8 +11,8 @@ export interface TimeRange {
 const MAX_POINTS = 150
 /** The zoom limit, in samples. */
 const MIN_SAMPLES = 10
-/** Round axis lengths within a minute or an hour. Consecutive steps keep the plot at least half full. */
-const AXIS_STEPS = [1, 2, 3, 4, 6, 8, 10, 15, 20, 30, 40, 60]
+/** Round axis lengths within a minute or an hour. Consecutive steps keep the plot at least 80% full. */
+const AXIS_STEPS = [1, 1.25, 1.5, 1.75, 2, 2.5, 3, 3.5, 4, 5, 6, 7, 8, 10, 12, 15, 18, 20, 25, 30, 35, 40, 50, 60]
 
 /** The shortest round duration that is at least `time`. */
 function roundUpDuration(time: Millis): Millis {
@@ -34,10 +34,10 @@ export const elapsedRange = (end: Millis, sampleInterval: Millis): TimeRange => 
   to: roundUpDuration(Math.max(end, 2 * MIN_SAMPLES * sampleInterval)),
 })
 
-/** A range of length `span` that contains `position`. It moves in quarters, and only when the position leaves it. */
+/** A range of length `span` that contains `position`. It moves in eighths, and only when the position leaves it. */
 export function slidingRange(previous: TimeRange, position: Millis, span: Millis): TimeRange {
   if (previous.to - previous.from === span && position >= previous.from && position <= previous.to) return previous
-  const from = Math.max(0, (Math.floor((4 * position) / span) - 3) * (span / 4))
+  const from = Math.max(0, (Math.floor((8 * position) / span) - 7) * (span / 8))
   return { from, to: from + span }
 }
 

@@ -61,7 +61,9 @@ export function FittedCharts({ lab, charts }: { readonly lab: AnyLab; readonly c
   )
 }
 
-interface LiveChartsProps extends ChartAreaProps, Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges'>> {
+interface LiveChartsProps
+  extends ChartAreaProps,
+    Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges' | 'keepsZeros'>> {
   readonly width: number
   readonly height?: number
 }

@@ -66,7 +66,7 @@ function StepChart({ lab, chart, hasStrip, ...rest }: StepChartProps) {
     return { ...(hasStrip ? lab : withoutStrip), charts: [chart] }
   }, [lab, chart, hasStrip])
   const gauges = useDisplayedRun(selectGauges)
-  return <LiveCharts key={chart.key} lab={withChart} gauges={gauges} {...rest} />
+  return <LiveCharts key={chart.key} lab={withChart} gauges={gauges} keepsZeros {...rest} />
 }
 
 interface ComparedProps extends ChartProps {

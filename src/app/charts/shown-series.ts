@@ -1,0 +1,49 @@
+import type { Chart, Series } from '../../contract/chart.ts'
+import type { Tone } from '../../machine/part.ts'
+import type { Samples } from '../../worker/protocol.ts'
+import { getSampleInterval } from './samples.ts'
+
+/** The series that a chart draws. */
+export interface ShownSeries {
+  /** This run's series, in their declared order. */
+  readonly own: readonly Series[]
+  /** The one series of another run that is drawn over them, labelled with that run's name. */
+  readonly other?: Series | undefined
+}
+
+const HARMFUL: ReadonlySet<Tone | undefined> = new Set(['caution', 'suspect', 'failed', 'refused'])
+
+/** Whether a series has been anything but zero. A gauge may have been before the samples begin, unless the run does too. */
+function hasValue(samples: Samples | undefined, { probe }: Series): boolean {
+  if (!samples) return false
+  const { here, time, values } = samples
+  const isPartial = time.length > 1 && (time[0] as number) > 2 * getSampleInterval(samples)
+  const level = here.levels[probe]
+  return Boolean(here.totals[probe] || level || values[probe]?.some(Boolean) || (isPartial && level === 0))
+}
+
+/** How far the other run's values exceed this run's, summed over the samples that both have. */
+function excessOf({ probe }: Series, samples: Samples | undefined, beside: Samples): number {
+  const own = samples?.values[probe]
+  return beside.values[probe]?.reduce((sum, value, i) => sum + (value - (own?.[i] ?? Number.NaN) || 0), 0) ?? 0
+}
+
+/** Picks the harm of which the other run has the most in excess, or else the series in which the runs differ most. */
+function pickCompared(series: readonly Series[], samples: Samples | undefined, beside: Samples): Series | undefined {
+  const measured = series.filter(({ theory }) => theory === undefined)
+  const ranked = measured
+    .map((item) => ({ item, excess: excessOf(item, samples, beside) }))
+    .sort((a, b) => Math.abs(b.excess) - Math.abs(a.excess))
+  return (ranked.find(({ item, excess }) => excess > 0 && HARMFUL.has(item.tone)) ?? ranked[0])?.item
+}
+
+/**
+ * Leaves out the series that are zero throughout in both runs, but keeps the first if all are. With `name`, one series
+ * of the other run is added.
+ */
+export function selectSeries(chart: Chart, samples: Samples | undefined, beside?: Samples, name?: string): ShownSeries {
+  const used = chart.series.filter((series) => hasValue(samples, series) || hasValue(beside, series))
+  const own = used.length > 0 ? used : chart.series.slice(0, 1)
+  const compared = beside && name !== undefined ? pickCompared(own, samples, beside) : undefined
+  return { own, other: compared && { probe: compared.probe, label: `${compared.label}, ${name}` } }
+}
