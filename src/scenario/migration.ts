@@ -19,6 +19,7 @@ export interface RawScenario {
   readonly goals?: unknown
   readonly trial?: unknown
   readonly versus?: unknown
+  readonly without?: unknown
 }
 
 /** Upgrades a raw scenario from one format version to the next, without validating it. */

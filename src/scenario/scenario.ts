@@ -38,6 +38,8 @@ export interface ExperimentConfig {
   readonly trial?: TrialConfig | undefined
   /** The settings in which the second run of a comparison differs. */
   readonly versus?: Scenario['params'] | undefined
+  /** The page shows the same run without the lab's mechanism beside it. `versus` takes precedence. */
+  readonly without?: true | undefined
 }
 
 /** The content of a link or file: a scenario with its position, breakpoints, goals, trial and comparison. */

@@ -190,7 +190,20 @@ function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: E
   const goals = validConditions(raw.goals, 'goal', (text) => parseGoal(lab, text), report)
   const trial = raw.trial !== undefined && validTrial(raw.trial, report)
   const versus = raw.versus !== undefined && validVersus(raw, lab, scenario, report)
-  return { ...(goals.length > 0 && { goals }), ...(trial && { trial }), ...(versus && { versus }) }
+  const without = validWithout(raw.without, lab, report)
+  return {
+    ...(goals.length > 0 && { goals }),
+    ...(trial && { trial }),
+    ...(versus && { versus }),
+    ...(without && { without }),
+  }
+}
+
+function validWithout(raw: unknown, lab: AnyLab, report: ErrorReporter): boolean {
+  if (raw === undefined || raw === false) return false
+  if (raw !== true) report(`“without” must be true or false, not ${quoteUntrusted(raw)}`, IGNORED)
+  else if (!lab.play?.without) report('this lab has no run without its mechanism for “without” to show', IGNORED)
+  return raw === true && lab.play?.without !== undefined
 }
 
 /** Returns the settings of a comparison's second run. For another specification, they include its differing values. */

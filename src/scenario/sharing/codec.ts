@@ -89,13 +89,14 @@ function actPairs(acts: Scenario['acts']): Pairs {
   return [text.length > MAX_ACTS_LENGTH ? ['packed', compressText(text)] : ['acts', text]]
 }
 
-const studyPairs = ({ position, breakpoints, goals = [], trial, versus }: SharedScenario): Pairs =>
+const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without }: SharedScenario): Pairs =>
   pairsOf({
     ...(position && { at: positionText(position) }),
     ...(breakpoints.length > 0 && { stop: breakpoints.join(',') }),
     ...(goals.length > 0 && { goals: goals.join(',') }),
     ...(trial && { trial: serializeRecord({ ...trial }) }),
     ...(versus && { versus: serializeRecord(withPackedText(versus)) }),
+    ...(without && { without }),
   })
 
 const pairsOf = (values: Scenario['params']): Pairs =>

@@ -25,6 +25,7 @@ const fields = [
   'goals',
   'trial',
   'versus',
+  'without',
 ] as const
 
 /** The top-level fields of a scenario file. */
@@ -41,6 +42,7 @@ export function serializeScenarioFile({
   goals,
   trial,
   versus,
+  without,
 }: SharedScenario): string {
   const { lab, semantics, seed, params, acts } = scenario
   const file = {
@@ -55,6 +57,7 @@ export function serializeScenarioFile({
     goals,
     trial,
     versus,
+    without,
   }
   return `${JSON.stringify(file, undefined, 2)}\n`
 }

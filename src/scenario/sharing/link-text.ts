@@ -23,6 +23,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'goals',
   'trial',
   'versus',
+  'without',
   'say',
   'picture',
   'speed',
@@ -127,6 +128,7 @@ function toRawScenario(path: string, values: ReadonlyMap<string, string>, report
     goals: list('goals'),
     trial: value('trial', parseRecord),
     versus: value('versus', (text) => withUnpackedText(parseRecord(text), report)),
+    without: value('without'),
   }
 }
 

@@ -68,6 +68,7 @@ const fields: Readonly<Record<Exclude<ScenarioFileField, 'lab'>, Schema>> = {
     'until',
   ),
   versus: { description: 'The settings in which a second run differs.', type: 'object' },
+  without: { description: 'The page also shows the same run without the mechanism.', type: 'boolean' },
 }
 
 function paramSchema(param: Setting): Schema {

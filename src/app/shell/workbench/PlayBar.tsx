@@ -5,8 +5,14 @@ import { isSystem } from '../../../contract/system/lab.ts'
 import { presentRun } from '../../features/sharing/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
-import { showSideTool } from '../../state/page/panels.ts'
-import { startComparison, stopComparing, useComparison } from '../../state/run/compare.ts'
+import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
+import {
+  compareSettings,
+  startComparison,
+  stopComparing,
+  useComparison,
+  useIsWithout,
+} from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -79,11 +85,14 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
 }
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
-  const comparing = useComparison((state) => state.on)
+  const isWithout = useIsWithout()
+  const comparing = useComparison((state) => state.on) || isWithout
   return [
     { key: 'compare', label: 'Compare', checked: comparing, onSelect: comparing ? stopComparing : startComparison },
+    ...(isWithout ? [{ key: 'versus', label: 'Compare other settings', onSelect: compareSettings }] : []),
     { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
     { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
+    { key: 'details', label: 'Run details', onSelect: () => showResultsTab('details') },
     { key: 'notes', label: 'Notes', onSelect: () => showSideTool('notes') },
     ...(workbenchOf(lab).isCourseLab
       ? [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]

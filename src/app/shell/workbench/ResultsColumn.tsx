@@ -21,7 +21,7 @@ const ServiceTable = lazyComponent('The services', () =>
 )
 const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
-/** The right column, with the Charts, Why, Log and Run details tabs. */
+/** The right column, with the Charts, Why and Log tabs. Run details has a tab while it is open or an invariant is violated. */
 export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
   const tab = usePreferences(selectResultsTab)
   const comparing = useComparison((state) => state.on)
@@ -35,11 +35,12 @@ export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
     { key: 'log', label: 'Log' },
     { key: 'details', label: 'Run details', note: violated ? `${violated} violated` : undefined },
   ] as const
+  const shown = tabs.filter(({ key }) => key !== 'details' || tab === key || violated)
   return (
     <section id="results-column" className="column" aria-label="Run results">
       <header className="column-head">
         <h2 className="unseen">Results</h2>
-        <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />
+        <Tabs label="Results" panel="results" tabs={shown} selected={tab} onSelect={showResultsTab} />
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
       <div key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>

@@ -1,11 +1,8 @@
-import { create } from 'zustand'
 import { withBaseline } from '../../../course/model/recipe.ts'
+import { useBaselineRun } from '../run/baseline-store.ts'
 import { SecondaryRun } from '../run/secondary-run.ts'
 import { useLesson } from '../session/lesson.ts'
-import { type Session, showNotice, useSession } from '../session/session.ts'
-
-/** The lesson step's baseline, at the time of the current run. Empty unless the step's screen shows it. */
-export const useBaselineRun = create<Session>()(() => ({ ...useSession.getInitialState() }))
+import { showNotice } from '../session/session.ts'
 
 /** Runs the active step's baseline alongside the current run. Returns a function that stops it. */
 export function startBaselineRun(): () => void {

@@ -40,8 +40,21 @@ useSession.subscribe(({ lab }, before) => {
   updateExperimentConfig({ versus })
 })
 
+/** Whether Play shows the same run without the mechanism. The view that shows it also runs it. */
+export const useIsWithout = (): boolean => useSession(({ study }) => study.without === true && !isEmbedded)
+
+/** Shows or hides the run without the mechanism, in place of any other comparison. */
+export function setWithout(on: boolean): void {
+  stopComparing()
+  if (on) updateExperimentConfig({ without: true })
+}
+
 /** Starts a comparison with identical settings and selects the second run for editing. */
-export const startComparison = (): void => compareWith({})
+export const compareSettings = (): void => compareWith({})
+
+/** Compares with the run without the mechanism, or with other settings if the lab has no such run. */
+export const startComparison = (): void =>
+  useSession.getState().lab?.play?.without ? setWithout(true) : compareSettings()
 
 /** Starts a comparison with these setting overrides, replacing any current one. */
 export function compareWith(overrides: ParamValues, editing: Comparison['editing'] = 'second'): void {
@@ -53,12 +66,12 @@ export function compareWith(overrides: ParamValues, editing: Comparison['editing
 }
 
 /** Applies the goals, seed count, run length and comparison from a link or file. */
-export function applyExperimentConfig({ goals, trial, versus }: ExperimentConfig): void {
+export function applyExperimentConfig({ goals, trial, versus, without }: ExperimentConfig): void {
   updateExperimentConfig({ goals, trial })
   // An embed shows one run, but retains the comparison for its link to the full lab.
-  if (isEmbedded) updateExperimentConfig({ versus })
+  if (isEmbedded) updateExperimentConfig({ versus, without })
   else if (versus) compareWith(versus)
-  else stopComparing()
+  else setWithout(without === true)
 }
 
 /** Opens two runs side by side, paused at `time`, with the first selected for editing. */
@@ -71,7 +84,7 @@ export function openComparison({ scenario, versus }: RunPair, time: Millis): voi
 export function stopComparing(): void {
   useComparison.setState(inactive)
   secondaryRun?.close()
-  updateExperimentConfig({ versus: undefined })
+  updateExperimentConfig({ versus: undefined, without: undefined })
 }
 
 export const selectEditedRun = (editing: Comparison['editing']): void => useComparison.setState({ editing })

@@ -126,10 +126,10 @@ export function openSharedScenario(
   return openSession({ lab, ...shared, preset, play, guided: shared.position === undefined, undoable })
 }
 
-/** Opens and plays a preset. Falls back to the first preset for an unknown key. */
-export function openPreset(lab: AnyLab, key?: string): Promise<Frame> {
+/** Opens and plays a preset. Falls back to the first preset for an unknown key. `change` labels the undo step. */
+export function openPreset(lab: AnyLab, key?: string, change?: string): Promise<Frame> {
   const preset = lab.presets.find((candidate) => candidate.key === key) ?? lab.presets[0]
-  pushUndoStep(`scenario ${preset?.title ?? ''}`, { lab })
+  pushUndoStep(change ?? `scenario ${preset?.title ?? ''}`, { lab })
   leaveLesson()
   // Carry the design over so that it can be tested in every preset.
   const design = runsDesign(lab) ? useSession.getState().design : ''

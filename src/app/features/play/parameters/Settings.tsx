@@ -7,6 +7,7 @@ import { AllSettings } from './AllSettings.tsx'
 import { Scenarios } from './Scenarios.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { useSettings } from './use-settings.ts'
+import { WithoutSwitch } from './WithoutSwitch.tsx'
 
 /** Controls that a task needs, by key. They are listed first. */
 export interface FeaturedControls {
@@ -44,6 +45,7 @@ export function Settings({ lab, featured }: SettingsProps) {
           <SendOne lab={lab} />
         </div>
       </SettingsGroup>
+      <WithoutSwitch lab={lab} />
       <SettingsGroup lab={lab} title={lab.title} params={main} />
       <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
       <Scenarios lab={lab} />

@@ -1,8 +1,9 @@
-import { ChevronsLeft, Ellipsis, FlagTriangleRight, RotateCcw } from 'lucide-react'
+import { ChevronsLeft, Ellipsis, FlagTriangleRight, Repeat, RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
+import { startOver } from '../../../state/routing/choose-preset.ts'
 import { restartRun } from '../../../state/run/run.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
@@ -47,7 +48,15 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
         <PlayButton />
         {hasSteps && <StepButtons simple={!isFull} />}
         {hasFault && !isFull && <FaultButton lab={lab} />}
-        {isFull && <IconButton label="Restart run" icon={RotateCcw} onClick={restartRun} />}
+        {!simple && lab.play && (
+          <TransportButton
+            label="Start over"
+            hint="Return to the healthy opening. Undo takes it back."
+            icon={RotateCcw}
+            onClick={() => startOver(lab)}
+          />
+        )}
+        {isFull && <IconButton label="Restart run" icon={Repeat} onClick={restartRun} />}
         {!simple && (
           <IconButton
             label="Step, restart and schedule"

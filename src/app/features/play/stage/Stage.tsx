@@ -4,7 +4,7 @@ import { isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { rememberPlayView } from '../../../state/routing/lab-tabs.ts'
-import { useComparison } from '../../../state/run/compare.ts'
+import { useComparison, useIsWithout } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
@@ -21,6 +21,7 @@ import { AllViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
 
 const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
+const WithoutViews = lazyComponent('The comparison', () => import('./WithoutViews.tsx'))
 
 /** The largest part of a small window's height that the stage may cover while the settings scroll below it. */
 const MAX_PINNED_SHARE = 0.72
@@ -45,7 +46,8 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const tab = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const comparing = useComparison((state) => state.on)
-  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design'
+  const isWithout = useIsWithout()
+  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !isWithout
   const hasColumn = usePreferences((state) => state.controlsOpen)
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && !stacked
   const root = useRef<HTMLElement>(null)
@@ -100,7 +102,10 @@ export function Stage({ lab, stacked, children }: StageProps) {
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
-        {!comparing && !showAll && <TabView lab={lab} tab={tab} natural={stacked} caption={inlineCaption && caption} />}
+        {isWithout && <WithoutViews lab={lab} tab={tab} natural={stacked} />}
+        {!comparing && !showAll && !isWithout && (
+          <TabView lab={lab} tab={tab} natural={stacked} caption={inlineCaption && caption} />
+        )}
         {chart && <FittedCharts lab={lab} charts={[chart]} />}
       </div>
       {!comparing && !inlineCaption && caption}

@@ -6,7 +6,7 @@ import { findStepChart, listStepMetrics } from '../../../../course/model/step-sc
 import { useWidth } from '../../../../view/use-width.ts'
 import type { ComparedRun } from '../../../charts/chart-props.ts'
 import { overlayChart, overlayGauges, overlaySamples } from '../../../charts/overlay.ts'
-import { useBaselineRun } from '../../../state/lesson/baseline-run.ts'
+import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'

@@ -3,9 +3,11 @@ import { isSystem } from '../../../../contract/system/lab.ts'
 import type { LabTools } from '../../../../contract/tools.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { togglePanels } from '../../../state/page/panels.ts'
+import { startOver } from '../../../state/routing/choose-preset.ts'
 import { startComparison, stopComparing, useComparison } from '../../../state/run/compare.ts'
 import { nextTransition, previousTransition } from '../../../state/run/playback.ts'
 import { redo, restartRun, restartWithSeed, triggerAction, undo } from '../../../state/run/run.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { setPreferences } from '../../../state/storage/preferences.ts'
 import { presentRun } from '../../sharing/present/actions.ts'
 import type { SearchEntry } from './entries.ts'
@@ -33,9 +35,9 @@ const globalCommands = [
 export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonly SearchEntry[] {
   if (!lab) return globalCommands
   return [
-    useComparison.getState().on
+    useComparison.getState().on || useSession.getState().study.without
       ? command('End comparison', 'compare', stopComparing)
-      : command('Compare two runs', 'side by side', startComparison),
+      : command('Compare two runs', 'side by side, without', startComparison),
     command('Export', 'configuration, download, yaml, png, svg, mermaid, markdown, csv', () =>
       openDialog({ shown: 'export' }),
     ),
@@ -49,6 +51,7 @@ export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonl
     ),
     command('Next transition', '', nextTransition),
     command('Previous transition', '', previousTransition),
+    ...(lab.play ? [command('Start over', 'reset, healthy', () => startOver(lab))] : []),
     command('Restart run', 'reset, restart', restartRun),
     command('New seed', 'random', () => restartWithSeed()),
     command('Undo', '', undo),

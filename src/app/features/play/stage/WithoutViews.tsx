@@ -1,0 +1,94 @@
+import './without.css'
+import { useContext, useRef, useState } from 'react'
+import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
+import type { WithoutAccount } from '../../../../contract/display/without-text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { useWidth } from '../../../../view/use-width.ts'
+import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import { useBaselineRun } from '../../../state/run/baseline-store.ts'
+import { useRunWithout } from '../../../state/run/without.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
+import { LabView } from './LabView.tsx'
+import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
+import { PHONE_WIDTH, TabView } from './Views.tsx'
+
+interface WithoutViewsProps {
+  readonly lab: AnyLab
+  readonly tab: ViewTab
+  /** The views set their own height, for a page that scrolls. */
+  readonly natural: boolean
+}
+
+/** The pictures of the runs with and without the mechanism, what they show, and the mechanism's diagram. */
+export default function WithoutViews({ lab, tab, natural }: WithoutViewsProps) {
+  const account = useRunWithout(lab)
+  const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
+  const diagram = useSession(({ frame }) =>
+    tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
+  )
+  const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
+  const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
+  const style = { '--picture-height': `${lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT}px` } as React.CSSProperties
+  if (name === undefined) return null
+  return (
+    <div className="without" data-kind={tab.kind} style={style}>
+      {hasPictures ? (
+        <div className="without-pictures">
+          <Picture lab={lab} tab={tab} title={`With ${name}`} />
+          <DisplayedRunContext value={useBaselineRun}>
+            <Picture lab={lab} tab={tab} title={`Without ${name}`} />
+          </DisplayedRunContext>
+        </div>
+      ) : (
+        <TabView lab={lab} tab={tab} natural={natural} />
+      )}
+      <Account account={account} name={name} />
+      {diagram && (
+        <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
+          <div className="view-pane" data-kind="diagram">
+            <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
+          </div>
+        </div>
+      )}
+    </div>
+  )
+}
+
+function Picture({ lab, tab, title }: Omit<WithoutViewsProps, 'natural'> & { readonly title: string }) {
+  const root = useRef<HTMLElement>(null)
+  const width = useWidth(root)
+  const isOwn = useContext(DisplayedRunContext) === useSession
+  const isBehind = useDisplayedRun((state) => state.catchingUp)
+  const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
+  return (
+    <figure
+      ref={root}
+      className={width < PHONE_WIDTH ? 'without-picture phone' : 'without-picture'}
+      aria-busy={isBehind}
+    >
+      <figcaption>{title}</figcaption>
+      {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
+      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
+      <div className="overview-system">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+        <div className="view-pane" tabIndex={0} inert={!isOwn}>
+          <LabView lab={lab} view={tab.key} maps={false} paired />
+        </div>
+        {isOwn && <ActorMarker />}
+        {isOwn && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
+      </div>
+    </figure>
+  )
+}
+
+/** Screen readers hear the sentence while the run is paused, when its figures hold still. */
+function Account({ account, name }: { readonly account: WithoutAccount | undefined; readonly name: string }) {
+  const playing = useSession((state) => state.playing)
+  return (
+    <p className="without-account" data-kind={account?.kind} role="status" aria-live={playing ? 'off' : 'polite'}>
+      {account?.text ?? `Replaying your run without ${name}…`}
+    </p>
+  )
+}
