@@ -54,7 +54,7 @@ const TITLE_HEIGHT = 18
 const LEGEND_LINE_HEIGHT = 24
 const LEGEND_GAP = 6
 const PADDING = 12
-const ROW_GAP = 10
+const ROW_GAP = 12
 const MIN_PLOT_HEIGHT = 24
 /** The space to the right of the plots, for half of the last time label. */
 const RIGHT_MARGIN = 18

@@ -30,7 +30,9 @@ function excessOf({ probe }: Series, samples: Samples | undefined, beside: Sampl
 
 /** Picks the harm of which the other run has the most in excess, or else the series in which the runs differ most. */
 function pickCompared(series: readonly Series[], samples: Samples | undefined, beside: Samples): Series | undefined {
-  const measured = series.filter(({ theory }) => theory === undefined)
+  const measured = series.filter(
+    ({ probe, theory }) => theory === undefined && beside.values[probe]?.some(Number.isFinite),
+  )
   const ranked = measured
     .map((item) => ({ item, excess: excessOf(item, samples, beside) }))
     .sort((a, b) => Math.abs(b.excess) - Math.abs(a.excess))

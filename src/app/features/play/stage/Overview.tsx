@@ -34,6 +34,7 @@ interface OverviewProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
   readonly natural: boolean
+  readonly brief?: boolean | undefined
   readonly maps: boolean
   readonly caption: React.ReactNode
 }
@@ -42,7 +43,7 @@ interface OverviewProps {
  * The system view and the mechanism's diagram. The system view collapses when the diagram would become illegible.
  * If the user expands it anyway, the Overview scrolls.
  */
-export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
+export function Overview({ lab, tab, natural, brief = false, maps, caption }: OverviewProps) {
   const root = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(root)
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
@@ -87,9 +88,22 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
           {!isRunB && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
         </div>
       )}
-      <div className="view-pane overview-diagram" data-kind="diagram" style={{ minHeight: open ? needed.min : 0 }}>
+      <div
+        className="view-pane overview-diagram"
+        data-kind="diagram"
+        data-follows-state={brief || undefined}
+        style={{ minHeight: open && !brief ? needed.min : 0 }}
+      >
         {diagram && (
-          <LiveDiagram lab={lab} name={diagram} compact natural={natural} idle={isRunB} onHeights={setNeeded} />
+          <LiveDiagram
+            lab={lab}
+            name={diagram}
+            compact
+            natural={natural && !brief}
+            steady={brief}
+            idle={isRunB}
+            onHeights={setNeeded}
+          />
         )}
       </div>
       {caption}

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
 import { isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -11,27 +11,20 @@ import { workbenchOf } from '../../../state/session/workbench.ts'
 import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
-import { useMediaQuery } from '../../../ui/use-media.ts'
 import { usePinned } from '../../../ui/use-pinned.ts'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
+import { FIGURE_TABS, usePhoneFigure } from './use-phone-figure.ts'
 import { AllViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
-import { PHONE_WIDTH, TabView } from './Views.tsx'
+import { TabView } from './Views.tsx'
 
 const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
 const WithoutViews = lazyComponent('The comparison', () => import('./WithoutViews.tsx'))
 
 /** The largest part of a small window's height that the stage may cover while the settings scroll below it. */
 const MAX_PINNED_SHARE = 0.72
-
-/** A phone shows one part of the Overview at a time, which leaves room for the sliders. */
-const FIGURES = [
-  { key: 'picture', label: 'Picture' },
-  { key: 'diagram', label: 'Diagram' },
-  { key: 'chart', label: 'Chart' },
-] as const
 
 interface StageProps {
   readonly lab: AnyLab
@@ -53,9 +46,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const root = useRef<HTMLElement>(null)
   const isOverview = tab.kind === 'overview' && !showAll && !comparing
   const pinned = usePinned(root, stacked && isOverview && !hasGraph ? MAX_PINNED_SHARE : 0)
-  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px), (max-height: 479px)`)
-  const [chosen, setFigure] = useState<(typeof FIGURES)[number]['key']>('picture')
-  const figure = isPhone && isOverview && !hasGraph ? chosen : undefined
+  const { figure, select, items } = usePhoneFigure(isOverview && !hasGraph)
   const [chart] = figure === 'chart' && params ? listFirstCharts(lab, params) : []
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
   const shown = tabs.filter(
@@ -80,10 +71,11 @@ export function Stage({ lab, stacked, children }: StageProps) {
       tabIndex={-1}
       aria-label="Simulation"
     >
-      <header className="column-head">
-        {figure ? (
-          <Tabs label="Views" panel="view" tabs={FIGURES} selected={figure} onSelect={setFigure} />
-        ) : (
+      <header className="column-head" data-menus-only={items.length > 0 || undefined}>
+        {figure && figure !== 'both' && items.length === 0 && (
+          <Tabs label="Views" panel="view" tabs={FIGURE_TABS} selected={figure} onSelect={select} />
+        )}
+        {!figure && (
           <Tabs
             label="Views"
             panel="view"
@@ -93,7 +85,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
           />
         )}
         {!listsAllViews && <AllViewsMenu lab={lab} labelled />}
-        <ViewOptionsMenu />
+        <ViewOptionsMenu figures={items} />
       </header>
       <SharedCaption />
       {children}
@@ -102,9 +94,9 @@ export function Stage({ lab, stacked, children }: StageProps) {
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
-        {isWithout && <WithoutViews lab={lab} tab={tab} natural={stacked} />}
+        {isWithout && <WithoutViews lab={lab} tab={tab} natural={stacked} compact={figure !== undefined} />}
         {!comparing && !showAll && !isWithout && (
-          <TabView lab={lab} tab={tab} natural={stacked} caption={inlineCaption && caption} />
+          <TabView lab={lab} tab={tab} natural={stacked} brief={figure === 'both'} caption={inlineCaption && caption} />
         )}
         {chart && <FittedCharts lab={lab} charts={[chart]} />}
       </div>

@@ -6,7 +6,7 @@ import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { selectView, setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
-import { Menu } from '../../../ui/Menu.tsx'
+import { Menu, type MenuItem } from '../../../ui/Menu.tsx'
 
 /** Lists every view, including those that have no tab because they are inactive. */
 export function AllViewsMenu({ lab, labelled = false }: { readonly lab: AnyLab; readonly labelled?: boolean }) {
@@ -25,10 +25,12 @@ export function AllViewsMenu({ lab, labelled = false }: { readonly lab: AnyLab; 
   return <Menu label="All views" className="icon-button" align="end" button={icon} items={items} />
 }
 
-export function ViewOptionsMenu() {
+/** `figures` are a phone's choices of what stays above the sliders. */
+export function ViewOptionsMenu({ figures = [] }: { readonly figures?: readonly MenuItem[] }) {
   const counts = usePreferences((state) => state.counts)
   const sideBySide = usePreferences((state) => state.sideBySide)
   const items = [
+    ...figures,
     {
       key: 'counts',
       label: 'Show transition counts',

@@ -38,6 +38,8 @@ interface TabViewProps {
   readonly natural?: boolean
   /** Omits nested states, the design editor and embedded sweep maps. */
   readonly compact?: boolean
+  /** Overview only: a tall diagram gets a window that follows its current state. */
+  readonly brief?: boolean
   /** Overview only: shown directly under the diagram. */
   readonly caption?: React.ReactNode
 }
@@ -55,7 +57,7 @@ export function TabView(props: TabViewProps) {
       {workbenchOf(lab).hasGraph && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
         <SystemOverview caption={props.caption} lab={lab} view={tab.key} natural={natural} />
       ) : tab.kind === 'overview' ? (
-        <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} maps={!compact} />
+        <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} brief={props.brief} maps={!compact} />
       ) : (
         <div key={tab.key} className="view-pane" data-kind={tab.kind} tabIndex={tab.kind === 'custom' ? 0 : undefined}>
           <PaneContent {...props} />

@@ -14,15 +14,21 @@ import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
 
+/** The heights in pixels of a view other than the system's picture, and of a compact picture. */
+const VIEW_HEIGHT = 380
+const COMPACT_HEIGHT = 180
+
 interface WithoutViewsProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
   /** The views set their own height, for a page that scrolls. */
   readonly natural: boolean
+  /** Draws the pictures in their compact form, so that both fit above a phone's sliders. */
+  readonly compact: boolean
 }
 
 /** The pictures of the runs with and without the mechanism, what they show, and the mechanism's diagram. */
-export default function WithoutViews({ lab, tab, natural }: WithoutViewsProps) {
+export default function WithoutViews({ lab, tab, natural, compact }: WithoutViewsProps) {
   const account = useRunWithout(lab)
   const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
   const diagram = useSession(({ frame }) =>
@@ -30,15 +36,17 @@ export default function WithoutViews({ lab, tab, natural }: WithoutViewsProps) {
   )
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
   const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
-  const style = { '--picture-height': `${lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT}px` } as React.CSSProperties
+  const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
+  const height = compact ? Math.min(usual, COMPACT_HEIGHT) : usual
+  const style = { '--picture-height': `${height}px` } as React.CSSProperties
   if (name === undefined) return null
   return (
     <div className="without" data-kind={tab.kind} style={style}>
       {hasPictures ? (
         <div className="without-pictures">
-          <Picture lab={lab} tab={tab} title={`With ${name}`} />
+          <Picture lab={lab} tab={tab} compact={compact} title={`With ${name}`} />
           <DisplayedRunContext value={useBaselineRun}>
-            <Picture lab={lab} tab={tab} title={`Without ${name}`} />
+            <Picture lab={lab} tab={tab} compact={compact} title={`Without ${name}`} />
           </DisplayedRunContext>
         </div>
       ) : (
@@ -47,7 +55,7 @@ export default function WithoutViews({ lab, tab, natural }: WithoutViewsProps) {
       <Account account={account} name={name} />
       {diagram && (
         <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
-          <div className="view-pane" data-kind="diagram">
+          <div className="view-pane overview-diagram" data-kind="diagram">
             <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
           </div>
         </div>
@@ -56,7 +64,7 @@ export default function WithoutViews({ lab, tab, natural }: WithoutViewsProps) {
   )
 }
 
-function Picture({ lab, tab, title }: Omit<WithoutViewsProps, 'natural'> & { readonly title: string }) {
+function Picture({ lab, tab, compact, title }: Omit<WithoutViewsProps, 'natural'> & { readonly title: string }) {
   const root = useRef<HTMLElement>(null)
   const width = useWidth(root)
   const isOwn = useContext(DisplayedRunContext) === useSession
@@ -71,10 +79,10 @@ function Picture({ lab, tab, title }: Omit<WithoutViewsProps, 'natural'> & { rea
       <figcaption>{title}</figcaption>
       {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
-      <div className="overview-system">
+      <div className="overview-system" data-compact={compact}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <div className="view-pane" tabIndex={0} inert={!isOwn}>
-          <LabView lab={lab} view={tab.key} maps={false} paired />
+          <LabView lab={lab} view={tab.key} maps={false} compact={compact} paired />
         </div>
         {isOwn && <ActorMarker />}
         {isOwn && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
