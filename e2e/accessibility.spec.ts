@@ -52,7 +52,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await openLab(page)
       await playPast(page, 13_000)
       for (const name of ['Charts', 'Goals', 'Notes', 'Run details', 'Why', 'Log']) {
-        await (['Goals', 'Notes'].includes(name) ? openTool : openTab)(page, name)
+        await (['Goals', 'Notes', 'Run details'].includes(name) ? openTool : openTab)(page, name)
         await expect(page.getByText('Loading…')).toHaveCount(0)
         expect(await findViolations(page)).toEqual([])
       }

@@ -1,10 +1,43 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, comparedRun, openAt, openLab, openTool } from './page.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  comparedRun,
+  compareSettings,
+  expectAccessible,
+  openAt,
+  openLab,
+} from './page.ts'
+
+test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
+  const errors = collectErrors(page)
+  await openAt(page, '/circuit-breaker/play?acts=3000:connectionErrors=1', 14_000)
+  await page.getByRole('switch', { name: 'Without the breaker' }).click()
+  const account = page.locator('.without-account')
+  const failed = page.locator('.metric', { hasText: 'Failed' })
+  await expect(account).toHaveAttribute('data-kind', 'helps')
+  const [own, other] = [await failed.locator('strong').textContent(), await failed.locator('small b').textContent()]
+  expect(Number(other)).toBeGreaterThan(Number(own))
+  await expect(account).toContainText(new RegExp(`${own} calls .* instead of ${other}\\b`))
+  await expect(page.locator('.without .d-drawing')).toHaveCount(1)
+  await expect(page.locator('[data-chart="outcomes"]')).toContainText('failed, without')
+  await expectAccessible(page)
+  await expect(page).toHaveURL(/without=true/)
+  await page.reload()
+  await expect(account).toHaveAttribute('data-kind', 'helps')
+  await button(page, 'Start over').click()
+  await expect(account).toHaveAttribute('data-kind', 'same')
+  await expect(page.getByRole('slider', { name: 'Connection errors' })).toHaveValue('0')
+  await button(page, 'Undo Start over').click()
+  await expect(account).toHaveAttribute('data-kind', 'helps')
+  expect(errors).toEqual([])
+})
 
 test('two runs share their traffic and chart scales, and run B can be kept', async ({ page }) => {
   const errors = collectErrors(page)
   await openLab(page)
-  await openTool(page, 'Compare')
+  await compareSettings(page)
   const second = comparedRun(page, 'B')
   await expect(second.getByText('Same as A')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Run B' })).toHaveAttribute('aria-pressed', 'true')

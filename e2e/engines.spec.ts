@@ -237,7 +237,7 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     await user.press('Undo Burst of calls')
     await user.press('Tools')
     await user.press('Compare')
-    await expect.poll(() => textOf('[aria-label="Run B"]')).toContain('Same as A')
+    await expect.poll(() => textOf('.without-account')).toMatch(/with the breaker|no clear difference/i)
     await user.press('Compare')
     await user.press('Tools')
     for (const dialog of ['Export', 'Share']) {

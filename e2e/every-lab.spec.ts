@@ -13,6 +13,7 @@ import {
   openTool,
   openView,
   release,
+  showPhoneDiagram,
   showSystemView,
 } from './page.ts'
 import { declared, diagrams, keysIn, type Lab, show } from './pictures.ts'
@@ -83,10 +84,10 @@ async function checkViewport(page: Page, lab: Lab, [width, height]: Size, elemen
   expect(await horizontalOverflow(page), where).toBe(0)
 }
 
-/** A phone starts with the picture. */
+/** A phone shows a tall diagram whole only without the picture. */
 async function showDiagramOn(page: Page, [width, height]: Size): Promise<void> {
   await page.setViewportSize({ width, height })
-  await page.getByRole('tab', { name: 'Diagram' }).click()
+  await showPhoneDiagram(page)
 }
 
 const firstChart = (page: Page): Locator => page.locator('.chart-row[data-chart]').first()

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, catalog, findViolations, openAt, openTool } from './page.ts'
+import { button, catalog, compareSettings, findViolations, openAt, openTool } from './page.ts'
 
 test('Export keeps the imported name and states its run, evidence and limitations', async ({ page }) => {
   const importer = catalog.find(({ id }) => id === 'circuit-breaker')!.importers![0]!
@@ -8,7 +8,7 @@ test('Export keeps the imported name and states its run, evidence and limitation
   await page.getByText(importer.label).first().click()
   await page.getByLabel('Text to import').fill(importer.example)
   await page.getByRole('button', { name: /^Start a run/ }).click()
-  await openTool(page, 'Compare')
+  await compareSettings(page)
   await openTool(page, 'Export')
   const dialog = page.getByRole('dialog', { name: 'Export' })
   await expect(dialog.locator('.code')).toContainText(/run B.*payments/s)

@@ -2,11 +2,11 @@ import { expect, type Page, test } from '@playwright/test'
 import {
   button,
   collectErrors,
+  compareSettings,
   expectAccessible,
   openAllSettings,
   openAt,
   openLab,
-  openTab,
   openTool,
   openView,
   showSystemView,
@@ -81,7 +81,7 @@ test('a step gives its deciding value and links to Why', async ({ page }) => {
   await expectAccessible(page)
   await page.getByTestId('guard').getByRole('button').click()
   await expect(page.locator('.rule')).toContainText(/5.*≥.*5/)
-  await openTab(page, 'Run details')
+  await openTool(page, 'Run details')
   await expect(page.getByTestId('run-digest')).toHaveText(/^[0-9a-f]{16}$/)
 })
 
@@ -112,7 +112,7 @@ test('the system view collapses before the diagram and can be reopened', async (
 
 test('Compare marks the edited run, and Export uses its settings', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 9000)
-  await openTool(page, 'Compare')
+  await compareSettings(page)
   await page.locator('[data-param="openWait"]').getByRole('textbox').fill('17')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('region', { name: 'Run B', exact: true })).toContainText('Editing')
@@ -130,7 +130,7 @@ test('a phone shows the picture first and pins playback while the page scrolls',
   await page.setViewportSize({ width: 320, height: 700 })
   await openAt(page, '/circuit-breaker', 9000)
   await expect(page.locator('.overview-system')).toBeInViewport({ ratio: 0.99 })
-  await openTab(page, 'Run details')
+  await openTool(page, 'Run details')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
   await expectAccessible(page)

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, openLab, openTab, unfoldPlayback, waitForLab } from './page.ts'
+import { button, collectErrors, openLab, openTool, unfoldPlayback, waitForLab } from './page.ts'
 
 test('a partly invalid link applies its valid values and reports the rest', async ({ page }) => {
   const errors = collectErrors(page)
@@ -8,7 +8,7 @@ test('a partly invalid link applies its valid values and reports the rest', asyn
   await expect(notice).toContainText(/oops/)
   await expect(page.locator('[data-param="failuresToOpen"]').getByRole('textbox')).toHaveValue('4')
   await page.getByRole('button', { name: 'Dismiss this notice' }).first().click()
-  await openTab(page, 'Run details')
+  await openTool(page, 'Run details')
   await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue('7')
   expect(errors).toEqual([])
 })

@@ -46,6 +46,20 @@ export async function openTool(page: Page, name: string): Promise<void> {
   await tool.click()
 }
 
+/** Compares the run with a second one that starts with the same settings. */
+export async function compareSettings(page: Page): Promise<void> {
+  await openTool(page, 'Compare')
+  await openTool(page, 'Compare other settings')
+}
+
+/** Puts only the diagram above a phone's sliders. In landscape that is a tab, and otherwise a menu item. */
+export async function showPhoneDiagram(page: Page): Promise<void> {
+  const { width, height } = page.viewportSize()!
+  if (width > height) return page.getByRole('tab', { name: 'Diagram', exact: true }).click()
+  await page.locator('[data-menus-only]').getByRole('button', { name: 'View options' }).click()
+  await page.getByRole('menuitemcheckbox', { name: 'Diagram', exact: true }).click()
+}
+
 /** The link to Play, Lesson or Practice. */
 export const labTab = (page: Page, name: string): Locator =>
   page.getByRole('navigation', { name: 'Lab' }).getByRole('link', { name })

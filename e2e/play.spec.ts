@@ -12,6 +12,7 @@ test.use({ viewport: { width: 1366, height: 768 } })
 const EXERCISES = 7
 /** How far a slider is dragged along its track. */
 const FAR = 0.8
+const MAX_CONTROLS = 50
 
 /** Finds a slider that lights arrows which stay dark while the lab is left alone. */
 function findReaction(lab: AnyLab) {
@@ -32,6 +33,12 @@ async function dragSlider(page: Page, name: string): Promise<void> {
   await page.mouse.move(x + width * FAR, y + height / 2, { steps: 3 })
   await page.mouse.up()
 }
+
+/** Counts what can be pressed or dragged outside the picture and the diagram, in view or not. */
+const countControls = (page: Page): Promise<number> =>
+  page
+    .locator('.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *)')
+    .evaluateAll((controls) => controls.filter((control) => control.checkVisibility({ opacityProperty: true })).length)
 
 function readAddress(page: Page) {
   const read = readLink(new URL(page.url()).hash, catalog)
@@ -64,6 +71,7 @@ for (const lab of catalog) {
       await expect(lit.first()).toBeAttached({ timeout: 60_000 })
       await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
       await button(page, 'Pause').click()
+      expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
       await button(page, 'Next transition').click()
       await digestOf(page)
       await page.keyboard.press('Escape')

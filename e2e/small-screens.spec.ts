@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { button, collectErrors, openAt, openLab } from './page.ts'
+import { button, collectErrors, openAt, openLab, showPhoneDiagram } from './page.ts'
 
 const SMALL_WINDOWS = [
   { width: 320, height: 640 },
@@ -45,7 +45,7 @@ test.describe('on a phone', () => {
 
   test('pinching zooms a diagram', async ({ page }) => {
     await openAt(page, '/circuit-breaker', 5000)
-    await page.getByRole('tab', { name: 'Diagram' }).tap()
+    await showPhoneDiagram(page)
     const drawing = page.locator('.diagram-window svg.d-drawing').first()
     const before = await drawing.boundingBox()
     const box = await page.locator('.diagram-window').first().boundingBox()
@@ -62,16 +62,17 @@ test.describe('on a phone', () => {
     await expect.poll(async () => (await drawing.boundingBox())?.width).toBeGreaterThan(before.width * 1.5)
   })
 
-  test('a slider stays in view with the picture and with the diagram', async ({ page }) => {
+  test('the picture and the live diagram are in view with the fault slider, and stay with the others', async ({
+    page,
+  }) => {
     await openAt(page, '/circuit-breaker/play', 3000)
-    for (const [tab, figure, name] of [
-      ['Picture', '.overview-system', 'Connection errors'],
-      ['Diagram', '.d-drawing', 'Probes to close'],
-    ] as const) {
-      await page.getByRole('tab', { name: tab }).tap()
-      await page.getByRole('slider', { name }).tap()
-      await expect(page.locator(figure)).toBeInViewport({ ratio: 0.99 })
-    }
+    const figures = [page.locator('.overview-system'), page.locator('.d-drawing')]
+    const fault = page.getByRole('slider', { name: 'Connection errors' })
+    for (const part of [...figures, fault]) await expect(part).toBeInViewport({ ratio: 0.99 })
+    const { y, height } = (await fault.boundingBox())!
+    expect(y + height / 2).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
+    await page.getByRole('slider', { name: 'Probes to close' }).tap()
+    for (const part of figures) await expect(part).toBeInViewport({ ratio: 0.99 })
   })
 
   test('the home page fits', async ({ page }) => {

@@ -20,6 +20,7 @@ export function useScrollToActiveState(
     const scroller = drawing?.closest('[data-follows-state]')
     if (!mounted || !drawing || !scroller) return undefined
     let followed: Element | undefined
+    let occupied: readonly Element[] = []
     const reveal = (): void => {
       const frame = scroller.getBoundingClientRect()
       const state = followed?.getBoundingClientRect()
@@ -28,7 +29,11 @@ export function useScrollToActiveState(
         state.top < frame.top ? state.top - frame.top - MARGIN : state.bottom - frame.bottom + MARGIN
     }
     const unsubscribe = subscribe(() => {
-      const active = drawing.querySelector('.d-current') ?? undefined
+      // A population is in several states, so the frame follows the one that was entered last.
+      const before = occupied
+      occupied = [...drawing.querySelectorAll('.d-occupied')]
+      const entered = occupied.find((state) => !before.includes(state)) ?? occupied.find((state) => state === followed)
+      const active = drawing.querySelector('.d-current') ?? entered ?? occupied[0]
       if (active === followed) return
       followed = active
       const hasScrolledPast = drawing.getBoundingClientRect().bottom < scroller.getBoundingClientRect().bottom - SLACK

@@ -17,15 +17,14 @@ export const metrics: readonly Metric<typeof params>[] = [
 
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
-  lines('clients', 'Clients', '', 'No clients yet.', [series('holding', 'acting as holder')], {
-    stepped: true,
-    floor: 3,
-    marks: [referenceLine('number of locks', ({ resources }) => resources)],
-  }),
-  lines('waiting', 'Waiting clients', '', 'No clients yet.', [series('waiting', 'waiting')], {
-    stepped: true,
-    floor: 4,
-  }),
+  lines(
+    'clients',
+    'Clients',
+    '',
+    'No clients yet.',
+    [series('holding', 'acting as holder'), series('waiting', 'waiting', 'caution')],
+    { stepped: true, floor: 4, marks: [referenceLine('number of locks', ({ resources }) => resources)] },
+  ),
   lines(
     'conflicts',
     'Stale writes',
