@@ -216,6 +216,16 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     expect(Math.max(...(await user.evaluate(labelOffsets)))).toBeLessThan(2)
   })
 
+  test(`every slider’s value is whole in ${name}`, async ({ baseURL }) => {
+    for (const id of ['rate-limiting', 'distributed-lock']) {
+      await user.open(`${baseURL}#/${id}/play?at=1000`)
+      await expect.poll(time).toBe('00:01.000')
+      await user.drag('.settings input[type="range"]', 0.9)
+      await expect.poll(() => user.evaluate(() => document.querySelector('.settings .reset-arrow') !== null)).toBe(true)
+      expect(await user.evaluate(listCutValues), id).toEqual([])
+    }
+  })
+
   test(`in ${name} a user pauses, steps, seeks, changes a setting, acts, compares and shares`, async ({ baseURL }) => {
     await user.open(`${baseURL}#/circuit-breaker?at=3000`)
     await expect.poll(time).toBe('00:03.000')
@@ -276,5 +286,16 @@ function labelOffsets(): readonly number[] {
     const [box, text] = ['.d-shape', '.d-name'].map((part) => state.querySelector(part)?.getBoundingClientRect())
     const middle = (of: DOMRect | undefined): number => (of?.top ?? 0) + (of?.height ?? 0) / 2
     return Math.abs(middle(box) - middle(text))
+  })
+}
+
+/** Names the settings whose value is clipped, or whose value or unit lies outside its field or panel. */
+function listCutValues(): readonly (string | null)[] {
+  const edge = document.querySelector('.settings')!.getBoundingClientRect().right
+  return [...document.querySelectorAll('.settings .number-field')].flatMap((field) => {
+    const input = field.querySelector('input')!
+    const end = field.lastElementChild!.getBoundingClientRect().right
+    const isWhole = input.scrollWidth <= input.clientWidth && end <= Math.min(edge, field.getBoundingClientRect().right)
+    return isWhole ? [] : [input.ariaLabel]
   })
 }

@@ -4,7 +4,17 @@ import { runDigest } from '../src/experiment/run-digest.ts'
 import { readLink } from '../src/scenario/sharing/codec.ts'
 import { drag, openPlay, watchDiagram } from '../tests/contract/play-session.ts'
 import { startRun } from '../tests/contract/running.ts'
-import { button, catalog, clockOf, collectErrors, eventOf, extended, openAt, waitForLab } from './page.ts'
+import {
+  button,
+  catalog,
+  clockOf,
+  collectErrors,
+  eventOf,
+  extended,
+  findViolations,
+  openAt,
+  waitForLab,
+} from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -70,7 +80,8 @@ for (const lab of catalog) {
       await dragSlider(page, dial)
       await expect(lit.first()).toBeAttached({ timeout: 60_000 })
       await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
-      await button(page, 'Pause').click()
+      await page.keyboard.press('Space')
+      await expect(button(page, 'Play')).toBeVisible()
       expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
       await button(page, 'Next transition').click()
       await digestOf(page)
@@ -96,6 +107,19 @@ for (const lab of catalog) {
     },
   )
 }
+
+test('after a drag, Space resumes and pauses, help stays off the picture and axe passes', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 3000)
+  await dragSlider(page, 'connectionErrors')
+  for (const next of ['Pause', 'Play']) {
+    await page.keyboard.press('Space')
+    await expect(button(page, next)).toBeVisible()
+  }
+  await page.keyboard.press('Shift+Tab')
+  const help = (await page.locator('.hint').boundingBox())!
+  expect(help.x + help.width).toBeLessThanOrEqual((await page.locator('#view').boundingBox())!.x)
+  expect(await findViolations(page, '.settings')).toEqual([])
+})
 
 test('one call sent while paused is followed to its outcome, and rewinding takes it back', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play', 3000)

@@ -72,9 +72,10 @@ function isHandledByTarget(target: EventTarget | null, key: string): boolean {
   if (target.closest('dialog[open], [contenteditable], textarea, select')) return true
   const input = target.closest('input')
   if (input) {
-    const sliding = input.type === 'range'
-    const ticking = input.type === 'checkbox' || input.type === 'radio'
-    return !(sliding || ticking) || key === ' ' || key === 'Home' || key === 'End'
+    const isJump = key === 'Home' || key === 'End'
+    if (input.type === 'range') return isJump
+    const isTicked = input.type === 'checkbox' || input.type === 'radio'
+    return !isTicked || isJump || key === ' '
   }
   return key === ' ' && target.closest('button, a:not(.lab-tab), summary, [role="button"], [role="tab"]') !== null
 }

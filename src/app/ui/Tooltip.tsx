@@ -4,23 +4,29 @@ interface TooltipPosition {
   readonly text: string
   readonly left: number
   readonly top: number
+  readonly maxWidth: number
   readonly above: boolean
 }
 
 const DELAY = 350
+/** In pixels: a tooltip's greatest width, the height kept free for it, and its distance from an edge. */
 const WIDTH = 280
+const HEIGHT = 110
+const MARGIN = 8
 
 function positionTooltip(target: Element): TooltipPosition | undefined {
   const text = target.getAttribute('data-hint')
   if (!text) return undefined
   const box = target.getBoundingClientRect()
-  // Place a setting's tooltip beside it, so that it does not cover the settings above or below.
-  if (target.matches('.control') && box.right + 20 + WIDTH < innerWidth) {
-    return { text, left: box.right + 12, top: Math.min(box.top, innerHeight - 110), above: false }
+  const above = box.top > HEIGHT && box.bottom + HEIGHT > innerHeight
+  // Help for a setting or fault stays within its column, off the picture that shows the effect.
+  const { left: start, right: end } = target.closest('.settings')?.getBoundingClientRect() ?? {
+    left: 0,
+    right: innerWidth,
   }
-  const above = box.top > 110 && (box.bottom + 110 > innerHeight || target.matches('.control'))
-  const left = Math.max(8, Math.min(box.left, innerWidth - WIDTH - 8))
-  return { text, left, top: above ? box.top - 6 : box.bottom + 6, above }
+  const maxWidth = Math.min(WIDTH, end - start - 2 * MARGIN)
+  const left = Math.max(start + MARGIN, Math.min(box.left, end - maxWidth - MARGIN))
+  return { text, left, top: above ? box.top - 6 : box.bottom + 6, maxWidth, above }
 }
 
 /** Shows the `data-hint` text of the hovered or keyboard-focused element. */
@@ -57,6 +63,7 @@ export function Tooltip() {
     document.addEventListener('focusin', focused)
     document.addEventListener('focusout', hide)
     document.addEventListener('pointerdown', down)
+    document.addEventListener('input', hide)
     document.addEventListener('scroll', hide, true)
     document.addEventListener('keydown', pressed)
     return () => {
@@ -65,14 +72,15 @@ export function Tooltip() {
       document.removeEventListener('focusin', focused)
       document.removeEventListener('focusout', hide)
       document.removeEventListener('pointerdown', down)
+      document.removeEventListener('input', hide)
       document.removeEventListener('scroll', hide, true)
       document.removeEventListener('keydown', pressed)
     }
   }, [])
   if (!shown) return null
-  const { text, left, top, above } = shown
+  const { text, left, top, maxWidth, above } = shown
   return (
-    <div className="hint" data-above={above || undefined} style={{ left, top, maxWidth: WIDTH }} aria-hidden>
+    <div className="hint" data-above={above || undefined} style={{ left, top, maxWidth }} aria-hidden>
       {text}
     </div>
   )
