@@ -1,5 +1,16 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAt, openLab, openTab, openTool, openView, playPast } from './page.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  findViolations,
+  openAt,
+  openLab,
+  openTab,
+  openTool,
+  openView,
+  playPast,
+} from './page.ts'
 
 test('a paused holder causes a write conflict, and Why traces it to the pause', async ({ page }) => {
   const errors = collectErrors(page)
@@ -78,4 +89,27 @@ test('the sequence diagram highlights the current message and branch, and marks 
   await page.goto('./#/distributed-lock?preset=contention&loss=0.5')
   await expect(view.locator('.d-lost .d-cross').first()).toBeVisible({ timeout: 20_000 })
   expect(errors).toEqual([])
+})
+
+test('a paused user reads a message by keyboard, rewinds to its flight, drops it and undoes that', async ({ page }) => {
+  // The first heartbeat has arrived, but is still drawn.
+  await openAt(page, '/distributed-lock/play', 1850)
+  const heartbeat = page.getByRole('button', { name: /heartbeat to the lock service/ })
+  const card = page.getByRole('group', { name: 'Message' })
+  await expect(heartbeat).toHaveAccessibleName(/arrived$/)
+  await heartbeat.press('Enter')
+  await expect(card).toContainText(/TTL of 1.5 s and token 1\d\d/)
+  for (const action of ['Rewind to drop or delay it', 'Drop']) {
+    await expect(button(page, action)).toBeVisible()
+    await expect(card.locator('p')).toBeFocused()
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Enter')
+  }
+  await expect(page.getByText(/You dropped client \d’s heartbeat/).first()).toBeVisible()
+  await expect(page).toHaveURL(/dropMessage/)
+  expect(await findViolations(page, '#view')).toEqual([])
+  await button(page, 'Undo Drop a message').click()
+  await expect(heartbeat).toHaveAccessibleName(/in flight$/)
+  await button(page, 'Play').click()
+  await expect(page.locator('.scene-message')).toHaveCount(0)
 })

@@ -220,8 +220,9 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     for (const id of ['rate-limiting', 'distributed-lock']) {
       await user.open(`${baseURL}#/${id}/play?at=1000`)
       await expect.poll(time).toBe('00:01.000')
+      await expect.poll(() => textOf('.settings .control-label')).not.toBe('')
       await user.drag('.settings input[type="range"]', 0.9)
-      await expect.poll(() => user.evaluate(() => document.querySelector('.settings .reset-arrow') !== null)).toBe(true)
+      await expect.poll(() => textOf('[data-testid="changed"]'), id).toMatch(/changed/)
       expect(await user.evaluate(listCutValues), id).toEqual([])
     }
   })

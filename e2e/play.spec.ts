@@ -115,7 +115,7 @@ test('after a drag, Space resumes and pauses, help stays off the picture and axe
     await page.keyboard.press('Space')
     await expect(button(page, next)).toBeVisible()
   }
-  await page.keyboard.press('Shift+Tab')
+  await page.locator('[data-param="arrivalRate"]').getByRole('slider').focus()
   const help = (await page.locator('.hint').boundingBox())!
   expect(help.x + help.width).toBeLessThanOrEqual((await page.locator('#view').boundingBox())!.x)
   expect(await findViolations(page, '.settings')).toEqual([])

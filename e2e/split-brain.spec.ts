@@ -55,6 +55,9 @@ test('on a phone a node’s menu moves it to the other side', async ({ page }) =
   await openAt(page, '/split-brain', 8000)
   await page.setViewportSize({ width: 390, height: 844 })
   await node(page, 'B').click()
+  const picture = (await page.locator('.scene').boundingBox())!
+  const menu = (await page.getByRole('group', { name: 'Node B' }).boundingBox())!
+  expect(menu.y).toBeGreaterThanOrEqual(Math.floor(picture.y + picture.height))
   await page.getByRole('button', { name: 'Move right' }).click()
   const small = await page.getByText('1 of 5: no quorum').boundingBox()
   const large = await page.getByText('4 of 5: has quorum').boundingBox()

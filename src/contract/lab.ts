@@ -7,6 +7,7 @@ import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
 import type { ProjectSlot } from './design/code-slot.ts'
 import type { DesignSlot } from './design/design-slot.ts'
+import type { Interception } from './interception.ts'
 import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Playground } from './play.ts'
@@ -30,6 +31,8 @@ export interface Act<P extends Params, Event> extends Scoped {
    * parameter value.
    */
   readonly flag: string
+  /** Set if only an object in the picture can supply the arguments. The act then has no button, and an empty `key`. */
+  readonly isPictureOnly?: true
   /** Numeric arguments. The act's button uses their defaults. */
   readonly args?: Readonly<Record<string, Argument>>
   /** The act that reverts this one after a scheduled duration. It receives the arguments that both declare. */
@@ -245,6 +248,8 @@ export interface Lab<
   readonly omissions: readonly string[]
   /** By part name, returns the message to use instead of the part's own where the settings change its reason. */
   readonly partMessages?: Readonly<Record<string, (params: Values<P>) => string | undefined>>
+  /** Lists the attempts to drop or delay a message in flight, oldest first. The log, caption and Why report them. */
+  readonly interceptions?: (world: World) => readonly Interception[]
   /** Describes an event for the log and the causal chain: "Request 12 was sent". */
   readonly describeEvent: (event: Event) => string | undefined
   /** Loads `tools.ts`. */

@@ -11,8 +11,13 @@ export const LOST = 2
 export const DUPLICATE = 3
 /** The message arrived while its receiver was down. */
 export const RECEIVER_DOWN = 4
+/** The user dropped the message in flight. */
+export const DROPPED = 5
 
-export type DeliveryStatus = 0 | 1 | 2 | 3 | 4
+export type DeliveryStatus = 0 | 1 | 2 | 3 | 4 | 5
+
+/** Whether a message never reaches its receiver. */
+export const isLost = (fate: DeliveryStatus): boolean => fate === LOST || fate === DROPPED
 
 /** A ring buffer of recent messages, for message diagrams. */
 export interface MessageTraceLog {
@@ -22,6 +27,8 @@ export interface MessageTraceLog {
   readonly kind: Uint8Array
   /** A payload defined by the model, such as a fencing token or request ID. */
   readonly about: Float64Array
+  /** A second payload, such as a TTL or log index. */
+  readonly detail: Float64Array
   readonly sentAt: Float64Array
   /** Arrival time, which is also set for lost messages. */
   readonly arrivesAt: Float64Array
@@ -37,6 +44,7 @@ export interface TracedMessage {
   readonly to: number
   readonly kind: number
   readonly about: number
+  readonly detail: number
   readonly sentAt: Millis
   readonly arrivesAt: Millis
   readonly fate: DeliveryStatus
@@ -48,6 +56,7 @@ export const createMessageTraceLog = (capacity = 256): MessageTraceLog => ({
   to: new Int32Array(capacity),
   kind: new Uint8Array(capacity),
   about: new Float64Array(capacity),
+  detail: new Float64Array(capacity),
   sentAt: new Float64Array(capacity),
   arrivesAt: new Float64Array(capacity),
   fate: new Uint8Array(capacity),
@@ -80,6 +89,20 @@ export function traceMessage(
 /** Updates a message's status. Does nothing if the message has been overwritten. */
 export function setDeliveryStatus(tracing: MessageTraceLog, number: number, fate: DeliveryStatus): void {
   if (number >= 0 && number >= tracing.total - tracing.fate.length) tracing.fate[number % tracing.fate.length] = fate
+}
+
+/** Sets both payloads of the message that was just sent, and of its duplicate. `copies` is what the sender returned. */
+export function setPayload(tracing: MessageTraceLog, copies: number, about: number, detail: number): void {
+  for (let number = tracing.total - Math.max(1, copies); number < tracing.total; number += 1) {
+    const at = number % tracing.fate.length
+    tracing.about[at] = about
+    tracing.detail[at] = detail
+  }
+}
+
+/** Moves the arrival of a message that is still in the trace. */
+export function postponeArrival(tracing: MessageTraceLog, number: number, arrivesAt: Millis): void {
+  tracing.arrivesAt[number % tracing.fate.length] = arrivesAt
 }
 
 /**
@@ -133,6 +156,7 @@ export function messagesBetween(
       to: tracing.to[at] as number,
       kind: tracing.kind[at] as number,
       about: tracing.about[at] as number,
+      detail: tracing.detail[at] as number,
       sentAt,
       arrivesAt,
       fate: tracing.fate[at] as DeliveryStatus,

@@ -255,6 +255,18 @@ export class EventQueue<Event> {
     this.#free = resized(new Int32Array(length), this.#free)
   }
 
+  /** Removes and returns the earliest pushed of the accepted events that are due at `due`. It rebuilds the queue. */
+  withdraw(due: Millis, accepts: (event: Event) => boolean): Event | undefined {
+    const all = this.snapshot()
+    const matches = [...all.events.keys()].filter((at) => all.due[at] === due && accepts(all.events[at] as Event))
+    const [first] = matches.sort((a, b) => (all.order[a] as number) - (all.order[b] as number))
+    if (first === undefined) return undefined
+    const rest = EventBacklog.from(all, this.size)
+    rest.remove(first)
+    this.restore({ due: rest.due, order: rest.order, cause: rest.cause, events: rest.events, pushed: all.pushed })
+    return all.events[first]
+  }
+
   snapshot(): QueueSnapshot<Event> {
     if (this.#vacancies > 0) this.#fillVacancy()
     const copy = EventBacklog.from(this.#backlog, this.size)

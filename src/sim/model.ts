@@ -24,6 +24,8 @@ export interface SimContext<Params, Event, Stream extends string = string> {
   recordPart(part: number, a?: number, b?: number, c?: number, d?: number): void
   /** Marks an earlier event as an additional cause of the current one. */
   because(number: number): void
+  /** Removes and returns the first pending event that is due at `due` and accepted. It is slow, and meant for acts. */
+  withdraw?(due: Millis, accepts: (event: unknown) => boolean): unknown
   /** Ends the run after the current event. */
   halt?(reason: HaltReason): void
   /** Passes a note to the observer. It does not affect the run. */

@@ -144,6 +144,10 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     queue.pushDue(event, this.number)
   }
 
+  withdraw(due: Millis, accepts: (event: Event) => boolean): Event | undefined {
+    return this.#queue.withdraw(due, accepts)
+  }
+
   recordPart(part: number, a = 0, b = 0, c = 0, d = 0): void {
     const rows = this.#rows
     const at = part * TALLY_COLUMNS

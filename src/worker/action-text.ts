@@ -1,5 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
+import { describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValue } from '../contract/param.ts'
 import type { ActHistory, ControlUses } from './counterfactual.ts'
@@ -15,11 +16,14 @@ const VERBS = {
 /** Says what was done with one slider or button. `isOwn` addresses the user; otherwise the scenario did it. */
 export function describeUses(
   lab: AnyLab,
-  { acts, params }: ActHistory,
+  { acts, events, params }: ActHistory,
   uses: ControlUses,
   isOwn: boolean,
   speed: number,
+  interceptions: readonly Interception[],
 ): string {
+  const own = interceptions.filter(({ event }) => uses.some((index) => events[index] === event))
+  if (own.length > 0) return describeInterceptions(own, isOwn)
   const last = acts[uses.at(-1)!]!
   const act = last.do === undefined ? undefined : lab.acts[last.do]
   if (act) {
@@ -50,4 +54,11 @@ export function describeUses(
   const later = to[1] === undefined ? '' : `, and later ${verbFor(to[0], to[1])}${isOwn ? ' it' : ''} to ${show(to[1])}`
   const verb = verbFor(from, to[0])
   return `${isOwn ? `You ${verb} ${label}` : `${label} ${verb}`}${change}${later}.`
+}
+
+/** Names the latest message that was hit, and counts the earlier ones. */
+function describeInterceptions(attempts: readonly Interception[], isOwn: boolean): string {
+  const hits = attempts.filter(({ message }) => message !== undefined)
+  const latest = describeInterception(hits.at(-1) ?? attempts.at(-1)!, isOwn)
+  return hits.length > 1 ? `${latest} That was the last of ${hits.length} such actions.` : latest
 }

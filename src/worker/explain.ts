@@ -13,7 +13,7 @@ import type { Budget } from '../sim/budget.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import { describeUses } from './action-text.ts'
 import { chainOf } from './causal-chain.ts'
-import { type ActHistory, type Effect, findCausalActs, groupByControl } from './counterfactual.ts'
+import { type ActHistory, type ControlUses, type Effect, findCausalActs, groupByControl } from './counterfactual.ts'
 import { Journal } from './journal.ts'
 import { recallHarm } from './past-harm.ts'
 import type { HarmSpan, WhyExplanation } from './protocol.ts'
@@ -79,7 +79,10 @@ export function* explain(
   const scheduled = asSystem(lab)?.plannedActs ?? lab.presets.flatMap(({ acts }) => acts)
   const isOwn = (index: number): boolean =>
     !query.isScripted && !scheduled.some((act) => isSameAct(act, history.acts[index]!))
-  const actions = causes.controls.map((uses) => describeUses(lab, history, uses, isOwn(uses.at(-1)!), speed))
+  const interceptions = lab.interceptions?.(run.simulation.world) ?? []
+  const tell = (uses: ControlUses): string =>
+    describeUses(lab, history, uses, isOwn(uses.at(-1)!), speed, interceptions)
+  const actions = causes.controls.map(tell)
   const own = lab.account?.(createInquiry(lab, journal, replayed, taken, caption))
   const story = own ?? (taken && (query.step?.reason ?? tellMove(lab, taken, replayed)))
   // A step's reason gives only the last link, which can be a recovery.
@@ -89,9 +92,7 @@ export function* explain(
   const action = { at: history.acts[latest]?.at ?? 0, event: history.events[latest] ?? 0 }
   const past = isOver ? yield* recallHarm(lab, run, query.harms ?? [], action, budget) : undefined
   const account = [
-    ...(past
-      ? [describeUses(lab, history, groupByControl(history, asked.event).at(-1)!, isOwn(latest), speed), past]
-      : []),
+    ...(past ? [tell(groupByControl(history, asked.event).at(-1)!), past] : []),
     ...actions,
     ...bridge,
     ...(story ? [story] : []),

@@ -1,5 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
+import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab, Invariant } from '../contract/lab.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import type { Flow } from '../machine/flow.ts'
@@ -152,7 +153,7 @@ export class Recorder implements Observer<unknown> {
     const { number, now, params, world, acted } = this.#simulation
     if (number <= this.#known) return
     this.#known = number
-    if (acted > this.actEvents.length) this.actEvents.push(number)
+    if (acted > this.actEvents.length) this.#recordAct()
     if (!this.#anyFails(world, params as never, now)) return
     for (const invariant of this.#lab.invariants as readonly Invariant<never, unknown>[]) {
       if (invariant.holds(world, params as never, now) !== false || this.#broken.has(invariant.key)) continue
@@ -160,6 +161,15 @@ export class Recorder implements Observer<unknown> {
       this.violation = invariant.key
       this.#simulation.stop()
     }
+  }
+
+  #recordAct(): void {
+    const { now: time, number: event, world } = this.#simulation
+    this.actEvents.push(event)
+    const interception = this.#lab.interceptions?.(world).at(-1)
+    if (interception?.event !== event) return
+    const entry: LogEntry = { time, event, part: '', tone: 'caution', text: describeInterception(interception) }
+    this.#addLine({ time, event, part: -1, numbers: [], params: {}, entry })
   }
 
   sampled(time: Millis): void {

@@ -1,3 +1,4 @@
+import { listButtonActs } from '../../src/contract/display/text.ts'
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
 import { type Param, type Params, validValue } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
@@ -53,11 +54,11 @@ export const declarationRules: readonly ContractRule[] = [
     name: 'every act has a unique shortcut, an effect and plain-data events',
     *violations({ lab }) {
       const acts = actsOf(lab)
-      for (const key of findDuplicates(acts.map(([, { key }]) => key.toLowerCase())))
+      for (const key of findDuplicates(listButtonActs(lab).map(([, { key }]) => key.toLowerCase())))
         yield `the key ${key} is bound to two acts`
-      for (const [name, { key, args = {}, sets, event }] of acts) {
+      for (const [name, { key, args = {}, sets, event, isPictureOnly }] of acts) {
         if (!NAME.test(name)) yield `${name} is not a valid key`
-        if (key.length !== 1 || RESERVED.includes(key.toLowerCase()))
+        if (key.length !== (isPictureOnly ? 0 : 1) || RESERVED.includes(key.toLowerCase()))
           yield `${name} has the key “${key}”, which is reserved`
         if (!event && !sets) yield `${name} does nothing`
         yield* findInvalidValues(lab, sets ?? {}, name)

@@ -39,7 +39,7 @@ function sent(config: Partial<NetworkConfig>, late = 0) {
 describe('a message that is sent', () => {
   test('is recorded with its endpoints, payload and times', () => {
     expect(sent({}).messages).toEqual([
-      { number: 0, from: 0, to: 1, kind: 3, about: 42, sentAt: 100, arrivesAt: 110, fate: SENT },
+      { number: 0, from: 0, to: 1, kind: 3, about: 42, detail: 0, sentAt: 100, arrivesAt: 110, fate: SENT },
     ])
   })
 

@@ -136,6 +136,10 @@ export const formatScope = ({ params }: AnyLab, scope: string): string =>
 export const qualifiedLabel = ({ label, scope, scopeTitle = scope }: Scoped & { readonly label: string }): string =>
   scope === undefined ? label : `${scopeTitle}: ${label}`
 
+/** The acts that have a button of their own, by key. */
+export const listButtonActs = ({ acts }: AnyLab): readonly (readonly [string, AnyLab['acts'][string]])[] =>
+  Object.entries(acts).filter(([, { isPictureOnly }]) => !isPictureOnly)
+
 /** Returns the short label of an act's timeline marker. */
 export function markerLabel(lab: AnyLab, act: PlannedAct, values: ParamValues): string {
   const declared = act.do === undefined ? undefined : lab.acts[act.do]

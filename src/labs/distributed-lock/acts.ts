@@ -1,5 +1,6 @@
 import type { Act } from '../../contract/lab.ts'
 import type { Argument, NumberParam } from '../../contract/param.ts'
+import { interceptionActs } from '../../kits/interception.ts'
 import type { ClientFault, LockEvent } from './model/events.ts'
 import { ACQUIRE, EXTEND, RELEASE, WRITE } from './model/message-kinds.ts'
 import type { params } from './params/index.ts'
@@ -199,6 +200,7 @@ export const acts = {
     flag: 'service restarted',
     event: () => ({ type: 'forget' }),
   },
+  ...interceptionActs,
   sendOne: {
     label: 'Send one',
     help: 'An idle client requests the lock for a write. If none is idle, follows a request in progress.',

@@ -77,6 +77,7 @@ const lab = defineLab({
     'Data values are not modelled. Any write accepted after a newer holder starts working counts as a conflict.',
     'A release is sent once. Real clients may retry it or close their session instead.',
   ],
+  interceptions: ({ interceptions }) => interceptions,
   describeEvent,
   partMessages,
 })

@@ -1,5 +1,6 @@
 import { act } from '../../contract/declare.ts'
 import type { Act } from '../../contract/lab.ts'
+import { interceptionActs } from '../../kits/interception.ts'
 import { nodeArgument, replicaActs } from '../../kits/replicas/acts.ts'
 import type { GossipEvent } from './model/events.ts'
 import type { params } from './params/index.ts'
@@ -14,6 +15,7 @@ export const acts: Readonly<Record<string, Act<typeof params, GossipEvent>>> = {
     event: ({ node = -1 }) => ({ type: 'rumor', node }),
   }),
   ...replicaActs,
+  ...interceptionActs,
   sendOne: act('load', 'Send one', 'Starts a rumor at a random node, and follows one chain of nodes that pass it on.', {
     icon: 'step-forward',
     key: '2',

@@ -73,6 +73,7 @@ const lab = defineLab({
     'Heartbeats are datagrams, limited to 128 nodes. Akka and Cassandra use TCP, which a one-way partition ' +
       'breaks in both directions.',
   ],
+  interceptions: ({ interceptions }) => interceptions,
   describeEvent,
 })
 

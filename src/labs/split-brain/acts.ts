@@ -1,6 +1,7 @@
 import { nodeLetter } from '../../base/units.ts'
 import { act, durationParam, numberParam } from '../../contract/declare.ts'
 import type { Act } from '../../contract/lab.ts'
+import { interceptionActs } from '../../kits/interception.ts'
 import { letterArgument, replicaActs, smallClusterActs } from '../../kits/replicas/acts.ts'
 import type { ClusterEvent } from './model/world.ts'
 import { MAX_NODES, PARTITION_SIDE_COUNT, type params, SLIDER_NODES } from './params.ts'
@@ -68,6 +69,7 @@ export const acts: Readonly<Record<string, Act<typeof params, ClusterEvent>>> = 
       event: ({ duration = 0, node = -1 }) => ({ type: 'stall', node, duration }),
     },
   ),
+  ...interceptionActs,
   sendOne: act('load', 'Send one', 'A client sends one write to a random node.', {
     icon: 'step-forward',
     key: '2',

@@ -69,6 +69,7 @@ const lab = defineLab({
       'counts connected replicas.',
     'Only the last 4,096 writes are tracked, so losses after a very long partition are undercounted.',
   ],
+  interceptions: ({ interceptions }) => interceptions,
   describeEvent,
 })
 

@@ -19,6 +19,8 @@ export interface Message extends Pick<LaneMarker, 'key' | 'tone' | 'retry' | 'co
   readonly hop?: number | undefined
   /** Stops halfway and turns into a cross. */
   readonly isLost?: boolean | undefined
+  /** A lost message that is a cross at once, because the user dropped it. */
+  readonly isDropped?: boolean | undefined
   /** The fraction of the way at which a lost message stops instead. */
   readonly lostAt?: number | undefined
   /** Rests at its receiver for the remainder of its crossing, in a paused picture that already shows its effect. */
@@ -32,29 +34,38 @@ interface MessagesProps {
   readonly speed: number
 }
 
+/** A message's marker on the line that it travels. */
+export interface Flight {
+  readonly marker: LaneMarker
+  readonly points: readonly [Point, Point]
+}
+
+/** Places a message by virtual time. Undefined if it is not drawn yet, or no longer. */
+export function findFlight(message: Message, now: Millis, speed: number, isStill: boolean): Flight | undefined {
+  const { key, tone, retry, content, from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5 } = message
+  const actual = (arrivesAt - sentAt) / speed
+  const duration = Math.max(MIN_CROSSING, actual)
+  const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
+  if (at < (isStill ? 0 : -0.4) || at >= (isLost ? 1.5 : 1)) return undefined
+  const share = isLost ? lostAt : 1
+  const points = [from, isLost ? between(from, to, lostAt) : to] as const
+  if (at >= share || message.isDropped)
+    return { marker: { key, at: 0.99, duration, tone: 'failed', isHeld: true }, points }
+  const place = message.hasArrived ? 0.99 : isStill ? 0.7 : at / share
+  return { marker: { key, tone, retry, content, at: place, duration: duration * share }, points }
+}
+
 /** Draws messages in flight, placed by virtual time. With reduced motion, the first on each link rests near its receiver. */
 export function Messages({ messages, now, speed }: MessagesProps) {
   const isStill = useReducedMotion()
   const taken = new Set<string>()
-  const flights = messages.flatMap(
-    ({ from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5, hasArrived, ...look }) => {
-      const actual = (arrivesAt - sentAt) / speed
-      const duration = Math.max(MIN_CROSSING, actual)
-      const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
-      if (at < (isStill ? 0 : -0.4) || at >= (isLost ? 1.5 : 1)) return []
-      const end = isLost ? between(from, to, lostAt) : to
-      const share = isLost ? lostAt : 1
-      const marker: LaneMarker =
-        at >= share
-          ? { key: look.key, at: 0.99, duration, tone: 'failed', isHeld: true }
-          : { ...look, at: hasArrived ? 0.99 : isStill ? 0.7 : at / share, duration: duration * share }
-      // Resting messages on one link would lie on top of each other.
-      const place = `${from} ${end}`
-      if (isStill && taken.has(place)) return []
-      taken.add(place)
-      return [{ marker, points: [from, end] }]
-    },
-  )
+  const flights = messages.flatMap((message) => {
+    const flight = findFlight(message, now, speed, isStill)
+    if (!flight || !isStill) return flight ?? []
+    // Resting messages on one link would lie on top of each other.
+    const place = flight.points.join(' ')
+    return !taken.has(place) && taken.add(place) ? flight : []
+  })
   return (
     <div className="scene-messages" aria-hidden>
       {flights.slice(0, MAX_MESSAGES).map(({ marker, points }) => (

@@ -43,6 +43,8 @@ export interface PictureControls {
   readonly hasSliders?: boolean
   /** Called while the picture has buttons for these values of a setting. It returns the function to call when they are gone. */
   readonly onOptions?: (param: string, values: readonly string[]) => (() => void) | undefined
+  /** Goes back to a virtual time, on a screen that has a timeline. */
+  readonly rewind?: (time: number) => void
   number(param: string): PictureNumber | undefined
   action(request: PressRequest): PictureAction | undefined
 }

@@ -57,6 +57,7 @@ export function describeEvent(event: LockEvent): string | undefined {
     case 'shutDown':
     case 'cut':
     case 'messageFault':
+    case 'intercept':
       return undefined
     default:
       return (

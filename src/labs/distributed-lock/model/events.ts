@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { InterceptEvent } from '../../../kits/interception.ts'
 import type { Message } from './message.ts'
 
 /** Every event of this lab. Clients are numbered from 1; servers and resources from 0. */
@@ -15,6 +16,7 @@ export type LockEvent =
   | ClientPause
   | ClientFault
   | MessageFault
+  | InterceptEvent
   | ClockStep
   | ClusterAction
   | { readonly type: 'sendOne' }

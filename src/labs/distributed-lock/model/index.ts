@@ -38,6 +38,7 @@ import {
   stepClocks,
 } from './faults.ts'
 import { completeAbort, handleHeartbeatTimeout, handleLocalExpiry, sendHeartbeat } from './holder.ts'
+import { interceptMessage } from './interception.ts'
 import {
   failStoreLeader,
   handleLeaseExpiry,
@@ -211,6 +212,9 @@ function handleUserAction(world: LockWorld, event: LockEvent, ctx: LockContext):
       break
     case 'messageFault':
       injectMessageFault(world, event, ctx)
+      break
+    case 'intercept':
+      interceptMessage(world, event, ctx)
       break
     case 'step':
       stepClocks(world, event)

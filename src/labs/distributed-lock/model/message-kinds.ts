@@ -66,6 +66,38 @@ export const messageLabels: readonly string[] = [
   'conflict',
 ]
 
+/** Names for use in a sentence, indexed by message kind. */
+export const messageNouns: readonly string[] = [
+  '',
+  'acquire request',
+  'retry',
+  'grant',
+  '“held” response',
+  '“queued” response',
+  'handoff',
+  'wake-up',
+  'heartbeat',
+  'heartbeat response',
+  'token check',
+  '“valid” response',
+  '“not holder” response',
+  'release',
+  'release response',
+  'request to leave the queue',
+  'token registration',
+  'registration response',
+  'token registration',
+  'registration response',
+  'write',
+  'write acknowledgement',
+  'write rejection',
+  'Lease read',
+  'Lease',
+  'Lease update',
+  'update response',
+  'conflict response',
+]
+
 /** The component that handles a message. */
 export type Receiver = 'service' | 'client' | 'storage'
 

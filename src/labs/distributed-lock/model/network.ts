@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { monotonicTime, monotonicToTrueTime, wallTime, wallToTrueTime } from '../../../kits/clocks.ts'
-import { sendTraced } from '../../../kits/tracing.ts'
+import { sendTraced, setPayload } from '../../../kits/tracing.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isWallClock } from './config.ts'
@@ -81,6 +81,7 @@ function send(world: LockWorld, ctx: LockContext, from: number, to: number, mess
   const about = token > 0 ? token : client
   const { now, params, random } = ctx
   const copies = sendTraced(tracing, network, params, from, to, kind, about, now, random.network, late)
+  setPayload(tracing, copies, about, ttl)
   if (client === tracedClient(world, params)) {
     const arrow = arrowByKind[kind]
     if (arrow !== undefined)

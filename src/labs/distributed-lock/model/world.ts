@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Interception } from '../../../contract/interception.ts'
 import type { HasDesignSlot } from '../../../design/driver.ts'
 import { createClient, type LockClient, type LockClientConfig } from '../../../engines/lock/client.ts'
 import { type Candidate, createCandidate, type ElectionConfig } from '../../../engines/lock/election.ts'
@@ -93,6 +94,7 @@ export interface LockWorld extends HasDesignSlot {
   readonly network: Network
   readonly messageFaults: MessageFaults
   readonly tracing: MessageTraceLog
+  readonly interceptions: Interception[]
   readonly spans: SpanLog
   readonly writes: WriteLog
   readonly waits: Latencies
@@ -180,6 +182,7 @@ export function createWorld(params: LockParams): LockWorld {
     network,
     messageFaults: createMessageFaults(),
     tracing: createMessageTraceLog(TRACE_CAPACITY),
+    interceptions: [],
     spans: createSpanLog(),
     writes: createWriteLog(),
     waits: createLatencies(),

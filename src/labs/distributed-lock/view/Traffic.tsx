@@ -1,10 +1,13 @@
 import { Heart, Lock, LockOpen, type LucideIcon, Pencil, Shield, X } from 'lucide-react'
-import { LOST } from '../../../kits/tracing.ts'
+import { readMessage } from '../../../kits/interception.ts'
+import { DROPPED, isLost, type TracedMessage } from '../../../kits/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { between } from '../../../view/scene/geometry.ts'
-import { Messages, thinMessages } from '../../../view/scene/Messages.tsx'
+import { thinMessages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
+import { PressableMessages } from '../../../view/scene/PressableMessages.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { createMessageReader } from '../model/interception.ts'
 import * as kinds from '../model/message-kinds.ts'
 import type { LockPartProps } from './layout.ts'
 
@@ -15,7 +18,7 @@ interface Look {
   readonly hop?: number
 }
 
-/** Acknowledgements and the service's own token registrations appear only in the Messages view. */
+/** Acknowledgements and the service's own token registrations are drawn only while they are in flight in a paused run. */
 const looks: Readonly<Record<number, Look>> = {
   [kinds.ACQUIRE]: {},
   [kinds.RETRY]: {},
@@ -47,17 +50,21 @@ export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
     const at = layout.clients[system.clients.findIndex(({ number }) => number === node + 1)]
     return at && peer === storage ? [at[0] + layout.labelWidth, at[1]] : at
   }
-  const shown = new Set([...system.messages.filter(({ isStale }) => isStale), ...thinMessages(system.messages, speed)])
-  const messages = [...shown].flatMap(({ about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends }) => {
+  const reader = createMessageReader(system.clientCount, layout.servers.length, system.service)
+  const isHeld = ({ arrivesAt }: TracedMessage): boolean => isPaused && arrivesAt > system.now
+  const needed = system.messages.filter((message) => message.isStale || isHeld(message))
+  const messages = [...new Set([...needed, ...thinMessages(system.messages, speed)])].flatMap((message) => {
+    const { about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends } = message
+    const look = looks[kind] ?? (isHeld(message) ? {} : undefined)
     const from = locate(ends.from, ends.to)
     const end = locate(ends.to, ends.from)
-    if (!from || !end || !looks[kind]) return []
+    if (!from || !end || !look) return []
     // A message stops short of the lock's ring, a client's badge or the fencing gate.
     const isLockMessage = ends.from !== storage && ends.to !== storage
     const gateGap = ends.to === storage && system.isFenced ? WRITE_REACH : 0
     const gap = !isLockMessage ? gateGap : ends.to < system.clientCount ? layout.clientSize : layout.serverSize * 0.4
     const to = between(end, from, gap / Math.hypot(end[0] - from[0], end[1] - from[1]))
-    const { Icon, hasToken, hop, tone } = looks[kind]
+    const { Icon, hasToken, hop, tone } = look
     // On a phone, a grant's token would lie under the same token on the client's badge.
     const showsToken = hasToken && system.isFenced && (layout.isWide || Icon !== Lock)
     const content = Icon && (
@@ -65,8 +72,12 @@ export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
         <Icon /> {showsToken && about}
       </Chip>
     )
-    const hasArrived = isPaused && fate !== LOST && ends.to === storage && arrivesAt <= system.now
-    return [{ key: number, from, to, sentAt, arrivesAt, hop, tone, content, isLost: fate === LOST, hasArrived }]
+    const hasArrived = isPaused && !isLost(fate) && ends.to === storage && arrivesAt <= system.now
+    const loss = { isLost: isLost(fate), isDropped: fate === DROPPED }
+    const read = () => readMessage(reader, system.messages, message, system.now)
+    return [
+      { ...loss, key: number, from, to, sentAt, arrivesAt, hop, tone, content, hasArrived, isWide: showsToken, read },
+    ]
   })
-  return <Messages messages={messages} now={system.now} speed={speed} />
+  return <PressableMessages messages={messages} now={system.now} speed={speed} />
 }

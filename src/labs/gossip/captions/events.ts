@@ -35,6 +35,8 @@ export function describeEvent(event: GossipEvent): string | undefined {
     case 'sendOne':
     case 'next':
       return 'A new rumor began'
+    case 'intercept':
+      return undefined
     default:
       return describeReplicaEvent(event)
   }

@@ -11,9 +11,11 @@ import { randomTarget } from '../../../engines/gossip/target.ts'
 import { randomIndexExcept } from '../../../engines/rng.ts'
 import { sendDatagram, sendReliable } from '../../../kits/network.ts'
 import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
+import { setPayload } from '../../../kits/tracing.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GossipEventOfType, RumorMessage } from './events.ts'
 import { MAX_CIRCLE_NODES } from './geometry.ts'
+import { messageCodes } from './message-kinds.ts'
 import { resetPrediction } from './prediction.ts'
 import { beginRounds } from './rounds.ts'
 import { checkTrackedRumor, endTracking, trackHop } from './tracking.ts'
@@ -95,16 +97,10 @@ function dispatch(world: GossipWorld, ctx: GossipContext, event: RumorMessage, k
   const { from, node: to, type } = event
   const way = type === 'offer' || type === 'return' ? sendReliable : sendDatagram
   world.messages += 1
-  return sendMessage(
-    replicas,
-    ctx,
-    event,
-    from,
-    to,
-    isRunning(replicas, to) ? kind : LOST_MESSAGE,
-    ctx.random.network,
-    way,
-  )
+  const drawnAs = isRunning(replicas, to) ? kind : LOST_MESSAGE
+  const copies = sendMessage(replicas, ctx, event, from, to, drawnAs, ctx.random.network, way)
+  setPayload(replicas.messages, copies, messageCodes[type], event.rumor)
+  return copies
 }
 
 function sendPull(world: GossipWorld, ctx: GossipContext, node: number, partner: number): void {
@@ -122,7 +118,7 @@ function sendRumor(world: GossipWorld, ctx: GossipContext, node: number, partner
   if (config.response === 'blind') applyStopRule(world, ctx, node, false)
 }
 
-function recordLoss({ round, totals }: GossipWorld, ctx: GossipContext, node: number, partner: number): void {
+export function recordLoss({ round, totals }: GossipWorld, ctx: GossipContext, node: number, partner: number): void {
   totals.lost += 1
   round.lost += 1
   ctx.recordPart(parts.lost, node, partner, round.number)

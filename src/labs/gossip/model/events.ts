@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { EventOfType } from '../../../kits/events.ts'
+import type { InterceptEvent } from '../../../kits/interception.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 
 /** Delivery of a message from `from` to `node`. */
@@ -51,6 +52,7 @@ export type GossipEvent =
   | { readonly type: 'check'; readonly node: number; readonly member: number }
   /** A node is told that a member is dead or has left. */
   | (Arrival & { readonly type: 'announcement'; readonly member: number; readonly state: number })
+  | InterceptEvent
   | ReplicaEvent
 
 /** Narrows `GossipEvent` to the specified event types. */

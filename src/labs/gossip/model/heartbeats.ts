@@ -23,12 +23,14 @@ import {
   timeToPhiThreshold,
 } from '../../../engines/gossip/phi.ts'
 import { isRunning, sendMessage as post } from '../../../kits/replicas/nodes.ts'
+import { setPayload } from '../../../kits/tracing.ts'
 import { exp, log } from '../../../sim/exact.ts'
 import type { GossipParams } from '../params/index.ts'
 import { recordMembershipChange } from './changes.ts'
 import { type DetectionStats, recordFullDetection } from './detection-stats.ts'
 import type { GossipEventOfType } from './events.ts'
 import type { HeartbeatState } from './heartbeat-state.ts'
+import { messageCodes } from './message-kinds.ts'
 import { type GossipContext, type GossipWorld, MEMBERSHIP_MESSAGE } from './world.ts'
 
 const math = { log, exp }
@@ -99,7 +101,8 @@ function sendMessage(
   event: GossipEventOfType<'pulse' | 'announcement'>,
 ): void {
   heartbeats.sent += 1
-  post(world.replicas, ctx, event, event.from, event.node, MEMBERSHIP_MESSAGE, ctx.random.mail)
+  const copies = post(world.replicas, ctx, event, event.from, event.node, MEMBERSHIP_MESSAGE, ctx.random.mail)
+  setPayload(world.replicas.messages, copies, messageCodes[event.type], event.type === 'pulse' ? 0 : event.member)
 }
 
 /** Records a heartbeat. Fixed timeouts use its send time; phi accrual uses its arrival time. */

@@ -20,6 +20,7 @@ import { type GossipEvent, type GossipEventOfType, type RandomStreamName, stream
 import { nodeAngle } from './geometry.ts'
 import { checkHeartbeatTimeout, handleAnnouncement, handleHeartbeat, sendHeartbeats } from './heartbeats.ts'
 import { ACTUAL_STATE_DOWN, appendHistory } from './history.ts'
+import { interceptMessage } from './interception.ts'
 import {
   createSwimCluster,
   handleSwimMessage,
@@ -153,6 +154,7 @@ export const model: Model<GossipParams, GossipWorld, GossipEvent, RandomStreamNa
       spread(world, -1, ctx)
       trackRumor(world, ctx)
     },
+    intercept: interceptMessage,
     ...kit.handlers,
   }),
   changed,

@@ -8,6 +8,7 @@ import { createSwim, rescaleTimeouts, type Swim, viewOf } from '../../../engines
 import { NONE } from '../../../engines/gossip/update-store.ts'
 import { sendDatagram, sendReliable } from '../../../kits/network.ts'
 import { isRunning, sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { setPayload } from '../../../kits/tracing.ts'
 import { exp, log } from '../../../sim/exact.ts'
 import {
   getMemberStateAtUserNode,
@@ -138,7 +139,9 @@ function transmit({ replicas }: GossipWorld, { messages: sent }: Swim, ctx: Goss
   const way = usesTcp(sent.kind[slot] as number) ? sendReliable : sendDatagram
   const kind = replicas.nodes.used <= MAX_CIRCLE_NODES ? MEMBERSHIP_MESSAGE : UNTRACED
   const event = { type: 'mail', node: to, from, slot } as const
-  setCopiesInFlight(sent, slot, sendMessage(replicas, ctx, event, from, to, kind, ctx.random.mail, way))
+  const copies = sendMessage(replicas, ctx, event, from, to, kind, ctx.random.mail, way)
+  if (kind !== UNTRACED) setPayload(replicas.messages, copies, sent.kind[slot] as number, sent.count[slot] as number)
+  setCopiesInFlight(sent, slot, copies)
 }
 
 const change: MembershipChange = {

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Interception } from '../../../contract/interception.ts'
 import type { Occurrence } from '../../../contract/run-state.ts'
 import type { HasDesignSlot } from '../../../design/driver.ts'
 import { createRumor, type Rumor, type RumorConfig } from '../../../engines/gossip/rumor.ts'
@@ -65,6 +66,7 @@ export interface GossipWorld extends HasDesignSlot {
   /** Per member, when a design is active: its last decision and the reference suspicion timeout. */
   designed?: Record<number, { answer: number; timeout: number }>
   readonly replicas: Replicas
+  readonly interceptions: Interception[]
   rumor: Rumor
   config: RumorConfig
   /** Sequence number of the current rumor; 0 before the first. */
@@ -148,6 +150,7 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
   const detector = getActiveDetector(params)
   return {
     replicas: createReplicas({ nodes: params.nodes, capacity, messages: MAX_RECENT, extraColumns: {} }),
+    interceptions: [],
     rumor: createRumor(capacity),
     config: toRumorConfig(params),
     number: 0,

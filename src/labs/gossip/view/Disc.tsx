@@ -1,5 +1,5 @@
 import { memo, useState } from 'react'
-import { LOST } from '../../../kits/tracing.ts'
+import { isLost } from '../../../kits/tracing.ts'
 import { Press } from '../../../view/touch/Press.tsx'
 import { getPointerPosition } from '../../../view/use-width.ts'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE } from '../model/world.ts'
@@ -54,7 +54,7 @@ export function Disc({ frame, layout }: { readonly frame: PropagationFrame; read
   const [x, y] = points[target]!
   const lines: Record<string, string> = { other: '', known: '', news: '', lost: '' }
   for (const { fate, from, kind, to } of recent)
-    lines[outcomes[fate === LOST ? LOST_MESSAGE : kind] ?? 'other'] += `M${centres[from]}L${centres[to]}`
+    lines[outcomes[isLost(fate) ? LOST_MESSAGE : kind] ?? 'other'] += `M${centres[from]}L${centres[to]}`
   return (
     <div
       className="gossip-disc"

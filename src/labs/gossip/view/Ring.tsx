@@ -1,12 +1,14 @@
 import { CircleHelp, Heart, Hourglass, Mail, MailCheck, MailX, Skull } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
-import { LOST } from '../../../kits/tracing.ts'
+import { readMessage } from '../../../kits/interception.ts'
+import { DROPPED, isLost } from '../../../kits/tracing.ts'
 import { arrangeRing, between } from '../../../view/scene/geometry.ts'
-import { Messages } from '../../../view/scene/Messages.tsx'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { findCrossing, Partition } from '../../../view/scene/Partition.tsx'
+import { PressableMessages } from '../../../view/scene/PressableMessages.tsx'
 import { Scene, type SceneSize } from '../../../view/scene/Scene.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { messageReader } from '../model/interception.ts'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE, MEMBERSHIP_MESSAGE } from '../model/world.ts'
 import { type NodeStatus, PARTITIONED_FLAG, type PropagationFrame } from './data/propagation.ts'
 import { describeNode, listMarks, pressNode } from './nodes.ts'
@@ -87,15 +89,21 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
     <Scene summary={`${nodes.map((node) => describeNode(frame, node)).join('. ')}.`}>
       {(scene) => {
         const { at, curve, partitions, size } = arrange(scene, flags)
-        const messages = recent.map(({ fate, from, kind, number, to, ...times }) => ({
-          ...times,
-          key: number,
-          from: at(from),
-          to: at(to),
-          content: contents[kind],
-          isLost: fate === LOST || kind === LOST_MESSAGE,
-          lostAt: findCrossing(at(from), at(to), partitions) ?? (fate === LOST ? undefined : 0.85),
-        }))
+        const messages = recent.map((message) => {
+          const { arrivesAt, fate, from, kind, number, sentAt, to } = message
+          return {
+            key: number,
+            from: at(from),
+            to: at(to),
+            sentAt,
+            arrivesAt,
+            content: contents[kind],
+            isLost: isLost(fate) || kind === LOST_MESSAGE,
+            isDropped: fate === DROPPED,
+            lostAt: findCrossing(at(from), at(to), partitions) ?? (isLost(fate) ? undefined : 0.85),
+            read: () => readMessage(messageReader, recent, message, now),
+          }
+        })
         return (
           <>
             <svg width={scene.width} height={scene.height} style={{ position: 'absolute' }} aria-hidden="true">
@@ -104,7 +112,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
             {partitions.map((x) => (
               <Partition key={x} x={x} height={scene.height} />
             ))}
-            <Messages messages={messages} now={now} speed={speed} />
+            <PressableMessages messages={messages} now={now} speed={speed} />
             {nodes.map((node) => {
               const [status, overlay] = listMarks(flags[node]!)
               const isNamed = size >= MIN_NAMED

@@ -284,6 +284,8 @@ export function describeEvent(event: ClusterEvent): string {
         `The disk of ${event.node < 0 ? 'the leader' : nodeLetter(event.node)} stalled for ` +
         `${formatDuration(event.duration)}`
       )
+    case 'intercept':
+      return 'A message was chosen to be dropped or delayed'
     case 'timeout':
       return 'A request’s timeout timer fired'
     default:

@@ -3,12 +3,13 @@ import { commandAt } from '../../../engines/raft/log.ts'
 import type { RoleEdge } from '../../../engines/raft/machine.ts'
 import { isLeader, NO_NODE, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
 import { checkElection } from '../../../engines/raft/safety.ts'
-import { sendMessage } from '../../../kits/replicas/nodes.ts'
+import { sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { setPayload } from '../../../kits/tracing.ts'
 import { decideCommit, decideVote, type VoteRequest } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { completeRequest, recordMessage, type StepContext } from './clients.ts'
 import { type LedgerObserver, recordCommit, recordOverwrite, recordSnapshot } from './ledger.ts'
-import { classifyMessage } from './message-kinds.ts'
+import { classifyMessage, indexIn } from './message-kinds.ts'
 import { type ClusterContext, type ClusterWorld, findLeaders } from './world.ts'
 
 const { parts } = partRegistry
@@ -28,15 +29,10 @@ export class ClusterEffects implements StepContext, LedgerObserver {
 
   send(to: number, message: RaftMessage): void {
     const { replicas } = this.world
-    sendMessage(
-      replicas,
-      this.ctx,
-      { type: 'message', to, message },
-      message.from,
-      to,
-      classifyMessage(message),
-      this.ctx.random.network,
-    )
+    const kind = classifyMessage(message)
+    const event = { type: 'message', to, message } as const
+    const copies = sendMessage(replicas, this.ctx, event, message.from, to, kind, this.ctx.random.network)
+    if (kind !== UNTRACED) setPayload(replicas.messages, copies, message.term, indexIn(message))
   }
 
   onTransition(node: RaftNode, edge: RoleEdge): void {

@@ -16,6 +16,7 @@ import {
   serveRequest,
 } from './clients.ts'
 import { ClusterEffects } from './effects.ts'
+import { interceptMessage } from './interception.ts'
 import { deferIfStalled, remainingStall, stallDisk } from './stalls.ts'
 import {
   type ClusterContext,
@@ -150,6 +151,7 @@ export const model: Model<ClusterParams, ClusterWorld, ClusterEvent, (typeof str
       stallDisk(world, node.id, duration, ctx.now)
     },
     sendOne: (world, _, ctx) => handleArrival(new ClusterEffects(world, ctx), true),
+    intercept: interceptMessage,
     ...kit.handlers,
     crash(world, { node: named }, ctx) {
       const node = named < 0 ? findLeaders(world)[0]?.id : named

@@ -1,10 +1,12 @@
 import { table } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
+import type { Interception } from '../../../contract/interception.ts'
 import type { HasCode } from '../../../design/code/project.ts'
 import { isLeader, type RaftConfig, type RaftMessage, type RaftNode } from '../../../engines/raft/node.ts'
 import { createCluster } from '../../../engines/raft/raft.ts'
 import { createSafetyChecker } from '../../../engines/raft/safety.ts'
 import { createActivityLog } from '../../../kits/activity-log.ts'
+import type { InterceptEvent } from '../../../kits/interception.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 import { createReplicas } from '../../../kits/replicas/nodes.ts'
@@ -28,6 +30,7 @@ export type ClusterEvent =
   | ({ readonly type: 'forwarded' | 'resumed'; readonly to: number } & RequestHandle)
   | ({ readonly type: 'timeout' } & RequestHandle)
   | { readonly type: 'sendOne' }
+  | InterceptEvent
   | ReplicaEvent
 
 /** The random streams. Client requests have their own, so traffic stays the same when other settings change. */
@@ -84,6 +87,7 @@ export function createWorld({ params, random }: ClusterContext) {
     minQuorums: { nodes, votesNeeded, copiesNeeded },
     requests: table(requestColumns),
     arrivalGeneration: 0,
+    interceptions: [] as Interception[],
     /** Reads waiting for a quorum on each node. `queued` holds the provisional log indexes of queued writes. */
     waiting: Array.from({ length: nodes }, (): (RequestHandle & { readonly since: number })[] => []),
     queued: Array.from({ length: nodes }, (): number[] => []),

@@ -45,7 +45,12 @@ export function Cluster({ compact, compared, data, followed, onAct, onFollow, pa
             {layout.partitions.map((x) => (
               <Partition key={x} x={x} height={size.height} />
             ))}
-            <Traffic {...parts} speed={findPace(speed, playing)} writeRate={Number(params['writeRate'])} />
+            <Traffic
+              {...parts}
+              speed={findPace(speed, playing)}
+              isPaused={!playing}
+              writeRate={Number(params['writeRate'])}
+            />
             {nodes.map((node) => (
               <Member key={node.id} node={node} layout={layout} />
             ))}

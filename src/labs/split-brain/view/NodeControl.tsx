@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import { nodeLetter } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { SceneCard } from '../../../view/scene/SceneCard.tsx'
 import { getElementScale } from '../../../view/use-width.ts'
 import type { NodeViewData } from './data.ts'
 import type { ClusterPartProps } from './layout.ts'
@@ -102,7 +103,7 @@ export function NodeControl(props: NodeControlProps) {
 
 /** A menu of all node actions, which also provides an alternative to dragging. */
 function NodeMenu(props: NodeControlProps & { readonly close: () => void }) {
-  const { close, cluster, followed, layout, node, onAct, onFollow } = props
+  const { close, cluster, followed, node, onAct, onFollow } = props
   const { clock, cutTo, id } = node
   const down = node.role === 'down'
   const [oneWay, setOneWay] = useState(false)
@@ -118,12 +119,7 @@ function NodeMenu(props: NodeControlProps & { readonly close: () => void }) {
   const left = findSide(props, -1)
   const right = findSide(props, 1)
   return (
-    <fieldset
-      className="partition-menu"
-      aria-label={`Node ${nodeLetter(id)}`}
-      data-above={layout.points[id]![1] > layout.height / 2}
-      onKeyDown={({ key }) => key === 'Escape' && close()}
-    >
+    <SceneCard label={`Node ${nodeLetter(id)}`} onClose={close}>
       {cluster.nodes.map((other) => {
         const verb = cutTo.includes(other.id) || other.cutTo.includes(id) ? 'Restore' : 'Cut'
         const label = `${verb} ${nodeLetter(id)}${oneWay ? '→' : '–'}${nodeLetter(other.id)}`
@@ -147,6 +143,6 @@ function NodeMenu(props: NodeControlProps & { readonly close: () => void }) {
         />{' '}
         Follow in the charts
       </label>
-    </fieldset>
+    </SceneCard>
   )
 }

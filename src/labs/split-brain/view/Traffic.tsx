@@ -1,11 +1,14 @@
 import { Check, Eye, Heart, Pencil, Vote } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { nodeLetter } from '../../../base/units.ts'
-import { LOST } from '../../../kits/tracing.ts'
+import { readMessage } from '../../../kits/interception.ts'
+import { DROPPED, isLost } from '../../../kits/tracing.ts'
 import { Link } from '../../../view/scene/Link.tsx'
-import { Messages, thinMessages } from '../../../view/scene/Messages.tsx'
+import { thinMessages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
 import { findCrossing } from '../../../view/scene/Partition.tsx'
+import { PressableMessages } from '../../../view/scene/PressableMessages.tsx'
+import { readRaftMessage } from '../model/interception.ts'
 import { traced } from '../model/message-kinds.ts'
 import { SLIDER_NODES } from '../params.ts'
 import type { ClusterPartProps } from './layout.ts'
@@ -16,6 +19,8 @@ const contents: Readonly<Record<number, ReactNode>> = {
   [traced.entries]: <Chip icon={Pencil} />,
   [traced.voteRequest]: <Chip icon={Vote} tone="caution" />,
   [traced.vote]: <Chip icon={Check} tone="fine" />,
+  [traced.preVoteRequest]: <Chip icon={Vote} tone="caution" />,
+  [traced.preVote]: <Chip icon={Check} tone="fine" />,
   [traced.write]: <Chip icon={Pencil} />,
   [traced.read]: <Chip icon={Eye} />,
 }
@@ -25,24 +30,29 @@ const MAX_ICON_RATE = 8
 
 interface TrafficProps extends ClusterPartProps {
   readonly speed: number
+  readonly isPaused: boolean
   readonly writeRate: number
 }
 
 /** The links and the messages on them. A leader's links can be cut, and are dotted across a partition. */
-export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
+export function Traffic({ cluster, isPaused, layout, speed, writeRate }: TrafficProps) {
   const { nodes, now } = cluster
   const { hasClients, hasNotes, partitions, points, regions } = layout
   const findClients = (node: number) => regions.find(({ members }) => members.includes(node))!.outlet
   const contacted = new Set(cluster.messages.filter(({ from, to }) => from === to).map(({ to }) => to))
-  const messages = thinMessages(cluster.messages, speed).flatMap(({ fate, kind, number, ...message }) => {
+  const held = isPaused ? cluster.messages.filter(({ arrivesAt }) => arrivesAt > now) : []
+  const messages = [...new Set([...held, ...thinMessages(cluster.messages, speed)])].flatMap((message) => {
+    const { arrivesAt, fate, kind, number, sentAt } = message
     const isRequest = message.from === message.to
     if (isRequest && !hasClients) return []
     const from = isRequest ? findClients(message.to) : points[message.from]!
     const to = points[message.to]!
     const isDot = (kind === traced.entries || kind === traced.write) && writeRate * speed > MAX_ICON_RATE
     const content = isDot ? undefined : contents[kind]
-    const loss = { isLost: fate === LOST, lostAt: findCrossing(from, to, partitions) }
-    return [{ ...message, ...loss, key: number, from, to, content, hop: Number(kind === traced.vote) }]
+    const loss = { isLost: isLost(fate), isDropped: fate === DROPPED, lostAt: findCrossing(from, to, partitions) }
+    const hop = Number(kind === traced.vote || kind === traced.preVote)
+    const read = isRequest ? undefined : () => readMessage({ read: readRaftMessage }, cluster.messages, message, now)
+    return [{ ...loss, key: number, from, to, sentAt, arrivesAt, content, hop, read }]
   })
   const pairs = nodes.flatMap((a) => nodes.filter((b) => b.id > a.id).map((b) => [a, b] as const))
   return (
@@ -65,7 +75,7 @@ export function Traffic({ cluster, layout, speed, writeRate }: TrafficProps) {
         )
       })}
       {hasClients && [...contacted].map((id) => <Link key={id} from={findClients(id)} to={points[id]!} />)}
-      <Messages messages={messages} now={now} speed={speed} />
+      <PressableMessages messages={messages} now={now} speed={speed} />
     </>
   )
 }

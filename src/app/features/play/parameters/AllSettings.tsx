@@ -1,5 +1,6 @@
 import { ChevronRight, Search } from 'lucide-react'
 import { useState } from 'react'
+import { listButtonActs } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params } from '../../../../contract/param.ts'
 import { useFocusRequest } from '../../../state/lesson/setting-focus.ts'
@@ -65,9 +66,9 @@ function scrollIntoView(element: HTMLElement | null): void {
 function MatchingSettings({ lab, listed, query }: AllSettingsProps & { readonly query: string }) {
   const { values } = useSettings(lab)
   const words = query.toLowerCase().split(/\s+/)
-  const isMatch = ([key, { label, help }]: [string, { label: string; help: string }]): boolean =>
+  const isMatch = ([key, { label, help }]: readonly [string, { label: string; help: string }]): boolean =>
     words.every((word) => `${key} ${label} ${help}`.toLowerCase().includes(word))
-  const acts = Object.entries(lab.acts).filter(isMatch)
+  const acts = listButtonActs(lab).filter(isMatch)
   const params = Object.entries(lab.params as Params)
     .filter(isMatch)
     .filter(([name]) => !listed.includes(name) && isSettingVisible(lab, name, values))

@@ -125,11 +125,13 @@ function ActMenu({ lab, frame, chosen, choose }: ActMenuProps) {
     <div className="act-row act-menu">
       <label htmlFor="planned-act">Action</label>
       <select id="planned-act" className="menu" value={chosen} onChange={(event) => choose(event.target.value)}>
-        {Object.entries(lab.acts).map(([name, declared]) => (
-          <option key={name} value={name}>
-            {qualifiedLabel(declared)}
-          </option>
-        ))}
+        {Object.entries(lab.acts)
+          .filter(([name, { isPictureOnly }]) => !isPictureOnly || name === chosen)
+          .map(([name, declared]) => (
+            <option key={name} value={name}>
+              {qualifiedLabel(declared)}
+            </option>
+          ))}
         <optgroup label="Change a setting">
           {settings.map(([name, param]) => (
             <option key={name} value={SETTING + name}>

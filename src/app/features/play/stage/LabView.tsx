@@ -10,6 +10,7 @@ import { createPictureControls } from '../../../state/page/picture-controls.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { setSecondRunParam, useSecondRun } from '../../../state/run/compare.ts'
 import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
+import { seek } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -64,7 +65,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const onSet = run === useSecondRun ? setSecondRunParam : setParam
   const values = useDisplayedParams()
   const live = useMemo(
-    () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly },
+    () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly, rewind: seek },
     [lab, values, onSet, readOnly],
   )
   const Component = components[`${lab.id}/${view}`] ?? components[lab.id]

@@ -1,3 +1,4 @@
+import { listButtonActs } from '../../../../contract/display/text.ts'
 import './help.css'
 import { useSession } from '../../../state/session/session.ts'
 import { setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
@@ -10,7 +11,7 @@ import { shortcuts } from './shortcuts.ts'
 export default function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const singleKeys = usePreferences((state) => state.singleKeys)
   const lab = useSession((state) => state.lab)
-  const acts = Object.entries(lab?.acts ?? {})
+  const acts = lab ? listButtonActs(lab) : []
   return (
     <Dialog onClose={onClose} title="Help">
       <p>

@@ -1,3 +1,4 @@
+import { listButtonActs } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
 import type { LabTools } from '../../../../contract/tools.ts'
@@ -67,7 +68,7 @@ export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonl
           ),
         ]
       : []),
-    ...Object.entries(lab.acts).map(([name, { label }]) => command(label, '', () => void triggerAction(name))),
+    ...listButtonActs(lab).map(([name, { label }]) => command(label, '', () => void triggerAction(name))),
     ...globalCommands,
   ]
 }

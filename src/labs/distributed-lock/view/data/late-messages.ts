@@ -1,6 +1,6 @@
 import type { Millis } from '../../../../base/units.ts'
 import { isHolding } from '../../../../engines/lock/client.ts'
-import { messagesBetween } from '../../../../kits/tracing.ts'
+import { isLost, messagesBetween } from '../../../../kits/tracing.ts'
 import { EXTEND, RELEASE } from '../../model/message-kinds.ts'
 import { GRANTED } from '../../model/spans.ts'
 import type { LockWorld } from '../../model/world.ts'
@@ -19,7 +19,8 @@ export function findLateMessage({ actors, groundTruth, spans, tracing }: LockWor
   // The trace does not say which of several locks a message concerns.
   if (groundTruth.owner.length > 1) return undefined
   const grants = spansBetween(spans, now - RECENT, now, now).filter(({ kind }) => kind === GRANTED)
-  const late = messagesBetween(tracing, now - RECENT, now).flatMap(({ about, arrivesAt, from, kind, sentAt }) => {
+  const late = messagesBetween(tracing, now - RECENT, now).flatMap(({ about, arrivesAt, fate, from, kind, sentAt }) => {
+    if (isLost(fate)) return []
     const isRelease = kind === RELEASE
     if (!isRelease && (kind !== EXTEND || arrivesAt - sentAt < LATE || now - arrivesAt > LATE)) return []
     const grant = grants.find((each) => each.token > about && each.from <= arrivesAt && arrivesAt <= each.to)

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
-import { DUPLICATE, LOST, messagesBetween, RECEIVER_DOWN } from '../../../../kits/tracing.ts'
+import { DUPLICATE, isLost, messagesBetween, RECEIVER_DOWN } from '../../../../kits/tracing.ts'
 import { messageLabels } from '../../model/message-kinds.ts'
 import { clientNode, countServers, type LockWorld, storageNode, tracedClient } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
@@ -48,7 +48,7 @@ export function readMessages(world: LockWorld, params: LockParams, now: Millis):
         label: about >= 100 ? `${messageLabels[kind]} ${about}` : (messageLabels[kind] ?? ''),
         sentAt,
         arrivesAt,
-        fate: fate === LOST || fate === RECEIVER_DOWN ? 'lost' : arrivesAt > now ? 'inFlight' : 'arrived',
+        fate: isLost(fate) || fate === RECEIVER_DOWN ? 'lost' : arrivesAt > now ? 'inFlight' : 'arrived',
         copy: fate === DUPLICATE,
       }),
     )

@@ -66,6 +66,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
     isFenced: hasTokens(params) && params.fencing !== 'none',
     leases: readLeases(world, params, now),
     clientCount: actors.length,
+    service: params.service,
     lockCount: world.unfenced.length,
     clients: actors
       .filter((actor) => shown.has(actor))

@@ -1,0 +1,41 @@
+import { formatDuration, type Millis } from '../base/units.ts'
+
+/** One attempt to drop or delay a message in flight. */
+export interface Interception {
+  /** The number and time of the act's event. */
+  readonly event: number
+  readonly time: Millis
+  /** The added delay. Infinity drops the message. */
+  readonly delay: Millis
+  /** The message's name, or undefined if it was not in flight: "client 1’s heartbeat to the lock service". */
+  readonly message: string | undefined
+}
+
+/** Says what an interception did. `isOwn` addresses the user; otherwise the scenario did it. */
+export function describeInterception(
+  { delay, message }: Pick<Interception, 'delay' | 'message'>,
+  isOwn = true,
+): string {
+  const verb = delay === Infinity ? 'dropped' : 'delayed'
+  if (message === undefined) return `Nothing was ${verb}, because the chosen message was not in flight in this run.`
+  return `${isOwn ? 'You' : 'The scenario'} ${verb} ${message}${delay === Infinity ? '' : ` by ${formatDuration(delay)}`}.`
+}
+
+/** A message as its card in the picture shows it. */
+export interface MessageReading {
+  /** The protocol's name for it: "heartbeat". */
+  readonly kind: string
+  readonly sender: string
+  readonly receiver: string
+  /** What it carries, as a sentence. */
+  readonly content: string
+  readonly status: 'inFlight' | 'arrived' | 'lost' | 'dropped'
+  /** The arguments by which the acts `dropMessage` and `delayMessage` name it. */
+  readonly args: Readonly<Record<string, number>>
+}
+
+export const nameMessage = ({ kind, receiver, sender }: Pick<MessageReading, 'kind' | 'sender' | 'receiver'>): string =>
+  `${sender}’s ${kind} to ${receiver}`
+
+/** The delay that a message's card adds. It outlasts the default TTL, probe interval and election timeout. */
+export const MESSAGE_DELAY: Millis = 2000

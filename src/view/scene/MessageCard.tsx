@@ -1,0 +1,54 @@
+import { useEffect, useRef } from 'react'
+import { capitalize, formatDuration, formatTimestamp, type Millis } from '../../base/units.ts'
+import { MESSAGE_DELAY, type MessageReading } from '../../contract/interception.ts'
+import { usePictureControls } from '../touch/controls.ts'
+import { SceneCard } from './SceneCard.tsx'
+
+interface MessageCardProps {
+  readonly reading: MessageReading
+  readonly sentAt: Millis
+  readonly arrivesAt: Millis
+  readonly now: Millis
+  readonly onClose: () => void
+}
+
+function describeArrival({ arrivesAt, now, reading: { status } }: MessageCardProps): string {
+  if (status === 'dropped') return 'You dropped it, so it never arrives.'
+  if (status === 'lost') return 'The network loses it, so it never arrives.'
+  if (status === 'arrived')
+    return `It arrived at ${formatTimestamp(arrivesAt)}. Fast messages are drawn for longer than they take.`
+  return `It arrives at ${formatTimestamp(arrivesAt)}, in ${formatDuration(arrivesAt - now)}.`
+}
+
+/** Shows what a message carries, and offers to drop or delay it. One that has arrived can be rewound to. */
+export function MessageCard(props: MessageCardProps) {
+  const { arrivesAt, onClose, reading, sentAt } = props
+  const { args, content, kind, receiver, sender, status } = reading
+  const controls = usePictureControls()
+  const text = useRef<HTMLParagraphElement>(null)
+  // A new status removes the button that had the focus.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: see above
+  useEffect(() => text.current?.focus({ preventScroll: true }), [status])
+  const drop = controls.action({ act: 'dropMessage', args, label: 'Drop' })
+  const delay = controls.action({ act: 'delayMessage', args, label: `Delay by ${formatDuration(MESSAGE_DELAY)}` })
+  const rewind = { label: 'Rewind to drop or delay it', run: () => controls.rewind?.((sentAt + arrivesAt) / 2) }
+  const canRewind = status === 'arrived' && controls.rewind !== undefined && arrivesAt > sentAt
+  const actions = status === 'inFlight' ? [drop, delay] : canRewind ? [rewind] : []
+  return (
+    <SceneCard label="Message" onClose={onClose}>
+      <p ref={text} tabIndex={-1} aria-live="polite">
+        <b>{`${capitalize(kind)} from ${sender} to ${receiver}`}</b>
+        <span>{content}</span>
+        <span>{describeArrival(props)}</span>
+      </p>
+      {[...actions, { label: 'Close', run: onClose }].map(
+        (action) =>
+          action && (
+            <button key={action.label} type="button" className="button" onClick={action.run}>
+              {action.label}
+            </button>
+          ),
+      )}
+    </SceneCard>
+  )
+}
