@@ -29,13 +29,9 @@ export interface MessageReading {
   readonly receiver: string
   /** What it carries, as a sentence. */
   readonly content: string
+  /** The kind with its sender and receiver: "client 1’s heartbeat to the lock service". */
+  readonly name: string
   readonly status: 'inFlight' | 'arrived' | 'lost' | 'dropped'
   /** The arguments by which the acts `dropMessage` and `delayMessage` name it. */
   readonly args: Readonly<Record<string, number>>
 }
-
-export const nameMessage = ({ kind, receiver, sender }: Pick<MessageReading, 'kind' | 'sender' | 'receiver'>): string =>
-  `${sender}’s ${kind} to ${receiver}`
-
-/** The delay that a message's card adds. It outlasts the default TTL, probe interval and election timeout. */
-export const MESSAGE_DELAY: Millis = 2000

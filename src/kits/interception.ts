@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { act, durationParam, numberParam } from '../contract/declare.ts'
-import { type Interception, MESSAGE_DELAY, type MessageReading, nameMessage } from '../contract/interception.ts'
+import type { Interception, MessageReading } from '../contract/interception.ts'
 import type { Act } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import type { SimContext } from '../sim/model.ts'
@@ -86,9 +86,9 @@ export const interceptionActs: Readonly<
       isPictureOnly: true,
       args: {
         ...addressArguments,
-        by: durationParam(MESSAGE_DELAY, 'Delay', 'The time added to the message’s latency.', { min: 1, max: 600_000 }),
+        by: durationParam(2000, 'Delay', 'The time added to the message’s latency.', { min: 1, max: 600_000 }),
       },
-      event: (args) => toEvent(args, args['by'] ?? MESSAGE_DELAY),
+      event: (args) => toEvent(args, args['by'] ?? 0),
     },
   ),
 }
@@ -111,6 +111,8 @@ const listAddressed = (
     return from === address.from && to === address.to && kind === address.kind && sent === address.sent
   })
 
+const nameMessage = ({ kind, receiver, sender }: MessageText): string => `${sender}’s ${kind} to ${receiver}`
+
 function statusOf({ arrivesAt, fate }: TracedMessage, now: Millis): MessageReading['status'] {
   if (fate === DROPPED) return 'dropped'
   if (fate === LOST) return 'lost'
@@ -126,7 +128,8 @@ export function readMessage(
 ): MessageReading {
   const address = addressOf(reader, message)
   const nth = listAddressed(reader, recent, address).findIndex(({ number }) => number === message.number)
-  return { ...reader.read(message), status: statusOf(message, now), args: { ...address, nth } }
+  const text = reader.read(message)
+  return { ...text, name: nameMessage(text), status: statusOf(message, now), args: { ...address, nth } }
 }
 
 /** Takes the event that delivers a message out of the queue, if the message is in flight. */

@@ -1,8 +1,11 @@
 import { useEffect, useRef } from 'react'
 import { capitalize, formatDuration, formatTimestamp, type Millis } from '../../base/units.ts'
-import { MESSAGE_DELAY, type MessageReading } from '../../contract/interception.ts'
+import type { MessageReading } from '../../contract/interception.ts'
 import { usePictureControls } from '../touch/controls.ts'
 import { SceneCard } from './SceneCard.tsx'
+
+/** The delay on offer outlasts the default TTL, probe interval and election timeout. */
+const DELAY: Millis = 2000
 
 interface MessageCardProps {
   readonly reading: MessageReading
@@ -17,7 +20,7 @@ function describeArrival({ arrivesAt, now, reading: { status } }: MessageCardPro
   if (status === 'lost') return 'The network loses it, so it never arrives.'
   if (status === 'arrived')
     return `It arrived at ${formatTimestamp(arrivesAt)}. Fast messages are drawn for longer than they take.`
-  return `It arrives at ${formatTimestamp(arrivesAt)}, in ${formatDuration(arrivesAt - now)}.`
+  return `It arrives at ${formatTimestamp(arrivesAt)}, in ${formatDuration(Math.ceil(arrivesAt - now))}.`
 }
 
 /** Shows what a message carries, and offers to drop or delay it. One that has arrived can be rewound to. */
@@ -30,7 +33,11 @@ export function MessageCard(props: MessageCardProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   useEffect(() => text.current?.focus({ preventScroll: true }), [status])
   const drop = controls.action({ act: 'dropMessage', args, label: 'Drop' })
-  const delay = controls.action({ act: 'delayMessage', args, label: `Delay by ${formatDuration(MESSAGE_DELAY)}` })
+  const delay = controls.action({
+    act: 'delayMessage',
+    args: { ...args, by: DELAY },
+    label: `Delay by ${formatDuration(DELAY)}`,
+  })
   const rewind = { label: 'Rewind to drop or delay it', run: () => controls.rewind?.((sentAt + arrivesAt) / 2) }
   const canRewind = status === 'arrived' && controls.rewind !== undefined && arrivesAt > sentAt
   const actions = status === 'inFlight' ? [drop, delay] : canRewind ? [rewind] : []

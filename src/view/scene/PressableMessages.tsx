@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useContext, useLayoutEffect, useRef, useState } from 'react'
 import type { Millis } from '../../base/units.ts'
-import { type MessageReading, nameMessage } from '../../contract/interception.ts'
+import type { MessageReading } from '../../contract/interception.ts'
 import { PlaybackSpeedContext } from '../motion.ts'
 import type { Point } from '../system/LaneMarkers.tsx'
 import { ToneShape } from '../ToneShape.tsx'
@@ -119,7 +119,7 @@ function PausedMessages(props: PressableMessagesProps) {
             key={message.key}
             type="button"
             className="press scene-message"
-            aria-label={`${nameMessage(reading)}, ${STATUSES[reading.status]}`}
+            aria-label={`${reading.name}, ${STATUSES[reading.status]}`}
             aria-expanded={message === open}
             data-status={reading.status}
             data-hint={message === open ? undefined : 'Read, drop or delay this message'}
