@@ -4,7 +4,7 @@ import type { MessageReading } from '../../contract/interception.ts'
 import { usePictureControls } from '../touch/controls.ts'
 import { SceneCard } from './SceneCard.tsx'
 
-/** The delay on offer outlasts the default TTL, probe interval and election timeout. */
+/** The delay on offer outlasts Play's TTL, round period and election timeout. */
 const DELAY: Millis = 2000
 
 interface MessageCardProps {
