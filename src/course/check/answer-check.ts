@@ -22,7 +22,7 @@ async function writeSystems(lab: AnyLab, { challenge, reference, starter }: Chal
   return { starter: await write(starter), reference: await write(reference), answer: await write(answer) }
 }
 
-/** A misspelt setting or field is undefined, which breaks a rule in a way that hides the cause. The parser loads only for this. */
+/** A misspelt name is undefined, which breaks a rule in a way that hides the cause. The parser loads only for this. */
 async function leadWithUnknownName(failure: TaskVerdict, task: CourseTask, answer: TaskAnswer): Promise<TaskVerdict> {
   const { findUnknownName } = await import('../model/code-outline.ts')
   const unknown = findUnknownName(designOf(answer), designOf(task.starter))
