@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { parseGoal } from '../contract/condition.ts'
-import { labOf, needsOf, specDifferences, specLabOf } from '../contract/derive.ts'
+import { labOf, needsOf, SPEC, specDifferences, specLabOf, specOfLab } from '../contract/derive.ts'
 import { DESIGN, type Diagnostic, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import {
@@ -31,6 +31,7 @@ import { LAST_EVENT, toExactParamValue } from '../scenario/valid-values.ts'
 import { validateScenario } from '../scenario/validate.ts'
 import { describeGuesses, formatActiveWarnings } from '../scenario/warnings.ts'
 import type { Budget } from '../sim/budget.ts'
+import { confirmGuesses } from '../system/format/guesses.ts'
 import { SetpointError } from './error.ts'
 import type { LoadedScenario } from './load.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
@@ -69,8 +70,6 @@ export interface RunRequest {
     readonly position: NonNullable<SharedScenario['position']>
     readonly trial: TrialConfig
   }
-  /** The parameters that the client has set, even to their default. */
-  readonly given: readonly string[]
   /** Whether `position` is only the default end, which a system's story may exceed. */
   readonly isOpenEnded: boolean
   readonly notices: readonly string[]
@@ -90,7 +89,7 @@ export function* resolveRequest(
   budget?: Budget,
 ): Resumable<RunRequest> {
   const { imported = {}, design: written, acts = [], goals = [], endsAtStart } = overrides
-  const { scenario } = shared
+  const scenario = withConfirmed(listed, shared.scenario, overrides.set)
   const named = specLabOf(listed, scenario.params)
   const design = written === undefined ? {} : { ...needsOf(named, written), [DESIGN]: written }
   const settings = { ...imported, ...readSettings(overrides.set, named, { ...scenario.params, ...imported }, notation) }
@@ -133,7 +132,6 @@ export function* resolveRequest(
   return {
     lab,
     shared: { ...checked.shared, position: end, trial },
-    given: overrides.set.map(([name]) => name),
     isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
     notices: [
       ...notices,
@@ -145,6 +143,17 @@ export function* resolveRequest(
     site: resolveSite(overrides.site, notation),
     notation,
   }
+}
+
+/** Records in a system's text that the client knows these settings, even those that it sets to their guessed value. */
+function withConfirmed(listed: AnyLab, scenario: Scenario, set: SettingEntries): Scenario {
+  if (!isSystem(listed) || set.length === 0) return scenario
+  const text = specOfLab(specLabOf(listed, scenario.params))
+  const confirmed = confirmGuesses(
+    text,
+    set.map(([name]) => name),
+  )
+  return confirmed === text ? scenario : { ...scenario, params: { ...scenario.params, [SPEC]: confirmed } }
 }
 
 /** Returns the lab's warnings about settings that do not work together. */

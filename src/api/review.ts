@@ -30,15 +30,10 @@ function toRiskJson({ checklist, risks }: Review, risk: Risk) {
  * Reviews a system, and returns what `--review --json` prints. There is no result if the time limit ends it. With
  * `isMarkdownOnly`, the fixes that the Markdown does not show are not tested.
  */
-export async function createReview(
-  { given, lab, shared, site }: RunRequest,
-  execution: Execution,
-  isMarkdownOnly = false,
-) {
+export async function createReview({ lab, shared, site }: RunRequest, execution: Execution, isMarkdownOnly = false) {
   const review = await runSearch(lab, execution, (runSweep) =>
     reviewSystem(lab, shared.scenario, runSweep, {
       site,
-      answered: given,
       testsOthers: !isMarkdownOnly,
       pause: () => execution.pause(),
       onProgress: ({ total }) => execution.plan(total),

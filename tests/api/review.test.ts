@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { marked } from 'marked'
 import { expect, onTestFinished, test } from 'vitest'
-import { importSystem, type Progress, reviewSystem, run, toLink } from '../../src/api/index.ts'
+import { findWeakPoints, importSystem, type Progress, reviewSystem, run, toLink } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { system as lab } from '../system/shop.ts'
 
@@ -111,6 +111,47 @@ test('an answer turns a question into a risk, even if it repeats the guess', asy
   expect(stdout).toMatch(/## Questions\s+- Do calls from web to jobs time out in less than 5 s\?/)
 })
 
+test('a setting confirms a guess in every command, also for the warning', async () => {
+  const open = await toLink({ system: 'traffic: { to: api, rate: 3, guessed: { rate: 3 } }\nservices: { api: {} }' })
+  expect((await sim(open, '--until=1s')).stderr).toContain('1 guessed value')
+  expect((await sim(open, '--until=1s', '--set', 'traffic.rate=3')).stderr).not.toContain('guess')
+})
+
+test('the question about retries is answered with a setting', async () => {
+  const text = `traffic: { to: web, rate: 2, timeout: 5s }
+services: { web: { calls: { db: { timeout: 1s } }, startupTime: 5s, guessed: { startupTime: 5s } }, db: {} }`
+  const link = await toLink({ system: text })
+  const reviewWith = async (...answers: readonly string[]) => (await sim(link, '--review', ...answers)).stdout
+  expect(await reviewWith()).toMatch(/How many attempts does web make in calls to db\?.*`web.calls.db.retry.attempts`/)
+  expect(await reviewWith('--set', 'web.calls.db.retry.attempts=1')).toMatch(
+    /Errors of db are not retried.*Questions\s+None/s,
+  )
+  const failing = { system: `${text}\nfaults: [{ at: 0, service: db, errors: 50% }]` }
+  const failures = async (set = {}) => (await run(failing, { until: 30_000, set })).probes['failed']!
+  expect(await failures({ 'web.calls.db.retry.attempts': 4 })).toBeLessThan((await failures()) / 3)
+})
+
+test('the example traces give no numbered risk that rests on their guesses', async () => {
+  const text = readFileSync('src/app/features/builder/system/import/example-traces.jsonl', 'utf8')
+  const { system } = await importSystem([{ name: 'traces.jsonl', text }])
+  const { stdout } = await sim(await toLink({ system }), '--review')
+  expect(listNumbered(stdout)).toEqual([])
+})
+
+test('a huge burst to a guessed queue is no risk, and the capacity question passes over a static site', async () => {
+  const text = `traffic: { to: edge, rate: 2, timeout: 5s }
+services:
+  edge: { route: { site: { weight: 1, timeout: 2s }, api: { weight: 1, timeout: 2s } } }
+  site: { workers: 64, guessed: { workers: 64 } }
+  api: { workers: 64, guessed: { workers: 64 }, calls: { db: { timeout: 1s } } }
+  db: {}
+  worker: { workers: 300, cores: 0.01, cpuTime: 0.1ms, guessed: { workers: 300 } }
+queues: { jobs: { consumer: worker, rate: 1, guessed: { rate: 1 } } }`
+  const { stdout } = await sim(await toLink({ system: text }), '--review')
+  expect(listNumbered(stdout)).toEqual([])
+  expect(stdout).toContain('How many requests can api handle at once')
+})
+
 test.each([
   ['rate', 'guessed: { rate: 3 }', '', 'Does api get more than 4 requests/s at peak?'],
   ['service time', '', 'guessed: { serviceTime: 500ms }', 'Does a request to api take more than 670 ms?'],
@@ -142,6 +183,11 @@ queues: { mail: { consumer: mailer, rate: 0.2, maxDeliveries: 1 } }`
   expect(advice).toBe(`${fix!.label}.`)
   expect(fix!.reason).toMatch(/^The rate limit of provider rejected requests\. \w/)
   expect(markdown).not.toMatch(/Add capacity|Workers: requests that/)
+  const { weaknesses } = await findWeakPoints({ system: mail }, { screen: true, seeds: 1, jobs: 1 })
+  expect(weaknesses.find(({ kind }) => kind === 'overload')).toMatchObject({
+    title,
+    advice: 'Start with provider, which the diagnosis names as the cause.',
+  })
   // The missing timeout gets no fix that sets none.
   const timeout = risks.find(({ kind }) => kind === 'no-timeout')!
   expect([timeout.section, timeout.fix]).toEqual(['checklist', undefined])
@@ -153,6 +199,9 @@ test('a system that is unhealthy without a fault gets that as its only risk, and
     breakingPoints: [],
     risks: [{ kind: 'unhealthy', title: 'Without any fault, api is overloaded', fix: { verdict: 'resolves' } }],
   })
+  expect((await findWeakPoints({ system: overloaded }, { screen: true, seeds: 1, jobs: 1 })).weaknesses).toMatchObject([
+    { kind: 'unhealthy', title: 'Without any fault, api is overloaded', faults: [] },
+  ])
 })
 
 test('an unfinished review prints nothing, and unsuitable input is refused', async () => {

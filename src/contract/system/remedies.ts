@@ -143,8 +143,6 @@ export interface RemedyRules {
     isUsed: (key: string) => boolean,
     acts: readonly PlannedAct[],
   ) => { readonly spec: string; readonly notices: readonly string[] }
-  /** Marks the guessed values with these keys as known. */
-  readonly confirm: (text: string, keys: readonly string[]) => string
   readonly inspect: (text: string) => Inspection
   /** Describes how `changed` differs from `text`. Both must have the same services, calls and queues. */
   readonly compare: (text: string, changed: string) => Change

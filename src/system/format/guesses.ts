@@ -1,7 +1,8 @@
 import type { ParamValues } from '../../contract/param.ts'
 import { parseKey } from './address.ts'
 import { setValues, type Value } from './edit.ts'
-import { indexOperations, queueNames, targetKey, titleOf } from './operations.ts'
+import { callSection } from './fields.ts'
+import { callsOf, indexOperations, queueNames, targetKey, titleOf } from './operations.ts'
 import { parseSystem } from './parse.ts'
 import { listSettings, type SpecSetting } from './settings.ts'
 import type { SystemSpec } from './types.ts'
@@ -43,14 +44,27 @@ function describeOwner(spec: SystemSpec, key: string): string {
   return `Traffic to ${[to, operation ?? []].flat().join('.')}`
 }
 
+function toGuess(spec: SystemSpec, setting: SpecSetting): Guess {
+  const { field, key, value } = setting
+  const owner = describeOwner(spec, key)
+  const name = key.split('.').at(-1)!
+  return { ...setting, owner, name, id: `${owner}: ${field.label}`, text: String(toYamlValue(field, value)) }
+}
+
 /** Lists the guesses that `params` does not change, for display. */
 export const guessesOf = (spec: SystemSpec, params: ParamValues = {}): readonly Guess[] =>
-  findGuesses(spec, params).map((setting) => {
-    const { field, key, value } = setting
-    const owner = describeOwner(spec, key)
-    const name = key.split('.').at(-1)!
-    return { ...setting, owner, name, id: `${owner}: ${field.label}`, text: String(toYamlValue(field, value)) }
-  })
+  findGuesses(spec, params).map((setting) => toGuess(spec, setting))
+
+/** Lists the single attempt of each call without `retry`. It can be settled like a guess, which adds the mechanism. */
+export function listUnstatedAttempts(spec: SystemSpec): readonly Guess[] {
+  const field = callSection.sections!['retry']!.fields['attempts']!
+  return spec.services
+    .flatMap(callsOf)
+    .filter(({ call }) => !call.retry)
+    .map(({ key }) => toGuess(spec, { key: `${key}.retry.attempts`, scope: key, field, value: 1, isGuessed: true }))
+}
+
+const listOpenValues = (spec: SystemSpec): readonly Guess[] => [...guessesOf(spec), ...listUnstatedAttempts(spec)]
 
 /** Lists the guessed values of a system's text. An invalid text has none. */
 export function listGuesses(text: string): readonly Guess[] {
@@ -66,9 +80,10 @@ type SettledGuesses = { readonly text: string } | { readonly failed: string; rea
 
 /** Replaces guesses with what the user has entered for their `id`. Entering the same value confirms it. */
 export function settleGuesses(text: string, entered: ReadonlyMap<string, string>): SettledGuesses {
-  const queues = queueNames(parseSystem(text).spec!)
+  const spec = parseSystem(text).spec!
+  const queues = queueNames(spec)
   const changes: (readonly [ReturnType<typeof pathOf>, Value])[] = []
-  for (const { field, id, key } of listGuesses(text)) {
+  for (const { field, id, key } of listOpenValues(spec)) {
     const input = entered.get(id)?.trim()
     if (input === undefined) continue
     const reading = readValue(field, toScalar(input))
@@ -80,9 +95,10 @@ export function settleGuesses(text: string, entered: ReadonlyMap<string, string>
   return problem ? { failed: problem.message } : { text: settled }
 }
 
-/** Confirms the guesses with these keys. */
+/** Confirms the guesses and unstated attempts with these keys. */
 export function confirmGuesses(text: string, keys: readonly string[]): string {
-  const known = listGuesses(text).filter(({ key }) => keys.includes(key))
+  const { spec } = parseSystem(text)
+  const known = (spec ? listOpenValues(spec) : []).filter(({ key }) => keys.includes(key))
   const settled = known.length > 0 && settleGuesses(text, new Map(known.map((guess) => [guess.id, guess.text])))
   return settled && 'text' in settled ? settled.text : text
 }

@@ -15,12 +15,23 @@ interface Factor {
   readonly variable?: RegExp
 }
 
+/** What a container handles. */
+type Work = 'requests' | 'jobs'
+
+/** A background container that takes no jobs runs on a schedule, and has no workers. */
+export function workOf(isBackground: boolean, takesJobs: boolean): Work | undefined {
+  if (takesJobs) return 'jobs'
+  return isBackground ? undefined : 'requests'
+}
+
 /** A server that handles one request or job for each of its threads. Their number is the product of its factors. */
 interface Server {
   readonly name: string
   readonly command: RegExp
   /** Variables that identify it if the command is in the image. */
   readonly marker?: RegExp
+  /** Default: requests. */
+  readonly work?: Work
   readonly factors: readonly Factor[]
   /** The count of an omitted factor, where that is not 1. */
   readonly defaults?: readonly number[]
@@ -55,11 +66,15 @@ const servers: readonly Server[] = [
   {
     name: 'Celery',
     command: /celery\b.*\sworker\b/,
+    marker: /^CELERYD?_(?:WORKER_)?CONCURRENCY$/,
+    work: 'jobs',
     factors: [{ flags: '--autoscale|--concurrency|-c', variable: /^CELERYD?_(?:WORKER_)?CONCURRENCY$/ }],
   },
   {
     name: 'Sidekiq',
     command: program('sidekiq'),
+    marker: /^SIDEKIQ_CONCURRENCY$/,
+    work: 'jobs',
     factors: [{ flags: '--concurrency|-c', variable: /^(?:SIDEKIQ_CONCURRENCY|RAILS_MAX_THREADS)$/ }],
   },
   {
@@ -90,8 +105,9 @@ const servers: readonly Server[] = [
     marker: /MAX_CHILDREN$/,
     factors: [{ variable: /(?:PM|FPM)_MAX_CHILDREN$/ }],
   },
-  { name: 'the worker', command: /worker\b/, factors: [{ flags: '--concurrency' }] },
 ]
+
+const anyWorker: Server = { name: 'the worker', command: /worker\b/, factors: [{ flags: '--concurrency' }] }
 
 /** Variables that hold further options of a command. */
 const OPTIONS = /^(?:GUNICORN_CMD_ARGS|JAVA(?:_TOOL)?_OPT(?:ION)?S|JDK_JAVA_OPTIONS|CATALINA_OPTS)$/
@@ -132,11 +148,11 @@ function findCount(
 
 /**
  * Reads how many requests or jobs a replica handles at a time from the command and environment of a common server.
- * `servesRequests` allows variables alone to identify the server, which a worker may share without running it.
+ * Containers often share an environment, so variables alone identify only a server for the container's kind of `work`.
  */
 export function readWorkers(
   configuration: readonly Setting[],
-  servesRequests: boolean,
+  work: Work | undefined,
   notify: (notice: string) => void,
 ): number | undefined {
   const variables = new Map(configuration.map(({ key, text }) => [key, text]))
@@ -144,7 +160,8 @@ export function readWorkers(
   const keys = [...variables.keys()]
   const server =
     servers.find((own) => own.command.test(command)) ??
-    servers.find(({ marker }) => servesRequests && keys.some((key) => marker?.test(key)))
+    servers.find((own) => (own.work ?? 'requests') === work && keys.some((key) => own.marker?.test(key))) ??
+    (anyWorker.command.test(command) ? anyWorker : undefined)
   const settings = [command, ...configuration.map(({ key, text }) => `${key}=${text.slice(0, 100)}`)]
   const isAsync = settings.some((text) => server?.async?.test(text))
   const counts = isAsync ? [] : (server?.factors ?? []).map((factor) => findCount(factor, command, variables))

@@ -14,14 +14,14 @@ import { MAX_SERVICES } from '../format/limits.ts'
 import { isAt, isInNamespace, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
 import { commandLineOf } from './brokers.ts'
-import { readWorkers } from './concurrency.ts'
+import { readWorkers, workOf } from './concurrency.ts'
 import { ServiceNotices } from './dependencies.ts'
 import { type Environment, readEnvironment } from './environment.ts'
 import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
 import type { SourceFile } from './reader.ts'
 import { findCopies, findReplaced, kindAndName } from './repeated-objects.ts'
-import { declareKind, isAgentSetting, isBackground, isSupportSetting, roleNotices, roleOf } from './roles.ts'
+import { declareKind, isAgentSetting, isBackground, isSupportSetting, roleNotices, roleOf, takesJobs } from './roles.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
 import { ROUTE_KINDS, readRoute } from './routes.ts'
 import { createNamer, listNames, type Settings } from './topology.ts'
@@ -211,9 +211,9 @@ class ClusterReader {
         autoscaler,
       }
     }
-    const servesRequests = !isBackground(name, commandLineOf(configuration))
+    const work = workOf(isBackground(name, commandLineOf(configuration)), takesJobs(name, commandLineOf(configuration)))
     const workers =
-      role === 'application' ? readWorkers(configuration, servesRequests, (notice) => notices.push(notice)) : undefined
+      role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : undefined
     for (const notice of noticeTexts(notices)) this.#notices.add(name, notice)
     const original = getObjectName(object)
     return {

@@ -174,3 +174,21 @@ faults: [{ at: 5s, service: api, flush: db }]`
   expect(first).toMatchObject({ verdict: 'resolves', needs: [] })
   expect(Object.keys(first!.set)).toEqual(['api.calls.db.cache.coalesce', 'api.calls.db.timeout'])
 })
+
+test('requests that outgrow the memory are limited before the memory is raised', async () => {
+  const spec = `traffic: { to: api, rate: 20, timeout: 5s }
+services:
+  api: { workers: 200, queue: 4, startupTime: 20s, memory: { limit: 1024Mi, perRequest: 32Mi, base: 256Mi }, calls: [db] }
+  db: { serviceTime: 130ms, distribution: constant }
+faults: [{ at: 5s, for: 20s, service: db, slow: 10 }]`
+  const [first] = (await findFixes(spec, { seeds: 1, until: 60_000 })).fixes
+  expect(first).toMatchObject({ needs: [], set: { 'api.workers': 17 } })
+})
+
+test('a spare replica does not raise the maximum of an autoscaler', async () => {
+  const spec = `traffic: { to: api, rate: 4, timeout: 5s }
+services: { api: { cores: 1, autoscaler: { max: 4, target: 50% } } }
+faults: [{ at: 5s, for: 20s, service: api, crash: 1 }]`
+  const [first] = (await findFixes(spec, { seeds: 1, until: 60_000 })).fixes
+  expect(first!.set).toMatchObject({ 'api.autoscaler.min': 2, 'api.autoscaler.max': 4 })
+})

@@ -130,3 +130,37 @@ services:
     autoscaler: { min: ${min}, max: 2, metric: workers }`)
   expect(weaknesses.find(({ faults }) => faults.includes('api.crash'))?.kind).toBe(kind)
 })
+
+test('a connector gets a second replica, a broker a replicated instance, and a cache neither', async () => {
+  const { weaknesses } = await screen(`traffic: { to: orders-to-kafka, rate: 2, timeout: 2s }
+services:
+  orders-to-kafka: { kind: service, calls: [kafka-1] }
+  kafka-1: { serviceTime: 5ms }`)
+  expect(
+    weaknesses
+      .filter(({ kind }) => kind.startsWith('single-'))
+      .map(({ advice }) => advice)
+      .toSorted(),
+  ).toEqual(['Give kafka-1 a second, replicated instance.', 'Give orders-to-kafka a second replica.'])
+  const cached = await screen('traffic: { to: web, rate: 2 }\nservices: { web: { calls: [memcached] }, memcached: {} }')
+  expect(cached.weaknesses.find(({ kind }) => kind === 'single-store')!.advice).not.toContain('Give memcached')
+})
+
+test('the service behind auth_request is a single point of failure, and one with a backup is not', async () => {
+  const compose = `services:
+  edge: { image: nginx, ports: ["80:80"], volumes: ["./site.conf:/etc/nginx/conf.d/default.conf"] }
+  app: { build: . }
+  standby: { build: . }
+  auth: { build: . }`
+  const conf = `upstream pool { server app:8080; server standby:8080 backup; }
+server {
+  location / { auth_request /check; proxy_pass http://pool; }
+  location = /check { internal; proxy_pass http://auth:9000; }
+}`
+  const { system } = await importSystem([
+    { name: 'compose.yaml', text: compose },
+    { name: 'site.conf', text: conf },
+  ])
+  const { weaknesses } = await screen(system, { set: { 'traffic.rate': 2 } })
+  expect(weaknesses.find(({ kind }) => kind === 'single-replica')!.parts.toSorted()).toEqual(['auth', 'edge'])
+})

@@ -146,6 +146,23 @@ server {
     ])
   })
 
+  test('an included file needs no extension', async () => {
+    const mounts = ['site.conf', 'locations'].map((name) => `"./${name}:/etc/nginx/conf.d/${name}"`)
+    const { service } = await imported(
+      importSystem(
+        [
+          {
+            name: 'compose.yaml',
+            text: `services:\n  edge: { image: nginx, volumes: [${mounts}] }\n  app: { build: . }`,
+          },
+          { name: 'site.conf', text: 'proxy_read_timeout 30m;\nserver { include /etc/nginx/conf.d/locations; }' },
+        ],
+        { readFile: (path) => (path === 'locations' ? 'location / { proxy_pass http://app; }' : undefined) },
+      ),
+    )
+    expect(service('edge').calls).toMatchObject([{ to: 'app', timeout: 1_800_000 }])
+  })
+
   test('what is skipped is named', async () => {
     const conf = `upstream pool { least_conn; server app max_conns=5; }
 server {
@@ -217,6 +234,7 @@ describe('the workers of a server', () => {
     ['command: gunicorn shop.wsgi -w 2, environment: { GUNICORN_CMD_ARGS: "--workers=9 --threads=3" }', 6],
     ['command: "sh -c \'migrate && gunicorn -w $$N shop.wsgi\'", environment: { N: 5 }', 5],
     ['environment: { GUNICORN_WORKERS: 3, GUNICORN_THREADS: 2 }', 6],
+    ['environment: { GUNICORN_CMD_ARGS: "--workers 3 --threads 2 --worker-class gthread" }', 6],
     ['command: uwsgi --http :80 --processes 4 --threads 2', 8],
     ['command: "bundle exec puma -w 2 -t 1:8"', 16],
     ['environment: { WEB_CONCURRENCY: 2, RAILS_MAX_THREADS: 3 }', 6],
@@ -242,6 +260,22 @@ describe('the workers of a server', () => {
     expect(report).toContain(`read but not used: ${unused}.`)
   })
 
+  test('in a shared environment go to the containers that run that server', async () => {
+    const { spec } = await imported(
+      importTopology(`x-env: &env { GUNICORN_WORKERS: 3, CELERY_WORKER_CONCURRENCY: 4 }
+services:
+  web: { image: shop, ports: ["80:80"], environment: *env }
+  worker: { image: shop, command: /start-worker, environment: *env }
+  beat: { image: shop, command: /start-beat, environment: *env }
+  sync: { image: vendor/sync, command: start, environment: *env }`),
+    )
+    const stated = spec.services.filter(({ guessed }) => !guessed?.includes('workers'))
+    expect(stated.map(({ name, workers }) => [name, workers])).toEqual([
+      ['web', 3],
+      ['worker', 4],
+    ])
+  })
+
   test('are read from manifests, and a guessed rate fits them', async () => {
     const api = workload('api', 'image: shop, args: [gunicorn, --workers=1, shop], env: [{ name: DB_HOST, value: db }]')
     const { service, spec } = await imported(importTopology(api + workload('db', 'image: postgres')))
@@ -264,6 +298,12 @@ describe('shared configuration', () => {
     expect(calls).toEqual(['api>redis', 'api>render', 'worker>redis', 'worker>render'])
     expect(service('api').calls[0]!.guessed).toEqual(['optional', 'probability', 'timeout'])
     expect(spec.queues).toMatchObject([{ consumer: 'worker', guessed: ['rate'] }])
+  })
+
+  test('a worker that calls no store gets no queue', async () => {
+    const worker = workload('worker', 'image: shop, env: [{ name: API_URL, value: "http://api" }]', false)
+    const { calls, spec } = await imported(importTopology(workload('api') + worker))
+    expect([calls, spec.queues]).toEqual([['worker>api'], undefined])
   })
 
   test('behind a proxy, a shared environment reaches the services that it names, and only a worker gets jobs', async () => {

@@ -16,6 +16,8 @@ const STEPS = [3, 3, 1.7, 1.3]
 /** Each of the best `PAIR_BASES` single changes is combined with up to `PARTNERS` other changes to form pairs. */
 const PAIR_BASES = 2
 const PARTNERS = 7
+/** This many of a repair's partners are taken from the call that it changes. */
+const COMPANIONS = 4
 const BRIEF_BATCH = 8
 export const MAX_CANDIDATES = BATCH * BATCHES + (ADJUSTED + 1) * STEPS.length + PAIR_BASES * (1 + PARTNERS)
 
@@ -46,6 +48,11 @@ export const touches = ({ set }: Pick<Remedy, 'set'>, keys: readonly string[]): 
 
 /** Identifies a remedy by the keys that it sets, so remedies that differ only in their values have the same name. */
 export const nameOf = ({ set }: Remedy): string => Object.keys(set).toSorted().join()
+
+const listCalls = ({ set }: Remedy): readonly string[] =>
+  Object.keys(set).flatMap((key) => /^.+\.calls\.[^.]+/.exec(key) ?? [])
+
+const sharesCall = (a: Remedy, b: Remedy): boolean => listCalls(a).some((call) => listCalls(b).includes(call))
 
 /** Keeps the first of the candidates that differ only in their values. */
 const distinct = (candidates: readonly Candidate[]): readonly Candidate[] =>
@@ -184,8 +191,12 @@ class Screen {
     const partners = propose({ healthy: this.#healthy, incident: observed!, until: this.#yardstick.until })
       .filter((remedy) => !touches(remedy, Object.keys(base.remedy.set)) && !sufficient.includes(nameOf(remedy)))
       .toSorted((a, b) => alone(a) - alone(b))
+    // A repair can need a second setting of the same call, which alone does nothing or even harms.
+    const companions = base.remedy.isRepair ? partners.filter((other) => sharesCall(other, base.remedy)) : []
     await this.try(
-      partners.map((partner) => combineRemedies([base.remedy, partner], 1)),
+      [...new Set([...companions.slice(0, COMPANIONS), ...partners])].map((partner) =>
+        combineRemedies([base.remedy, partner], 1),
+      ),
       PARTNERS,
     )
   }

@@ -1,6 +1,5 @@
 import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/system/remedies.ts'
 import { planFaults } from '../../declarations/acts.ts'
-import { confirmGuesses } from '../../format/guesses.ts'
 import { writeParams } from '../../format/write.ts'
 import { proposeCache } from '../../mechanisms/cache/remedies.ts'
 import { linkName } from '../../mechanisms/names.ts'
@@ -66,7 +65,6 @@ export const remedyRules: RemedyRules = {
     const written = writeParams(text, settings, isUsed)
     return writeActs(written, planOf(written), acts)
   },
-  confirm: confirmGuesses,
   inspect,
   compare: compareSystems,
   apply: applyRemedy,

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { labOf, SPEC, specOfLab } from '../../../contract/derive.ts'
+import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { requireSystem } from '../../../contract/system/lab.ts'
 import type { Question } from '../../../contract/system/weakness.ts'
@@ -15,8 +15,7 @@ import { NOTICEABLE } from '../judge/verdict.ts'
 import { type Conclusion, concludeSearch, countRaisedRuns, type FoundWeakness } from '../weak-points/conclusion.ts'
 import { planConfirmation, rankWeakPoints, type WeakPoint, type WeakPointReport } from '../weak-points/report.ts'
 import { createWeakPointSearch, DEFAULT_WEAK_POINT_TRIAL, type WeakPointSearch } from '../weak-points/search.ts'
-import { isBaselineUnhealthy } from '../weak-points/text.ts'
-import { describeUnhealthy, survivesGuesses } from './risks.ts'
+import { survivesGuesses } from './risks.ts'
 
 const MAX_RISKS = 5
 /** A timeout fails the calls that the end of a hang would have let through, so a fix may lose this many times the work. */
@@ -60,18 +59,9 @@ export interface ReviewProgress {
 interface ReviewOptions extends Pick<FixOptions, 'pause'> {
   /** The playground's address, for links. */
   readonly site: string
-  /** The keys of settings that the user has given, which are no guesses even if they have the guessed value. */
-  readonly answered?: readonly string[]
   /** Also tests fixes for the checklist and the assumed weaknesses, up to five in all. */
   readonly testsOthers?: boolean
   readonly onProgress: (progress: ReviewProgress) => void
-}
-
-async function confirmAnswers(named: AnyLab, scenario: Scenario, keys: readonly string[]): Promise<Scenario> {
-  if (keys.length === 0) return scenario
-  const lab = requireSystem(labOf(named, scenario.params))
-  const { confirm } = await lab.loadRemedies()
-  return { ...scenario, params: { ...scenario.params, [SPEC]: confirm(specOfLab(lab), keys) } }
 }
 
 /**
@@ -95,11 +85,10 @@ function linkTo(site: string, named: AnyLab, spec: string, seed: number, time: M
 /** Screens a system for weak points, sorts them into risks, checklist and questions, and tests a fix for each risk. */
 export async function reviewSystem(
   named: AnyLab,
-  given: Scenario,
+  scenario: Scenario,
   runSweep: SweepRunner,
-  { answered = [], onProgress, site, testsOthers = false, ...options }: ReviewOptions,
+  { onProgress, site, testsOthers = false, ...options }: ReviewOptions,
 ): Promise<Review> {
-  const scenario = await confirmAnswers(named, given, answered)
   const lab = requireSystem(labOf(named, scenario.params))
   const search = createWeakPointSearch(lab, scenario, { ...DEFAULT_WEAK_POINT_TRIAL, screen: true, isBrief: true })
   let progress: ReviewProgress = { activity: '', completed: 0, total: 0 }
@@ -122,9 +111,7 @@ export async function reviewSystem(
   begin('Raising the load until something breaks.', later)
   const conclusion = await concludeSearch(lab, search, report, runAll)
   const rules = await lab.loadWeaknessRules(search.sweep.scenarios[0]!.params)
-  const weaknesses = isBaselineUnhealthy(report.baseline)
-    ? [describeUnhealthy(results.find(({ run }) => run === 0)!, conclusion.outline.guesses.length > 0)]
-    : conclusion.weaknesses
+  const { weaknesses } = conclusion
 
   async function testFix(weakness: FoundWeakness): Promise<Risk> {
     const [point] = weakness.findings

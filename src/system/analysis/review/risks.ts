@@ -1,30 +1,22 @@
 import type { ParamValues } from '../../../contract/param.ts'
-import { findMainCause } from '../../../contract/system/diagnosis.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { AMPLE_HEADROOM, doesHarm, type FoundWeakness } from '../weak-points/conclusion.ts'
 import { assessRun, hasRecovered, kindOf, rankWeakPoints } from '../weak-points/report.ts'
-import type { WeakPointSearch } from '../weak-points/search.ts'
+import type { Fault, WeakPointSearch } from '../weak-points/search.ts'
 import { isBaselineUnhealthy } from '../weak-points/text.ts'
 
-/** The weakness of a system that loses work in its `baseline`. */
-export function describeUnhealthy(baseline: SweepRunResult, isAssumed: boolean): FoundWeakness {
-  const diagnosis = findMainCause(baseline.phases)
-  const title = `Without any fault, ${diagnosis?.summary ?? 'the system loses work'}`
-  return {
-    kind: 'unhealthy',
-    title,
-    headline: title,
-    line: `${title}.`,
-    advice: 'Faults cannot be judged until this is fixed, or the model is corrected.',
-    section: 'risk',
-    shownBy: 'diagnosis',
-    parts: diagnosis ? [diagnosis.partTitle] : [],
-    findings: [],
-    isAssumed,
-    assumptions: isAssumed ? ['the values listed under the limits are right'] : [],
-    prevalence: 'specific',
-    settings: [],
-  }
+/** The burst that a queue must withstand if even its rate is a guess. */
+const MODEST_BURST = 100
+
+/** Gives a spike or burst the strength at which it must still do harm. */
+function relaxLoad(act: PlannedAct, fault: Fault, relaxed: ParamValues): PlannedAct {
+  const { messages = 0, factor = 0 } = act.with ?? {}
+  // The guesses may move a breaking point, as long as the headroom stays small.
+  if (kindOf(fault) === 'spike') return { ...act, with: { factor: Math.max(AMPLE_HEADROOM, factor) } }
+  // Every consumer falls behind after some burst, and nothing says that this queue gets large ones.
+  const isUnknownBurst = kindOf(fault) === 'burst' && Object.hasOwn(relaxed, `${fault.target}.rate`)
+  return isUnknownBurst && messages > MODEST_BURST ? { ...act, with: { messages: MODEST_BURST } } : act
 }
 
 /** Whether a weakness remains when the guesses have their most favourable values, which are `relaxed`. */
@@ -36,12 +28,7 @@ export async function survivesGuesses(
 ): Promise<boolean> {
   if (Object.keys(relaxed).length === 0) return true
   const original = worst?.worst.scenario ?? search.sweep.scenarios[0]!
-  // The guesses may move a breaking point, as long as the headroom stays small.
-  const acts = original.acts.map((act) =>
-    worst && kindOf(worst) === 'spike' && act.do === worst.fault
-      ? { ...act, with: { factor: Math.max(AMPLE_HEADROOM, act.with?.['factor'] ?? 0) } }
-      : act,
-  )
+  const acts = original.acts.map((act) => (worst && act.do === worst.fault ? relaxLoad(act, worst, relaxed) : act))
   const scenario = { ...original, acts, params: { ...original.params, ...relaxed } }
   const sweep = { ...search.sweep, scenarios: [{ ...scenario, acts: [] }, ...(worst ? [scenario] : [])] }
   const [baseline, result] = (await runAll(sweep)).toSorted((a, b) => a.run - b.run)

@@ -77,13 +77,16 @@ export const describeParts = ({ parts, shownBy, title }: FoundWeakness): readonl
 export const describeCause = ({ findings: [worst], shownBy }: FoundWeakness): readonly string[] =>
   shownBy !== 'setting' && worst?.diagnosis ? [worst.diagnosis.text] : []
 
-export const describeWeakness = (search: WeakPointSearch, weakness: FoundWeakness): string =>
-  [
+export function describeWeakness(search: WeakPointSearch, weakness: FoundWeakness): string {
+  const [worst] = weakness.findings
+  if (!worst) return weakness.advice
+  return [
     ...describeParts(weakness),
-    `The worst fault is “${weakness.findings[0]!.label}”.`,
+    `The worst fault is “${worst.label}”.`,
     ...describeCause(weakness),
-    describeLoss(search, weakness.findings[0]!),
+    describeLoss(search, worst),
   ].join(' ')
+}
 
 /** Says whether a weakness, or only the harm that it does, rests on guesses. */
 export function describeBasis(

@@ -1,5 +1,6 @@
 import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import type { Diagnosis } from '../../../contract/system/diagnosis.ts'
 import { requireSystem } from '../../../contract/system/lab.ts'
 import type { Finding, Outline, Weakness } from '../../../contract/system/weakness.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
@@ -17,7 +18,7 @@ const MIN_HARM = 0.01
 
 export type FoundWeakness = Weakness<WeakPoint & Finding>
 
-/** What the faults of a search say about the system. Both lists are empty if it is unhealthy without a fault. */
+/** What the faults of a search say about the system. If it is unhealthy without a fault, that is its only weakness. */
 export interface Conclusion {
   readonly outline: Outline
   readonly breakingPoints: readonly BreakingPoint[]
@@ -44,18 +45,40 @@ function tierOf({ findings, isAssumed, prevalence }: FoundWeakness): number {
   return prevalence === 'common' && findings[0]!.hasRecovered ? 2 : Number(isAssumed)
 }
 
+/** The weakness of a system that loses work without a fault. */
+function describeUnhealthy(diagnosis: Diagnosis | undefined, isAssumed: boolean): FoundWeakness {
+  const title = `Without any fault, ${diagnosis?.summary ?? 'the system loses work'}`
+  return {
+    kind: 'unhealthy',
+    title,
+    headline: title,
+    line: `${title}.`,
+    advice: 'Faults cannot be judged until this is fixed, or the model is corrected.',
+    section: 'risk',
+    shownBy: 'diagnosis',
+    parts: diagnosis ? [diagnosis.partTitle] : [],
+    findings: [],
+    isAssumed,
+    assumptions: isAssumed ? ['the imported values are right'] : [],
+    prevalence: 'specific',
+    settings: [],
+  }
+}
+
 /** Groups the faults of a finished search by remedy. With `runAll`, it first raises spikes and bursts. */
 export async function concludeSearch(
   named: AnyLab,
   search: WeakPointSearch,
-  { baseline, points }: WeakPointReport,
+  { baseline, points, usualCause }: WeakPointReport,
   runAll?: (sweep: Sweep) => Promise<readonly SweepRunResult[]>,
 ): Promise<Conclusion> {
   const { params } = search.sweep.scenarios[0]!
   const lab = labOf(named, params)
   const rules = await requireSystem(lab).loadWeaknessRules(params as never)
   const { outline } = rules
-  if (isBaselineUnhealthy(baseline) || !(baseline.requests > 0)) return { outline, breakingPoints: [], weaknesses: [] }
+  if (isBaselineUnhealthy(baseline))
+    return { outline, breakingPoints: [], weaknesses: [describeUnhealthy(usualCause, outline.guesses.length > 0)] }
+  if (!(baseline.requests > 0)) return { outline, breakingPoints: [], weaknesses: [] }
   const breakingPoints = runAll ? await findBreakingPoints(lab, search, listLoads(search, points), rules, runAll) : []
   const raised = breakingPoints.flatMap(({ breaks, kind, point }) => {
     const isWeak = breaks !== undefined && (kind === 'burst' || breaks <= AMPLE_HEADROOM || !hasRecovered(point))

@@ -56,6 +56,8 @@ export interface WeakPointReport {
     /** The names of the workloads that had too few outcomes to be judged. */
     readonly unobserved: readonly string[]
   }
+  /** The main cause of the harm in the first run without a fault, if there is any. */
+  readonly usualCause: Diagnosis | undefined
   /** Worst first. */
   readonly points: readonly WeakPoint[]
 }
@@ -246,6 +248,7 @@ export function rankWeakPoints(
       mostHarmed: worst ? mostHarmed(worst) : '',
       unobserved: [...new Set(usual.flatMap(({ harm }) => harm.unobserved))],
     },
+    usualCause: findMainCause(usual[0]?.phases),
     points: points.toSorted(
       descending(
         (point) => Number(point.stopped !== undefined),

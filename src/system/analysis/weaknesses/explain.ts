@@ -9,10 +9,9 @@ import { edgesTo, isCall } from '../../mechanisms/remedy.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
 import { ratesOf } from '../../model/run-length.ts'
 import { plainTitle } from '../../model/titles.ts'
-import { edgeSpec } from '../../model/topology.ts'
 import { locateFault } from './headline.ts'
 import type { KindName } from './kinds.ts'
-import { findUsefulTimeout } from './limits.ts'
+import { findUsefulTimeout, mayRetry } from './limits.ts'
 import {
   addGenerousTimeout,
   addRedundancy,
@@ -118,7 +117,7 @@ function explainErrors(found: Case): Explanation {
   )
   if (calls.length === 0 || found.amplifiers.includes('retry') || calls.some(({ attempts }) => attempts > 1))
     return atService(found, 'dependency')
-  const isUnknown = calls.some((edge) => edgeSpec(plan.spec, edge).guessed ?? plan.services[edge.from]!.spec.guessed)
+  const isUnknown = calls.some((edge) => mayRetry(plan, edge))
   const premises = isUnknown ? ['neither the callers’ code nor their client libraries retry'] : []
   return { ...unlessKnown(atService(found, 'no-retry', premises)), remedy: addRetries(service, calls) }
 }

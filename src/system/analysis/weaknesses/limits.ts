@@ -4,6 +4,7 @@ import { hasWorkerLimit } from '../../mechanisms/remedy.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
 import { listWorkloads } from '../../model/run-length.ts'
 import { listUpstreamEdges } from '../../model/symptoms.ts'
+import { edgeSpec } from '../../model/topology.ts'
 
 export const findGuess = (guesses: readonly Guess[], key: string): Guess | undefined =>
   guesses.find((guess) => guess.key === key)
@@ -13,6 +14,12 @@ export const countStatedWorkers = (service: ServicePlan, guesses: readonly Guess
   hasWorkerLimit(service) && !['workers', 'replicas'].some((name) => findGuess(guesses, `${service.name}.${name}`))
     ? service.workers * Math.max(service.spec.replicas, service.spec.autoscaler?.max ?? 0)
     : undefined
+
+/** Whether an imported call may have retries in code or in a library, because the system does not say. */
+export function mayRetry(plan: Plan, edge: EdgePlan): boolean {
+  const { guessed, retry } = edgeSpec(plan.spec, edge)
+  return !retry && (guessed ?? plan.services[edge.from]!.spec.guessed) !== undefined
+}
 
 /** Lists the keys of the traffic sources and queues whose work can reach a service. */
 export function listSources(plan: Plan, service: number): readonly string[] {

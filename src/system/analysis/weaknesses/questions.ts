@@ -1,18 +1,18 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { formatCount, formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
+import { formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Finding, Question, Weakness } from '../../../contract/system/weakness.ts'
 import { describeGuess } from '../../format/assumptions.ts'
-import type { Guess } from '../../format/guesses.ts'
+import { type Guess, listUnstatedAttempts } from '../../format/guesses.ts'
 import { inferStores } from '../../format/kinds.ts'
 import { serviceName } from '../../mechanisms/names.ts'
 import { edgesTo, isCall, tidy } from '../../mechanisms/remedy.ts'
 import { operationLatency } from '../../model/expected.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
-import { ratesOf } from '../../model/run-length.ts'
+import { listWorkloads, ratesOf } from '../../model/run-length.ts'
 import { plainTitle } from '../../model/titles.ts'
-import { describeOutcome, locateFault, nameHarmed } from './headline.ts'
-import { countStatedWorkers, findGuess, findUsefulTimeout, listSources } from './limits.ts'
+import { describeOutcome, locateFault } from './headline.ts'
+import { countStatedWorkers, findGuess, findUsefulTimeout, listSources, mayRetry } from './limits.ts'
 
 const MAX_QUESTIONS = 5
 /** Limits on the questions of one kind, and on the calls or guesses that one question names. */
@@ -45,6 +45,17 @@ const listAssumed = ({ weaknesses }: Unknowns, kind: string): readonly Weakness<
 const rateOf = (plan: Plan, { operations }: ServicePlan): number =>
   operations.reduce((sum, operation) => sum + ratesOf(plan).operations[operation]!, 0)
 
+const isUsed = (plan: Plan, { fromOperation }: EdgePlan): boolean => ratesOf(plan).operations[fromOperation]! > 0
+
+const isProxy = (plan: Plan, { index }: ServicePlan): boolean => plan.operations[index]!.totalWeight > 0
+
+/** Names work that passes through a caller. Harm to other work may be due to guessed limits that they share. */
+function nameStalled(plan: Plan, { from }: EdgePlan, { mostHarmed }: Finding): string {
+  const sources = listSources(plan, from)
+  const names = listWorkloads(plan).flatMap(({ key, name }) => (sources.includes(key) ? name : []))
+  return names.find((name) => name === mostHarmed) ?? names[0] ?? 'its work'
+}
+
 /** Asks about the callers whose hung calls did most harm. Those with stated workers come first. */
 function askTimeouts(unknowns: Unknowns): readonly Question[] {
   const { guesses, plan } = unknowns
@@ -65,7 +76,7 @@ function askTimeouts(unknowns: Unknowns): readonly Question[] {
       const harm =
         workers <= MAX_WORKERS
           ? `can hold ${workers > 1 ? `all ${workers} workers` : 'the only worker'} of ${caller}, which then serves nothing`
-          : `stalls ${nameHarmed(plan, finding)}`
+          : `stalls ${nameStalled(plan, edge, finding)}`
       return ask(
         'timeout',
         `Do calls from ${caller} to ${formatList(callees)} time out in less than ${limit}? ` +
@@ -124,31 +135,22 @@ function askLoads(unknowns: Unknowns): readonly Question[] {
     .slice(0, MAX_OF_KIND)
 }
 
-/** Asks about the first service behind the proxies, if its workers are unknown. */
+/** Asks about a service behind the proxies whose workers are unknown. One that makes calls comes before a static site. */
 function askCapacity(unknowns: Unknowns): readonly Question[] {
   const { plan } = unknowns
-  const isProxy = ({ index }: ServicePlan): boolean => plan.operations[index]!.totalWeight > 0
-  const reached = new Set([
-    ...plan.edges.filter((edge) => !isCall(edge)).map(({ to }) => to),
-    ...plan.queues.map(({ consumer }) => consumer),
-  ])
-  for (const index of reached) {
-    const service = plan.services[index]!
-    if (isProxy(service)) for (const edge of service.edges) reached.add(plan.edges[edge]!.to)
-    const workers = select(unknowns, [`${service.name}.workers`])
-    if (isProxy(service) || workers.length === 0) continue
-    const { rates, times } = findLoadGuesses(unknowns, service)
-    const more = [...(times[0] ? ['how long does one take'] : []), ...(rates[0] ? ['what is the peak rate'] : [])]
-    const question = [`How many requests can ${plainTitle(service)} handle at once`, ...more]
-    return [
-      ask('capacity', `${formatList(question)}? That decides the headroom.`, [
-        ...workers,
-        ...times.slice(0, 1),
-        ...rates,
-      ]),
-    ]
-  }
-  return []
+  const reached = new Set(plan.edges.filter((edge) => !isCall(edge)).map(({ to }) => plan.services[to]!))
+  for (const service of reached)
+    if (isProxy(plan, service)) for (const edge of service.edges) reached.add(plan.services[plan.edges[edge]!.to]!)
+  const [service] = [...reached]
+    .toSorted((a, b) => b.edges.length - a.edges.length)
+    .concat(plan.queues.map(({ consumer }) => plan.services[consumer]!))
+    .filter((own) => !isProxy(plan, own) && findGuess(unknowns.guesses, `${own.name}.workers`))
+  if (!service) return []
+  const { rates, times } = findLoadGuesses(unknowns, service)
+  const more = [...(times[0] ? ['how long does one take'] : []), ...(rates[0] ? ['what is the peak rate'] : [])]
+  const question = formatList([`How many requests can ${plainTitle(service)} handle at once`, ...more])
+  const settings = [...select(unknowns, [`${service.name}.workers`]), ...times.slice(0, 1), ...rates]
+  return [ask('capacity', `${question}? That decides its headroom.`, settings)]
 }
 
 /** Asks about the guesses without which a simulated weakness disappeared, unless other questions cover them. */
@@ -174,11 +176,13 @@ function askCaches(unknowns: Unknowns): readonly Question[] {
   return plan.services
     .filter((service) => stores[service.index] === 'cache' && single.includes(plainTitle(service)))
     .flatMap((service) => {
-      const edges = edgesTo(plan, service).filter(({ key }) => findGuess(unknowns.guesses, `${key}.optional`))
+      const edges = edgesTo(plan, service).filter(
+        (edge) => isUsed(plan, edge) && findGuess(unknowns.guesses, `${edge.key}.optional`),
+      )
       const callers = [...new Set(edges.map(({ from }) => serviceName(plan, from)))]
       const text =
         `Can ${formatList(callers, MAX_NAMED)} work without ${plainTitle(service)}? ` +
-        'If not, requests fail whenever that cache restarts.'
+        'If not, requests fail whenever it restarts.'
       return edges.length > 0
         ? ask(
             'cache',
@@ -215,15 +219,29 @@ function askReplicas(unknowns: Unknowns): readonly Question[] {
   ]
 }
 
-/** Retries are a mechanism and not a value, so the answer is an edit of the system. */
-const askRetries = (unknowns: Unknowns): readonly Question[] =>
-  listAssumed(unknowns, 'no-retry').map(({ parts }) => {
-    const callees = parts.length > MAX_NAMED ? formatCount(parts.length, 'services') : formatList(parts)
-    const text =
-      `Are failed calls to ${callees} retried? ` +
-      'If so, add “retry” to them in the system, because retries can prolong an overload.'
-    return ask('retry', text, [])
-  })
+/** Asks about the retries of one caller of the services whose errors did most harm. An application comes before a proxy. */
+function askRetries(unknowns: Unknowns): readonly Question[] {
+  const { plan } = unknowns
+  const open = listAssumed(unknowns, 'no-retry')
+    .flatMap(({ findings }) => findings)
+    .flatMap(({ fault }) => edgesTo(plan, plan.services[locateFault(plan, fault).operation!.service]!))
+    .filter((edge) => isCall(edge) && isUsed(plan, edge) && mayRetry(plan, edge))
+  const first = open.find(({ from }) => !isProxy(plan, plan.services[from]!)) ?? open[0]
+  if (!first) return []
+  const edges = [...new Set(open)].filter(({ from }) => from === first.from).slice(0, MAX_NAMED)
+  const callees = [...new Set(edges.map(({ to }) => serviceName(plan, to)))]
+  const text =
+    `How many attempts does ${serviceName(plan, first.from)} make in calls to ${formatList(callees)}? ` +
+    'With one, no error is retried. More can prolong an overload.'
+  const attempts = listUnstatedAttempts(plan.spec)
+  return [
+    ask(
+      'retry',
+      text,
+      edges.flatMap(({ key }) => findGuess(attempts, `${key}.retry.attempts`) ?? []),
+    ),
+  ]
+}
 
 /** Lists the few unknowns that would decide a risk, the most specific first. */
 export function listQuestions(unknowns: Unknowns): readonly Question[] {

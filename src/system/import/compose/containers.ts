@@ -51,13 +51,16 @@ export interface Container extends Declared {
   /** Whether the container works on messages or on a schedule, and serves no requests. */
   readonly isBackground: boolean
   readonly takesJobs: boolean
+  /** Whether most of its variables were written for another image. */
+  readonly borrowsEnvironment: boolean
   /** Why it is left out, if it is. */
   readonly omission: string | undefined
 }
 
 export const START_ORDER = 'depends_on'
 
-const PROXY_CONFIGURATION = /(?:\.(?:conf|cfg|toml|ya?ml|template)|Caddyfile|conf\.d|templates|sites-enabled)\/?$/
+const PROXY_CONFIGURATION =
+  /(?:\.(?:conf|cfg|toml|ya?ml|template)|Caddyfile|(?:conf\.d|templates|sites-enabled|snippets)(?:\/[\w-]+)?)\/?$/
 const PROXY_FOLDER = /\/(?:nginx|haproxy|caddy|envoy|traefik)\//
 const USUAL_NGINX_FILES = ['nginx.conf', 'default.conf', 'conf.d/default.conf', 'default.conf.template']
 
@@ -140,6 +143,15 @@ export function findHostPort({ fields }: Declared): number | undefined {
     .find((port) => Number.isInteger(port) && port > 0 && port <= MAX_PORT)
 }
 
+/** Whether a service runs its own command with the variables of another image, whose own command they configure. */
+function borrowsFrom({ configuration, fields }: Declared, other: Declared): boolean {
+  if (!fields['command'] || other.fields['command'] || !fields['image'] || fields['image'] === other.fields['image'])
+    return false
+  const lent = new Map(other.configuration.map(({ key, text }) => [key, text]))
+  const variables = configuration.filter(({ key }) => key in mappingOf(fields['environment']))
+  return variables.filter(({ key, text }) => lent.get(key) === text).length > variables.length / 2
+}
+
 /** Classifies a service's role. A generic name determines the role only if nothing suggests that it serves requests. */
 function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'name'> {
   const { fields, hosts, key } = own
@@ -193,6 +205,7 @@ function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'nam
     isJob: runsOnce,
     isBackground: worksAlone && (isCompanion || isBackground(hasPorts ? '' : key, command)),
     takesJobs: worksAlone && takesJobs(hasPorts ? '' : key, command),
+    borrowsEnvironment: all.some((other) => namedRole(other) === 'application' && borrowsFrom(own, other)),
     omission,
   }
 }

@@ -5,7 +5,7 @@ import { noticeTexts } from '../../../formats/syntax/notice.ts'
 import { fieldOf } from '../../../formats/syntax/source.ts'
 import { serviceSection } from '../../format/fields.ts'
 import { MAX_SERVICES } from '../../format/limits.ts'
-import { readWorkers } from '../concurrency.ts'
+import { readWorkers, workOf } from '../concurrency.ts'
 import { ServiceNotices } from '../dependencies.ts'
 import type { ImportedGraph, ImportedService } from '../graph.ts'
 import type { ReadOptions, SourceFile } from '../reader.ts'
@@ -34,9 +34,10 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
   const hostPort = findHostPort(container)
   const command = holdsData(role) ? configuration.map(({ text }) => text).join(' ') : ''
   const notify = (notice: string): void => notices.add(name, notice)
+  const work = container.borrowsEnvironment ? undefined : workOf(container.isBackground, container.takesJobs)
   const values = {
     replicas: replicas ?? 1,
-    workers: role === 'application' ? readWorkers(configuration, !container.isBackground, notify) : undefined,
+    workers: role === 'application' ? readWorkers(configuration, work, notify) : undefined,
     cores: limit ? Math.max(MIN_CORES, limit) : undefined,
     maxConnections: readMaxConnections(command, fields['image'], notify),
   }

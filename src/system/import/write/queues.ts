@@ -57,11 +57,12 @@ export function writeQueues(draft: Draft, queues: readonly ImportedQueue[]): voi
   }
 }
 
-/** Gives a queue to each of these workers that makes calls but gets no work, as when its jobs are in Redis or a database. */
+/** Gives a queue to each of these workers that gets no work, but calls a store such as Redis that could hold its jobs. */
 export function assumeJobQueues(draft: Draft, workers: readonly string[]): void {
   const links = draft.links()
   const fed = [...[...links.values()].flat(), ...draft.starts()].map(serviceOf)
-  const idle = workers.filter((name) => links.has(name) && !fed.includes(name))
+  const callsStore = (name: string): boolean => (links.get(name) ?? []).some((to) => draft.internal.has(serviceOf(to)))
+  const idle = workers.filter((name) => callsStore(name) && !fed.includes(name))
   writeQueues(
     draft,
     idle.map((consumer) => ({ name: `${consumer}-jobs`, consumer, publishers: [], settings: {} })),

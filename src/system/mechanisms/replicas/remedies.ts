@@ -24,18 +24,19 @@ const MAX_GROWTH = 10
 const REDUNDANCY =
   'Redundancy: the other replicas keep serving when some crash. This assumes independent failures and instant failover.'
 
+const OVERLOAD = 'Work arrives faster than it can be served.'
+
 const slowdownOf = ({ faultsOf }: RemedyEvidence, service: ServicePlan): number =>
   Math.max(1, ...faultsOf(service).map(({ kind, replicas, value }) => (kind === 'slow' && !replicas ? value : 1)))
 
-function addReplicas({ plan }: RemedyEvidence, service: ServicePlan, replicas: number, reason: string): Remedy {
+function addReplicas({ plan }: RemedyEvidence, service: ServicePlan, replicas: number, isSpare: boolean): Remedy {
   const { name, spec } = service
-  // Raise the autoscaler's maximum along with its minimum, to preserve its scaling headroom.
-  const bounds = spec.autoscaler && {
+  const { autoscaler } = spec
+  // For more load, an autoscaler keeps the width of its range. Spare replicas need only leave it room to act.
+  const headroom = autoscaler && !isSpare ? Math.max(1, autoscaler.max - autoscaler.min) : 1
+  const bounds = autoscaler && {
     [`${name}.autoscaler.min`]: replicas,
-    [`${name}.autoscaler.max`]: Math.max(
-      spec.autoscaler.max,
-      replicas + Math.max(1, spec.autoscaler.max - spec.autoscaler.min),
-    ),
+    [`${name}.autoscaler.max`]: Math.max(autoscaler.max, replicas + headroom),
   }
   // Workers beyond the number of partitions would stay idle, so raise the partitions too. Use one fewer than the
   // workers to avoid the warning that `partitions` has no effect.
@@ -47,13 +48,13 @@ function addReplicas({ plan }: RemedyEvidence, service: ServicePlan, replicas: n
   const suffix = partitioned.length > 0 ? ` with ${formatNumber(workers)} partitions` : ''
   return {
     label: `Run ${bounds ? 'at least ' : ''}${replicas} replicas of ${plainTitle(service)}${suffix}`,
-    reason,
+    reason: isSpare ? REDUNDANCY : OVERLOAD,
     set: { [`${name}.replicas`]: replicas, ...bounds, ...partitions },
   }
 }
 
 /** A database's writes go to one primary, so it grows by a larger instance instead of by replicas. */
-function enlarge(service: ServicePlan, growth: number, reason: string): Remedy {
+function enlarge(service: ServicePlan, growth: number): Remedy {
   const { cores, name, workers } = service
   const larger = Math.ceil(growth * workers)
   const sizes = [
@@ -63,7 +64,7 @@ function enlarge(service: ServicePlan, growth: number, reason: string): Remedy {
   const described = sizes.map(([key, size]) => formatCount(size, key)).join(' and ')
   return {
     label: `Move ${plainTitle(service)} to a larger instance with ${described}`,
-    reason: `${reason} The instance needs ${tidy(growth)} times the hardware.`,
+    reason: `${OVERLOAD} The instance needs ${tidy(growth)} times the hardware.`,
     set: Object.fromEntries(sizes.map(([key, size]) => [`${name}.${key}`, size])),
   }
 }
@@ -113,13 +114,12 @@ export const capacityRemedies: Remedies = {
     }
     const load = (peakDemand(evidence, service) * slowdownOf(evidence, service)) / replicaCapacity(evidence, service)
     const needed = Math.max(present + 1, Math.max(1, Math.ceil(load / UTILISATION)) + lost)
-    const reason = lost > 0 ? REDUNDANCY : 'Work arrives faster than it can be served.'
     const grow = (replicas: number): Remedy | false =>
       replicas > present &&
       replicas <= MAX_GROWTH * present &&
       (spec.kind === 'database' && lost === 0
-        ? enlarge(service, replicas / present, reason)
-        : addReplicas(evidence, service, replicas, reason))
+        ? enlarge(service, replicas / present)
+        : addReplicas(evidence, service, replicas, lost > 0))
     return [adjustable(Math.min(needed, MAX_GROWTH * present), tidyCount, grow)]
   },
 }

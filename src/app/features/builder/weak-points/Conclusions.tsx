@@ -68,7 +68,14 @@ export function Conclusions({ lab, report, runs, search, ...handlers }: Conclusi
                     </p>
                   )}
                 </div>
-                <RunButtons point={weakness.findings[0]!} name={weakness.title} isPrimary={index === 0} {...handlers} />
+                {weakness.findings[0] && (
+                  <RunButtons
+                    point={weakness.findings[0]}
+                    name={weakness.title}
+                    isPrimary={index === 0}
+                    {...handlers}
+                  />
+                )}
               </li>
             ))}
           </ol>
