@@ -3,6 +3,7 @@ import type { FinishedRun } from '../api/single-run.ts'
 import { sum } from '../base/math.ts'
 import { formatCount, formatEventTime, formatRoundedDuration, type Millis } from '../base/units.ts'
 import { type Caption, isCalm } from '../contract/caption.ts'
+import { UNFINISHED } from '../contract/chart.ts'
 import { listFirstMetrics } from '../contract/display/first-screen.ts'
 import { describeAct, formatMetrics } from '../contract/display/text.ts'
 import { playSpeedOf } from '../contract/play.ts'
@@ -158,5 +159,10 @@ export function formatHeadlineMetrics({ lab }: RunRequest, { simulation }: Finis
     optional ? Number.isFinite(readings[probe]) : !Number.isNaN(readings[probe]),
   )
   const formatted = formatMetrics({ ...lab, metrics }, params, readings, countOverdue(lab, simulation))
-  return formatRows(formatted.map(({ label, note, value }) => [label, `${value} ${note}`.trimEnd()]))
+  return formatRows(
+    formatted.map(({ label, note, probe, value }) => [
+      label,
+      readings[probe] === UNFINISHED ? 'not known, because the run ended first' : `${value} ${note}`.trimEnd(),
+    ]),
+  )
 }

@@ -10,7 +10,16 @@ export interface Occurrence<Name extends string = string> {
   readonly event: number
   readonly time: Millis
   readonly values: Numbers<Name>
+  /** Set by `asStandIn`. */
+  readonly isStandIn?: true
 }
+
+/**
+ * Marks the latest related occurrence as the event of a caption whose own event records no part. It dates the account, and
+ * Why leaves out its guard and its causes, which would explain something else.
+ */
+export const asStandIn = (related: Occurrence | undefined): Occurrence | undefined =>
+  related && { ...related, isStandIn: true }
 
 /** Read-only access to a run at one position, for captions and explanations. */
 export interface RunState<P extends Params, World> {

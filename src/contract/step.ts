@@ -20,10 +20,12 @@ export interface Step {
   readonly object: string | undefined
   /** The labels of the states that it passed through, the participants of a message, or the end of a flowchart's path. */
   readonly states: readonly string[]
+  /** What happened at the end of a flowchart's path, if its label does not say. */
+  readonly outcome?: string | undefined
   /** A sentence with the deciding value. */
   readonly reason: string
-  /** How many repeats of the previous step were passed over to get here. */
-  readonly skipped?: number
+  /** The repeats that were passed over to get here. Going forward, `of` is the result of the step that they repeat. */
+  readonly skipped?: { readonly count: number; readonly of: string | undefined }
 }
 
 /** One arrow that an event took. The run is just after the event. */
@@ -47,6 +49,11 @@ export interface MoveDetails {
   readonly reason?: string | undefined
 }
 
+type Titled = Pick<Step, 'actor' | 'outcome' | 'states'>
+
+/** Returns a step's title without its actor: "NotReady → Stopping". */
+export const formatStepResult = ({ outcome, states }: Titled): string => outcome ?? states.join(' → ')
+
 /** Returns the bold part of a step's line: "orders-1: NotReady → Stopping". */
-export const formatStepTitle = ({ actor, states }: Step): string =>
-  `${actor === undefined ? '' : `${actor}: `}${states.join(' → ')}`
+export const formatStepTitle = (step: Titled): string =>
+  `${step.actor === undefined ? '' : `${step.actor}: `}${formatStepResult(step)}`

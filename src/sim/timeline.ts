@@ -163,9 +163,11 @@ export class Timeline<Params, World, Event, Stream extends string = string> {
     return this.replayFrom((_, checkpoint) => checkpoint <= event)
   }
 
-  /** Like `replay`, from the last checkpoint whose state and event number are accepted, or else from the start. */
-  replayFrom(accepts: (world: World, event: number) => boolean): Simulation<Params, World, Event, Stream> {
-    const found = this.#checkpoints.findLast(({ position, world }) => accepts(world, position.event))
+  /** Like `replay`, from the last checkpoint whose state, event number and time are accepted, or else from the start. */
+  replayFrom(
+    accepts: (world: World, event: number, time: Millis) => boolean,
+  ): Simulation<Params, World, Event, Stream> {
+    const found = this.#checkpoints.findLast(({ position, world }) => accepts(world, position.event, position.time))
     const simulation = new Simulation(this.#setup)
     simulation.plan(this.#acts)
     simulation.restore(found ?? (this.#checkpoints[0] as Snapshot<Params, World, Event>))

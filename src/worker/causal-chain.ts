@@ -1,8 +1,9 @@
-import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
+import { formatParams, formatReason, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/preset.ts'
+import type { ParamValues } from '../contract/param.ts'
 import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
 import type { PartText, Tone } from '../machine/part.ts'
+import type { ActHistory } from './counterfactual.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 import type { CausalChainEntry } from './protocol.ts'
 import { isUnlogged } from './unlogged.ts'
@@ -35,25 +36,62 @@ function ancestors(from: JournalEntry, journal: Journal, actEvents: readonly num
   return found
 }
 
-/** Lists the causes of an event, oldest first. `causalActs` are the events of the acts that a replay found to be causes. */
+/** The event to be explained. */
+interface Target {
+  readonly entry: JournalEntry
+  readonly evidence: DecisionEvidence | undefined
+  /** What it did, as a step tells it. */
+  readonly move: string
+}
+
+/** Whether an event is a tick of a periodic timer or an arrival, which happens whatever the state of the run. */
+function isRecurring({ cause, event }: JournalEntry, journal: Journal): boolean {
+  const scheduler = journal.events.get(cause)
+  return scheduler !== undefined && scheduler.act < 0 && kindOf(scheduler.event) === kindOf(event)
+}
+
+/** Returns the last failure in an event that has a sentence of its own. */
+const findFailure = (lab: AnyLab, { parts }: JournalEntry) =>
+  parts.findLast(({ part }) => {
+    const { message, reason, tone } = lab.partRegistry.texts[part]!
+    return tone === 'failed' && (reason ?? message) !== undefined
+  })
+
+function explainFailure(lab: AnyLab, entry: JournalEntry, params: ParamValues): string | undefined {
+  const failure = findFailure(lab, entry)
+  return failure && formatReason(lab, failure.part, failure.numbers, params)
+}
+
+/** Returns an event and its causes, without recurring events that neither did harm nor were named as a cause. */
+function collectCauses(lab: AnyLab, journal: Journal, { entry, evidence }: Target, acts: readonly number[]): number[] {
+  const failed = (evidence?.items ?? [])
+    .filter(({ event, tone }) => (tone === 'failed' || tone === 'caution') && journal.events.has(event))
+    .map(({ event }) => event)
+  const origins = [entry.number, ...failed.slice(0, 1)].map((number) => journal.events.get(number)!)
+  const numbers = [...origins.flatMap((origin) => [...ancestors(origin, journal, acts)]), ...failed]
+  const named = new Set([
+    entry.number,
+    ...failed,
+    ...numbers.flatMap((each) => journal.events.get(each)?.because ?? []),
+  ])
+  const isRoutine = (each: JournalEntry): boolean =>
+    !named.has(each.number) && each.decisions.length === 0 && isRecurring(each, journal) && !findFailure(lab, each)
+  return numbers.filter((number) => !journal.events.has(number) || !isRoutine(journal.events.get(number)!))
+}
+
+/**
+ * Lists the causes of an event, oldest first. `causalActs` are the events of the acts that a replay found to be causes.
+ * Without a target, they are the whole chain.
+ */
 export function chainOf(
   lab: AnyLab,
   journal: Journal,
-  target: JournalEntry,
-  evidence: DecisionEvidence | undefined,
-  acts: readonly PlannedAct[],
-  actEvents: readonly number[],
+  target: Target | undefined,
+  { acts, events: actEvents }: ActHistory,
   causalActs: readonly number[],
   params: Parameters<typeof markerLabel>[2],
 ): CausalChainEntry[] {
-  const numbers = new Set([...ancestors(target, journal, actEvents), ...causalActs])
-  const failed = (evidence?.items ?? []).filter((item) => item.tone === 'failed' || item.tone === 'caution')
-  failed.forEach(({ event }, i) => {
-    const entry = journal.events.get(event)
-    if (!entry) return
-    if (i > 0) numbers.add(event)
-    else for (const number of ancestors(entry, journal, actEvents)) numbers.add(number)
-  })
+  const numbers = new Set([...(target ? collectCauses(lab, journal, target, actEvents) : []), ...causalActs])
   const links = [...numbers]
     .sort((a, b) => a - b)
     .flatMap((number): Link[] => {
@@ -66,10 +104,19 @@ export function chainOf(
       }
       if (!entry) return []
       const kind = `${kindOf(entry.event)} ${entry.parts.map(({ part }) => part)}`
-      return describeWithDecisions(lab, entry, params).map((cause, index) => ({ kind: `${kind} ${index}`, cause }))
+      const causes = describeWithDecisions(lab, entry, params)
+      const move = entry === target?.entry ? target.move : explainFailure(lab, entry, params)
+      const told = isRecurring(entry, journal) && !lab.project ? causes.map((each) => tellEffect(each, move)) : causes
+      return told.map((cause, index) => ({ kind: `${kind} ${index}`, cause }))
     })
   return collapseRepeats(links)
 }
+
+/** That a timer was due explains nothing, so a recurring event is told by what it did. */
+const tellEffect = ({ note, ...cause }: CausalChainEntry, move: string | undefined): CausalChainEntry => ({
+  ...cause,
+  text: note ?? move ?? cause.text,
+})
 
 /** A project has no diagram of its own, so its calls follow their event, or precede what the event only resulted in. */
 function describeWithDecisions(

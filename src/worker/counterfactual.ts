@@ -9,8 +9,6 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import { readCaption } from './caption.ts'
 
-/** The events that all replays for one question may handle together, which keeps the answer within a second. */
-const MAX_EVENTS = 240_000
 /** Only this many of the most recently used controls are tested. */
 const MAX_CONTROLS = 5
 /** A caption counts as absent from a replay if it has another kind at this many instants before the question. */
@@ -25,6 +23,8 @@ export interface Effect {
   /** Where the part occurred or, without one, where the caption was read. */
   readonly position: Position
   readonly part: number | undefined
+  /** How often the part had occurred when the question was asked. */
+  readonly count: number
   readonly caption: Caption | undefined
   /** Where the question was asked. */
   readonly asked: Position
@@ -89,7 +89,7 @@ class Replays {
    * first value where the replay begins.
    */
   *findFate(without: readonly number[]): Generator<number, Fate> {
-    const { asked, part, position } = this.#effect
+    const { asked, count, part, position } = this.#effect
     const first = Math.min(...without)
     const start = Math.min(position.event, Math.max(this.#history.events[first]!, asked.event - this.#reach)) - 1
     const copy = this.#run.replay(start)
@@ -97,7 +97,7 @@ class Replays {
     copy.plan(this.#planWithout(without, copy))
     const limit = start + 2 * this.#reach
     const countOf = ({ tally }: AnySimulation): number => (part === undefined ? 0 : tally.counts[part]!)
-    const actual = countOf(this.#run.simulation) - countOf(copy)
+    const actual = count - countOf(copy)
     const earlier = countOf(copy)
     let hasCaption = false
     for (let left = CAPTION_SAMPLES - 1; left >= 0; left -= 1) {
@@ -148,12 +148,16 @@ export function groupByControl({ acts, events }: ActHistory, event: number): rea
   return [...controls.values()].sort((a, b) => a.at(-1)! - b.at(-1)!)
 }
 
-/** Finds the user's actions without which an effect does not happen, by replaying the run without each. */
+/**
+ * Finds the user's actions without which an effect does not happen, by replaying the run without each. All replays
+ * together go back at most `maxEvents`.
+ */
 export function* findCausalActs(
   lab: AnyLab,
   run: AnyTimeline,
   history: ActHistory,
   effect: Effect,
+  maxEvents: number,
   secondOfPlayback: Millis,
   budget: Budget,
 ): Generator<number, Causes> {
@@ -161,7 +165,7 @@ export function* findCausalActs(
   const all = groupByControl(history, (effect.caption ? effect.asked : effect.position).event)
   const tested = all.slice(-MAX_CONTROLS)
   const replayCount = tested.length > 1 ? 2 * tested.length + 1 : 1
-  const replays = new Replays(lab, run, history, effect, Math.floor(MAX_EVENTS / replayCount), secondOfPlayback, budget)
+  const replays = new Replays(lab, run, history, effect, Math.floor(maxEvents / replayCount), secondOfPlayback, budget)
   const fates: Fate[] = []
   for (const uses of tested) fates.push(yield* replays.findFate(uses))
   // More load makes any failure earlier and more frequent, so that counts only if no action is necessary.

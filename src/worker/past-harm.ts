@@ -1,40 +1,99 @@
 import { formatTimestamp, type Millis } from '../base/units.ts'
-import { isCalm } from '../contract/caption.ts'
-import type { AnyLab } from '../contract/lab.ts'
-import type { Budget } from '../sim/budget.ts'
-import type { Timeline } from '../sim/timeline.ts'
+import { type Caption, isCalm } from '../contract/caption.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import { readCaption } from './caption.ts'
+import type { ControlUses } from './counterfactual.ts'
+import { askAbout, BACKGROUND_REACH, type Inspected, investigate } from './investigation.ts'
 import type { HarmSpan } from './protocol.ts'
 
-/** The harm must lie within this many events of the action, which keeps the replay short. */
-const MAX_EVENTS = 50_000
+/** Periods of harm that are fewer seconds of playback apart form one episode. */
+const EPISODE_GAP = 5
+/** A period is examined at most this many seconds of playback after its start, while its cause is still visible. */
+const ONSET = 2
 
-/** Returns the middle of the longest period of the worst harm between two times. */
-function findWorstTime(harms: readonly HarmSpan[], from: Millis, to: Millis): Millis | undefined {
-  const periods = harms.flatMap(({ from: start, harm }, index) => {
-    const length = Math.min(harms[index + 1]?.from ?? to, to) - start
-    return harm && start >= from && length > 0 ? [{ start, length, isFailed: harm === 'failed' }] : []
+interface Period {
+  readonly start: Millis
+  readonly end: Millis
+  readonly isFailed: boolean
+}
+
+/** Lists the periods of harm that began after the first action and are over. */
+const listPeriods = (harms: readonly HarmSpan[], from: Millis, now: Millis): readonly Period[] =>
+  harms.flatMap(({ from: start, harm }, index) => {
+    const end = Math.min(harms[index + 1]?.from ?? now, now)
+    return harm && start >= from && end > start ? [{ start, end, isFailed: harm === 'failed' }] : []
   })
-  const [worst] = periods.sort((a, b) => Number(b.isFailed) - Number(a.isFailed) || b.length - a.length)
-  return worst && worst.start + worst.length / 2
+
+/** Returns a time in the longest period of the worst harm, preferably before the last action, which may have ended it. */
+function findWorstTime(periods: readonly Period[], lastAct: Millis, second: Millis): Millis {
+  const underFault = periods
+    .map((period) => ({ ...period, end: Math.min(period.end, lastAct) }))
+    .filter(({ start, end }) => end - start >= second)
+  const length = ({ start, end }: Period): Millis => end - start
+  const [worst] = [...underFault, ...periods].sort(
+    (a, b) =>
+      Number(b.isFailed) - Number(a.isFailed) ||
+      Number(underFault.includes(b)) - Number(underFault.includes(a)) ||
+      length(b) - length(a),
+  )
+  return worst!.start + Math.min(length(worst!) / 2, ONSET * second)
 }
 
 /**
- * Quotes the caption's worst report since an action. A fault can be over before the user asks about it, and a calm
- * caption alone would suggest that the action did nothing.
+ * Returns the times at which to examine harm that is over. An episode can occur by chance, so up to three are tried: the
+ * first that outlasts the last action, the latest, and the last one before that action. `second` is one of playback.
+ */
+function listHarmTimes(
+  harms: readonly HarmSpan[],
+  actTimes: readonly Millis[],
+  now: Millis,
+  second: Millis,
+): readonly Millis[] {
+  const lastAct = actTimes.at(-1)
+  if (lastAct === undefined) return []
+  const episodes: Period[][] = []
+  for (const period of listPeriods(harms, actTimes[0]!, now)) {
+    const previous = episodes.at(-1)?.at(-1)
+    if (previous && period.start - previous.end < EPISODE_GAP * second) episodes.at(-1)!.push(period)
+    else episodes.push([period])
+  }
+  const nearLastAct = episodes.find((episode) => episode.at(-1)!.end > lastAct)
+  const beforeLastAct = episodes.findLast(([first]) => first!.start < lastAct)
+  const harmed = [...new Set([nearLastAct, episodes.at(-1), beforeLastAct])].flatMap((episode) =>
+    episode ? [findWorstTime(episode, lastAct, second)] : [],
+  )
+  // A mechanism can absorb a fault without any harm, which shows best just before the user reverts it.
+  const beforeRevert = lastAct - second
+  return beforeRevert > actTimes[0]! ? [...harmed, beforeRevert] : harmed
+}
+
+/** What some of the user's actions caused. */
+export interface Consequence {
+  readonly controls: readonly ControlUses[]
+  readonly text: string
+}
+
+/**
+ * Asks Why at a time when a fault showed in the caption. It can be over before the user asks about it, and the account
+ * of the current, calm caption alone would suggest that it did nothing.
  */
 export function* recallHarm(
-  lab: AnyLab,
-  run: Timeline<unknown, unknown, unknown>,
+  inspected: Inspected,
+  current: Caption,
   harms: readonly HarmSpan[],
-  action: { readonly at: Millis; readonly event: number },
-  budget: Budget,
-): Generator<number, string | undefined> {
-  const time = findWorstTime(harms, action.at, run.simulation.now)
-  if (time === undefined) return undefined
-  const copy = run.replay(action.event)
-  while (copy.advance({ time, event: action.event + MAX_EVENTS }, budget) === 'behind') yield 0
-  const caption = readCaption(lab, copy)
-  if (copy.now < time || isCalm(caption)) return undefined
-  return `After that, at ${formatTimestamp(time)}, the caption read: “${caption.text.replaceAll('**', '')}” That has passed.`
+): Generator<number, Consequence | undefined> {
+  const { budget, history, lab, run } = inspected
+  const { acted, now } = run.simulation
+  const actTimes = history.acts.slice(0, acted).map(({ at }) => at)
+  for (const time of listHarmTimes(harms, actTimes, now, 1000 * playSpeedOf(lab))) {
+    const then = run.replayFrom((_world, _event, checkpoint) => checkpoint <= time)
+    while (then.advance({ time, event: Infinity }, budget) === 'behind') yield 0
+    const caption = readCaption(lab, then)
+    if (isCalm(caption) && caption.kind === current.kind) continue
+    const { causes, story } = (yield* investigate(inspected, askAbout(caption), then, BACKGROUND_REACH))!
+    if (causes.controls.length === 0) continue
+    const quote = [caption.text.replaceAll('**', ''), ...(story ? [story] : [])].join(' ')
+    return { controls: causes.controls, text: `The result, at ${formatTimestamp(time)}: “${quote}” That has passed.` }
+  }
+  return undefined
 }

@@ -81,7 +81,12 @@ export type Command =
   /** Restores the branch that was abandoned by acting in the past. */
   | { readonly kind: 'restore' }
   /** Explains a part at `event` or at its latest occurrence. Without one, it explains the frame's step, or else its caption. */
-  | { readonly kind: 'why'; readonly part?: string; readonly event?: number; readonly isScripted?: boolean }
+  | {
+      readonly kind: 'why'
+      readonly part?: string
+      readonly event?: number
+      readonly scheduled?: readonly PlannedAct[]
+    }
   /** Lists the requests that completed shortly before the current position, if the lab has a tracer. */
   | { readonly kind: 'requests' }
   /** Traces one request up to the furthest position played, if the lab has a tracer. */

@@ -5,7 +5,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
-import type { Step } from '../contract/step.ts'
+import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
@@ -17,8 +17,9 @@ import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
 import { readCaption } from './caption.ts'
-import { explain, type WhyQuery } from './explain.ts'
+import { explain } from './explain.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
+import { askAbout } from './investigation.ts'
 import type { Command, CommandProgress, Frame, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
@@ -33,7 +34,7 @@ const START: Position = { time: 0, event: 0 }
 /** The response to a step that leaves the position unchanged. */
 const staysBecause = (what: string): CommandOutcome => ({ digest: false, stop: { by: 'limit', what, stays: true } })
 
-const nothingLeft = staysBecause('This run has no more scheduled events.')
+const NOTHING_LEFT = 'This run has no more scheduled events.'
 
 const noPreviousStep = staysBecause('No previous transition. This diagram took none earlier in the run.')
 
@@ -109,7 +110,7 @@ export class Session {
       case 'transition':
         return this.#begin(this.#toTransition(command))
       case 'step':
-        return this.#resume(this.#tellStep(command.diagram))
+        return this.#resume(this.#tellStep(command.diagram, this.#currentStep?.skipped))
       case 'act':
         return this.#act(command.act)
       case 'breakpoints':
@@ -189,7 +190,7 @@ export class Session {
     const { simulation } = this.#current.run
     if (jump || to.time < simulation.now || to.event < simulation.number) return this.#begin(this.#jump(to))
     this.#unfinished = []
-    if (to.time === Infinity && simulation.next === Infinity) return nothingLeft
+    if (to.time === Infinity && simulation.next === Infinity) return staysBecause(NOTHING_LEFT)
     const outcome = this.#play(to)
     return outcome === 'behind' ? { digest: false, behind: true } : this.#begin(this.#finish({ digest: false }))
   }
@@ -220,25 +221,28 @@ export class Session {
   *#toTransition({ back, diagram, stopsAtRepeats }: Extract<Command, { kind: 'transition' }>): Work {
     const { lab, run } = this.#current
     const { simulation } = run
-    if (!back && simulation.next === Infinity) return nothingLeft
+    if (!back && simulation.next === Infinity) return { digest: false, stop: needsFault(NOTHING_LEFT) }
     const from = simulation.position
     const reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
     const search = (back ? findPreviousStep : findNextStep)(run, this.#stepParts(diagram), reach, this.#budget)
     const { found, position, skipped } = yield* mapProgress(search, findingTransition)
     if (found === 'nothing') return back ? noPreviousStep : noNextStep(position.time - from.time)
+    if (!back && skipped > 0 && !this.#currentStep) yield* this.#tellStep(diagram, undefined)
+    const left = back ? undefined : this.#currentStep
+    const repeats = skipped > 0 ? { count: skipped, of: left && formatStepResult(left) } : undefined
     if (back) yield* this.#seek(position)
     while (!back && this.#play(position) === 'behind') {
       yield { what: 'Advancing to the next transition', share: progressRatio(from, simulation.position, position) }
     }
     const done = yield* this.#finish({ digest: true, ...(found === 'repeat' && { stop: onlyRepeats }) })
-    yield* this.#tellStep(diagram, simulation.number === position.event ? skipped : 0)
+    yield* this.#tellStep(diagram, simulation.number === position.event ? repeats : undefined)
     return done
   }
 
-  *#tellStep(diagram: VisibleDiagram | undefined, skipped = this.#currentStep?.skipped ?? 0): Work {
+  *#tellStep(diagram: VisibleDiagram | undefined, skipped: Step['skipped']): Work {
     const { lab, run } = this.#current
     const step = yield* mapProgress(describeStep(lab, run, this.#stepParts(diagram), this.#budget), findingTransition)
-    this.#step = step && skipped > 0 ? { ...step, skipped } : step
+    this.#step = step && skipped ? { ...step, skipped } : step
     return { digest: false }
   }
 
@@ -330,19 +334,23 @@ export class Session {
     return { digest: true }
   }
 
-  *#why({ part, event, isScripted }: Extract<Command, { kind: 'why' }>): Work {
+  *#why({ part, event, scheduled }: Extract<Command, { kind: 'why' }>): Work {
     const { lab, run, recorder, scenario } = this.#current
     const { names } = lab.partRegistry
     if (part !== undefined && !names.includes(part)) return { digest: false, why: { part } }
     const step = part === undefined ? this.#currentStep : undefined
     const caption = part === undefined && !step ? readCaption(lab, run.simulation) : undefined
-    const query: WhyQuery = caption
-      ? { part: caption.event?.part, event: caption.event?.event, caption, harms: recorder.harms }
+    const question = caption
+      ? askAbout(caption)
       : { part: names.indexOf(part ?? step!.part), event: event ?? step?.event, step }
     const subject =
       part === undefined ? { time: run.simulation.now, ...(step ? { step } : { caption: caption! }) } : undefined
     const acts = { acts: this.#acts, events: recorder.actEvents, params: scenario.params }
-    const answer = yield* mapProgress(explain(lab, run, acts, { ...query, isScripted }, this.#budget), tracingCauses)
+    const inspected = { lab, run, history: acts, budget: this.#budget }
+    const answer = yield* mapProgress(
+      explain(inspected, { ...question, harms: recorder.harms, scheduled }),
+      tracingCauses,
+    )
     const why = { ...answer, ...(subject && { subject }) }
     if (!isSystem(lab) || !why.taken) return { digest: false, why }
     const history = createRunHistory(this.#current, this.#acts, this.#budget)

@@ -2,7 +2,7 @@ import { formatNumber } from '../base/units.ts'
 import { formatReason, valuesByName } from '../contract/display/text.ts'
 import type { AnyLab, Diagram } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import type { MoveDetails, Step } from '../contract/step.ts'
+import { formatStepTitle, type MoveDetails, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Flow } from '../machine/flow.ts'
 import { isNestedTransition, type Machine, topLevelState } from '../machine/machine.ts'
@@ -61,7 +61,7 @@ const findDiagram = (lab: AnyLab, key: string): Diagram<never, unknown> | undefi
   lab.diagrams.find((diagram) => diagram.key === key)
 
 /** Describes an arrow that the replayed event took. */
-export function describeMove(lab: AnyLab, taken: Taken, { simulation, before }: Replayed): DescribedMove {
+function describeMove(lab: AnyLab, taken: Taken, { simulation, before }: Replayed): DescribedMove {
   const { diagram, key } = locate(lab, taken.part)
   const values = valuesByName(lab.partRegistry.texts[taken.part]!, taken.numbers, 0)
   const details = findDiagram(lab, diagram)?.describeMove?.({ ...createRunState(lab, simulation), key, values, before })
@@ -95,15 +95,43 @@ export function* describeStep(
   const moves = recent.map((taken) => describeMove(lab, taken, replayed))
   const main = pickMain(lab, moves)
   const own = moves.filter(({ actor, diagram }) => actor === main.actor && diagram === main.diagram)
-  // A chain of states gets the reasons of its first and its last logged arrow.
-  const told = own.filter((move) => move === main || !lab.partRegistry.texts[move.part]!.quiet)
-  const reason = [...new Set([main, told.at(-1)!].map((move) => move.reason))].join(' ')
   const drawable: Drawable = lab.partRegistry.diagrams[main.diagram]
+  // A chain of states gets the reasons of its main arrow, and of the last that is logged or leaves a state.
+  const last = own.findLast(
+    (move) => move === main || !lab.partRegistry.texts[move.part]!.quiet || leavesState(drawable, move.key),
+  )!
+  const reason = [...new Set([main.reason, last.reason])].join(' ')
   const route =
     drawable.kind === 'machine'
       ? traceStates(lab, drawable as Machine, own, replayed, parts.diagram?.compact ?? false)
       : traceArrow(drawable as Flow | Sequence, main.key)
   return { ...toStep(lab, main, replayed), ...route, reason }
+}
+
+function leavesState(drawable: Drawable, key: string): boolean {
+  if (drawable.kind !== 'machine') return false
+  const { from, to } = (drawable as Machine).edges[key]!
+  return [from].flat().some((source) => topLevelState(source) !== topLevelState(to))
+}
+
+/** Tells one arrow in the words of a step's line, whose title names the actor that the reason refers to. */
+export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): string {
+  const move = describeMove(lab, taken, replayed)
+  const drawable: Drawable = lab.partRegistry.diagrams[move.diagram]
+  const step = toStep(lab, move, replayed)
+  const route =
+    drawable.kind === 'machine'
+      ? traceStates(lab, drawable as Machine, [move], replayed, false)
+      : drawable.kind === 'flow'
+        ? titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!)
+        : traceArrow(drawable as Sequence, move.key)
+  return `${formatStepTitle({ ...step, ...route })}. ${move.reason}`
+}
+
+/** Names a flowchart's subject, and the node that its last edge leads to. */
+function titlePath(flow: Flow, key: string, actor: string | undefined, subject: number) {
+  const { label, outcome } = flow.nodes[flow.edges[key]!.to]!
+  return { actor: actor ?? `${flow.subject} ${formatNumber(subject)}`, states: [plain(label)], outcome }
 }
 
 function toStep(
@@ -211,8 +239,7 @@ function* tellPath(
   const step = toStep(lab, describeMove(lab, deciding, decided), replayed)
   return {
     ...step,
-    actor: step.actor ?? `${flow.subject} ${formatNumber(subject!)}`,
+    ...titlePath(flow, keyOf(last), step.actor, subject!),
     arrows: [...new Set(path.map(keyOf))].map((key) => ({ key })),
-    states: [plain(flow.nodes[edgeOf(last).to]!.label)],
   }
 }

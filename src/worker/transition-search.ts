@@ -9,6 +9,9 @@ import type { StepParts } from './step-parts.ts'
 const MAX_LOOKAHEAD_TIME: Millis = 3_600_000
 /** It also ends after this many events, so that a search that finds nothing takes less than a second. */
 const MAX_LOOKAHEAD_EVENTS = 300_000
+/** A run counts as steady after both this many events and this much time without a step or a scheduled act. */
+const STEADY_EVENTS = 40_000
+const STEADY_TIME: Millis = 300_000
 /** Going back, repeats are passed over for at most this many events. */
 const MAX_LOOKBACK_EVENTS = 30_000
 
@@ -62,6 +65,7 @@ export function* findNextStep(run: AnyTimeline, parts: StepParts, reach: Millis,
   const copy = yield* copyAt(run, from.event, budget)
   let firstRepeat: Position | undefined
   let skipped = 0
+  let isOver = false
   let different: Position | undefined
   copy.observer = watchSteps(copy, parts, ({ position, signature }) => {
     const isRepeat = signature === current
@@ -69,11 +73,19 @@ export function* findNextStep(run: AnyTimeline, parts: StepParts, reach: Millis,
       firstRepeat ??= position
       skipped += 1
     } else different = position
-    if (!isRepeat || position.time > from.time + reach) copy.stop()
+    isOver = !isRepeat || position.time > from.time + reach
+    if (isOver) copy.stop()
   })
   const last = { time: from.time + MAX_LOOKAHEAD_TIME, event: from.event + MAX_LOOKAHEAD_EVENTS }
-  while (copy.advance(last, budget) === 'behind') {
-    yield Math.max((copy.now - from.time) / MAX_LOOKAHEAD_TIME, (copy.number - from.event) / MAX_LOOKAHEAD_EVENTS)
+  const steadyAt = Math.max(from.time, run.acts.at(-1)?.at ?? 0) + STEADY_TIME
+  const ends = [
+    { ...last, event: from.event + STEADY_EVENTS },
+    { ...last, time: Math.min(last.time, steadyAt) },
+  ]
+  for (const end of ends) {
+    if (isOver || copy.halted || end.time < copy.now) break
+    while (copy.advance(end, budget) === 'behind')
+      yield Math.max((copy.now - from.time) / MAX_LOOKAHEAD_TIME, (copy.number - from.event) / MAX_LOOKAHEAD_EVENTS)
   }
   // Stepping to a failure of the user's code reports it.
   if (different || copy.halted) return { found: 'step', position: different ?? copy.position, skipped }

@@ -123,7 +123,7 @@ test('the log and the causal chain report only the selected rate limiter', async
   const part = 'algorithm.fixedWindowRejects'
   const { detail, why } = send({ kind: 'why', part })
   expect(new Set(detail?.log.map((line) => line.part))).toEqual(new Set([part]))
-  expect(why?.taken?.chain.at(-1)?.note).toContain('The selected limiter rejected')
+  expect(why?.taken?.chain.at(-1)?.text).toContain('The selected limiter rejected')
 })
 
 test('a guard that names its values is not repeated with their identifiers', async () => {

@@ -4,7 +4,9 @@ import { getMainStateMachine, stateLabel } from '../../src/app/charts/tones.ts'
 import { formatApart } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
+import { formatStepResult } from '../../src/contract/step.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
@@ -44,7 +46,41 @@ describe('Why', () => {
     const acts = [{ at: 2300, do: 'burst' }]
     const [action, harm] = askWhy(openPlay(templateLab, acts, 20_000, { rate: 1, limit: 4 })).account!
     expect(action).toMatch(/^You pressed/)
-    expect(harm).toMatch(/^After that, at 00:0[2-5].*has rejected \d+ requests/)
+    expect(harm).toMatch(/^The result, at 00:0[2-5].*has rejected \d+ requests/)
+  })
+
+  test('recalls a fault that the user has reverted, with the account of that time', () => {
+    const acts = [
+      { at: 2000, do: 'kill' },
+      { at: 8000, do: 'heal' },
+    ]
+    expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).account!.join(' ')).toMatch(
+      /^You pressed “Take backend down”\. The result, at .*The backend was down.* That has passed\./,
+    )
+  })
+
+  test('adds what the user’s action is doing to the run, if a step’s reason does not say', () => {
+    const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
+    session.handle({ id: 0, kind: 'transition', budget: Infinity })
+    expect(askWhy(session).account!.join(' ')).toMatch(/allows probes\. In the run as a whole: The backend was down/)
+  })
+
+  test('does not ascribe a scheduled act to the user', () => {
+    const acts = [{ at: 2000, do: 'kill' }]
+    const { why } = openPlay(circuitBreaker, acts, 8000).handle({ id: 0, kind: 'why', scheduled: acts })
+    expect(why!.account![0]).toBe('The scenario triggered “Take backend down”.')
+  })
+
+  test('leaves the timers of routine probes out of the chain', () => {
+    const { chain } = askWhy(openPlay(healthChecks, [{ at: 2000, do: 'dbDown' }], 20_000)).taken!
+    expect(chain.map(({ text }) => text).join()).toMatch(/^database down,The DB check of \S+ returned an error/)
+    expect(chain.filter(({ text }) => text.endsWith('was due'))).toEqual([])
+  })
+
+  test('gives no guard or causes of an event that only stands in for the caption’s', () => {
+    const { account, taken } = askWhy(openPlay(healthChecks, [{ at: 2000, do: 'hang' }], 2500))
+    expect(account!.join(' ')).toContain('hung')
+    expect([taken!.rule, taken!.chain.map(({ act }) => act)]).toEqual([undefined, [true]])
   })
 
   test('says so if an action is too far back to test', () => {
@@ -64,7 +100,8 @@ test('Next transition passes over repeats of a path, and counts them', () => {
   const second = next()
   expect(second.arrows).not.toEqual(first.arrows)
   expect(second.position.time).toBeGreaterThanOrEqual(5000)
-  expect(second.skipped).toBeGreaterThan(5)
+  expect(second.skipped!.count).toBeGreaterThan(5)
+  expect(second.skipped!.of).toBe(formatStepResult(first))
 })
 
 test('the state strip is not green while the caption reports failures', () => {

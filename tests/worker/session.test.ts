@@ -280,7 +280,7 @@ describe('why', () => {
     expect(why?.taken?.rule).toEqual({ names: 'visitors ≥ jams after', numbers: '30 ≥ 30' })
     expect(why?.taken?.chain.map((cause) => [cause.act, cause.text])).toEqual([
       [true, 'jams after = 30 calls'],
-      [false, 'a visitor came'],
+      [false, '30 came, the door jams at 30'],
     ])
   })
 

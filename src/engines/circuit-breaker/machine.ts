@@ -187,8 +187,7 @@ export const breakerMachine = defineMachine({
       to: 'open',
       label: 'a probe<br/>failed',
       description: 'The probes show that the backend has not recovered: the breaker opens again.',
-      reason:
-        'Failed or slow probes reached {failures} of {seen}, and the threshold is {limit}, so it opens for {wait}',
+      reason: '{failures} of {seen} probes failed or were too slow. The threshold is {limit}, so it reopens for {wait}',
       numbers: ['failures', 'seen', 'limit', 'wait:ms'],
       rule: 'failed or slow probes {failures} ≥ threshold {limit}, out of {seen}',
       message: '{failures} of {seen} probes failed or were slow: the breaker reopened for {wait}',

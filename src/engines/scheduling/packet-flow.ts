@@ -23,7 +23,13 @@ export const packetFlow = defineFlow({
       shape: 'step',
       description: 'A single FIFO queue that ignores the router’s traffic classes.',
     },
-    line: { label: 'Link', shape: 'end', tone: 'fine', description: 'The link transmits one packet at a time.' },
+    line: {
+      label: 'Link',
+      outcome: 'Sent on the link',
+      shape: 'end',
+      tone: 'fine',
+      description: 'The link transmits one packet at a time.',
+    },
     drop: { label: 'Dropped', shape: 'end', tone: 'failed', description: 'The packet never arrives.' },
   },
   each: {

@@ -174,7 +174,7 @@ export function account({
       if (world.states[cell - 1] === 'alone')
         return `The lease of cell ${cell} has expired, so it ${FALLBACKS[values.alone]}.`
       if (demand <= limit)
-        return `${receives} on average, and its quota is ${perSecond(limit)}. A random burst emptied its token bucket.`
+        return `${receives} on average. A random burst emptied its token bucket, although its quota was then ${perSecond(limit)}.`
       const why =
         total > values.budget
           ? `All cells together want ${perSecond(total)}, and the budget is ${perSecond(values.budget)}`

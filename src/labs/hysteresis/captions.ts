@@ -66,9 +66,10 @@ export function caption({ latest, params, world: { loop, own, single } }: Switch
   if (recentChanges >= FLAPPING_CHANGES) return flapping({ ...totals, recentChanges }, latest(...changes))
   const isNeeded = isSparePoolNeeded(params)
   const wasMisled = on !== isNeeded && !own.late && changeCount > 0
-  const event = wasMisled
-    ? latest(...changes)
-    : latest(readingEdges.between, readingEdges.tooFew, readingEdges.tooSoon, readingEdges.done)
+  const event =
+    wasMisled || (on && isNeeded && changeCount > 0)
+      ? latest(...changes)
+      : latest(readingEdges.between, readingEdges.tooFew, readingEdges.tooSoon, readingEdges.done)
   return pool({ ...totals, isOn: on, isNeeded, isPending: consecutiveBreaches > 0, wasMisled }, event)
 }
 
@@ -77,7 +78,12 @@ export function account({ occurrence, params, world }: SwitchingInquiry): string
   const truth = `Utilization is ${percent(params.level)}, and the pool is really needed above ${percent(params.threshold)}.`
   if (!occurrence) return `${truth} The switch has not had a reading yet.`
   if (Object.values<number>(partRegistry.parts.single).includes(occurrence.part)) return undefined
-  return `${truth} ${describeReading(world, params)}`
+  const { high, low } = world.rule
+  const rule =
+    high === low
+      ? `The switch sees only noisy readings, and compares them with ${percent(high)}.`
+      : `The switch sees only noisy readings, and is set to turn on above ${percent(high)} and off below ${percent(low)}.`
+  return `${truth} ${rule} ${describeReading(world, params)}`
 }
 
 const shown = new Set<number>(Object.values({ ...partRegistry.parts.own, ...partRegistry.parts.single }))

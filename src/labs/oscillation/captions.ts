@@ -118,8 +118,8 @@ export function account(inquiry: Inquiry<typeof params, LoopWorld, LoopEvent>): 
   if (params.blind || (idle ?? missing) === undefined) return undefined
   const result =
     idle === undefined
-      ? `${instances(missing!)} short, so requests were rejected`
-      : `${instances(idle)} above the demand`
+      ? `${formatCount(missing!, 'instances')} short, so requests were rejected`
+      : `${formatCount(idle, 'instances')} above the demand`
   return `${describeCause(inquiry)} That left the service ${result}.`
 }
 

@@ -74,9 +74,12 @@ const likes = defineCaption(
 type Sale = Harm & Numbers<'good' | 'stock' | 'most'> & Readonly<Record<'way' | 'shop', string>>
 
 const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, way, shop }: Sale) => {
+  const count = good + bad
   const summary =
-    `**${formatNumber(good + bad)} of ${formatCount(stock, 'tickets')}** ` +
-    `${pluralize(good + bad, 'has', 'have')} been sold ${soldBy[way]}.`
+    count > stock
+      ? `**${formatCount(count, 'tickets')}** have been sold ${soldBy[way]}, from a stock of ${formatNumber(stock)}.`
+      : `**${formatNumber(count)} of ${formatCount(stock, 'tickets')}** ` +
+        `${pluralize(count, 'has', 'have')} been sold ${soldBy[way]}.`
   if (way === 'majority' && refused > 0)
     return `${summary} Shops that could not reach a majority rejected buyers while tickets remained.`
   if (!(most > 0)) return `${summary} No shop shows any tickets left.`

@@ -330,6 +330,21 @@ test('rewinds to a pause point that was passed before it was computed', async ()
   expect(state().frame?.position.event).toBe(moment.event)
 })
 
+test('an action that takes over a scenario on a slow device happens at the position on screen', async () => {
+  setParam('rate', 1000)
+  await advanceFrames(4)
+  addActs([{ at: 50_000, do: 'oil' }])
+  await advanceFrames(4)
+  seek(20_000)
+  await advanceFrames(20)
+  useSession.setState({ pauseAt: { time: 60_000, event: Infinity } })
+  slowdown = 100
+  void triggerAction('oil')
+  await advanceFrames(10)
+  slowdown = 0
+  expect(state().frame?.scenario.acts.map(({ at }) => at)).toEqual([20_000])
+})
+
 test('the chart of a whole run does not widen with the speed', async () => {
   useSession.setState({ whole: true })
   setSpeed(1000)

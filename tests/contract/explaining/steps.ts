@@ -65,6 +65,8 @@ function* findStepFaults(lab: AnyLab, step: Step, { compact }: VisibleDiagram, p
   const drawn = listDrawnLabels(lab.partRegistry.diagrams[step.diagram], compact)
   const text = lab.partRegistry.texts[lab.partRegistry.names.indexOf(step.part)]!
   for (const state of step.states) if (!drawn.some((label) => label.startsWith(state))) yield `“${state}” is not drawn`
+  if (step.outcome?.toLowerCase().includes(step.states[0]!.toLowerCase()) === false)
+    yield 'its outcome does not name the drawn node'
   if (isShared && step.actor === undefined) yield 'it names no actor'
   if (step.reason.includes(text.description)) yield 'its reason is the arrow’s general description'
   if (/[<>≤≥≠]/.test(step.reason)) yield 'its reason is a formula, not a sentence'

@@ -69,7 +69,12 @@ const hpa: readonly Case[] = [
     { rate: 100, minInstances: 4 },
     '1 instance is recommended; 4 is the minimum (TooFewReplicas)',
   ],
-  ['the tolerance', 60_000, { rate: 520 }, '4 instances, with CPU 52% (target 50%), within the tolerance'],
+  [
+    'the tolerance',
+    60_000,
+    { rate: 520 },
+    '4 instances: its last reading was CPU 52% (target 50%), within the tolerance',
+  ],
   [
     'pods that are not ready',
     46_000,

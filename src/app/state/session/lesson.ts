@@ -36,6 +36,8 @@ export interface ActiveStep {
 interface LessonState {
   /** Undefined when the run did not start from a lesson step. */
   readonly active: ActiveStep | undefined
+  /** The acts of the step that was left last. Its run can continue in Play, where they are still not the user's. */
+  readonly formerActs?: Scenario['acts'] | undefined
   /** The target of the marked term that the user points at. */
   readonly pointed?: string | undefined
 }
@@ -44,7 +46,12 @@ interface LessonState {
 export const useLesson = create<LessonState>()(() => ({ active: undefined }))
 
 /** Ends the active step because an unrelated run is opened. The saved progress is kept. */
-export const leaveLesson = (): void => useLesson.setState({ active: undefined, pointed: undefined })
+export const leaveLesson = (): void =>
+  useLesson.setState(({ active, formerActs }) => ({
+    active: undefined,
+    pointed: undefined,
+    formerActs: active?.scenario.acts ?? formerActs,
+  }))
 
 /** The move of a step whose controls are untouched. It is compared by identity. */
 export const NO_MOVE: StepMove = {}

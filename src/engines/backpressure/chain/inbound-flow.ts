@@ -133,15 +133,22 @@ export const inboundFlow = defineFlow({
       description: 'Requests waiting for a worker.',
       shape: 'cell',
     },
-    workers: { label: 'Workers', description: 'Workers process requests at a limited rate.', shape: 'end' },
+    workers: {
+      label: 'Workers',
+      outcome: 'Passed to the workers',
+      description: 'Workers process requests at a limited rate.',
+      shape: 'end',
+    },
     answer429: {
       label: '429',
+      outcome: 'Rejected with 429',
       description: 'Too Many Requests: this client exceeded its limit.',
       shape: 'end',
       group: 'answers',
     },
     answer503: {
       label: '503',
+      outcome: 'Rejected with 503',
       description: 'Service Unavailable: the server is overloaded.',
       shape: 'end',
       group: 'answers',

@@ -121,15 +121,22 @@ export const outboundFlow = defineFlow({
     },
     tcp: { label: 'TCP<br/>send buffer', description: 'Data written to the socket but not yet sent.', shape: 'cell' },
     os: { label: 'OS<br/>buffer', description: 'Data waiting for the network card.', shape: 'cell' },
-    network: { label: 'Network', description: 'The network transmits at a limited rate.', shape: 'end' },
+    network: {
+      label: 'Network',
+      outcome: 'Sent on the network',
+      description: 'The network transmits at a limited rate.',
+      shape: 'end',
+    },
     answer429: {
       label: '429',
+      outcome: 'Rejected with 429',
       description: 'Too Many Requests: this client exceeded its limit.',
       shape: 'end',
       group: 'answers',
     },
     answer503: {
       label: '503',
+      outcome: 'Rejected with 503',
       description: 'Service Unavailable: the server is overloaded.',
       shape: 'end',
       group: 'answers',

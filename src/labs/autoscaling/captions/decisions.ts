@@ -161,7 +161,7 @@ export function explainEvaluation(last: Evaluation): string {
   if (outcome !== 'applied') {
     const blocked = outcome === 'corrected' ? describeCorrection(last) : explainBlockedScaling(last)
     if (blocked !== undefined) return `${blocked.replaceAll('**', '')}.`
-    return `With ${describeSteadyState(last)}, the policy keeps ${formatCount(current, 'instances')}.`
+    return `The autoscaler keeps ${formatCount(current, 'instances')}: ${describeSteadyState(last)}.`
   }
   const action =
     `the autoscaler ${desired > current ? 'adds' : 'removes'} ` +
@@ -174,10 +174,12 @@ export function explainEvaluation(last: Evaluation): string {
   )
 }
 
-/** Describes the metric of an evaluation that recommended no change. */
-export function describeSteadyState(last: DecisionRecord): string {
-  const text = describeMetric(last.measure, last.measured)
-  if (last.measure === 'nothing') return 'no metric available'
+/** Says, as a clause, what an evaluation that recommended no change had read. */
+export function describeSteadyState(last: Evaluation): string {
+  if (last.measure === 'nothing') return 'no metric is available'
+  const text = `its last reading was ${describeMetric(last.measure, last.measured)}`
+  if (last.why === 'between' && last.measure === 'cpu' && last.policy === 'thresholds')
+    return `it last measured ${formatMetricValue('cpu', last.measured)} CPU utilization, which crosses neither threshold`
   if (last.why === 'WithinTolerance')
     return `${text} (target ${formatMetricValue(last.measure, last.bound)}), within the tolerance`
   return isHpa(last.why) ? `${text} (target ${formatMetricValue(last.measure, last.bound)})` : text

@@ -146,7 +146,7 @@ const holding = defineCaption(
   (figures: Evaluation & Service) => {
     const blocked = explainBlockedScaling(figures)
     if (blocked !== undefined) return `${blocked}.`
-    return `The autoscaler keeps **${instances(figures.ready + figures.warming)}**, with ${describeSteadyState(figures)}.`
+    return `The autoscaler keeps **${instances(figures.ready + figures.warming)}**: ${describeSteadyState(figures)}.`
   },
 )
 

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import { hasKind, type Inquiry } from '../../../contract/caption.ts'
 import type { DecisionEvidence } from '../../../contract/lab.ts'
 import type { RunState } from '../../../contract/run-state.ts'
@@ -60,7 +60,10 @@ export function account(inquiry: ScalingInquiry): string | undefined {
   }
   if (!record) return `${load}. The first evaluation comes after ${formatDuration(settings.evaluatePeriod)}.`
   const delay = record.desired > record.current ? ` A new instance takes ${startup} to start.` : ''
-  return `${describeLoad(readService(inquiry), settings.capacity)}. ${evaluation}${delay}`
+  const surge = record.desired < record.current ? inquiry.findEvent(({ type }) => type === 'surge') : undefined
+  const surgeEnd = surge?.event.type === 'surge' ? surge.time + surge.event.lasts : Infinity
+  const relief = surgeEnd <= now ? `The load surge ended at ${formatTimestamp(surgeEnd)}. ` : ''
+  return `${relief}${describeLoad(readService(inquiry), settings.capacity)}. ${evaluation}${delay}`
 }
 
 type Badge = DecisionEvidence['items'][number]

@@ -3,6 +3,7 @@ import { hasKind, type Inquiry } from '../../../contract/caption.ts'
 import type { DecisionEvidence } from '../../../contract/lab.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { total } from '../../../kits/flows/counter.ts'
+import { compareWithWatermark } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { effectiveCapacity, serviceRateOf, totalBaseRate } from '../model/config.ts'
 import type { PressureEvent } from '../model/events.ts'
@@ -53,7 +54,7 @@ function describeReaction({ params: { feedbackDelay, prefetch, reaction } }: Pre
 /** Tells why the queue grew, and what its watermark, its limit or CoDel did about it. */
 export function account(inquiry: PressureInquiry): string | undefined {
   const { caption, occurrence, params: values } = inquiry
-  const { depth = 0, mark = 0 } = occurrence?.values ?? {}
+  const { depth = 0 } = occurrence?.values ?? {}
   const balance = describeBalance(inquiry)
   if (hasKind(caption, 'unbounded') || hasKind(caption, 'outOfMemory'))
     return `${balance}. The queue has no limit, so it keeps every item that has not been served.`
@@ -66,7 +67,7 @@ export function account(inquiry: PressureInquiry): string | undefined {
     case machine.presses:
       return (
         `${balance}. The queue grew to ${formatCount(depth, 'items')}, ` +
-        `and its watermark is ${formatNumber(mark)}. ${describeReaction(inquiry)}.`
+        `${compareWithWatermark(occurrence.values, values)}. ${describeReaction(inquiry)}.`
       )
     case machine.fillsUp:
     case machine.drops:

@@ -16,6 +16,7 @@ export const creditFlow = defineFlow({
     queue: { label: 'Queue', description: 'Holds the items that were sent against credit.', shape: 'cell' },
     consumer: {
       label: 'Consumer',
+      outcome: 'Taken by the consumer',
       description: 'Processes items and requests more.',
       shape: 'step',
       tone: 'fine',

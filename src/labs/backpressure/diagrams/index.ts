@@ -14,6 +14,7 @@ import { effectiveCapacity, isCompliant, queueConfigOf } from '../model/config.t
 import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
+import { describeQueueMove } from './moves.ts'
 
 const machineHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.state], since: queue.since })
 
@@ -155,7 +156,14 @@ const codelLabels = ({ interval, target }: PressureParams): Labels => ({
 const rejectionOmits = ({ answers }: PressureParams): readonly string[] => (answers ? [] : ['tooMany', 'overloaded'])
 
 export const diagrams: readonly Diagram<typeof params, PressureWorld>[] = [
-  { key: 'machine', tab: 'State machine', highlight: machineHighlight, labels: machineLabels, omits: machineOmits },
+  {
+    key: 'machine',
+    tab: 'State machine',
+    highlight: machineHighlight,
+    labels: machineLabels,
+    omits: machineOmits,
+    describeMove: describeQueueMove,
+  },
   { key: 'flow', tab: 'Flow', highlight: flowHighlight, labels: flowLabels, omits: flowOmits },
   { key: 'codel', tab: 'CoDel', highlight: codelHighlight, labels: codelLabels },
   { key: 'outbound', tab: 'Sending side', highlight: outboundHighlight, omits: rejectionOmits },

@@ -130,13 +130,19 @@ function explainTolerance({ numbers }: BreakerMove): string {
   return `That makes ${formatCount(failures, 'failures')} in ${formatCount(seen, 'calls')}, and ${rest}.`
 }
 
-const describeTransition = (move: BreakerMove): MoveDetails => ({
-  object: 'breaker',
-  reason:
-    move.key === 'counts' && move.latest(machine.tolerates, machine.counts)?.part === machine.tolerates
-      ? `A call failed. ${explainTolerance(move)}`
-      : undefined,
-})
+function explainTransition(move: BreakerMove): string | undefined {
+  const { limit, seen, wait = 0 } = move.values
+  if (move.key === 'reopens' && limit === 1)
+    return (
+      `${seen === 1 ? 'The first probe' : 'A probe'} failed or was too slow, ` +
+      `and one is enough to reopen the breaker for ${formatDuration(wait)}.`
+    )
+  return move.key === 'counts' && move.latest(machine.tolerates, machine.counts)?.part === machine.tolerates
+    ? `A call failed. ${explainTolerance(move)}`
+    : undefined
+}
+
+const describeTransition = (move: BreakerMove): MoveDetails => ({ object: 'breaker', reason: explainTransition(move) })
 
 /** A question of the flowchart is decided by the values that the state machine recorded in the same event. */
 function explainAnswer(move: BreakerMove): string | undefined {

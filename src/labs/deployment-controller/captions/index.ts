@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, isCalm, joinCaptions } from '../../../contract/caption.ts'
 import type { DecisionEvidence } from '../../../contract/lab.ts'
-import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import { meanTime } from '../../../engines/canary-analysis/judge.ts'
 import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
@@ -163,7 +163,7 @@ const failedRequests = defineCaption(
     `${formatNumber(unserved)} of ${formatCount(calls, 'requests')} failed so far.`,
 )
 
-/** Requests record no parts, so harm to them is told with the controller's latest decision. */
+/** Requests record no parts, so the controller's latest decision stands in for harm to them. */
 const findLatestDecision = ({ latest }: ReleaseState): Occurrence | undefined =>
   latest(
     ...Object.values(machine),
@@ -187,7 +187,7 @@ export function caption(run: ReleaseState): Caption {
 
 function describeHarm(run: ReleaseState, faults: Faults, summary: Caption): Caption | undefined {
   const { calls, inheritedErrors = 0, rollout, seconds } = run.world
-  const event = summary.event ?? findLatestDecision(run)
+  const event = (isCalm(summary) ? undefined : summary.event) ?? asStandIn(summary.event ?? findLatestDecision(run))
   if (faults.overloadedVersion) return overloaded({}, event)
   if (inheritedErrors > run.params.oldErrors) return inherited({}, event)
   const isFaulty = calls.failed > 0 && faults[`true${rollout.stable.version}`] >= UNHEALTHY_ERROR_RATE
@@ -209,7 +209,7 @@ function describeStaleEndpoints(run: ReleaseState): Caption | undefined {
   )
   if (dead === 0 || badGateway === 0) return undefined
   const isHookCut = errorWindow(set) > 0 && grace < set.preStop
-  const stop = run.latest(reconcile.removes, reconcile.replaces) ?? findLatestDecision(run)
+  const stop = run.latest(reconcile.removes, reconcile.replaces) ?? asStandIn(findLatestDecision(run))
   return staleEndpoints({ badGateway, endpointLag, grace, isHookCut, isOnePod: dead === 1 }, stop)
 }
 
@@ -252,7 +252,10 @@ function describeRelease(run: ReleaseState, faults: Faults): Caption {
   }
   if (!isReleasing(rollout) || isRetrying(run)) {
     const phase = state === 'rollingBack' ? 'aborting' : state === 'degraded' ? 'done' : 'retrying'
-    return rolledBack({ ...figures, ...readRollbackCause(run), phase }, findRollback(run) ?? findLatestDecision(run))
+    return rolledBack(
+      { ...figures, ...readRollbackCause(run), phase },
+      findRollback(run) ?? asStandIn(findLatestDecision(run)),
+    )
   }
   if (state === 'stuck') return stalled({ ...figures, deadline: set.deadline }, latest(machine.stalls))
   const plannedWeight = findRoundedWeight(world)

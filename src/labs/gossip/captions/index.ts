@@ -1,6 +1,6 @@
 import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, RunState } from '../../../contract/run-state.ts'
+import { asStandIn, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type GossipWorld, NEVER } from '../model/world.ts'
@@ -77,7 +77,7 @@ const falseDeath = defineCaption('falseDeath', 'caution', () => 'A running node 
 /** Describes the cluster, and warns of false positives that the observer may not have heard of. */
 export const caption = (run: GossipRunState): Caption =>
   withFailureNotice(describeCluster(run), run.now - run.world.stats.falseDeathAt, () =>
-    falseDeath({}, findLatestChange(run) ?? run.latest(parts.begins)),
+    falseDeath({}, asStandIn(findLatestChange(run) ?? run.latest(parts.begins))),
   )
 
 function findObstacle({ params: values, world }: GossipRunState): Progress['obstacle'] {

@@ -72,16 +72,21 @@ function describeSilence({ now, params: values, world }: GossipInquiry, member: 
     : `Node n${member} was up, but had been slow or unreachable`
 }
 
+function describeLostContact({ findEvent, params: values, world }: GossipInquiry): string {
+  if (world.replicas.partitioned) return 'The partition kept a running node’s messages from the other side'
+  const hasRestarted = values.loss === 0 && findEvent(({ type }) => type === 'restart') !== undefined
+  return hasRestarted
+    ? 'A node that has restarted was not heard from'
+    : 'Messages to or from a running node were lost or late'
+}
+
 /** Tells what happened to a rumor's messages, or why an observer changed its mind about a member. */
 export function account(inquiry: GossipInquiry): string | undefined {
   const { caption, occurrence, params: values, world } = inquiry
   const { accuser, member = 0, observer, phi = 0, silent = 0 } = occurrence?.values ?? {}
   const { missedNodes, obstacle, phase } = caption?.figures ?? {}
   if (hasKind(caption, 'falseDeath'))
-    return (
-      'Messages to or from a running node were lost or late for longer than a detector waits, ' +
-      'so that detector declared it dead.'
-    )
+    return `${describeLostContact(inquiry)} for longer than a detector waits, so that detector declared it dead.`
   if (hasKind(caption, 'missed')) return explainMiss(inquiry, formatCount(Number(missedNodes), 'nodes'))
   if (hasKind(caption, 'rumor')) {
     const blocked =

@@ -30,7 +30,7 @@ export const rumorMachine = defineMachine({
       to: 'telling',
       label: 'gets rumor',
       description: 'The node receives the rumor for the first time and starts spreading it in its next round.',
-      reason: 'It got the rumor from n{teller} in round {round}, which makes {informed} informed',
+      reason: 'It got the rumor from n{teller} in round {round}, so {informed} nodes are now informed',
       numbers: ['node', 'teller', 'round', 'informed'],
       rule: 'first delivery to node {node}, from node {teller} in round {round}',
       message: 'Node {teller} informs node {node} in round {round} ({informed} informed)',

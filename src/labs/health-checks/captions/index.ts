@@ -89,7 +89,7 @@ type Change<Name extends string = never> = Numbers<'replica' | 'left' | 'replica
 function describeRemaining({ isInPanic, left, replica, replicas: all }: Change): string {
   const service = serviceNames[getServiceIndex(replica)]
   if (isInPanic) return `${service} is in panic mode, so all of its replicas still get traffic.`
-  return `${formatNumber(left)} of ${replicas(all)} of ${service} ${pluralize(left, 'is', 'are')} available.`
+  return `${service} has ${formatNumber(left)} of its ${replicas(all)} in rotation.`
 }
 
 const takenOut = defineCaption(

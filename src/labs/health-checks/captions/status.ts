@@ -1,6 +1,6 @@
 import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import type { CheckScope } from '../../../engines/health/endpoint.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isAvailable } from '../model/rotation.ts'
@@ -36,9 +36,11 @@ export function failingChecks(world: HealthWorld, service: number): readonly Che
   return names
 }
 
-/** Requests and injected faults record no part, so a caption about them reports the latest result of a probe or check. */
+/** Requests and injected faults record no part, so the latest result of a probe or check stands in for them. */
 export const findLatestProbe = ({ latest }: HealthRunState): Occurrence | undefined =>
-  latest(flow.unchanged, flow.takesOut, flow.letsIn, flow.kills) ?? latest(check.passes, check.fails, check.timesOut)
+  asStandIn(
+    latest(flow.unchanged, flow.takesOut, flow.letsIn, flow.kills) ?? latest(check.passes, check.fails, check.timesOut),
+  )
 
 /** Returns the probe that times out because it queries a slow dependency itself. */
 export function findSlowProbe({ params: values, world }: HealthRunState): number | undefined {
@@ -114,7 +116,7 @@ export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'a
 })
 
 export const describeRotation = ({ available, pods }: Numbers<'available' | 'pods'>): string =>
-  `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ${pluralize(available, 'is', 'are')} in rotation`
+  `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ${pluralize(available, 'is', 'are')} in rotation across all services`
 
 const status = defineCaption(
   'status',

@@ -45,15 +45,19 @@ function describeWatcher(move: FleetMove): MoveDetails {
     values: { agent = 0 },
     world,
   } = move
+  const isCutOff = world.partitioned && world.network.side[agent] === 1
+  const isReachable = !world.controllerDown && !isCutOff
   const obstacle = world.controllerDown
     ? 'the controller is down'
-    : world.partitioned && world.network.side[agent] === 1
+    : isCutOff
       ? 'a partition cuts it off'
       : `${formatQuantity(values.loss, 'share')} of messages are lost`
   const reasons: Readonly<Record<string, string>> = {
     listed: `It fetched the full state at revision ${world.desired.revision}.`,
     told: `Revision ${world.cachedRevision[agent]} arrived, with ${formatCount(world.cachedWorkers[agent]!, 'workers')}.`,
-    breaks: `Its stream broke, because ${obstacle}.`,
+    breaks: isReachable
+      ? `A message on its stream was lost, which broke the stream (${obstacle}).`
+      : `Its stream broke, because ${obstacle}.`,
     resumes: `Its watch request arrived, so the controller sends revision ${world.desired.revision}.`,
     refused: `Its watch request got no response, because ${obstacle}.`,
     expired:

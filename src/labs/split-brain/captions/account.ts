@@ -117,6 +117,11 @@ function describeResult(inquiry: ClusterInquiry): string | undefined {
       ? `The leader can store a write on only ${formatCount(reached, 'nodes')}, and a commit needs ${values.copiesNeeded}.`
       : 'No majority has responded to the leader for three heartbeat intervals.'
   }
+  if (hasKind(caption, 'stalled') && caption?.event?.isStandIn)
+    return (
+      'Raft stores each entry on disk before it goes on, so a stalled leader sends no heartbeats. ' +
+      `A follower that hears none for at least ${formatDuration(values.electionTimeout)} starts an election.`
+    )
   switch (occurrence?.part) {
     case leaders.rival:
     case roles.wins:

@@ -8,7 +8,7 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
+import { asStandIn, findRecent, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import { pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
@@ -75,8 +75,11 @@ const rivals = defineCaption(
       `**${figures.leaders > 2 ? 'Several' : 'Two'} leaders**: ${describeLeader(figures)}. ` +
       `${rival} still thinks it leads term ${formatNumber(rivalTerm)}`
     if (!figures.isSafe) return `${both}. Writes that it commits now can be lost.`
-    const lacking = `has only ${acknowledgements} of ${copiesNeeded} acknowledgements for ${formatCount(uncommitted, 'writes')}`
-    return `${both}, but ${uncommitted > 0 ? lacking : 'cannot commit'}.`
+    if (uncommitted === 0) return `${both}, but cannot commit.`
+    return (
+      `${both}, but cannot commit ${formatCount(uncommitted, 'writes')}: ` +
+      `a commit needs a copy on ${formatCount(copiesNeeded, 'nodes')}, and it has only ${acknowledgements}.`
+    )
   },
 )
 
@@ -181,7 +184,7 @@ export function caption(run: ClusterRunState): Caption {
 /** The diagram records only the requests of the selected side, so a troubled cluster may have no failure to show. */
 const findFailure = (run: ClusterRunState): Occurrence | undefined =>
   findRecent(run, DISRUPTION_NOTICE, request.unanswered, request.refused) ??
-  run.latest(request.asks, decision.decides, roles.wins, roles.asks, roles.timesOut)
+  asStandIn(run.latest(request.asks, decision.decides, roles.wins, roles.asks, roles.timesOut))
 
 function describeUnsteadyCluster(run: ClusterRunState, leading: Leading): Caption | undefined {
   const { diskRate, loss, writeRate } = run.params

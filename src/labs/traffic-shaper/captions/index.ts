@@ -40,6 +40,9 @@ const { calls: quality, packet } = partRegistry.parts
 /** Throughput this far above the root rate is a burst rather than a measurement effect. */
 const BURST_MARGIN = 1.1
 
+/** Throughput is counted in whole packets, so a full link can read this share above or below its limit. */
+const MEASUREMENT_ERROR = 0.02
+
 /** A modem backlog longer than this is reported. */
 const MAX_MODEM_DELAY: Millis = 50
 /** Random loss degrades the calls on and off, so the caption reports it for this long afterwards. */
@@ -130,10 +133,13 @@ const pageLoaded = defineCaption(
 const flowing = defineCaption(
   'flowing',
   'fine',
-  (figures: Numbers<'served' | 'callP99' | 'shapedRate'> & { readonly isShaped: boolean }) => {
-    if (!Number.isNaN(figures.callP99)) return `${describeThroughput(figures)}. Voice packets ${describeWait(figures)}.`
-    const shaped = figures.isShaped ? ` The shaper allows ${formatNumber(figures.shapedRate)} Mbit/s.` : ''
-    return `${describeThroughput(figures)}.${shaped}`
+  (figures: Numbers<'served' | 'callP99' | 'shapedRate'> & Readonly<Record<'isShaped' | 'isAtLimit', boolean>>) => {
+    const { callP99, isAtLimit, isShaped, shapedRate } = figures
+    const throughput = isAtLimit
+      ? `Throughput is **at the shaper’s limit of ${formatNumber(shapedRate)} Mbit/s**`
+      : describeThroughput(figures)
+    if (!Number.isNaN(callP99)) return `${throughput}. Voice packets ${describeWait(figures)}.`
+    return `${throughput}.${isShaped && !isAtLimit ? ` The shaper allows ${formatNumber(shapedRate)} Mbit/s.` : ''}`
   },
 )
 
@@ -231,7 +237,10 @@ function describeTraffic(run: ShaperRunState): Caption {
   const pageTime = percentile(world.pageTimes, 1, now, 10_000, 1)
   if (values.evenPages && pageTime > 0) return pageLoaded({ pageTime, callP99 }, sent)
   const served = totalThroughput(world, values, now)
-  return flowing({ served, callP99, shapedRate: rootRate(values), isShaped: capacity < linkSpeed(values) }, sent)
+  const shapedRate = rootRate(values)
+  const isShaped = capacity < linkSpeed(values)
+  const isAtLimit = isShaped && Math.abs(served / shapedRate - 1) <= MEASUREMENT_ERROR
+  return flowing({ served, callP99, shapedRate, isShaped, isAtLimit }, sent)
 }
 
 const eventDescriptions: Readonly<Record<ShaperEvent['type'], string>> = {

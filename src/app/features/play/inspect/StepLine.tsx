@@ -55,7 +55,12 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
       </button>
       {tab !== undefined && ` (${tab} tab)`}
       {`. ${lessonStep?.captionExplains ? '' : step.reason}`}
-      {step.skipped !== undefined && <small> Passed over {formatCount(step.skipped, 'repeats')}.</small>}
+      {step.skipped && (
+        <small>
+          {` Passed over ${formatCount(step.skipped.count, 'repeats')}`}
+          {step.skipped.of === undefined ? '.' : ` of the previous step (${step.skipped.of}).`}
+        </small>
+      )}
     </p>
   )
 }
