@@ -44,7 +44,7 @@ test('uploads that get the whole shaped rate are not starved', async () => {
     'traffic-shaper',
     'lineRate=100&shapedTo=0.04&uploads=4&calls=0&films=0&pages=0&at=8000',
   )
-  expect(text).toMatch(/^Throughput is (4|4\.0\d|3\.9\d) Mbit\/s\. The shaper allows 4 Mbit\/s\.$/)
+  expect(text).toBe('Throughput is at the shaper’s limit of 4 Mbit/s.')
 })
 
 test('a canary without a router explains why its traffic differs from its weight', async () => {

@@ -82,7 +82,8 @@ export function account({ occurrence, params, world }: SwitchingInquiry): string
   const rule =
     high === low
       ? `The switch sees only noisy readings, and compares them with ${percent(high)}.`
-      : `The switch sees only noisy readings, and is set to turn on above ${percent(high)} and off below ${percent(low)}.`
+      : `The switch sees only noisy readings. It turns on at its upper threshold of ${percent(high)}, ` +
+        `and off at its lower one of ${percent(low)}.`
   return `${truth} ${rule} ${describeReading(world, params)}`
 }
 

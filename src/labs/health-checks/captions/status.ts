@@ -116,7 +116,8 @@ export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'a
 })
 
 export const describeRotation = ({ available, pods }: Numbers<'available' | 'pods'>): string =>
-  `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ${pluralize(available, 'is', 'are')} in rotation across all services`
+  `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ` +
+  `${pluralize(available, 'is', 'are')} in rotation across all services`
 
 const status = defineCaption(
   'status',
