@@ -13,7 +13,7 @@ import {
 } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { validRange } from '../contract/range.ts'
-import { isSystem } from '../contract/system/lab.ts'
+import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { withImpliedActSettings, withImpliedSettings } from '../scenario/implied-settings.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
@@ -31,7 +31,6 @@ import { LAST_EVENT, toExactParamValue } from '../scenario/valid-values.ts'
 import { validateScenario } from '../scenario/validate.ts'
 import { describeGuesses, formatActiveWarnings } from '../scenario/warnings.ts'
 import type { Budget } from '../sim/budget.ts'
-import { confirmGuesses } from '../system/format/guesses.ts'
 import { SetpointError } from './error.ts'
 import type { LoadedScenario } from './load.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
@@ -147,13 +146,10 @@ export function* resolveRequest(
 
 /** Records in a system's text that the client knows these settings, even those that it sets to their guessed value. */
 function withConfirmed(listed: AnyLab, scenario: Scenario, set: SettingEntries): Scenario {
-  if (!isSystem(listed) || set.length === 0) return scenario
-  const text = specOfLab(specLabOf(listed, scenario.params))
-  const confirmed = confirmGuesses(
-    text,
-    set.map(([name]) => name),
-  )
-  return confirmed === text ? scenario : { ...scenario, params: { ...scenario.params, [SPEC]: confirmed } }
+  const lab = set.length > 0 ? asSystem(specLabOf(listed, scenario.params)) : undefined
+  const text = lab?.confirm?.(set.map(([name]) => name))
+  if (text === undefined || text === specOfLab(lab!)) return scenario
+  return { ...scenario, params: { ...scenario.params, [SPEC]: text } }
 }
 
 /** Returns the lab's warnings about settings that do not work together. */

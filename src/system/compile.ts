@@ -13,7 +13,7 @@ import { createExporters } from './declarations/exporters.ts'
 import { createOverdue } from './declarations/overdue.ts'
 import { createParams } from './declarations/params.ts'
 import { createProbes } from './declarations/probes.ts'
-import { findGuesses, findMismatches } from './format/guesses.ts'
+import { confirmGuesses, findGuesses, findMismatches } from './format/guesses.ts'
 import { parseSystem } from './format/parse.ts'
 import { applyParams } from './format/settings.ts'
 import type { SystemSpec } from './format/types.ts'
@@ -82,5 +82,6 @@ export function compileText(text: string): Derivation<CompiledLab> {
   const { diagnostics, spec } = parseSystem(text)
   if (!spec) return { diagnostics }
   const specWarnings = (params: ParamValues) => listWarnings(text, applyParams(spec, params))
-  return { lab: { ...compileSystem(spec), specWarnings }, diagnostics }
+  const confirm = (keys: readonly string[]) => confirmGuesses(text, keys)
+  return { lab: { ...compileSystem(spec), specWarnings, confirm }, diagnostics }
 }

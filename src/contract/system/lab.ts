@@ -38,6 +38,8 @@ export interface SystemLab extends AnyLab {
   readonly specWarnings?: (params: ParamValues) => readonly SpecDiagnostic[]
   /** The parameters that still have the value that an import guessed. */
   readonly guesses: (params: ParamValues) => readonly string[]
+  /** Returns the text in which the settings with these keys are known, and no longer guessed or unstated. */
+  readonly confirm?: (keys: readonly string[]) => string
   /** The titles of the entry operations that did not match their traces when imported. */
   readonly mismatches: readonly string[]
   /** The overall health, which the CLI and the API report. */

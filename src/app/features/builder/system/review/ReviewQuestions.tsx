@@ -54,7 +54,8 @@ export function ReviewQuestions({ onAnswer, questions, system }: ReviewQuestions
       {questions.some(({ settings }) => settings.length > 0) && (
         <>
           <p className="note">
-            Answer what you know: a time such as 2s, 0 for no timeout, or true or false. Empty fields stay guesses.
+            Answer what you know: a number, a time such as 2s, 0 for no timeout, or true or false. Empty fields stay
+            guesses.
           </p>
           <p role="alert" className="failed-text">
             {failure?.failed}
