@@ -197,13 +197,8 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     const host = await startPrivateServer()
     const address = host.resolvedUrls?.local[0] ?? ''
     await user.open(`${address}#/circuit-breaker`)
-    // Firefox may leave the controller's own state at "activating".
-    const workerState = (): Promise<string | undefined> =>
-      user.evaluate(async () => {
-        const { active } = await navigator.serviceWorker.ready
-        return navigator.serviceWorker.controller ? active?.state : undefined
-      })
-    await expect.poll(workerState, { timeout: 120_000 }).toBe('activated')
+    await user.open(`${address}#/about`)
+    await expect.poll(() => textOf('[data-testid="offline"]'), { timeout: 180_000 }).toBe('Ready for offline use.')
     await host.close()
     await expect(fetch(address)).rejects.toThrow()
     await user.open(`${address}#/autoscaling`)

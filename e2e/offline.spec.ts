@@ -13,8 +13,11 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
   const address = host.resolvedUrls?.local[0] ?? ''
   await page.goto(`${address}#/circuit-breaker`)
   await waitForLab(page)
-  await page.evaluate(() => navigator.serviceWorker.ready)
-  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated')
+  await page.goto(`${address}#/about`)
+  await expect(page.getByTestId('offline')).toHaveText(/^Storing the site for offline use: \d+ of/, { timeout: 60_000 })
+  // A reload interrupts the download.
+  await page.reload()
+  await expect(page.getByTestId('offline')).toHaveText('Ready for offline use.', { timeout: 120_000 })
   await host.close()
   await expect(fetch(address)).rejects.toThrow()
 

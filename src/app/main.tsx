@@ -4,6 +4,7 @@ import { getStepInterval } from '../view/motion.ts'
 import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
+import { downloadForOfflineUse } from './shell/offline/download.ts'
 import { watchFirstPicture } from './shell/startup.ts'
 import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
@@ -16,6 +17,7 @@ import { persistProgress } from './state/storage/progress.ts'
 import { listenForDataClear } from './state/storage/storage.ts'
 import { afterFirstPicture } from './ui/first-picture.ts'
 import { isAssetLoadError, loadModule } from './ui/module-loading.ts'
+import { surviveTranslation } from './ui/translation.ts'
 import { whenIdle } from './ui/when-idle.ts'
 
 /** Delay before registering the service worker, so that precaching does not slow down startup. */
@@ -26,6 +28,7 @@ function start(): void {
   persistProgress()
   const root = document.getElementById('root')
   if (!root) throw new Error('the page has no root')
+  surviveTranslation(document.body)
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
   connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps())
   watchFirstPicture()
@@ -37,7 +40,7 @@ function start(): void {
   listenForDataClear()
   handleDroppedFiles()
   whenIdle(() => idlePreloads.forEach(preloadModule))
-  if (import.meta.env.PROD) whenIdle(() => setTimeout(() => void registerServiceWorker(), SERVICE_WORKER_DELAY_MS))
+  if (import.meta.env.PROD) whenIdle(() => setTimeout(() => void downloadForOfflineUse(), SERVICE_WORKER_DELAY_MS))
 }
 
 /** Times each playback step until it is painted, and returns the interval that the device can sustain. */
@@ -54,14 +57,6 @@ function paceSteps(): () => number {
 /** Logs an error caught by React. Asset load failures are skipped because the page already reports them. */
 function logCaughtError(error: unknown): void {
   if (!isAssetLoadError(error)) console.error(error)
-}
-
-async function registerServiceWorker(): Promise<void> {
-  try {
-    await navigator.serviceWorker?.register('./service-worker.js')
-  } catch {
-    // Registration fails without HTTPS or browser storage. The site then works online only.
-  }
 }
 
 /** Dialogs and panels that are preloaded when the browser is idle, so that they open without delay. */

@@ -31,8 +31,10 @@ export function offline() {
         if (page?.type !== 'asset') throw new Error('index.html was not built')
         const files = [...STATIC_FILES, ...precachedFiles(bundle)]
         removeUnusedScripts(bundle, files)
+        const tags = String(page.source).match(/<(script|link)\b[^>]*>/g) ?? []
+        const shell = files.filter((name) => STATIC_FILES.includes(name) || tags.some((tag) => tag.includes(name)))
         const hash = createHash('sha256').update(JSON.stringify(files)).update(page.source)
-        const build = { version: hash.digest('hex').slice(0, 16), files }
+        const build = { version: hash.digest('hex').slice(0, 16), files, shell }
         worker.code = `const BUILD=${JSON.stringify(build)};${worker.code}`
       },
     },

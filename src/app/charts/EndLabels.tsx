@@ -24,7 +24,9 @@ export function EndLabels({ chart, entries, data: { rows, range }, width, height
     <p key={series.probe} className="chart-end" style={{ left: width + 5, top: Math.round(tops[i] ?? 0) }}>
       <span>{series.label}</span>
       <LegendSwatch kind={chart.kind} series={series} seriesStyle={style} />
-      <span className="chart-value">{value}</span>
+      <span className="chart-value" translate="no">
+        {value}
+      </span>
     </p>
   ))
 }

@@ -98,7 +98,9 @@ function Entry({ kind, series, style, value }: LegendEntry & Pick<Chart, 'kind'>
     <>
       <LegendSwatch kind={kind} series={series} seriesStyle={style} />
       <span className="chart-series-label">{`${series.label}:`}</span>
-      <span className="chart-value">{value}</span>
+      <span className="chart-value" translate="no">
+        {value}
+      </span>
     </>
   )
 }

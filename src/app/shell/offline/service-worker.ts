@@ -1,7 +1,8 @@
-/** Injected by the build: its version, and the files to precache relative to this script. */
+/** Injected by the build: its version, and its files relative to this script. `shell` lists those that start the page. */
 declare const BUILD: {
   readonly version: string
   readonly files: readonly string[]
+  readonly shell: readonly string[]
 }
 
 interface LifecycleEvent extends Event {
@@ -14,10 +15,18 @@ interface RequestEvent extends Event {
   respondWith(response: Promise<Response>): void
 }
 
+/** A page's request to continue the download. `data` is the address of one of its scripts. */
+interface DownloadEvent extends LifecycleEvent {
+  readonly data: unknown
+  readonly source: { postMessage(progress: { stored: number; total: number }): void } | null
+}
+
 /** The subset of the service worker API in use. Its library types conflict with the DOM types. */
 interface Scope {
   readonly registration: { readonly navigationPreload?: { enable(): Promise<void> } }
-  readonly clients: { claim(): Promise<void> }
+  readonly clients: { claim(): Promise<void>; matchAll(): Promise<readonly unknown[]> }
+  skipWaiting(): Promise<void>
+  addEventListener(type: 'message', listener: (event: DownloadEvent) => void): void
   addEventListener(type: 'install' | 'activate', listener: (event: LifecycleEvent) => void): void
   addEventListener(type: 'fetch', listener: (event: RequestEvent) => void): void
 }
@@ -33,10 +42,13 @@ const HASHED_FILE = /^assets\//
 /** Files are precached in batches with pauses, so that playback stays smooth. */
 const BATCH_SIZE = 3
 const BATCH_PAUSE_MS = 100
+/** How long one message keeps the download going. Firefox ends an event after 30 to 60 s. */
+const SLICE_MS = 5000
 /** Milliseconds to wait for the network before falling back to the cache. */
 const NETWORK_TIMEOUT_MS = 3000
 
-scope.addEventListener('install', (event) => event.waitUntil(precache()))
+scope.addEventListener('install', (event) => event.waitUntil(install()))
+scope.addEventListener('message', (event) => event.waitUntil(continueDownload(event)))
 scope.addEventListener('activate', (event) => event.waitUntil(activate()))
 scope.addEventListener('fetch', (event) => {
   const response = event.request.method === 'GET' ? route(event) : undefined
@@ -45,24 +57,56 @@ scope.addEventListener('fetch', (event) => {
 
 const delay = (pause: number): Promise<undefined> => new Promise((done) => setTimeout(() => done(undefined), pause))
 
-async function precache(): Promise<void> {
-  const cache = await caches.open(CACHE)
-  const add = (name: string): Promise<void> =>
-    cache.add(new Request(new URL(name, BASE_URL), { cache: HASHED_FILE.test(name) ? 'default' : 'reload' }))
-  for (let offset = 0; offset < BUILD.files.length; offset += BATCH_SIZE) {
-    await Promise.all(BUILD.files.slice(offset, offset + BATCH_SIZE).map(add))
-    await delay(BATCH_PAUSE_MS)
-  }
+const toUrl = (name: string): URL => new URL(name, BASE_URL)
+
+/** Stores a file. One with a content hash is copied from an earlier build if that has it. */
+async function store(cache: Cache, name: string): Promise<void> {
+  const isHashed = HASHED_FILE.test(name)
+  const known = isHashed ? await fromCache(name) : undefined
+  if (known) await cache.put(toUrl(name), known)
+  else await cache.add(new Request(toUrl(name), { cache: isHashed ? 'default' : 'reload' }))
 }
 
-/** Deletes old caches. Runs once no page of an older build is open. */
+/** Stores only what starts the page, and takes over at once, so that an older release is never served again. */
+async function install(): Promise<void> {
+  const cache = await caches.open(CACHE)
+  await Promise.all(BUILD.shell.map((name) => store(cache, name)))
+  await scope.skipWaiting()
+}
+
 async function activate(): Promise<void> {
-  const names = await caches.keys()
-  await Promise.all(
-    names.filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE).map((name) => caches.delete(name)),
-  )
   await scope.registration.navigationPreload?.enable()
   await scope.clients.claim()
+}
+
+/** Stores missing files until the time is up or one fails, and reports the progress to the page that asked. */
+async function continueDownload({ data, source }: DownloadEvent): Promise<void> {
+  const cache = await caches.open(CACHE)
+  const stored = new Set((await cache.keys()).map(({ url }) => url))
+  const missing = BUILD.files.filter((name) => !stored.has(toUrl(name).href))
+  const total = BUILD.files.length
+  let left = missing.length
+  const deadline = Date.now() + SLICE_MS
+  for (let offset = 0; offset < missing.length && Date.now() < deadline; offset += BATCH_SIZE) {
+    const results = await Promise.allSettled(
+      missing.slice(offset, offset + BATCH_SIZE).map((name) => store(cache, name)),
+    )
+    const added = results.filter(({ status }) => status === 'fulfilled').length
+    left -= added
+    if (added === 0) break
+    await delay(BATCH_PAUSE_MS)
+  }
+  const isOwnPage = BUILD.files.some((name) => toUrl(name).href === data)
+  if (left === 0 && isOwnPage) await deleteOlderBuilds()
+  source?.postMessage({ stored: total - left, total })
+}
+
+/** Another open page may belong to an older build, and still need its files. */
+async function deleteOlderBuilds(): Promise<void> {
+  if ((await scope.clients.matchAll()).length > 1) return
+  const names = (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX))
+  // Caches are listed in the order of their creation. A later one belongs to a build that is being installed.
+  await Promise.all(names.slice(0, Math.max(0, names.indexOf(CACHE))).map((name) => caches.delete(name)))
 }
 
 /** Returns undefined for requests outside this build, which the browser then handles. */
@@ -71,7 +115,7 @@ function route({ request, preloadResponse }: RequestEvent): Promise<Response> | 
   if (origin !== BASE_URL.origin || !pathname.startsWith(BASE_URL.pathname)) return undefined
   const name = pathname.slice(BASE_URL.pathname.length)
   if (name === '' || name === 'index.html') return servePage(request, preloadResponse)
-  return BUILD.files.includes(name) ? serveAsset(request, name) : undefined
+  return HASHED_FILE.test(name) || BUILD.files.includes(name) ? serveAsset(request, name) : undefined
 }
 
 /** Network first, so that a new release is picked up. */
@@ -91,11 +135,11 @@ async function fromNetwork(response: Promise<Response>): Promise<Response | unde
   return first?.ok || first?.type === 'opaqueredirect' ? first : undefined
 }
 
-/** Returns undefined on a cache miss or if cache storage is unavailable. */
+/** A file with a content hash may come from any build. Returns undefined on a miss or if cache storage is unavailable. */
 async function fromCache(name: string): Promise<Response | undefined> {
   try {
-    const cache = await caches.open(CACHE)
-    return await cache.match(new URL(name, BASE_URL), { ignoreVary: true })
+    const source = HASHED_FILE.test(name) ? caches : await caches.open(CACHE)
+    return await source.match(toUrl(name), { ignoreVary: true })
   } catch {
     return undefined
   }

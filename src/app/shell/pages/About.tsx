@@ -1,5 +1,6 @@
 import { Backup } from '../../features/course/backup/Backup.tsx'
 import { PageBar } from '../../features/site/navigation/PageBar.tsx'
+import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 
 /** Injected by `src/tooling/site.mjs`. */
 declare const SITE: { readonly version: string; readonly source: string }
@@ -44,8 +45,7 @@ export default function About() {
         <p>
           Each lab is a discrete-event simulation in virtual time. All randomness comes from the seed, so a link
           reproduces the same run in every browser; compare the digests in Run details to confirm it. There is no
-          server, account or tracking. Progress is stored only in this browser, and the site works offline after the
-          first visit.
+          server, account or tracking. Progress is stored only in this browser. <OfflineStatus />
         </p>
         <Backup />
         <h2>How it is verified</h2>

@@ -10,11 +10,18 @@ function browser() {
     stores.set(name, store)
     return Promise.resolve({
       add: async ({ url }: Request) => void store.set(url, await fetch(url)),
+      put: async (url: URL, response: Response) => void store.set(url.href, response),
+      keys: async () => [...store.keys()].map((url) => ({ url })),
       match: (url: URL) => Promise.resolve(store.get(url.href)?.clone()),
     })
   }
   const caches = {
     open,
+    match: async (url: URL) =>
+      [...stores.values()]
+        .find((store) => store.has(url.href))
+        ?.get(url.href)
+        ?.clone(),
     keys: () => Promise.resolve([...stores.keys()]),
     delete: (name: string) => Promise.resolve(stores.delete(name)),
   }
@@ -25,22 +32,27 @@ interface Copy {
   readonly origin: ReturnType<typeof browser>
   readonly folder: string
   readonly version: string
+  readonly files?: readonly string[]
+  readonly pages?: number
+  /** Leaves the download to the test. */
+  readonly isPartial?: boolean
 }
 
 /** Installs a deployment and returns a function that requests a URL under a given server behaviour. */
-async function installed({ origin, folder, version }: Copy) {
+async function installed({ origin, folder, version, files = ['assets/page.js'], pages = 1, isPartial }: Copy) {
   const heard = new Map<string, (event: unknown) => void>()
   let host: Host = () => new Response(version)
   const scope = {
     registration: {},
-    clients: { claim: () => Promise.resolve() },
+    clients: { claim: () => Promise.resolve(), matchAll: async () => Array.from({ length: pages }) },
+    skipWaiting: () => Promise.resolve(),
     addEventListener: (kind: string, listener: (event: unknown) => void) => heard.set(kind, listener),
   }
   const globals = {
     self: scope,
     caches: origin.caches,
     location: { href: `https://host.test${folder}service-worker.js` },
-    BUILD: { version, files: ['./', 'assets/page.js'] },
+    BUILD: { version, files: ['./', ...files], shell: ['./'] },
     fetch: (asked: string | { readonly url: string }) =>
       Promise.resolve().then(() => host(typeof asked === 'string' ? asked : asked.url)),
     // Timers fire as soon as the event loop is idle.
@@ -52,7 +64,13 @@ async function installed({ origin, folder, version }: Copy) {
   for (const kind of ['install', 'activate']) {
     await new Promise((done) => heard.get(kind)?.({ waitUntil: (work: Promise<unknown>) => void work.then(done) }))
   }
-  return async (path: string, now: Host): Promise<string | undefined> => {
+  const download = (now: Host) =>
+    new Promise((postMessage) => {
+      host = now
+      heard.get('message')?.({ data: `https://host.test${folder}${files[0]}`, source: { postMessage }, waitUntil() {} })
+    })
+  if (!isPartial) await download(host)
+  const ask = async (path: string, now: Host): Promise<string | undefined> => {
     host = now
     let answer: Promise<Response> | undefined
     const request = { url: `https://host.test${path}`, method: 'GET' }
@@ -65,6 +83,7 @@ async function installed({ origin, folder, version }: Copy) {
     })
     return (await answer)?.text()
   }
+  return Object.assign(ask, { download })
 }
 
 const down: Host = () => Promise.reject(new TypeError('no network'))
@@ -88,6 +107,7 @@ test('falls back to the network if the cache is unreadable', async () => {
   const origin = browser()
   const ask = await installed({ origin, folder: '/lab/', version: 'one' })
   origin.caches.open = () => Promise.reject(new DOMException('broken', 'UnknownError'))
+  origin.caches.match = origin.caches.open
   for (const name of ['', 'assets/page.js']) expect(await ask(`/lab/${name}`, newer)).toBe('newer')
 })
 
@@ -112,4 +132,31 @@ test('deployments in different folders have separate caches and scopes', async (
   expect(await ask('/inner/', down)).toBeUndefined()
   expect(await ask('/inner/assets/page.js', down)).toBeUndefined()
   expect(await (await installed(inner))('/inner/', down)).toBe('two')
+})
+
+test('an interrupted download continues with the files that are missing', async () => {
+  const files = Array.from({ length: 8 }, (_, i) => `assets/${i}.js`)
+  const { download } = await installed({ origin: browser(), folder: '/', version: 'one', files, isPartial: true })
+  const asked: string[] = []
+  const until =
+    (limit: number): Host =>
+    (address) =>
+      asked.length < limit ? new Response(String(asked.push(address))) : down(address)
+  expect(await download(until(4))).toEqual({ stored: 5, total: 9 })
+  expect(await download(until(Infinity))).toEqual({ stored: 9, total: 9 })
+  expect(asked).toEqual(files.map((name) => `https://host.test/${name}`))
+})
+
+test('after an update, the new page is served offline, and a page of the old build still gets its files', async () => {
+  const origin = browser()
+  await installed({ origin, folder: '/', version: 'old', files: ['assets/old.js', 'assets/same.js'] })
+  const files = ['assets/new.js', 'assets/same.js']
+  const ask = await installed({ origin, folder: '/', version: 'new', files, pages: 2, isPartial: true })
+  expect(await ask('/', down)).toBe('new')
+  await ask.download(newer)
+  expect(await Promise.all(['old', 'same', 'new'].map((name) => ask(`/assets/${name}.js`, down)))).toEqual([
+    'old',
+    'old',
+    'newer',
+  ])
 })

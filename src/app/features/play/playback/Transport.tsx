@@ -83,7 +83,7 @@ export function StepButtons({ simple = false }: { readonly simple?: boolean }) {
 export function Clock() {
   const position = useSession((state) => state.frame?.position)
   return (
-    <output className="clock" data-testid="clock" data-event={position?.event} aria-live="off">
+    <output className="clock" data-testid="clock" data-event={position?.event} aria-live="off" translate="no">
       {formatTimestamp(position?.time ?? 0)}
     </output>
   )

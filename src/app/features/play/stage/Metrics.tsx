@@ -79,7 +79,7 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
               {label}
             </dt>
             <dd>
-              <strong>{value}</strong>{' '}
+              <strong translate="no">{value}</strong>{' '}
               {isFinal(probe) ? (
                 <span>
                   <span className="metric-final-note">{note.replace(/ ?so far$/, '')}</span> at the end
