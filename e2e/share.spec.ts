@@ -11,10 +11,10 @@ test('a run is shared as a short link and exported as images, Markdown and CSV',
   await page.getByRole('button', { name: 'Share' }).click()
   const dialog = page.getByRole('dialog')
   const link = dialog.getByLabel('Link', { exact: true })
-  await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&at=8000~\d+&end$/)
+  await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&at=8000~\d+&picture=\w+&end$/)
   const address = await link.inputValue()
   await dialog.getByRole('switch').uncheck()
-  await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&end$/)
+  await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&at=\d+&picture=\w+&playing=true&end$/)
   await button(page, 'Close').click()
   await openTool(page, 'Export')
   const copyAs = async (format: string): Promise<string> => {

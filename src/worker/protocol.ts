@@ -72,8 +72,8 @@ export type Command =
     }
   /** Tells the event at the current position as a step of a diagram. Frames carry it until the run moves. */
   | { readonly kind: 'step'; readonly diagram?: VisibleDiagram | undefined }
-  /** Performs an act or sets parameters at the current position. */
-  | { readonly kind: 'act'; readonly act: Omit<PlannedAct, 'at'> }
+  /** Performs an act or sets parameters at the current position, or at the next multiple of `grid`. */
+  | { readonly kind: 'act'; readonly act: Omit<PlannedAct, 'at'>; readonly grid?: Millis }
   /** Replaces the breakpoints. See `contract/condition.ts` for their format. */
   | { readonly kind: 'breakpoints'; readonly names: readonly string[] }
   /** Replaces the system's text with one that differs only in its positions. The run continues where it is. */

@@ -112,7 +112,7 @@ export class Session {
       case 'step':
         return this.#resume(this.#tellStep(command.diagram, this.#currentStep?.skipped))
       case 'act':
-        return this.#act(command.act)
+        return this.#act(command.act, command.grid)
       case 'breakpoints':
         return this.#stopAt(command.names)
       case 'positions':
@@ -280,7 +280,7 @@ export class Session {
     return violation === undefined ? done : { digest: true, stop: { by: 'violation', what: violation } }
   }
 
-  #act(act: Omit<PlannedAct, 'at'>): CommandOutcome {
+  #act(act: Omit<PlannedAct, 'at'>, grid: Millis | undefined): CommandOutcome {
     const { lab, scenario, run, recorder } = this.#current
     const { simulation } = run
     const restarts = Object.keys(act.set ?? {}).some((name) => (lab.params as Record<string, Param>)[name]?.restarts)
@@ -290,6 +290,9 @@ export class Session {
       return this.#begin(this.#open({ ...scenario, params }, START, this.#breakpoints))
     }
     this.#unfinished = []
+    // A breakpoint on the way would be passed unnoticed.
+    if (grid !== undefined && this.#breakpoints.length === 0)
+      this.#play({ time: Math.ceil(simulation.now / grid) * grid, event: Infinity })
     const dragging = this.#continuesDrag(act) && run.undoLastAct()
     const left = dragging ? run.abandoned : undefined
     if (dragging) this.#acts = this.#acts.toSpliced(simulation.acted, 1)

@@ -36,7 +36,14 @@ export interface DisplayOptions {
   readonly course?: string | undefined
   /** The lesson step that the run belongs to, counted from 1. */
   readonly lesson?: number | undefined
+  /** The run plays from its position, where it would otherwise be paused. */
+  readonly playing?: boolean | undefined
+  /** What the open Why panel explains: `WHY_SENTENCE`, a part's name, or that name and an event number as `name~12`. */
+  readonly why?: string | undefined
 }
+
+/** The value of `why` for the caption or the step. */
+export const WHY_SENTENCE = 'caption'
 
 /** Maximum number of characters in a shared link's custom caption, so that it fits above the view. */
 export const MAX_LINK_CAPTION_LENGTH = 100
@@ -56,5 +63,7 @@ export function parseDisplayOptions(link: string): DisplayOptions {
     picture: query.get('picture') ?? undefined,
     speed: Number(query.get('speed')) || undefined,
     course: query.get('course') || undefined,
+    playing: query.get('playing') === 'true' || undefined,
+    why: query.get('why') || undefined,
   }
 }

@@ -12,7 +12,7 @@ import { compressText, withPackedText } from './packing.ts'
 import { readScenario, type ScenarioReadResult } from './read.ts'
 
 /** Serialised acts longer than this are compressed. */
-const MAX_ACTS_LENGTH = 1_500
+const MAX_ACTS_LENGTH = 300
 
 /** The pages besides the home page and the labs. */
 export const pages = ['glossary', 'about', 'reflection', 'present', 'course', 'drill'] as const

@@ -29,6 +29,8 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'speed',
   'course',
   'lesson',
+  'playing',
+  'why',
   'end',
 ]
 

@@ -108,6 +108,26 @@ test('the address follows a change while the run plays, without a history entry'
   expect(history.length).toBe(entries)
 })
 
+test('the address of a playing run opens playing, shortly before its last change', async () => {
+  const sender = await busy('#/circuit-breaker/play')
+  await until(() => expect(location.hash).toMatch(/at=2000&picture=\w+&playing=true/))
+  const { acts } = sender.run()
+  history.pushState(null, '', location.hash)
+  const recipient = await page()
+  await until(() => expect(recipient.run().acts).toEqual(acts))
+  expect(recipient.state().playing).toBe(true)
+  recipient.pause()
+  await until(() => expect(location.hash).not.toContain('playing'))
+})
+
+test('a link selects its transition, and names one that the lab does not have', async () => {
+  history.pushState(null, '', '#/circuit-breaker/outage?at=9000&why=machine.opens')
+  const here = await page()
+  await until(() => expect(here.state().why).toMatchObject({ part: 'machine.opens', taken: expect.anything() }))
+  follow('#/circuit-breaker/outage?at=9000&why=machine.melts')
+  await until(() => expect(JSON.stringify(here.state().notices)).toContain('machine.melts'))
+})
+
 test('a long drag updates the address as it goes, within Safari’s 100 times in 30 s', async () => {
   const here = await busy('#/circuit-breaker/overload')
   const replaceState = vi.spyOn(history, 'replaceState')

@@ -4,7 +4,7 @@ import { dictionary, salvage } from '../../../base/salvage.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { SharedScenario } from '../../../scenario/scenario.ts'
-import { withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { type DisplayOptions, withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../../scenario/sharing/codec.ts'
 import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
@@ -14,10 +14,12 @@ import { isStepUnchanged, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { pendingOpen } from '../session/pending-open.ts'
 import { type Session, showNotice, useSession } from '../session/session.ts'
+import { usePreferences } from '../storage/preferences.ts'
 import { recordLastRun } from '../storage/progress.ts'
 import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
 import { openDialog } from './dialogs.ts'
 import { usePanels } from './panels.ts'
+import { beforeLastChange, describeView } from './view-link.ts'
 
 /** A run saved when the user navigated away. */
 export interface SavedRun {
@@ -130,11 +132,15 @@ export function persistCurrentRun(): void {
       timer = undefined
     }
   })
+  usePreferences.subscribe(({ diagram, resultsTab }, before) => {
+    if (activeEntry !== undefined && (diagram !== before.diagram || resultsTab !== before.resultsTab))
+      timer ??= setTimeout(write, URL_INTERVAL)
+  })
 }
 
 /** Whether the link's content changed, apart from its position. This runs for every frame, so it compares no scenarios. */
 const wasEdited = (session: Session, before: Session): boolean =>
-  (['opened', 'past', 'requested', 'study', 'breakpoints'] as const).some(
+  (['opened', 'past', 'requested', 'study', 'breakpoints', 'playing', 'speed', 'pinned', 'pinnedEvent'] as const).some(
     (field) => session[field] !== before[field],
   ) || session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
 
@@ -163,16 +169,34 @@ export function saveCurrentRun(): void {
   undoHistories.set(shared.scenario.lab, [run, { past, future }])
 }
 
+/**
+ * Returns where a link to the current run opens, and what it shows there. A playing run opens playing, shortly before its
+ * last change. A lesson step chooses its own view, and opens paused once it has been changed.
+ */
+export function toOpening(
+  shared: SharedScenario,
+  playing: boolean,
+): { shared: SharedScenario; options: DisplayOptions } {
+  const session = useSession.getState()
+  const { active } = useLesson.getState()
+  const rewound = beforeLastChange(shared, session.speed)
+  const isPlaying = playing && !(active && rewound.position)
+  const view = active ? { lesson: active.index + 1 } : describeView(session)
+  return {
+    shared: isPlaying ? rewound : shared,
+    options: { say: session.sentence, ...view, playing: isPlaying && rewound.position !== undefined },
+  }
+}
+
 function updateUrl(): void {
   const shared = toSharedScenario(useSession.getState())
   if (!shared || activeEntry === undefined) return
-  const { position, ...fromStart } = shared
-  // A link with a position opens paused there. A playing run needs none until something has been done to it.
-  const isUntouched = shared.scenario.acts.every(({ at }) => at > (position?.time ?? 0))
-  const link = encodeLinkIfShort(useSession.getState().playing && isUntouched ? fromStart : shared)
+  const session = useSession.getState()
   const { active } = useLesson.getState()
   const lesson = active && active.index + 1
-  const options = { say: useSession.getState().sentence, course: usePanels.getState().course, lesson }
+  const opening = toOpening(shared, session.playing)
+  const link = encodeLinkIfShort(opening.shared)
+  const options = { ...opening.options, course: usePanels.getState().course }
   // A lesson step has a short address until the user changes its run.
   const address =
     active && isStepUnchanged(active)

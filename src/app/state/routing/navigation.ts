@@ -1,8 +1,9 @@
 import { create } from 'zustand'
 import { PLAY } from '../../../contract/play.ts'
 import { labIds } from '../../../labs/catalog.ts'
+import { quoteUntrusted } from '../../../scenario/notice.ts'
 import { presetScenario } from '../../../scenario/scenario.ts'
-import { type DisplayOptions, parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { type DisplayOptions, parseDisplayOptions, WHY_SENTENCE } from '../../../scenario/sharing/bookmark.ts'
 import { labIdInLink, readLink } from '../../../scenario/sharing/codec.ts'
 import { parseScenarioFile } from '../../../scenario/sharing/file.ts'
 import type { ScenarioReadResult } from '../../../scenario/sharing/read.ts'
@@ -28,6 +29,7 @@ import {
 import { playLink } from '../page/lab-links.ts'
 import { closeSideTool, showCourseItem } from '../page/panels.ts'
 import { applyExperimentConfig, stopComparing } from '../run/compare.ts'
+import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
 import { openSharedScenario } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
@@ -147,8 +149,16 @@ export async function showCurrentRoute(): Promise<void> {
       closeSideTool()
       setPreferences({ resultsTab: 'charts' })
     }
-    void showLab(opened, saved?.playing, false, isPlay ? PLAY : undefined).then(activate)
-    applyDisplayOptions({ ...parseDisplayOptions(link), ...(saved && { speed: saved.speed }) })
+    // A run that this tab has saved is newer than its address, and the view is in the preferences.
+    const options = {
+      ...parseDisplayOptions(link),
+      ...(saved && { speed: saved.speed, picture: undefined, why: undefined }),
+    }
+    void showLab(opened, saved?.playing ?? options.playing, false, isPlay ? PLAY : undefined).then(() => {
+      if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
+      return activate()
+    })
+    applyDisplayOptions(options)
     if (saved) useSession.setState(getUndoHistory(lab, saved) ?? {})
   } else if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
   else if (opened.kind === 'home') void showHome()
@@ -180,6 +190,17 @@ export function applyDisplayOptions({ say, picture: viewKey, speed, course }: Di
   showCourseItem(course)
   if (lab && viewKey !== undefined) selectView(lab.id, viewKey)
   if (known !== undefined) setSpeed(known)
+}
+
+/** Opens the Why panel as a link's `why` describes it. */
+function openSharedWhy(why: string): void {
+  const [part = '', event] = why.split('~')
+  setPreferences({ resultsTab: 'why', guideOpen: true })
+  if (part === WHY_SENTENCE) return
+  if (!useSession.getState().lab?.partRegistry.names.includes(part))
+    showTextNotice(`The link selects the transition ${quoteUntrusted(part)}, which this lab does not have.`)
+  else if (Number.isSafeInteger(Number(event))) explainTransitionAt(part, Number(event))
+  else explainTransition(part)
 }
 
 /** Returns the query string of the URL fragment. */

@@ -235,5 +235,5 @@ function merge(before: Command, after: Command): Command | undefined {
   if (before.kind === 'go' && after.kind === 'go') return after
   if (before.kind !== 'act' || after.kind !== 'act') return undefined
   if (before.act.do !== undefined || after.act.do !== undefined) return undefined
-  return { kind: 'act', act: { set: { ...before.act.set, ...after.act.set } } }
+  return { ...after, act: { set: { ...before.act.set, ...after.act.set } } }
 }

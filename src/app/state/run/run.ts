@@ -43,6 +43,8 @@ import { getPendingOpenCommand, sendCommand, sendOpenCommand } from './simulatio
 /** Changes to the same setting within this wall-clock time form one undo step. */
 const UNDO_MERGE_WINDOW: Millis = 1200
 const MAX_UNDO_STEPS = 100
+/** During playback, an act waits at most this long in wall-clock time for a round virtual time, which is short in a link. */
+const ACT_DELAY: Millis = 20
 
 /** The latest undo step and its wall-clock time, for merging rapid changes. */
 let gesture: { readonly step: UndoStep; readonly wall: Millis } | undefined
@@ -192,7 +194,9 @@ function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
     }
   }
   if (action.set) useSession.setState({ requested: action.set })
-  return sendCommand({ kind: 'act', act: action })
+  const { playing, speed } = useSession.getState()
+  const grid = 10 ** Math.floor(Math.log10(ACT_DELAY * speed))
+  return sendCommand({ kind: 'act', act: action, ...(playing && grid >= 1 && !pauseAt && { grid }) })
 }
 
 /** Triggers a lab action at the current position, with default arguments unless `args` is set. */

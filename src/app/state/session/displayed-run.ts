@@ -11,6 +11,9 @@ export function useDisplayedRun<Value>(selector: (state: Session) => Value): Val
   return useContext(DisplayedRunContext)(selector)
 }
 
+/** A run's settings as its controls show them. */
+export const selectShownParams = ({ frame, dragged }: Session): ParamValues | undefined =>
+  frame && dragged ? { ...frame.params, [dragged.name]: dragged.value } : frame?.params
+
 /** The displayed run's settings. The object stays the same from frame to frame until a value changes. */
-export const useDisplayedParams = (): ParamValues | undefined =>
-  useDisplayedRun(useShallow((state) => state.frame?.params))
+export const useDisplayedParams = (): ParamValues | undefined => useDisplayedRun(useShallow(selectShownParams))

@@ -2,7 +2,8 @@ import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
 import { setSecondRunParam, useComparison } from '../../../state/run/compare.ts'
-import { setParam, setParams } from '../../../state/run/run.ts'
+import { dragParam } from '../../../state/run/drag.ts'
+import { setParams } from '../../../state/run/run.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
@@ -57,7 +58,7 @@ function Control({ name, param, values, baseline }: ControlProps) {
   const value = values[name] ?? param.default
   const original = baseline[name] ?? param.default
   const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
-  const change = (next: ParamValue): void => (editsRunB ? setSecondRunParam : setParam)(name, next)
+  const change = (next: ParamValue): void => (editsRunB ? setSecondRunParam : dragParam)(name, next)
   const changeAll = (next: ParamValues): void => {
     if (editsRunB) for (const entry of Object.entries(next)) setSecondRunParam(...entry)
     else void setParams(next)

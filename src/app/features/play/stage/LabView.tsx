@@ -9,9 +9,10 @@ import { showResultsTab } from '../../../state/page/panels.ts'
 import { createPictureControls } from '../../../state/page/picture-controls.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { setSecondRunParam, useSecondRun } from '../../../state/run/compare.ts'
+import { dragParam } from '../../../state/run/drag.ts'
 import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
 import { seek } from '../../../state/run/playback.ts'
-import { setParam, triggerAction } from '../../../state/run/run.ts'
+import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
@@ -62,7 +63,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
   const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
-  const onSet = run === useSecondRun ? setSecondRunParam : setParam
+  const onSet = run === useSecondRun ? setSecondRunParam : dragParam
   const values = useDisplayedParams()
   const live = useMemo(
     () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly, rewind: seek },

@@ -9,19 +9,16 @@ import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
-import { lazyComponent } from '../../../ui/lazy.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { usePinned } from '../../../ui/use-pinned.ts'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
+import { ComparedViews, WithoutViews } from './lazy-views.tsx'
 import { FIGURE_TABS, usePhoneFigure } from './use-phone-figure.ts'
 import { AllViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
 import { TabView } from './Views.tsx'
-
-const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
-const WithoutViews = lazyComponent('The comparison', () => import('./WithoutViews.tsx'))
 
 /** The largest part of a small window's height that the stage may cover while the settings scroll below it. */
 const MAX_PINNED_SHARE = 0.72

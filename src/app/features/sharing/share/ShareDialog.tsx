@@ -18,7 +18,7 @@ import { currentRunUrl } from './share-url.ts'
 /** Shares the run as a link, file, bookmark or embed, and shows its digest for verification. */
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const sentence = useSession((state) => state.sentence)
-  const [withPosition, setWithPosition] = useState(true)
+  const [withPosition, setWithPosition] = useState(() => !useSession.getState().playing)
   const [frame, setFrame] = useState<Frame>()
   const [fileError, setFileError] = useState<string>()
   const open = async (file: File): Promise<void> => {
@@ -32,7 +32,10 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   }, [])
   return (
     <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
-      <p>The link contains the settings, the seed and your actions. It reproduces the same run in any browser.</p>
+      <p>
+        The link contains your actions and this view, and reproduces the same run in any browser. Unless it is paused,
+        it plays from shortly before your last change.
+      </p>
       <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
       <LinkField link={currentRunUrl(withPosition, sentence)} />
       <dl className="facts">

@@ -1,0 +1,49 @@
+import type { Millis } from '../../../base/units.ts'
+import type { ParamValue } from '../../../contract/param.ts'
+import { useSession } from '../session/session.ts'
+import { setParam } from './run.ts'
+
+/** The least wall-clock time between two recorded values of a drag. Each value makes the link longer. */
+const DRAG_INTERVAL: Millis = 250
+
+/** The drag in progress: its setting, and when a value was last applied. */
+let drag: { readonly name: string; readonly appliedAt: Millis } | undefined
+
+function apply(name: string, value: ParamValue): void {
+  drag = { name, appliedAt: performance.now() }
+  setParam(name, value)
+}
+
+/** Applies the value that a drag is holding back, if there is one. */
+function flush(): void {
+  const { dragged, frame } = useSession.getState()
+  if (!dragged || dragged.isSent) return
+  const isNew = frame?.params[dragged.name] !== dragged.value
+  useSession.setState({ dragged: isNew ? { ...dragged, isSent: true } : undefined })
+  apply(dragged.name, dragged.value)
+}
+
+const isDue = (): boolean => performance.now() - (drag?.appliedAt ?? -Infinity) >= DRAG_INTERVAL
+
+useSession.subscribe(({ dragged, playing, frame }, before) => {
+  if (!dragged || (frame === before.frame && playing === before.playing)) return
+  if (!dragged.isSent && (!playing || isDue())) flush()
+  else if (dragged.isSent && (frame?.params[dragged.name] === dragged.value || isDue()))
+    useSession.setState({ dragged: undefined })
+})
+
+/**
+ * Changes a setting that is being dragged. A playing run gets a few values per second, and always the last one, while the
+ * control shows every value.
+ */
+export function dragParam(name: string, value: ParamValue): void {
+  if (drag?.name !== name) flush()
+  const { playing, lab, drill } = useSession.getState()
+  const param = lab?.params[name]
+  const isRecorded = playing && !drill && param?.kind === 'number' && !param.restarts && !param.replays
+  if (isRecorded && drag?.name === name && !isDue()) useSession.setState({ dragged: { name, value, isSent: false } })
+  else {
+    useSession.setState({ dragged: isRecorded ? { name, value, isSent: true } : undefined })
+    apply(name, value)
+  }
+}

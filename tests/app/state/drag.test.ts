@@ -1,0 +1,67 @@
+// @vitest-environment happy-dom
+import { afterEach, expect, test, vi } from 'vitest'
+import { currentRunUrl } from '../../../src/app/features/sharing/share/share-url.ts'
+import { dragParam } from '../../../src/app/state/run/drag.ts'
+import { pause } from '../../../src/app/state/run/playback.ts'
+import { openPreset } from '../../../src/app/state/run/run.ts'
+import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
+import { selectShownParams } from '../../../src/app/state/session/displayed-run.ts'
+import { fetchLab } from '../../../src/app/state/session/loaded-labs.ts'
+import { useSession } from '../../../src/app/state/session/session.ts'
+import { sliderStops } from '../../../src/app/ui/controls/slider-stops.ts'
+import { runDigest } from '../../../src/experiment/run-digest.ts'
+import { readLink } from '../../../src/scenario/sharing/codec.ts'
+import { Session } from '../../../src/worker/session.ts'
+import { startRun } from '../../contract/running.ts'
+
+const FRAMES_PER_SECOND = 60
+
+afterEach(() => vi.useRealTimers())
+
+/** Opens Play, and returns a function that shows one animation frame. */
+async function openPlay(lab) {
+  vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'], now: 0 })
+  const session = new Session([lab], () => 0)
+  const calls: ((wall: number) => void)[] = []
+  const client = { send: async (command) => session.handle({ ...command, id: 0 }), close: () => undefined }
+  connectSimulation(
+    () => client,
+    (call) => calls.push(call),
+  )
+  await openPreset(lab, 'play')
+  return async () => {
+    await vi.advanceTimersByTimeAsync(1000 / FRAMES_PER_SECOND)
+    for (const call of calls.splice(0)) call(performance.now())
+    await vi.advanceTimersByTimeAsync(0)
+  }
+}
+
+test.each(['circuit-breaker', 'autoscaling', 'health-checks'])(
+  'in %s, ten drags of one second fit in a link of 700 characters, which replays the run',
+  async (id) => {
+    const lab = await fetchLab(id)
+    const showFrame = await openPlay(lab)
+    for (let drag = 0; drag < 10; drag += 1) {
+      const name = lab.dials[drag % lab.dials.length]
+      const stops = sliderStops(lab.params[name], [lab.params[name].min, lab.params[name].max])
+      let value = 0
+      for (let frame = 1; frame <= FRAMES_PER_SECOND; frame += 1) {
+        value = stops.valueAt(Math.round((stops.last * (0.2 + 0.05 * drag) * frame) / FRAMES_PER_SECOND))
+        dragParam(name, value)
+        await showFrame()
+        expect(selectShownParams(useSession.getState())[name]).toBe(value)
+      }
+      // The last drag ends with a pause, before its value is due.
+      if (drag === 9) pause()
+      for (let frame = 0; frame < 25; frame += 1) await showFrame()
+      expect(useSession.getState().frame.params[name]).toBe(value)
+    }
+    const link = currentRunUrl(true, undefined)
+    expect(link.length).toBeLessThanOrEqual(700)
+    const { scenario, position } = readLink(link, [lab]).shared
+    expect(scenario.acts.length).toBeGreaterThan(25)
+    const run = startRun(lab, scenario)
+    run.advance(position)
+    expect(runDigest(lab, run)).toBe(useSession.getState().frame.digest)
+  },
+)
