@@ -11,7 +11,7 @@ test('a request trace lists each filter with the reason for its decision', async
   await page.keyboard.press('Enter')
   await expect(follow).toBeFocused()
 
-  await openView(page, 'Requests')
+  await openView(page, 'Recent requests')
   await page.getByRole('button', { name: /^200 / }).first().click()
   await expect(path.getByRole('listitem')).toHaveText([
     /Token claims and signature are valid/,

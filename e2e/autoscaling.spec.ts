@@ -14,7 +14,7 @@ test('a scale-up appears in the log, the Why panel and the instance timeline', a
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Metrics used by recent evaluations.')).toBeVisible()
   await page.keyboard.press('End')
-  await openView(page, 'Instances')
+  await openView(page, 'Instance history')
   await expect(page.getByText(/Instance 2: starting from 00:\d\d for/)).toBeAttached()
   expect(errors).toEqual([])
 })
@@ -30,7 +30,7 @@ test('the decision table highlights the matching row, and a surge triggered by k
 }) => {
   const errors = collectErrors(page)
   await openAt(page, '/autoscaling?preset=resonance&policy=matrix', 40_000)
-  await openView(page, 'Decision table')
+  await openView(page, 'Multi-metric grid')
   const table = page.getByRole('table', { name: /first matching row/ })
   await expect(table.locator('tr[aria-current]')).toHaveCount(1)
   await page.keyboard.press('1')

@@ -25,7 +25,7 @@ test('backpressure from a slow network propagates through the buffers', async ({
   await openAt(page, '/backpressure?preset=cascade', 9000)
   const buffers = page.getByRole('region', { name: 'Buffers' })
   await expect(buffers.getByText('backpressure').first()).toBeVisible()
-  await openView(page, 'Sending side')
+  await openView(page, 'Multi-level backpressure')
   await expect(page.getByText('TCP').first()).toBeVisible()
   await expect(page.getByText(/% full/).first()).toBeAttached()
   expect(errors).toEqual([])

@@ -35,7 +35,7 @@ test('selecting a worker or a service changes what is traced without moving the 
   await workers.press('Enter')
   await expect(shown).toHaveText(`Request ${request}.`)
 
-  await openView(page, 'Calls')
+  await openView(page, 'Call states')
   const calling = page.locator('[data-state]', { hasText: 'Calling' }).locator('.d-note-text, .d-header-note').first()
   await expect(calling).toHaveText('0')
   await page.locator('#view').getByRole('radio', { name: 'A', exact: true }).press('Space')

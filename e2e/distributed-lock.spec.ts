@@ -15,7 +15,7 @@ import {
 test('a paused holder causes a write conflict, and Why traces it to the pause', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/distributed-lock?preset=pause', 9500)
-  await openView(page, 'Fencing')
+  await openView(page, 'Safety with fencing')
   await expect(page.getByText('stale write accepted', { exact: true })).toBeVisible()
   await expect(page.getByText('stale write rejected', { exact: true })).toBeVisible()
 
@@ -40,14 +40,14 @@ test('pressing P pauses the holder, and every view renders', async ({ page }) =>
   await expect(page.getByText(/is paused for another/).first()).toBeVisible()
   for (const tab of [
     'Overview',
-    'Timeline',
-    'Fencing',
-    'Acquisition',
-    'Holding',
-    'Life cycle',
-    'Clients',
-    'Storage',
-    'Messages',
+    'Timeline of holders',
+    'Safety with fencing',
+    'Lock acquisition',
+    'Renewal and write sequence',
+    'Token state machine',
+    'Client states',
+    'Token check at the storage',
+    'Message timeline',
   ]) {
     await openView(page, tab)
     await expect(page.locator('#view svg').first()).toBeVisible()
@@ -81,7 +81,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
 test('the sequence diagram highlights the current message and branch, and marks lost requests', async ({ page }) => {
   const errors = collectErrors(page)
   await openLab(page, '/distributed-lock?preset=contention')
-  await openView(page, 'Acquisition')
+  await openView(page, 'Lock acquisition')
   const view = page.locator('#view')
   await expect(view.locator('.d-edge.d-last').first()).toBeAttached()
   await expect(view.locator('.d-branch.d-on').first()).toBeAttached()

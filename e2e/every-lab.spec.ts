@@ -11,12 +11,11 @@ import {
   findViolations,
   openAllSettings,
   openTool,
-  openView,
   release,
   showPhoneDiagram,
   showSystemView,
 } from './page.ts'
-import { declared, diagrams, keysIn, type Lab, show } from './pictures.ts'
+import { declared, diagrams, keysIn, type Lab, show, showView } from './pictures.ts'
 
 type Size = readonly [width: number, height: number]
 
@@ -145,15 +144,14 @@ async function checkDiagrams(page: Page, lab: Lab, size: Size): Promise<void> {
   }
 }
 
-/** Returns the labels of the Overview and the lab's custom views. */
+/** Returns the keys of the Overview and the lab's custom views. */
 const customViews = (lab: Lab): readonly string[] =>
   listViewTabs(lab)
     .filter(({ kind }) => kind === 'overview' || kind === 'custom')
-    .map(({ label }) => label)
+    .map(({ key }) => key)
 
-async function showCustomView(page: Page, label: string): Promise<void> {
-  await openView(page, label)
-  await expect(page.locator('#view')).toHaveAccessibleName(label)
+async function showCustomView(page: Page, lab: Lab, key: string): Promise<void> {
+  await showView(page, lab, key)
   if (await page.locator('.overview-system').count()) await showSystemView(page)
   await expect(page.locator('.diagram-wait')).toHaveCount(0)
   await expect(page.locator('#view .view-pane').first()).not.toBeEmpty()
@@ -174,9 +172,9 @@ async function checkAccessibility(page: Page, lab: Lab, theme: 'light' | 'dark')
   await openTool(page, 'About this lab')
   await expect(page.getByRole('heading', { name: 'Model limits' })).toBeVisible()
   const violations = await listViolations(page, 'side columns', '#learning, .metrics, #results')
-  for (const label of customViews(lab)) {
-    await showCustomView(page, label)
-    violations.push(...(await listViolations(page, `${theme} ${label}`, '.stage')))
+  for (const key of customViews(lab)) {
+    await showCustomView(page, lab, key)
+    violations.push(...(await listViolations(page, `${theme} ${key}`, '.stage')))
   }
   expect(violations).toEqual([])
 }

@@ -4,7 +4,7 @@ import { clockOf, collectErrors, eventOf, openAt, openTab, openView } from './pa
 test('the dashboard shows degraded services, and endpoint responses follow a rewind', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks?preset=cache-down', 21_000)
-  await openView(page, 'Dashboard')
+  await openView(page, 'Status dashboard')
   const dashboard = page.getByRole('table', { name: 'Service health matrix' })
   await expect(dashboard.getByRole('row', { name: /^Auth/ })).toContainText('OK')
   await expect(dashboard.getByRole('row', { name: /^Orders/ })).toContainText('FAIL')
@@ -29,7 +29,7 @@ test('the dashboard shows degraded services, and endpoint responses follow a rew
 test('a liveness probe that checks the database kills replicas, and Why traces it to the outage', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks?preset=restart-storm', 18_000)
-  await openView(page, 'Container')
+  await openView(page, 'Container states')
   await openTab(page, 'Log')
   await page
     .getByRole('button', { name: /is killed: 3 liveness failures in a row/ })

@@ -93,11 +93,11 @@ test('settings are searchable', async ({ page }) => {
   await expect(page.locator('.all-settings [data-param="arrivalRate"]')).toHaveCount(0)
 })
 
-test('an inactive view loads a scenario in which it runs', async ({ page }) => {
+test('an inactive view changes the setting that it needs, and says so', async ({ page }) => {
   await openAt(page, '/distributed-lock', 1000)
   await expect(page.locator('#view-election')).toHaveCount(0)
-  await openView(page, 'Election')
-  await page.locator('.inactive-notice').getByRole('button').click()
+  await openView(page, 'Leader election')
+  await expect(page.getByText(/^This view set /).first()).toBeVisible()
   await expect(page.locator('[data-param="leaseDuration"]')).toBeVisible()
   await expect(page.locator('.inactive-notice')).toHaveCount(0)
 })

@@ -31,9 +31,13 @@ export function openTab(page: Page, name: string): Promise<void> {
   return page.locator('.column').getByRole('tab', { name }).click()
 }
 
-/** Opens a view of the centre column, including an inactive one. */
+/** Opens a view of the centre column by its tab or its menu entry. An inactive one changes the settings that it needs. */
 export async function openView(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'More views' }).click()
+  const menu = page.getByRole('button', { name: 'More views' })
+  const tab = page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true })
+  await menu.waitFor()
+  if (await tab.count()) return tab.click()
+  await menu.click()
   await page.getByRole('menuitemradio').getByText(name, { exact: true }).click()
 }
 

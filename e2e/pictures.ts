@@ -1,7 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import type { Param } from '../src/contract/param.ts'
+import { findViewTab, isTabInactive, repeatsOverview } from '../src/contract/display/layout.ts'
+import type { Param, ParamValues } from '../src/contract/param.ts'
 import { type MermaidSource, toMermaid } from '../src/machine/mermaid.ts'
-import { catalog, openView } from './page.ts'
+import { catalog, clockOf, openView } from './page.ts'
 
 export type Lab = (typeof catalog)[number]
 export type Diagram = Lab['diagrams'][number]
@@ -14,13 +15,15 @@ export const kinds = new Map(
   diagrams.map((entry) => [entry.lab.partRegistry.diagrams[entry.diagram.key].kind as string, entry]),
 )
 
+function getFirstSettings(lab: Lab): ParamValues {
+  const params = Object.entries(lab.params as Readonly<Record<string, Param>>)
+  const defaults = Object.fromEntries(params.map(([name, param]) => [name, param.default]))
+  return { ...defaults, ...lab.presets[0]?.params } as ParamValues
+}
+
 /** Returns the Mermaid source of a diagram under the lab's first preset. */
 export function declared(lab: Lab, diagram: Diagram, oneLoop = false): MermaidSource {
-  const params = Object.entries(lab.params as Readonly<Record<string, Param>>)
-  const values = {
-    ...Object.fromEntries(params.map(([name, param]) => [name, param.default])),
-    ...lab.presets[0]?.params,
-  }
+  const values = getFirstSettings(lab)
   const omit = [
     ...(diagram.omits?.(values as never, () => false) ?? []),
     ...(diagram.unselected?.(values as never) ?? []),
@@ -28,9 +31,22 @@ export function declared(lab: Lab, diagram: Diagram, oneLoop = false): MermaidSo
   return toMermaid(lab.partRegistry.diagrams[diagram.key], { omit, mergeSelfLoops: oneLoop })
 }
 
+/** Opens a view of the first preset. It takes a link to open one that the menu omits, or that would change a setting. */
+export async function showView(page: Page, lab: Lab, key: string): Promise<void> {
+  const tab = findViewTab(lab, key)
+  const values = getFirstSettings(lab)
+  const isListed = !isTabInactive(lab, key, values) && !repeatsOverview(lab, tab, values)
+  const link = page.url().replace(/[?&]picture=\w+$/, '')
+  if (isListed) await openView(page, tab.label)
+  else await page.goto(`${link}${link.includes('?') ? '&' : '?'}picture=${key}`)
+  await expect(page.locator('#view')).toHaveAccessibleName(tab.label)
+  const time = /[?&]at=(\d+)/.exec(link)?.[1]
+  if (!isListed && time) await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(Number(time))
+}
+
 /** Opens a diagram's tab and waits until it is rendered. */
 export async function show(page: Page, diagram: Diagram): Promise<Locator> {
-  await openView(page, diagram.tab)
+  await showView(page, diagrams.find((entry) => entry.diagram === diagram)!.lab, diagram.key)
   const root = page.locator(`[data-diagram="${diagram.key}"]`)
   await expect(root.locator('svg.d-drawing')).toBeVisible({ timeout: 20_000 })
   return root

@@ -36,8 +36,8 @@ test.describe('on a phone', () => {
   test('a menu opens the other views, and the page scrolls to the last chart', async ({ page }) => {
     await openLab(page, '/gossip')
     await page.getByRole('button', { name: 'More views' }).tap()
-    await page.getByRole('menuitemradio', { name: 'Merge' }).tap()
-    await expect(page.getByRole('tabpanel', { name: 'Merge' })).toBeVisible()
+    await page.getByRole('menuitemradio', { name: 'Membership merge' }).tap()
+    await expect(page.getByRole('tabpanel', { name: 'Membership merge' })).toBeVisible()
     const lastChart = page.locator('.chart-row[data-chart]').last()
     await lastChart.scrollIntoViewIfNeeded()
     await expect(lastChart).toBeInViewport()

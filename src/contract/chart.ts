@@ -8,6 +8,11 @@ export interface Probe<P extends Params, World> extends Scoped {
   readonly unit: Unit
   /** `level` is a gauge. `count` is a monotonic counter, which charts show as a rate per second. */
   readonly kind: 'level' | 'count'
+  /**
+   * The choice parameter that selects which of several algorithms the probe reads, where they all run at once. Every
+   * option is then sampled, and a chart shows the whole history of the selected one.
+   */
+  readonly selectedBy?: keyof P & string
   /** Returns NaN when there is no value. */
   readonly read: (world: World, params: Values<P>, now: Millis) => number
   /**

@@ -187,6 +187,15 @@ export const gauge = <P extends Params, World>(
   read: Probe<P, World>['read'],
 ): Probe<P, World> => ({ label, unit, kind: 'level', read })
 
+/** Marks a probe that reads whichever of several algorithms a choice parameter selects. */
+export const selectedBy = <P extends Params, World>(
+  param: keyof P & string,
+  probe: Probe<P, World>,
+): Probe<P, World> => ({
+  ...probe,
+  selectedBy: param,
+})
+
 /** Declares a probe that measures the time until an event. `unfinished` is true while the event is still awaited. */
 export const timeUntil = <P extends Params, World>(
   label: string,

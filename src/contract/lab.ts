@@ -111,10 +111,8 @@ export interface View<P extends Params, World> {
 /** Settings under which a diagram or view has nothing to show. */
 interface InactiveRule<P extends Params> {
   readonly when: (params: Values<P>) => boolean
-  /** Key of a preset in which it runs. The inactive tab offers to load it. */
-  readonly preset: string
-  /** Settings to apply on top of the preset, if no preset activates the tab by itself. */
-  readonly set?: Partial<Values<P>>
+  /** Settings that make it run in any scenario. Choosing the view applies them. */
+  readonly set: Partial<Values<P>>
 }
 
 /** What the page shows first for a lab. */
@@ -123,6 +121,8 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly mainSettings: readonly (keyof P & string)[] | ((params: Values<P>) => readonly (keyof P & string)[])
   /** The preset that search and imports open. Links with a query and the CLI default to the first preset. */
   readonly openingPreset?: string
+  /** Keys of the diagrams or views that answer the exercise's design tasks. They have tabs beside the Overview. */
+  readonly exercise?: readonly [string, string, string]
   /** Returns the Overview's diagram: the mechanism that runs under these settings. */
   readonly overviewDiagram: (params: Values<P>) => DiagramKey
   /** Minimum height of the system view in pixels. It collapses when the diagram needs the space. Defaults to 200. */

@@ -270,8 +270,10 @@ function sequenceToMermaid(sequence: Sequence, options: MermaidOptions): Mermaid
   }
   const close = (indent: string, branches: readonly (SequenceBranch<string> | undefined)[]) =>
     frames.push({ id: write(indent, 'end'), branches: branches.map((branch) => messagesOf(branch?.pieces ?? [])) })
+  const isOmitted = (pieces: readonly SequenceStatement<string>[]) =>
+    messagesOf(pieces).every((key) => omit.includes(key))
   const writePiece = (indent: string, piece: SequenceStatement<string>) => {
-    if (messagesOf([piece]).every((key) => omit.includes(key))) return
+    if (isOmitted([piece])) return
     if (typeof piece === 'string') {
       const message = sequence.messages[piece]
       if (!message) return
@@ -280,11 +282,12 @@ function sequenceToMermaid(sequence: Sequence, options: MermaidOptions): Mermaid
       return
     }
     const next = { alt: 'else', par: 'and', opt: undefined, loop: undefined }[piece.frame]
-    piece.branches.forEach((branch, index) => {
-      if (index > 0 && next === undefined) close(indent, [piece.branches[index - 1]])
+    const branches = piece.branches.filter(({ pieces }) => !isOmitted(pieces))
+    branches.forEach((branch, index) => {
+      if (index > 0 && next === undefined) close(indent, [branches[index - 1]])
       writeFrame(indent, index > 0 ? (next ?? piece.frame) : piece.frame, branch)
     })
-    close(indent, next === undefined ? piece.branches.slice(-1) : piece.branches)
+    close(indent, next === undefined ? branches.slice(-1) : branches)
   }
   for (const piece of sequence.order) writePiece('  ', piece)
   return { text: `${text.join('\n')}\n`, parts, nodes: nodeIds, groups: {}, frames }

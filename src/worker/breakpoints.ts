@@ -69,7 +69,7 @@ export class Breakpoints {
     const { now } = this.#run
     for (const item of this.#goals) {
       const { goal } = item.watch
-      const stretch = history.intervalBefore(now, goal.probe, (value) => isWithinGoal(goal, value))
+      const stretch = history.intervalBefore(now, goal.probe, this.#run.params, (value) => isWithinGoal(goal, value))
       item.watch.since = stretch?.[0]
       // The sample at the current time is taken on resume and must not trigger the breakpoint again.
       if (now % this.#lab.sampleInterval === 0)

@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { type Probe, UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { ChartWindow, Readings, Samples } from './protocol.ts'
 
 /**
@@ -11,11 +12,28 @@ const MAX_ROWS = 65_536
 /** A lab with hundreds of probes gets fewer rows, so that its history stays within this many values (64 MB). */
 const MAX_VALUES = 128 * MAX_ROWS
 
+/** What one column samples: a probe, or one option of a probe that a parameter selects. */
+interface Source {
+  readonly probe: Probe<never, unknown>
+  readonly selection?: readonly [param: string, option: string]
+}
+
+function listSources(lab: AnyLab, probe: Probe<never, unknown>): readonly Source[] {
+  const param: string | undefined = probe.selectedBy
+  if (param === undefined) return [{ probe }]
+  return Object.keys(lab.params[param].options).map((option) => ({ probe, selection: [param, option] }))
+}
+
 /** The samples of all probes in a run. Row r holds time r × every × stride. */
 export class SampleHistory {
   readonly #names: readonly string[]
   readonly #probes: readonly Probe<never, unknown>[]
+  readonly #sources: readonly Source[]
+  /** The index of each probe's first column. */
+  readonly #firstColumns: readonly number[]
   readonly #every: Millis
+  /** The latest settings, and the settings with which each column is read under them. */
+  #settings: { readonly params: unknown; readonly byColumn: readonly unknown[] } | undefined
   #columns: Float64Array[]
   #maxRows = MAX_ROWS
   #stride = 1
@@ -25,8 +43,15 @@ export class SampleHistory {
     this.#names = Object.keys(lab.probes)
     this.#probes = Object.values(lab.probes)
     this.#every = lab.sampleInterval
-    this.#columns = this.#names.map(() => new Float64Array(1024))
-    while (this.#maxRows * this.#names.length > MAX_VALUES) this.#maxRows /= 2
+    const sources = this.#probes.map((probe) => listSources(lab, probe))
+    this.#sources = sources.flat()
+    let next = 0
+    this.#firstColumns = sources.map(({ length }) => {
+      next += length
+      return next - length
+    })
+    this.#columns = this.#sources.map(() => new Float64Array(1024))
+    while (this.#maxRows * this.#sources.length > MAX_VALUES) this.#maxRows /= 2
   }
 
   /** Samples every probe, unless this time was already recorded before a rewind. */
@@ -38,11 +63,30 @@ export class SampleHistory {
       if (cell % this.#stride !== 0) return
     }
     if (this.#rows === this.#columns[0]?.length) this.#columns = this.#columns.map(doubled)
-    this.#probes.forEach((probe, i) => {
+    const settings = this.#settingsByColumn(params)
+    this.#sources.forEach(({ probe }, i) => {
       const column = this.#columns[i]
-      if (column) column[this.#rows] = probe.read(world, params as never, time)
+      if (column) column[this.#rows] = probe.read(world, settings[i] as never, time)
     })
     this.#rows += 1
+  }
+
+  #settingsByColumn(params: unknown): readonly unknown[] {
+    if (this.#settings === undefined || this.#settings.params !== params) {
+      const select = ({ selection }: Source): unknown =>
+        selection ? { ...(params as ParamValues), [selection[0]]: selection[1] } : params
+      this.#settings = { params, byColumn: this.#sources.map(select) }
+    }
+    return this.#settings.byColumn
+  }
+
+  /** Returns the samples of a probe, by its index. Those of a selected probe belong to the option in `params`. */
+  #columnOf(probe: number, params: unknown): Float64Array {
+    const isSelected = ({ selection }: Source): boolean =>
+      !selection || (params as ParamValues)[selection[0]] === selection[1]
+    let column = this.#firstColumns[probe]!
+    while (!isSelected(this.#sources[column]!)) column += 1
+    return this.#columns[column]!
   }
 
   #halve(): void {
@@ -58,10 +102,11 @@ export class SampleHistory {
   intervalBefore(
     time: Millis,
     probe: string,
+    params: unknown,
     passes: (value: number) => boolean,
   ): readonly [from: Millis, to: Millis] | undefined {
     const period = this.#every * this.#stride
-    const column = this.#columns[this.#names.indexOf(probe)] as Float64Array
+    const column = this.#columnOf(this.#names.indexOf(probe), params)
     const end = Math.min(this.#rows, Math.ceil(time / period))
     const first = column.subarray(0, end).findLastIndex((value) => !passes(value)) + 1
     return first === end ? undefined : [first * period, (end - 1) * period]
@@ -93,7 +138,7 @@ export class SampleHistory {
     const values: Record<string, Float64Array> = {}
     this.#names.forEach((name, p) => {
       if (only?.has(name) === false) return
-      const column = this.#columns[p] as Float64Array
+      const column = this.#columnOf(p, params)
       const target = new Float64Array(count)
       const counting = this.#probes[p]?.kind === 'count'
       for (let i = 0; i < count; i += 1) {
@@ -114,7 +159,7 @@ export class SampleHistory {
     const grown: Record<string, number> = {}
     this.#names.forEach((name, p) => {
       const total = readings.totals[name]
-      if (total !== undefined) grown[name] = total - ((this.#columns[p] as Float64Array)[since] as number)
+      if (total !== undefined) grown[name] = total - this.#columnOf(p, params)[since]!
     })
     return { ...readings, time: now, grown }
   }

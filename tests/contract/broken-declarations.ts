@@ -53,7 +53,7 @@ export const brokenDeclarations: readonly RuleViolationCase[] = [
         mainSettings: [],
         overviewDiagram: () => 'gate',
         statusOnly: ['gate'],
-        inactive: { way: { when: () => true, preset: 'breaking' } },
+        inactive: { way: { when: () => true, set: {} } },
       },
     },
   },

@@ -1,4 +1,4 @@
-import { listMainSettings } from '../../src/contract/display/layout.ts'
+import { listActivatingSettings, listMainSettings } from '../../src/contract/display/layout.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { ContractRule } from './rule.ts'
 
@@ -8,7 +8,7 @@ export const layoutRules: readonly ContractRule[] = [
   {
     name: 'the layout shows main settings and an active diagram in every preset',
     *violations({ lab }) {
-      const { openingPreset, overviewDiagram, statusOnly = [], inactive = {} } = lab.layout
+      const { openingPreset, overviewDiagram, statusOnly = [], inactive = {}, exercise = [] } = lab.layout
       const paramsOf = (preset: string, set = {}) => ({ ...presetScenario(lab, preset).params, ...set }) as never
       for (const { key } of lab.presets) {
         const params = paramsOf(key)
@@ -22,11 +22,13 @@ export const layoutRules: readonly ContractRule[] = [
       }
       if (openingPreset !== undefined && !lab.presets.some(({ key }) => key === openingPreset))
         yield `${openingPreset} is not a preset`
-      for (const [tab, { when, preset, set }] of Object.entries(inactive)) {
-        if (![...lab.diagrams, ...(lab.views ?? [])].some(({ key }) => key === tab)) yield `${tab} is not a tab`
-        if (!lab.presets.some(({ key }) => key === preset) || when(paramsOf(preset, set)))
-          yield `${preset} does not activate ${tab}`
-      }
+      const keys = [...lab.diagrams, ...(lab.views ?? [])].map(({ key }) => key)
+      for (const tab of [...Object.keys(inactive), ...exercise]) if (!keys.includes(tab)) yield `${tab} is not a tab`
+      for (const [tab, { when }] of Object.entries(inactive))
+        for (const { key } of lab.presets) {
+          const changes = Object.fromEntries(listActivatingSettings(lab, tab, paramsOf(key)))
+          if (when(paramsOf(key, changes))) yield `${key} does not activate ${tab}`
+        }
     },
   },
 ]

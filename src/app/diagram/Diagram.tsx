@@ -4,6 +4,7 @@ import type { ParamValues } from '../../contract/param.ts'
 import { DiagramTooltip } from './DiagramTooltip.tsx'
 import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
+import { moveToFreeCorner } from './free-corner.ts'
 import type { DiagramTarget } from './interaction.ts'
 import { type MountedDiagram, mountDiagram } from './mount.ts'
 import { formatEdgeLabels, getDiagramDefinition } from './source.ts'
@@ -79,8 +80,23 @@ function Zoom({
       if (active) view.follow(active)
     })
   }, [isFollowing, subscribe, live, view])
+  const toolbar = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const element = toolbar.current!
+    const diagram = element.parentElement!
+    // The buttons fade in when the pointer or the focus arrives, and must not move once they are in view.
+    const place = (): void => {
+      if (getComputedStyle(element).opacity === '0') moveToFreeCorner(element, diagram)
+    }
+    diagram.addEventListener('pointerenter', place)
+    diagram.addEventListener('focusin', place)
+    return () => {
+      diagram.removeEventListener('pointerenter', place)
+      diagram.removeEventListener('focusin', place)
+    }
+  }, [])
   return (
-    <div className="diagram-zoom">
+    <div ref={toolbar} className="diagram-zoom">
       <button
         type="button"
         aria-label="Follow active state"

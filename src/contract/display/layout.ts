@@ -1,6 +1,8 @@
+import type { Machine } from '../../machine/machine.ts'
+import type { Drawable } from '../../machine/part.ts'
 import { DESIGN } from '../design/design-slot.ts'
 import type { AnyLab } from '../lab.ts'
-import type { ParamValues } from '../param.ts'
+import type { ParamValue, ParamValues } from '../param.ts'
 
 /** The key of the Code tab. */
 export const CODE = 'code'
@@ -14,7 +16,7 @@ export interface ViewTab {
 }
 
 /**
- * Lists a lab's view tabs in display order. Skips scoped and `statusOnly` diagrams.
+ * Lists a lab's views in display order. Skips scoped and `statusOnly` diagrams.
  */
 export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
   const { views = [], designSlot, layout } = lab
@@ -24,7 +26,7 @@ export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
     ({ key, tab }: { key: string; tab: string }): ViewTab => ({ key, label: tab, kind })
   const overview: ViewTab = { key: system?.key ?? 'overview', label: 'Overview', kind: 'overview' }
   const code: readonly ViewTab[] = lab.solutions || lab.project ? [{ key: CODE, label: 'Code', kind: 'code' }] : []
-  const rest = [
+  const declared = [
     ...code,
     ...leading.map(toTab('custom')),
     ...lab.diagrams
@@ -33,6 +35,8 @@ export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
     ...views.filter(({ first }) => !first).map(toTab('custom')),
     ...(layout.sweepTabs ?? []),
   ].filter(({ key }) => key !== DESIGN)
+  const exercise = (layout.exercise ?? []).flatMap((key) => declared.filter((tab) => tab.key === key))
+  const rest = [...new Set([...exercise, ...declared])]
   if (!designSlot || lab.project?.isRunning) return [overview, ...rest]
   const design: ViewTab = { key: DESIGN, label: 'Your design', kind: 'design' }
   return lab.main === DESIGN ? [design, overview, ...rest] : [overview, ...rest, design]
@@ -46,6 +50,30 @@ export function findViewTab(lab: AnyLab, key: string | undefined): ViewTab {
 
 export function isTabInactive(lab: AnyLab, key: string, params: ParamValues | undefined): boolean {
   return params !== undefined && lab.layout.inactive?.[key]?.when(params as never) === true
+}
+
+/** Whether a view has a tab of its own in Play, instead of an entry in the menu. */
+export const hasOwnTab = (lab: AnyLab, { key, kind }: ViewTab): boolean =>
+  kind === 'overview' || key === listViewTabs(lab)[0].key || lab.layout.exercise?.includes(key) === true
+
+/** Returns the settings that must change before a view has something to show. */
+export function listActivatingSettings(lab: AnyLab, key: string, params: ParamValues): readonly [string, ParamValue][] {
+  const rule = lab.layout.inactive?.[key]
+  if (!rule?.when(params as never)) return []
+  const isNeeded = ([name, value]: [string, ParamValue]): boolean =>
+    params[name] !== value && lab.params[name].shownWhen?.(params) !== false
+  return Object.entries(rule.set as ParamValues).filter(isNeeded)
+}
+
+/** Whether the Overview shows all of a view's diagram, either now or after one choice among the main settings. */
+export function repeatsOverview(lab: AnyLab, { key, kind }: ViewTab, params: ParamValues): boolean {
+  if (kind !== 'diagram' || lab.main === DESIGN || lab.layout.exercise?.includes(key)) return false
+  const drawable: Drawable = lab.partRegistry.diagrams[key]
+  if (drawable.kind === 'machine' && Object.values((drawable as Machine).states).some(({ inner }) => inner))
+    return false
+  const changes = listActivatingSettings(lab, key, params)
+  if (changes.some(([name]) => !listMainSettings(lab, params).includes(name))) return false
+  return lab.layout.overviewDiagram({ ...params, ...Object.fromEntries(changes) } as never) === key
 }
 
 /** Returns the key of the diagram that a tab shows. The Overview shows the user's design while one runs. */

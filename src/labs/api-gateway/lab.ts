@@ -45,8 +45,8 @@ const lab = defineLab({
     systemHeight: 205,
     statusOnly: ['users'],
     inactive: {
-      breaker: { when: ({ guard }) => guard !== 'breaker', preset: 'fast-failure', set: { guard: 'breaker' } },
-      backend: { when: ({ guard }) => guard === 'none' || guard === 'breaker', preset: 'ejection' },
+      breaker: { when: ({ guard }) => guard !== 'breaker', set: { guard: 'breaker' } },
+      backend: { when: ({ guard }) => guard === 'none' || guard === 'breaker', set: { guard: 'outlier' } },
     },
   },
   play,

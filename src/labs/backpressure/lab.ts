@@ -41,16 +41,17 @@ const lab = defineLab({
   layout: {
     mainSettings: ({ reaction }) =>
       reaction === 'credit' ? ['reaction', 'capacity', 'prefetch'] : ['reaction', 'capacity', 'high', 'low'],
+    exercise: ['machine', 'flow', 'outbound'],
     overviewDiagram: ({ overflow, reaction }) =>
       overflow === 'codel' ? 'codel' : reaction === 'credit' ? 'credit' : 'machine',
     isScene: true,
     systemHeight: 204,
     inactive: {
-      credit: { when: ({ reaction }) => reaction !== 'credit', preset: 'credit' },
-      pipeline: { when: ({ system }) => system === 'queue', preset: 'cascade' },
-      codel: { when: ({ overflow }) => overflow !== 'codel', preset: 'bufferbloat', set: { overflow: 'codel' } },
-      outbound: { when: ({ system }) => system !== 'outbound', preset: 'cascade' },
-      inbound: { when: ({ system }) => system !== 'inbound', preset: 'window' },
+      credit: { when: ({ reaction }) => reaction !== 'credit', set: { reaction: 'credit' } },
+      pipeline: { when: ({ system }) => system === 'queue', set: { system: 'outbound' } },
+      codel: { when: ({ overflow }) => overflow !== 'codel', set: { overflow: 'codel' } },
+      outbound: { when: ({ system }) => system !== 'outbound', set: { system: 'outbound' } },
+      inbound: { when: ({ system }) => system !== 'inbound', set: { system: 'inbound' } },
     },
   },
   play,

@@ -41,6 +41,7 @@ const lab = defineLab({
   metrics,
   layout: {
     mainSettings: ['failuresToOpen', 'failureRateToOpen', 'openWait', 'probesToClose'],
+    exercise: ['machine', 'flow', 'threads'],
     overviewDiagram: () => 'machine',
     systemHeight: 172,
     isScene: true,

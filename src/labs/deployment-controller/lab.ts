@@ -51,7 +51,7 @@ const lab = defineLab({
     overviewDiagram: () => 'machine',
     systemHeight: 205,
     isScene: true,
-    inactive: { judge: { when: (values) => !hasCanaryAnalysis(values), preset: 'caught' } },
+    inactive: { judge: { when: (values) => !hasCanaryAnalysis(values), set: { analysis: true, pipeline: true } } },
     sweepTabs: [{ key: 'verdicts', label: 'Verdicts', kind: 'curve' }],
   },
   play,

@@ -7,6 +7,7 @@ import './view/view.css'
 
 const components: Readonly<Record<string, ComponentType<LabViewProps>>> = {
   propagation: PropagationView,
+  spread: PropagationView,
   detection: Timeline,
   merge: Merge,
 }

@@ -41,10 +41,11 @@ const lab = defineLab({
       rumors
         ? ['way', 'fanout', 'roundPeriod', 'k']
         : ['watch', 'probeInterval', 'suspicionMultiplier', 'heartbeatInterval', 'suspectAfter', 'phiThreshold'],
+    exercise: ['spread', 'merge', 'detection'],
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),
     systemHeight: 220,
     isScene: true,
-    inactive: { rumor: { when: ({ rumors }) => !rumors, preset: 'rumor' } },
+    inactive: { rumor: { when: ({ rumors }) => !rumors, set: { rumors: true } } },
   },
   play,
   dials: ['rumorRate', 'loss'],

@@ -42,6 +42,7 @@ const lab = defineLab({
       checkMode === 'background'
         ? ['readyReads', 'readyFall', 'liveReads', 'liveFall']
         : ['liveTimeout', 'liveFall', 'liveReads', 'readyReads', 'checkMode'],
+    exercise: ['flow', 'check', 'dashboard'],
     overviewDiagram: () => 'container',
     systemHeight: 200,
     isScene: true,

@@ -13,7 +13,7 @@ import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
-const leasedOnly = { when: ({ way }: BudgetParams) => way !== 'handed', preset: 'crowd' }
+const leasedOnly = { when: ({ way }: BudgetParams) => way !== 'handed', set: { way: 'handed' } } as const
 
 /** Hierarchical control lab: a parent leases quotas to cells, which enforce them locally. */
 export const hierarchicalControl = defineLab({

@@ -1,6 +1,6 @@
 import { oldest } from '../../base/circular-log.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
 import type { BudgetWorld } from './model/index.ts'
 import type { params, QuotaStrategy } from './params.ts'
 
@@ -24,7 +24,10 @@ const admitted = (way: QuotaStrategy, label: string) =>
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
   served: gauge('Throughput, compared with an ideal limiter', 'share', (world, { way }) => servedRatio(world, way)),
-  missed: gauge('Rejected despite spare budget', 'requests', ({ possible, served }, { way }) => possible - served[way]),
+  missed: selectedBy(
+    'way',
+    gauge('Rejected despite spare budget', 'requests', ({ possible, served }, { way }) => possible - served[way]),
+  ),
   followed: timeUntil(
     'Rebalance time',
     ({ followed }, { way }) => (way !== 'handed' || followed < 0 ? NaN : followed),

@@ -36,7 +36,7 @@ export const oscillation = defineLab({
     // The capacity states would give a hidden instance count away.
     overviewDiagram: ({ blind }) => (blind ? 'loop' : 'balance'),
     systemHeight: 205,
-    inactive: { map: { when: ({ rule }) => rule === 'hand', preset: 'late' } },
+    inactive: { map: { when: ({ rule }) => rule === 'hand', set: { rule: 'share' } } },
   },
   play,
   dials: ['load', 'delay'],

@@ -1,6 +1,6 @@
 import { sum } from '../../base/math.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
 import { totalOutOfSyncTime } from '../../engines/reconciliation/fleet.ts'
 import { ACK, type FleetWorld, PULL, PUSH, strategies, WATCH } from './model/world.ts'
 import type { FleetParams, params } from './params.ts'
@@ -30,22 +30,35 @@ export const probes = {
     '',
     ({ fleets, unacked }, values) => unacked.length - fleets[selectedStrategy(values)]!.outOfSync,
   ),
-  wrong: gauge('Agents out of sync', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.outOfSync),
-  reached: convergence('convergenceTime', 'all'),
-  reachedMost: convergence('convergenceP95', '95%'),
-  reachedHalf: convergence('convergenceP50', 'half'),
-  drifted: gauge('Agents with a dead worker', '', ({ fleets }, values) =>
-    sum(fleets[selectedStrategy(values)]!.drifted),
+  wrong: selectedBy(
+    'way',
+    gauge('Agents out of sync', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.outOfSync),
   ),
-  repaired: gauge('Agents repaired so far', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.repaired),
-  sent: counter('Messages sent', 'messages', ({ fleets }, values) => fleets[selectedStrategy(values)]!.messages),
+  reached: selectedBy('way', convergence('convergenceTime', 'all')),
+  reachedMost: selectedBy('way', convergence('convergenceP95', '95%')),
+  reachedHalf: selectedBy('way', convergence('convergenceP50', 'half')),
+  drifted: selectedBy(
+    'way',
+    gauge('Agents with a dead worker', '', ({ fleets }, values) => sum(fleets[selectedStrategy(values)]!.drifted)),
+  ),
+  repaired: selectedBy(
+    'way',
+    gauge('Agents repaired so far', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.repaired),
+  ),
+  sent: selectedBy(
+    'way',
+    counter('Messages sent', 'messages', ({ fleets }, values) => fleets[selectedStrategy(values)]!.messages),
+  ),
   messageRate: gauge('Mean message rate', '/s', ({ fleets }, values, now) =>
     now > 0 ? Math.round((fleets[selectedStrategy(values)]!.messages * 10_000) / now) / 10 : NaN,
   ),
   wrongShare: gauge('Agents out of sync on average', 'share', ({ fleets, unacked }, values, now) =>
     now > 0 ? totalOutOfSyncTime(fleets[selectedStrategy(values)]!, now) / now / unacked.length : NaN,
   ),
-  peak: gauge('Peak requests per second', '', ({ peak }, values) => peak[selectedStrategy(values)]!),
+  peak: selectedBy(
+    'way',
+    gauge('Peak requests per second', '', ({ peak }, values) => peak[selectedStrategy(values)]!),
+  ),
   sinceChange: gauge('Time since the last change', 'ms', ({ changedAt, desired }, _, now) =>
     desired.revision > 0 ? now - changedAt : NaN,
   ),

@@ -101,7 +101,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Calls',
     'per second',
     'No calls yet.',
-    [series('followedFirst', 'allowed', 'fine'), series('droppedFirst', 'rejected', 'refused')],
+    [series('allowedFirst', 'allowed', 'fine'), series('rejectedFirst', 'rejected', 'refused')],
     { tall: true, floor: 10, shownWhen: alone },
   ),
   bars(
@@ -110,10 +110,10 @@ export const charts: readonly Chart<typeof params>[] = [
     'per second',
     'No calls yet.',
     [
-      series('followedOthers', 'others allowed', 'fine'),
-      series('followedFirst', 'user 1 allowed', 'plain'),
-      series('droppedFirst', 'user 1 rejected', 'refused'),
-      series('droppedOthers', 'others rejected', 'failed'),
+      series('allowedOthers', 'others allowed', 'fine'),
+      series('allowedFirst', 'user 1 allowed', 'plain'),
+      series('rejectedFirst', 'user 1 rejected', 'refused'),
+      series('rejectedOthers', 'others rejected', 'failed'),
     ],
     { tall: true, floor: 10, shownWhen: several },
   ),

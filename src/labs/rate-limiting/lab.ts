@@ -47,12 +47,12 @@ const lab = defineLab({
       if (values.focus === 'distributed') return ['focus', 'limit', 'window', 'order']
       return isWindowLimiter(values) ? ['focus', 'limit', 'window'] : ['focus', 'capacity', 'refill']
     },
+    exercise: ['side', 'bucket', 'gates'],
     overviewDiagram: ({ focus }) => (focus === 'gates' ? 'gates' : focus === 'tokenBucket' ? 'bucket' : 'algorithm'),
     systemHeight: 140,
     isScene: true,
     inactive: {
-      gates: { when: ({ focus, showGates }) => !showGates && focus !== 'gates', preset: 'noisy' },
-      algorithm: { when: (values) => !selectedBranch(values), preset: 'boundary' },
+      algorithm: { when: (values) => !selectedBranch(values), set: { focus: 'fixedWindow' } },
     },
     sweepTabs: [{ key: 'sizes', label: 'Refill and capacity', kind: 'map' }],
   },

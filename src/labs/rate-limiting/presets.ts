@@ -50,7 +50,7 @@ export const presets: readonly LimiterPreset[] = [
     watch: 'Watch both limiters when the window resets.',
     description:
       'Eleven calls arrive just before the window resets at 5 s, and eleven just after. The fixed window ' +
-      'allows nearly twice its limit; the sliding log stays within it. See Side by side.',
+      'allows nearly twice its limit; the sliding log stays within it. See Algorithms side by side.',
     params: onlyRows('showFixedWindow', 'showSlidingLog'),
     acts: [],
     seed: 7,

@@ -82,10 +82,20 @@ const refusedBy = (label: string, ofHybrid: Reason | undefined, ofGates?: Reason
   label,
   unit: 'calls',
   kind: 'count',
+  selectedBy: 'focus',
   read({ totals }, { focus }) {
     const reason = focus === 'hybrid' ? ofHybrid : ofGates
     return reason === undefined ? 0 : totals.reasons[reason]
   },
+})
+
+/** Counts decisions of the charted limiter over the whole run, also from before it was selected. */
+const decisions = (label: string, count: (totals: LimiterTotals, lane: number) => number): LimiterProbe => ({
+  label: `${label} by the charted limiter`,
+  unit: 'calls',
+  kind: 'count',
+  selectedBy: 'focus',
+  read: ({ totals }, { focus }) => count(totals, limiterIndex[focus]),
 })
 
 /** Measurements for charts, metrics and challenge goals. */
@@ -95,6 +105,16 @@ export const probes = {
   followedOthers: total('followedOthers', 'Allowed calls from other users'),
   droppedFirst: total('droppedFirst', 'Rejected calls from user 1'),
   droppedOthers: total('droppedOthers', 'Rejected calls from other users'),
+  allowedFirst: decisions('User 1’s calls allowed', (totals, lane) => totals.admittedFirst[lane]!),
+  rejectedFirst: decisions('User 1’s calls rejected', (totals, lane) => totals.refusedFirst[lane]!),
+  allowedOthers: decisions(
+    'Other calls allowed',
+    (totals, lane) => totals.admitted[lane]! - totals.admittedFirst[lane]!,
+  ),
+  rejectedOthers: decisions(
+    'Other calls rejected',
+    (totals, lane) => totals.refused[lane]! - totals.refusedFirst[lane]!,
+  ),
   released: total('released', 'Released by the leaky queue'),
   waited: total('waited', 'Had to wait for a token'),
   waiting: { label: 'Waiting for a token', unit: 'calls', kind: 'level', read: ({ waiting }) => waiting },
@@ -109,6 +129,7 @@ export const probes = {
     label: 'Entries in the shared set',
     unit: 'calls',
     kind: 'level',
+    selectedBy: 'focus',
     read: (world, { focus, showDistributed }, now) =>
       showDistributed || focus === 'distributed' ? distributedLevel(world, false, world.key, now) : NaN,
   },
@@ -144,6 +165,7 @@ export const probes = {
     label: 'Rejection rate of the charted limiter',
     unit: 'share',
     kind: 'level',
+    selectedBy: 'focus',
     read: ({ stats }, { focus }) => {
       const refused = stats.refused[limiterIndex[focus]] as number
       return share(refused, refused + (stats.admitted[limiterIndex[focus]] as number))
@@ -153,6 +175,7 @@ export const probes = {
     label: 'Theoretical rejection rate',
     unit: 'share',
     kind: 'level',
+    selectedBy: 'focus',
     read: (_, settings) => expectedRejectionRate(settings),
   },
   refusedByUser: refusedBy('Rejected by the per-user limit', 'burst', 'gateUser'),
@@ -209,6 +232,7 @@ export const probes = {
     label: 'Level of the charted limiter',
     unit: '',
     kind: 'level',
+    selectedBy: 'focus',
     read: (world, { focus }, now) =>
       focus === 'hybrid' || focus === 'gates' ? NaN : levelNow(world, limiterIndex[focus], now),
   },

@@ -49,9 +49,9 @@ const lab = defineLab({
     systemHeight: 225,
     statusOnly: ['calls'],
     inactive: {
-      htb: { when: ({ scheduler }) => scheduler !== 'htb', preset: 'burst' },
-      fq: { when: (values) => !usesFqCodel(values), preset: 'modem' },
-      codel: { when: (values) => !usesFqCodel(values), preset: 'modem' },
+      htb: { when: ({ scheduler }) => scheduler !== 'htb', set: { scheduler: 'htb' } },
+      fq: { when: (values) => !usesFqCodel(values), set: { scheduler: 'fqCodel' } },
+      codel: { when: (values) => !usesFqCodel(values), set: { scheduler: 'fqCodel' } },
     },
   },
   play,

@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { gauge, timeUntil } from '../../contract/declare.ts'
+import { gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
 import {
   evaluateStrategy,
   localValue,
@@ -48,8 +48,14 @@ export const probes = {
     (world, values) => world.accepted[selectedStrategy(values)],
   ),
   good: gauge('Correct results', '', (world, values) => selectedResult(world, values).correct),
-  bad: gauge('Incorrect results', '', (world, values) => selectedResult(world, values).incorrect),
-  refused: gauge('Avoidable rejections', '', (world, values) => selectedResult(world, values).rejected),
+  bad: selectedBy(
+    'way',
+    gauge('Incorrect results', '', (world, values) => selectedResult(world, values).incorrect),
+  ),
+  refused: selectedBy(
+    'way',
+    gauge('Avoidable rejections', '', (world, values) => selectedResult(world, values).rejected),
+  ),
   agreed: timeUntil(
     'Time to converge',
     ({ convergenceTime }) => (convergenceTime < 0 ? NaN : convergenceTime),
@@ -60,8 +66,14 @@ export const probes = {
   merge: sold('merge', 'Count with CRDT merge'),
   rights: sold('rights', 'Count with quotas'),
   majority: sold('majority', 'Count with majority approval'),
-  least: gauge('Minimum replica value', '', (world, values) => sortedLocalValues(world, values)[0] ?? NaN),
-  most: gauge('Maximum replica value', '', (world, values) => sortedLocalValues(world, values).at(-1) ?? NaN),
+  least: selectedBy(
+    'way',
+    gauge('Minimum replica value', '', (world, values) => sortedLocalValues(world, values)[0] ?? NaN),
+  ),
+  most: selectedBy(
+    'way',
+    gauge('Maximum replica value', '', (world, values) => sortedLocalValues(world, values).at(-1) ?? NaN),
+  ),
   rightsRefused: gauge('Avoidable rejections with quotas', '', ({ rejected }, { shared }) =>
     shared === 'tickets' ? rejected.rights : NaN,
   ),

@@ -45,7 +45,7 @@ function choose(name: string, value: string): void {
 const press = (name: string) =>
   act(() => [...page.querySelectorAll('button')].find(({ textContent }) => textContent === name)?.click())
 
-test('the Merge view starts with the example tables and their result', () => {
+test('without membership lists, the merge view shows the example tables and their result', () => {
   show('merge', { local: '' })
   expect(rows()).toEqual([
     { member: 'A', merged: 'alive v5', rule: 'higher version (local)' },
@@ -86,11 +86,21 @@ test('merging an applied result again changes nothing', () => {
   expect(rows().map(({ merged }) => merged)).toEqual(['alive v5', 'dead v4', 'dead v2', 'alive v1'])
 })
 
-test('the tables of two running nodes can be loaded', () => {
-  const run = playPreset('death', 15_000)
-  show('merge', readMembershipTables(run.world, run.params, run.now))
-  press('Load tables of n0 and n1')
-  expect(rows().find(({ member }) => member === 'n3')).toEqual({ member: 'n3', merged: 'dead v0', rule: 'equal' })
+test('the merge view follows the run until the user changes its tables', () => {
+  const showAt = (time: number): void => {
+    const run = playPreset('death', time)
+    show('merge', readMembershipTables(run.world, run.params, run.now))
+  }
+  const crashed = () => rows().find(({ member }) => member === 'n3')?.merged
+  showAt(1000)
+  expect(crashed()).toBe('alive v0')
+  showAt(15_000)
+  expect(crashed()).toBe('dead v0')
+  press('Swap tables')
+  showAt(1000)
+  expect(crashed()).toBe('dead v0')
+  press('Follow the run')
+  expect(crashed()).toBe('alive v0')
 })
 
 test('the tables of two nodes on opposite sides of a partition are shown at once', () => {

@@ -48,7 +48,7 @@ function backendStates(world: GatewayWorld): Highlight {
 export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
   {
     key: 'gates',
-    tab: 'Filters',
+    tab: 'Filter chain',
     highlight: filterRates,
     describeMove: describeFilter,
     labels: (values) => ({ beforeRefused: overLabel(values, 'before'), afterRefused: overLabel(values, 'after') }),
@@ -83,7 +83,7 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
     omits: ({ guard }, taken) =>
       unlessTaken(guard === 'outlier' ? ['trial', 'recovers', 'failsTrial'] : ['returns', 'panics', 'calms'], taken),
   },
-  { key: 'messages', tab: 'Messages', highlight, describeMove: describeMessage },
+  { key: 'messages', tab: 'Request sequence', highlight, describeMove: describeMessage },
   {
     key: 'users',
     tab: 'Users',

@@ -129,5 +129,5 @@ export type RequestPathData = ReturnType<typeof readRequestPath>
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, GatewayWorld>[] = [
   { key: 'way', tab: 'Request path', read: readRequestPath, first: true },
-  { key: 'requests', tab: 'Requests', read: ({ recent }) => deepCopy(recent), first: true },
+  { key: 'requests', tab: 'Recent requests', read: ({ recent }) => deepCopy(recent), first: true },
 ]

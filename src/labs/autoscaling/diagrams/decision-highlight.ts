@@ -28,7 +28,7 @@ const ends: Readonly<Record<ScalingOutcome, string>> = {
 
 /** Highlights the last evaluation's outcome and annotates the flowchart with its values. */
 export function decisionHighlight(world: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
-  if (params.policy === 'hpa') return { current: [], notes: { metrics: 'see the Kubernetes HPA tab' } }
+  if (params.policy === 'hpa') return { current: [], notes: { metrics: 'the HPA decides' } }
   const last = lastDecision(world.decisionLog)
   if (!last) return { current: [], notes: { metrics: 'not evaluated yet' } }
   const { min, max } = instanceLimits(params)

@@ -119,7 +119,7 @@ const describeTransition = (move: ScalingMove): MoveDetails =>
 export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   {
     key: 'decision',
-    tab: 'Decision',
+    tab: 'Decision flow',
     highlight: decisionHighlight,
     labels: decisionLabels,
     omits: decisionOmits,
@@ -129,13 +129,19 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   },
   {
     key: 'machine',
-    tab: 'Anti-flapping',
+    tab: 'Anti-flapping states',
     highlight: machineHighlight,
     labels: machineLabels,
     omits: machineOmits,
     describeMove: describeTransition,
   },
-  { key: 'hpa', tab: 'Kubernetes HPA', highlight: hpaHighlight, omits: hpaOmits, describeMove: describeEvaluation },
+  {
+    key: 'hpa',
+    tab: 'Kubernetes HPA in full',
+    highlight: hpaHighlight,
+    omits: hpaOmits,
+    describeMove: describeEvaluation,
+  },
 ]
 
 const threshold = (upper: number, lower: number): Labels => ({

@@ -20,7 +20,7 @@ export default function MatrixTable({ data }: { readonly data: unknown }) {
   const { isActive, live, past, rows } = data as DecisionTable
   return (
     <div className="scaling-matrix">
-      <table className="scaling-rows" data-idle={!isActive}>
+      <table className="scaling-rows">
         <caption>
           {isActive
             ? 'Decision matrix. The first matching row applies.'
@@ -40,7 +40,7 @@ export default function MatrixTable({ data }: { readonly data: unknown }) {
           ))}
         </tbody>
       </table>
-      {isActive && <Past past={past} />}
+      <Past past={past} />
     </div>
   )
 }

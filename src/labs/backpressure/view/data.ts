@@ -210,5 +210,5 @@ const readBuffer =
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, PressureWorld>[] = [
   { key: 'queue', tab: 'Queue', read: readQueueView, first: true },
-  { key: 'pipeline', tab: 'Buffers', read: readQueueView },
+  { key: 'pipeline', tab: 'Buffer levels', read: readQueueView },
 ]

@@ -27,7 +27,7 @@ function callHighlight({ requests }: ChainWorld, values: ChainParams): Highlight
 export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
   {
     key: 'call',
-    tab: 'Calls',
+    tab: 'Call states',
     chooser: 'watched',
     highlight: callHighlight,
     describeMove: describeCall,
@@ -38,7 +38,7 @@ export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
   },
   {
     key: 'request',
-    tab: 'Messages',
+    tab: 'Request sequence',
     describeMove: describeMessage,
     highlight: () => ({ current: [] }),
     omits: (values) => [

@@ -189,5 +189,5 @@ export const diagrams: readonly Diagram<typeof params, BreakerWorld>[] = [
     omits: flowOmits,
     describeMove: (move) => ({ object: 'breaker', reason: explainAnswer(move) }),
   },
-  { key: 'threads', tab: 'Threads', highlight: threadsHighlight, labels: threadsLabels, omits: threadsOmit },
+  { key: 'threads', tab: 'Thread safety', highlight: threadsHighlight, labels: threadsLabels, omits: threadsOmit },
 ]

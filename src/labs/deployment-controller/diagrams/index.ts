@@ -44,10 +44,10 @@ export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
     describeMove: describeRelease,
     reserves: ['fails', ...rollback],
   },
-  { key: 'judge', tab: 'Analysis', highlight: () => ({ current: [] }), describeMove: describeCheckMove },
+  { key: 'judge', tab: 'Canary analysis', highlight: () => ({ current: [] }), describeMove: describeCheckMove },
   {
     key: 'reconcile',
-    tab: 'Reconcile',
+    tab: 'Reconcile loop',
     describeMove: describePass,
     highlight({ config, rollout }, set) {
       const {

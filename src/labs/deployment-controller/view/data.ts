@@ -159,5 +159,5 @@ export const readHistoryView = ({ checks, release, seconds }: ReleaseWorld, set:
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, ReleaseWorld>[] = [
   { key: 'system', tab: 'System', read: readSystemView, first: true },
-  { key: 'history', tab: 'Timeline', read: readHistoryView, first: true },
+  { key: 'history', tab: 'Rollout timeline', read: readHistoryView, first: true },
 ]

@@ -153,11 +153,22 @@ const markClient = ({ values: { client } }: LockMove): MoveDetails => ({ object:
 
 /** The lock lab's diagrams, in tab order. */
 export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
-  { key: 'acquisition', tab: 'Acquisition', highlight: sequenceHighlight('acquisition'), describeMove: markClient },
-  { key: 'holding', tab: 'Holding', highlight: sequenceHighlight('holding'), describeMove: markClient },
+  {
+    key: 'acquisition',
+    tab: 'Lock acquisition',
+    highlight: sequenceHighlight('acquisition'),
+    omits: ({ service, waiting }) => (waiting === 'none' && service !== 'lease' ? ['queued', 'called'] : []),
+    describeMove: markClient,
+  },
+  {
+    key: 'holding',
+    tab: 'Renewal and write sequence',
+    highlight: sequenceHighlight('holding'),
+    describeMove: markClient,
+  },
   {
     key: 'life',
-    tab: 'Life cycle',
+    tab: 'Token state machine',
     highlight: lifeHighlight,
     labels: machineLabels,
     omits: lifeOmits,
@@ -166,15 +177,21 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
   },
   {
     key: 'client',
-    tab: 'Clients',
+    tab: 'Client states',
     highlight: clientHighlight,
     omits: clientOmits,
     describeMove: describeClient(({ lock }) => lock.state),
   },
-  { key: 'storage', tab: 'Storage', highlight: storageHighlight, omits: storageOmits, describeMove: markClient },
+  {
+    key: 'storage',
+    tab: 'Token check at the storage',
+    highlight: storageHighlight,
+    omits: storageOmits,
+    describeMove: markClient,
+  },
   {
     key: 'election',
-    tab: 'Election',
+    tab: 'Leader election',
     highlight: electionHighlight,
     omits: electionOmits,
     describeMove: describeClient(({ candidate }) => candidate.state),

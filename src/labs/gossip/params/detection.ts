@@ -103,7 +103,7 @@ export const displayParams = group('mechanism', {
     17,
     '',
     'Observer node',
-    'The node whose membership list is shown, or the next running node if it is down. The Detection view also ' +
+    'The node whose membership list is shown, or the next running node if it is down. Detection timeline also ' +
       'shows the nodes that follow it.',
     { min: 0, max: 10_000, scale: 'log', advanced: true },
   ),

@@ -17,7 +17,7 @@ import { memberLooks } from './member-looks.ts'
 const alive = (version: number): MembershipEntry => ({ state: 'alive', version })
 const dead = (version: number): MembershipEntry => ({ state: 'dead', version })
 
-/** The tables shown initially, unless a partition separates the two nodes whose tables can be loaded. */
+/** The exercise's tables. They also stand in while the run has no two membership lists. */
 const example = {
   local: { A: alive(5), B: alive(3), C: dead(2) },
   remote: { A: alive(4), B: dead(4), D: alive(1) },
@@ -31,12 +31,13 @@ interface Draft {
   readonly remote: MembershipTable
 }
 
-/** Editor for two membership tables that shows the merge result and deciding rule for each member. */
+/** Merges the membership tables of two running nodes, with the deciding rule for each member. An edit freezes them. */
 export function Merge({ data }: { readonly data: unknown }) {
   const live = data as MembershipTablePair
   const [edited, setDraft] = useState<Draft>()
-  const loaded = { local: live.localTable, remote: live.remoteTable }
-  const draft: Draft = edited ?? (live.isSplit ? loaded : example)
+  const hasLiveTables = live.local !== ''
+  const isLive = hasLiveTables && !edited
+  const draft: Draft = isLive ? { local: live.localTable, remote: live.remoteTable } : (edited ?? example)
   const [config, setConfig] = useState<MergeConfig>({ rule: 'incarnation', remoteDead: 'dead' })
   const rows = mergeTables(draft.local, draft.remote, config)
   const back = mergeTables(draft.remote, draft.local, config)
@@ -44,7 +45,7 @@ export function Merge({ data }: { readonly data: unknown }) {
     const { [member]: _, ...rest } = draft[side]
     setDraft({ ...draft, [side]: entry ? { ...rest, [member]: entry } : rest })
   }
-  const button = (label: string, next: Draft) => (
+  const button = (label: string, next: Draft | undefined) => (
     <button type="button" className="button small" onClick={() => setDraft(next)}>
       {label}
     </button>
@@ -53,7 +54,11 @@ export function Merge({ data }: { readonly data: unknown }) {
     <div className="gossip-merge">
       <MergeSettings config={config} members={rows.map(({ member }) => member)} onChange={setConfig} />
       <table>
-        <caption className="unseen">Two membership tables and their merge</caption>
+        <caption>
+          {isLive
+            ? `Live tables of ${live.local} (local) and ${live.remote} (remote)${live.isSplit ? ', across the partition' : ''}`
+            : 'These tables do not follow the run.'}
+        </caption>
         <thead>
           <tr>
             <th scope="col">Member</th>
@@ -79,7 +84,7 @@ export function Merge({ data }: { readonly data: unknown }) {
         {button('Add a member', withMember(draft))}
         {button('Swap tables', { local: draft.remote, remote: draft.local })}
         {button('Apply merge', { ...draft, local: toMembershipTable(rows) })}
-        {live.local !== '' && button(`Load tables of ${live.local} and ${live.remote}`, loaded)}
+        {hasLiveTables && edited && button('Follow the run', undefined)}
       </p>
     </div>
   )

@@ -155,7 +155,7 @@ function describeResponse({ key, values: { replica, inRow = 0, needed = 0 }, lat
 export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   {
     key: 'flow',
-    tab: 'Aggregation',
+    tab: 'Check architecture',
     highlight: flowHighlight,
     labels: flowLabels,
     omits: flowOmits,
@@ -163,7 +163,7 @@ export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   },
   {
     key: 'check',
-    tab: 'Check',
+    tab: 'Check state flow',
     highlight: checkHighlight,
     labels: checkLabels,
     omits: checkOmits,
@@ -171,7 +171,7 @@ export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   },
   {
     key: 'container',
-    tab: 'Container',
+    tab: 'Container states',
     highlight: containerHighlight,
     labels: containerLabels,
     omits: containerOmits,

@@ -40,7 +40,7 @@ export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   },
   {
     key: 'balance',
-    tab: 'Capacity',
+    tab: 'Capacity states',
     highlight: (world, values, now) => {
       const { ready, state } = world
       const isOnTarget = Math.abs(requiredInstances(values, now) - ready) <= SETTLING_TOLERANCE

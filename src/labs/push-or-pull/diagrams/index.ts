@@ -103,7 +103,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     highlight: (world) => countByState(states, statesOf(world)),
     describeMove: describeWatcher,
   },
-  { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }), describeMove: describeAgent },
+  { key: 'messages', tab: 'Message sequence', highlight: () => ({ current: [] }), describeMove: describeAgent },
   {
     key: 'controller',
     tab: 'Controller',

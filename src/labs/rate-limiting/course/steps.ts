@@ -298,7 +298,7 @@ export const lesson: Lesson<P> = {
       speed: 0.5,
       pauseAt: floodEnds,
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
-      screen: { ...tiers, series: ['droppedFirst', 'droppedOthers'] },
+      screen: { ...tiers, series: ['rejectedFirst', 'rejectedOthers'] },
       prediction: {
         question: 'Whose calls are rejected during the flood?',
         options: [

@@ -119,7 +119,17 @@ const measured = (column: 'admitted' | 'refused' | 'peak', label: string) =>
     read: ({ designStats }: LimiterWorld) => designStats?.[column][0] ?? 0,
   }) as const
 
-const charted = ['followedFirst', 'followedOthers', 'droppedFirst', 'droppedOthers'] as const
+/** The probes that a design's counters replace, with the counter of each. */
+const charted = [
+  ['followedFirst', 'followedFirst'],
+  ['followedOthers', 'followedOthers'],
+  ['droppedFirst', 'droppedFirst'],
+  ['droppedOthers', 'droppedOthers'],
+  ['allowedFirst', 'followedFirst'],
+  ['allowedOthers', 'followedOthers'],
+  ['rejectedFirst', 'droppedFirst'],
+  ['rejectedOthers', 'droppedOthers'],
+] as const
 
 const hidden = ['loss', 'share', 'sizes']
 
@@ -184,7 +194,9 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
   hides: hidden,
   unchecked: [],
   probes: {
-    ...Object.fromEntries(charted.map((name) => [name, createDesignCounterProbe(name, probes[name].label, 'calls')])),
+    ...Object.fromEntries(
+      charted.map(([name, counter]) => [name, createDesignCounterProbe(counter, probes[name].label, 'calls')]),
+    ),
     admitted: measured('admitted', 'Allowed'),
     refused: measured('refused', 'Rejected'),
     most: measured('peak', 'Peak calls in any window'),

@@ -119,7 +119,7 @@ function listOtherBranches(settings: LimiterParams): readonly string[] {
 export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   {
     key: 'bucket',
-    tab: 'Token bucket',
+    tab: 'Token bucket flow',
     highlight: bucketHighlight,
     omits: bucketOmits,
     describeMove: () => ({ object: 'tokens' }),
@@ -127,7 +127,7 @@ export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   },
   {
     key: 'gates',
-    tab: 'Multi-tier limits',
+    tab: 'Multi-user limiter',
     highlight: gatesHighlight,
     omits: gatesOmits,
     describeMove: describeTierMove,

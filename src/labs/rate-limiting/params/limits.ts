@@ -138,6 +138,18 @@ export const visibilityParamName = (
 ): `show${Capitalize<(typeof selectableLimiters)[number]>}` =>
   `show${lane.charAt(0).toUpperCase()}${lane.slice(1)}` as `show${Capitalize<(typeof selectableLimiters)[number]>}`
 
-/** Whether no limiter is switched on for comparison, so that every view shows only the selected one. */
+/** Whether no limiter is switched on for comparison, so that the Overview shows only the selected one. */
 export const showsOnlySelected = (params: ParamValues): boolean =>
   !selectableLimiters.some((lane) => params[visibilityParamName(lane)])
+
+type Limiter = (typeof selectableLimiters)[number]
+
+/** One limiter of each family: a token bucket, a sliding window and a leaky bucket. */
+const CLASSIC_LIMITERS: readonly Limiter[] = ['tokenBucket', 'slidingLog', 'leakyQueue']
+
+/** The limiters of the side-by-side view. Until the user picks any, it has the selected one and two to compare. */
+export function listComparedLimiters(params: ParamValues): readonly Limiter[] {
+  if (!showsOnlySelected(params)) return selectableLimiters.filter((lane) => params[visibilityParamName(lane)])
+  const compared = [...new Set([params['focus'] as Limiter, ...CLASSIC_LIMITERS])].slice(0, CLASSIC_LIMITERS.length)
+  return selectableLimiters.filter((lane) => compared.includes(lane))
+}

@@ -53,18 +53,18 @@ function queueModelOf(settings: LimiterParams): QueueModel | undefined {
 const queue = (slots: number, load: number): QueueModel | undefined =>
   !Number.isInteger(slots) || slots > MAX_SLOTS || load > MAX_LOAD ? undefined : { kind: 'queue', slots, load }
 
-const last: { law: QueueModel; share: number } = { law: { kind: 'erlang', slots: 0, load: 0 }, share: NaN }
+/** The latest result for each limiter, since every sample asks for all of them. */
+const latest = new Map<LimiterParams['focus'], QueueModel & { readonly share: number }>()
 
 /** Returns the charted limiter's theoretical long-run rejection rate, or NaN if no formula applies. */
 export function expectedRejectionRate(settings: LimiterParams): number {
   const law = poisson(settings) ? queueModelOf(settings) : undefined
   if (law === undefined) return NaN
-  const { kind, load, slots } = law
-  if (last.law.kind !== kind || last.law.slots !== slots || last.law.load !== load) {
-    last.law = law
-    last.share = shareOf(law)
-  }
-  return last.share
+  const known = latest.get(settings.focus)
+  if (known?.kind === law.kind && known.slots === law.slots && known.load === law.load) return known.share
+  const share = shareOf(law)
+  latest.set(settings.focus, { ...law, share })
+  return share
 }
 
 function shareOf({ kind, load, slots }: QueueModel): number {

@@ -5,8 +5,7 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 import { createTimeScale } from '../../../view/time-scale.ts'
 import { useSize, useWidth } from '../../../view/use-width.ts'
 import { selectableLimiters } from '../model/lanes.ts'
-import type { LimiterParams } from '../params/index.ts'
-import { limitParams, showsOnlySelected, visibilityParamName } from '../params/limits.ts'
+import { limitParams, listComparedLimiters, visibilityParamName } from '../params/limits.ts'
 import type { LimiterRow, SideBySideData } from './data.ts'
 import { formatFill } from './level.ts'
 import { Arrivals, LimiterPlot } from './Plots.tsx'
@@ -62,13 +61,12 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
   )
 }
 
-/** Selects which limiters are shown. Without a selection, the charted one is shown, and it stays when another joins it. */
+/** Selects which limiters are shown. The first change keeps the others that the view opened with. */
 function Choice({ params, onSet }: Pick<LabViewProps, 'params' | 'onSet'>) {
-  const settings = params as LimiterParams
-  const alone = showsOnlySelected(settings) ? visibilityParamName(settings.focus) : undefined
+  const shown: readonly string[] = listComparedLimiters(params).map(visibilityParamName)
   const toggle = (name: string): void => {
-    if (alone) onSet(alone, true)
-    onSet(name, !params[name])
+    for (const other of shown) if (other !== name && !params[other]) onSet(other, true)
+    onSet(name, !shown.includes(name))
   }
   return (
     <fieldset className="limiters-choice" aria-label="Shown side by side">
@@ -76,8 +74,8 @@ function Choice({ params, onSet }: Pick<LabViewProps, 'params' | 'onSet'>) {
         <label key={name}>
           <input
             type="checkbox"
-            checked={name === alone || settings[name]}
-            disabled={name === alone}
+            checked={shown.includes(name)}
+            disabled={shown.length === 1 && shown.includes(name)}
             onChange={() => toggle(name)}
           />
           {limitParams[name].label}

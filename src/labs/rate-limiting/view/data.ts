@@ -4,19 +4,12 @@ import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { flowchartLimiter } from '../model/buckets.ts'
 import type { LevelCurveSettings } from '../model/config.ts'
 import { historySlot, oldestHistoryIndex } from '../model/history.ts'
-import {
-  LIMITER_COUNT,
-  type LimiterLane,
-  lanes,
-  limiterIndex,
-  limiterName,
-  selectableLimiters,
-} from '../model/lanes.ts'
+import { type LaneKey, LIMITER_COUNT, type LimiterLane, lanes, limiterIndex, limiterName } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'
 import { describeTierLimit } from '../model/tier-limits.ts'
 import { type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
-import { showsOnlySelected, visibilityParamName } from '../params/limits.ts'
+import { listComparedLimiters, showsOnlySelected } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { readMechanism } from './mechanism.ts'
 import { getHybridLevels, getQuotaStatus, getTierStatuses } from './quota-status.ts'
@@ -72,11 +65,13 @@ export const describeSource = ({ countBy, users, watched }: LimiterParams): stri
     : `from user ${Math.min(watched, users)}’s IP address`
 }
 
-/** Returns the visible limiters in display order. Naive versions replace or follow the correct ones. */
-export function visibleLimiters(params: LimiterParams): readonly number[] {
-  const only = showsOnlySelected(params) ? params.focus : undefined
-  return selectableLimiters.flatMap((key) => {
-    if (key !== only && !params[visibilityParamName(key)]) return []
+/** Returns the limiters that the Overview and the captions cover. */
+export const visibleLimiters = (params: LimiterParams): readonly number[] =>
+  listLanes(showsOnlySelected(params) ? [params.focus] : listComparedLimiters(params), params)
+
+/** Returns the lanes of limiters in display order. Naive versions replace or follow the correct ones. */
+function listLanes(limiters: readonly LaneKey[], params: LimiterParams): readonly number[] {
+  return limiters.flatMap((key) => {
     const own = limiterIndex[key]
     const { twin } = lanes[own] as LimiterLane
     if (twin === undefined || params.code === 'correct') return [own]
@@ -110,7 +105,7 @@ export function readSideBySide(world: LimiterWorld, params: LimiterParams, now: 
     boundaries: boundariesBetween(world.rules.at(-1) as LevelCurveSettings, from, now),
     rows: [
       ...designRow(world, calls),
-      ...visibleLimiters(params).map((lane) => rowOf(world, params, lane, calls, from, now)),
+      ...listLanes(listComparedLimiters(params), params).map((lane) => rowOf(world, params, lane, calls, from, now)),
     ],
   }
 }
@@ -235,5 +230,5 @@ export type LimiterSystemData = ReturnType<typeof readSystem>
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, LimiterWorld>[] = [
   { key: 'system', tab: 'System', read: readSystem, first: true },
-  { key: 'side', tab: 'Side by side', read: readSideBySide, first: true },
+  { key: 'side', tab: 'Algorithms side by side', read: readSideBySide, first: true },
 ]

@@ -21,11 +21,17 @@ function unusedRoles({ preVote }: ClusterParams, taken: (part: string) => boolea
 }
 
 export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
-  { key: 'roles', tab: 'Roles', highlight: roles, omits: unusedRoles, describeMove: describeNode },
-  { key: 'request', tab: 'Request', chooser: 'watched', highlight: () => ({ current: [] }), describeMove: markNode },
+  { key: 'roles', tab: 'Node roles', highlight: roles, omits: unusedRoles, describeMove: describeNode },
+  {
+    key: 'request',
+    tab: 'Request path',
+    chooser: 'watched',
+    highlight: () => ({ current: [] }),
+    describeMove: markNode,
+  },
   {
     key: 'decision',
-    tab: 'Log entry',
+    tab: 'Log entry states',
     describeMove: describeEntry,
     highlight: ({ code, ledger, minQuorums }) => ({
       current: [],

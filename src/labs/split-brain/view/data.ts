@@ -117,6 +117,6 @@ export type SideViewData = ClusterViewData['sides'][number]
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, ClusterWorld>[] = [
   { key: 'network', tab: 'Network', read: readClusterView, first: true },
-  { key: 'logs', tab: 'Logs', read: readClusterView },
-  { key: 'resolvers', tab: 'Resolvers', read: readClusterView },
+  { key: 'logs', tab: 'Replicated logs', read: readClusterView },
+  { key: 'resolvers', tab: 'Conflict resolution', read: readClusterView },
 ]

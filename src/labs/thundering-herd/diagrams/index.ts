@@ -51,7 +51,7 @@ const markParticipant = ({ key }: HerdMove): MoveDetails => ({
 export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
   {
     key: 'entry',
-    tab: 'State machine',
+    tab: 'Cache entry states',
     highlight: ({ cache, trace, watched }) => ({
       current: [stateOf(cache, watched)],
       since: trace.history.at(-1)!.from,
@@ -73,7 +73,7 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
   },
   {
     key: 'refresh',
-    tab: 'Messages',
+    tab: 'Refresh sequence',
     describeMove: markParticipant,
     highlight: () => ({ current: [] }),
     omits: (values, taken) =>

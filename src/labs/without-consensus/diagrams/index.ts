@@ -39,7 +39,7 @@ export function overviewDiagram(values: ShopParams): 'rights' | 'replica' | 'buy
 export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
   {
     key: 'replica',
-    tab: 'Replication',
+    tab: 'Update and merge',
     highlight: replicaHighlight,
     describeMove: describeReplication,
     labels: ({ way }) => ({ merges: way === 'overwrite' ? 'overwrite' : 'merge' }),
@@ -54,10 +54,10 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     describeMove: describeRequest,
     unselected: (values) => (selectedStrategy(values) === 'majority' ? ['asksCopy', 'copyYes', ...ticketEdges] : []),
   },
-  { key: 'meet', tab: 'Gossip', highlight: () => ({ current: [] }), describeMove: describeReplication },
+  { key: 'meet', tab: 'Gossip sequence', highlight: () => ({ current: [] }), describeMove: describeReplication },
   {
     key: 'rights',
-    tab: 'Quota',
+    tab: 'Quota states',
     highlight: (world) => countByState(['inHand', 'asking', 'out'], statesOf(world)),
     describeMove: (move) => ({ ...describeShop(move), from: statesOf(move.before)[move.values['shop']! - 1] }),
   },

@@ -259,8 +259,8 @@ export const tasks: readonly ExerciseTask[] = [
     title: 'Membership merge',
     design: 'Define how two nodes merge their membership tables, so that the result does not depend on the order.',
     watch:
-      'Each row names the rule that decided it. Edit a version to change the winner. In the running cluster, a ' +
-      'node crashes at 5 s and is declared dead: use “Load tables” to merge two live tables.',
+      'The view merges the live tables of two nodes. A node crashes at 5 s and is declared dead. Each row names ' +
+      'the rule that decided it. Edit a version to change the winner.',
     scenario: 'death',
     view: 'merge',
     controls: [],

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
-import { isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
+import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { rememberPlayView } from '../../../state/routing/lab-tabs.ts'
@@ -8,17 +8,19 @@ import { useComparison, useIsWithout } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
-import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
+import { useMediaQuery } from '../../../ui/use-media.ts'
 import { usePinned } from '../../../ui/use-pinned.ts'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
 import { ComparedViews, WithoutViews } from './lazy-views.tsx'
+import { openView } from './open-view.ts'
 import { FIGURE_TABS, usePhoneFigure } from './use-phone-figure.ts'
-import { AllViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
-import { TabView } from './Views.tsx'
+import { MoreViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
+import { PHONE_WIDTH, TabView } from './Views.tsx'
 
 /** The largest part of a small window's height that the stage may cover while the settings scroll below it. */
 const MAX_PINNED_SHARE = 0.72
@@ -46,9 +48,9 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const { figure, select, items } = usePhoneFigure(isOverview && !hasGraph)
   const [chart] = figure === 'chart' && params ? listFirstCharts(lab, params) : []
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
-  const shown = tabs.filter(
-    ({ key, kind }, index) => listsAllViews || index === 0 || kind === 'overview' || key === tab.key,
-  )
+  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px)`)
+  const ownTabs = listViewTabs(lab).filter((view) => (isPhone ? view.kind === 'overview' : hasOwnTab(lab, view)))
+  const shown = listsAllViews ? tabs : [...ownTabs, ...(ownTabs.some(({ key }) => key === tab.key) ? [] : [tab])]
   const caption = (
     <CaptionBar tab={tab} withSummary={!hasSummary}>
       {explainsSteps && <WhyButton />}
@@ -73,15 +75,9 @@ export function Stage({ lab, stacked, children }: StageProps) {
           <Tabs label="Views" panel="view" tabs={FIGURE_TABS} selected={figure} onSelect={select} />
         )}
         {!figure && (
-          <Tabs
-            label="Views"
-            panel="view"
-            tabs={shown}
-            selected={tab.key}
-            onSelect={(key) => selectView(lab.id, key)}
-          />
+          <Tabs label="Views" panel="view" tabs={shown} selected={tab.key} onSelect={(key) => openView(lab, key)} />
         )}
-        {!listsAllViews && <AllViewsMenu lab={lab} labelled />}
+        {!listsAllViews && <MoreViewsMenu lab={lab} tabs={figure ? [tab] : ownTabs} />}
         <ViewOptionsMenu figures={items} />
       </header>
       <SharedCaption />

@@ -1,28 +1,41 @@
 import { ChevronDown, Settings2 } from 'lucide-react'
-import { isTabInactive, listViewTabs } from '../../../../contract/display/layout.ts'
+import { listViewTabs, repeatsOverview, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { togglePanels } from '../../../state/page/panels.ts'
 import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { selectView, setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
+import { setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
 import { Menu, type MenuItem } from '../../../ui/Menu.tsx'
+import { describeActivation, openView } from './open-view.ts'
 
-/** Lists every view, including those that have no tab because they are inactive. */
-export function AllViewsMenu({ lab, labelled = false }: { readonly lab: AnyLab; readonly labelled?: boolean }) {
+interface MoreViewsProps {
+  readonly lab: AnyLab
+  /** The views that have a tab beside the menu. A slide has no tabs, and its button is only an icon. */
+  readonly tabs?: readonly ViewTab[]
+}
+
+/** Lists the views that have no tab. One that only repeats the Overview's diagram is left to links. */
+export function MoreViewsMenu({ lab, tabs }: MoreViewsProps) {
   const selected = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
-  const items = listViewTabs(lab).map(({ key, label }) => ({
-    key,
-    label,
-    ...(isTabInactive(lab, key, params) && { note: 'Inactive in this scenario' }),
-    checked: key === selected.key,
-    onSelect: () => selectView(lab.id, key),
-  }))
+  const isListed = (view: ViewTab): boolean =>
+    !tabs?.some(({ key }) => key === view.key) && !(params && repeatsOverview(lab, view, params))
+  const items = listViewTabs(lab)
+    .filter(isListed)
+    .map(({ key, label }) => {
+      const change = describeActivation(lab, key, params)
+      return {
+        key,
+        label,
+        ...(change !== '' && { note: `Sets ${change}` }),
+        checked: key === selected.key,
+        onSelect: () => openView(lab, key),
+      }
+    })
   const icon = <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
-  if (labelled)
-    return <Menu label="More views" className="button plain" button={<>More views {icon}</>} items={items} />
-  return <Menu label="All views" className="icon-button" align="end" button={icon} items={items} />
+  if (!tabs) return <Menu label="All views" className="icon-button" align="end" button={icon} items={items} />
+  return <Menu label="More views" className="button plain" button={<>More views {icon}</>} items={items} />
 }
 
 /** `figures` are a phone's choices of what stays above the sliders. */

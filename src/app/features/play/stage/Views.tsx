@@ -2,12 +2,10 @@ import { useContext, useRef } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { isTabInactive, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { isCode, type ParamValues } from '../../../../contract/param.ts'
-import { presetScenario, withSettings } from '../../../../scenario/scenario.ts'
+import { isCode } from '../../../../contract/param.ts'
 import { useWidth } from '../../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { TRACES_VIEW } from '../../../state/page/traces.ts'
-import { openPreset, openScenario } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { withInterpreter } from '../../../state/session/loaded-labs.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -18,6 +16,7 @@ import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
 import { Overview } from './Overview.tsx'
 import { OverviewDiagram } from './OverviewDiagram.tsx'
+import { activateView, describeActivation } from './open-view.ts'
 
 const CodePanel = lazyComponent('The code', () => withInterpreter(import('../code/CodePanel.tsx')))
 const DiagramChooser = lazyComponent('The selector', () => import('./DiagramChooser.tsx'))
@@ -91,17 +90,14 @@ function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false
   )
 }
 
+/** A link or a later change can leave the selected view with nothing to show. */
 function InactiveNotice({ lab, tab }: TabViewProps) {
-  const { preset, set } = lab.layout.inactive?.[tab.key] ?? {}
-  const load = (): void => {
-    if (set) openScenario(withSettings(presetScenario(lab, preset), set as ParamValues), true, { preset })
-    else void openPreset(lab, preset)
-  }
+  const change = useDisplayedRun(({ frame }) => describeActivation(lab, tab.key, frame?.params))
   return (
     <p className="inactive-notice">
-      This view is inactive in the current scenario.
-      <button type="button" className="button small primary" onClick={load}>
-        Load a scenario that uses it
+      This view does not run with these settings.
+      <button type="button" className="button small primary" onClick={() => activateView(lab, tab.key)}>
+        Set {change}
       </button>
     </p>
   )

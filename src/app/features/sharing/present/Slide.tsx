@@ -10,7 +10,7 @@ import { RunProgress } from '../../play/playback/RunProgress.tsx'
 import Timeline from '../../play/playback/Timeline.tsx'
 import { Clock, PlayButton } from '../../play/playback/Transport.tsx'
 import { RunFigure } from '../../play/stage/Figure.tsx'
-import { AllViewsMenu } from '../../play/stage/ViewMenus.tsx'
+import { MoreViewsMenu } from '../../play/stage/ViewMenus.tsx'
 import { RunQrCode } from './QrCode.tsx'
 
 /** The slide is laid out at this height and scaled up, so 11 px text becomes 18 px at 1080p. */
@@ -57,7 +57,7 @@ export default function Slide({ onLeave, placeholder, children }: SlideProps) {
           {lab && <Timeline lab={lab} compact editable={false} />}
           <Clock />
           {children}
-          {lab && <AllViewsMenu lab={lab} />}
+          {lab && <MoreViewsMenu lab={lab} />}
           <IconButton label="Full screen" name="enlarge" icon={Maximize} onClick={() => void setFullScreen(true)} />
           <IconButton label="Exit presentation (Esc)" icon={X} onClick={onLeave} />
         </section>

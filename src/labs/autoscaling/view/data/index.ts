@@ -8,6 +8,6 @@ import { readSystem } from './system.ts'
 /** Data sources for this lab's custom views. */
 export const views: readonly View<typeof params, ScalingWorld>[] = [
   { key: 'system', tab: 'System', read: readSystem, first: true },
-  { key: 'instances', tab: 'Instances', read: readInstances },
-  { key: 'matrix', tab: 'Decision table', read: readMatrix },
+  { key: 'instances', tab: 'Instance history', read: readInstances },
+  { key: 'matrix', tab: 'Multi-metric grid', read: readMatrix },
 ]

@@ -9,7 +9,7 @@ import { readHolders } from './timeline.ts'
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, LockWorld>[] = [
   { key: 'holders', tab: 'Holders', read: readLockSystem, first: true },
-  { key: 'timeline', tab: 'Timeline', read: readHolders, first: true },
-  { key: 'fencing', tab: 'Fencing', read: readFencing, first: true },
-  { key: 'messages', tab: 'Messages', read: readMessages },
+  { key: 'timeline', tab: 'Timeline of holders', read: readHolders, first: true },
+  { key: 'fencing', tab: 'Safety with fencing', read: readFencing, first: true },
+  { key: 'messages', tab: 'Message timeline', read: readMessages },
 ]

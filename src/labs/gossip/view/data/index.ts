@@ -8,6 +8,7 @@ import { readMembershipTables } from './tables.ts'
 /** Custom views, rendered by `View.tsx`. */
 export const views: readonly View<typeof params, GossipWorld>[] = [
   { key: 'propagation', tab: 'Propagation', read: readPropagationFrame, first: true },
-  { key: 'detection', tab: 'Detection', read: readDetectionTimeline },
-  { key: 'merge', tab: 'Merge', read: readMembershipTables },
+  { key: 'spread', tab: 'Propagation pattern', read: readPropagationFrame },
+  { key: 'detection', tab: 'Detection timeline', read: readDetectionTimeline },
+  { key: 'merge', tab: 'Membership merge', read: readMembershipTables },
 ]

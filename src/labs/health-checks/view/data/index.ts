@@ -8,6 +8,6 @@ import { readSystemFrame } from './system.ts'
 /** Custom views, rendered by `View.tsx`. */
 export const views: readonly View<typeof params, HealthWorld>[] = [
   { key: 'system', tab: 'System', read: readSystemFrame, first: true },
-  { key: 'dashboard', tab: 'Dashboard', read: readDashboard },
+  { key: 'dashboard', tab: 'Status dashboard', read: readDashboard },
   { key: 'strips', tab: 'Status history', read: readStatusTimeline },
 ]

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { PLAY } from '../../src/contract/play.ts'
+import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
+import type { Command } from '../../src/worker/protocol.ts'
+import { Session } from '../../src/worker/session.ts'
+import { loadLabsWithTools } from '../labs/with-tools.ts'
+
+const labs = await loadLabsWithTools()
+
+test.each([
+  ['rate-limiting', { background: 20 }, { focus: 'fixedWindow' }],
+  ['rate-limiting', { background: 20 }, { focus: 'gcra' }],
+  ['rate-limiting', { background: 20 }, { focus: 'distributed' }],
+  ['rate-limiting', { background: 20 }, { focus: 'hybrid' }],
+  ['push-or-pull', {}, { way: 'pull' }],
+  ['without-consensus', {}, { way: 'majority' }],
+] as const)('%s, %o: after a switch to %o, the charts show the history of that algorithm', (id, load, algorithm) => {
+  const lab = labs.find((each) => each.id === id)!
+  const readCharts = (from: ParamValues) => {
+    const session = new Session([lab], () => 0)
+    const say = (command: Command) => session.handle({ ...command, id: 0, detail: { from: 0, to: 8000, points: 80 } })
+    say({ kind: 'open', scenario: withSettings(presetScenario(lab, PLAY), { ...load, ...from }) })
+    say({ kind: 'go', to: { time: 8000, event: Infinity }, jump: true, budget: Infinity })
+    const { values } = say({ kind: 'act', act: { set: algorithm } }).detail!.samples
+    return lab.charts.flatMap(({ series }) => series.map(({ probe }) => [probe, [...values[probe]!]] as const))
+  }
+  const switched = readCharts({})
+  expect(switched.some(([, samples]) => samples.some((value) => value > 0))).toBe(true)
+  expect(switched).toEqual(readCharts(algorithm))
+})
