@@ -56,7 +56,7 @@ export interface Playground<P extends Params, World> {
   /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
   readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
   /** The same run without the mechanism. */
-  readonly without?: Without<P, World>
+  readonly without: Without<P, World>
 }
 
 /** Returns the virtual time per wall-clock time at which a lab's Play opens. */

@@ -1,4 +1,4 @@
-import type { Millis, Unit } from '../base/units.ts'
+import type { Millis } from '../base/units.ts'
 import type { Params, ParamValues, Values } from './param.ts'
 
 /** A total over the whole run, by which the runs with and without the mechanism are compared. */
@@ -8,13 +8,18 @@ export interface Figure<P extends Params, World> {
   /** Called for every frame, so keep it cheap. Work that is stuck or late must not make the value look better. */
   readonly read: (world: World, params: Values<P>, now: Millis) => number
   /** Absent for a count, whose noun is in `text`. */
-  readonly unit?: Extract<Unit, 'ms' | 'share'>
-  /** Set for a count of good things. It is told as a difference: "5 fewer calls succeeded". */
+  readonly unit?: 'ms'
+  /**
+   * Set for a count of good things, of which only the difference is told: "5 fewer calls succeeded". Subtract the
+   * requests offered from a noisy count of successes, so that a long healthy period does not widen its margin.
+   */
   readonly isBenefit?: true
   /** The smallest difference that matters. Defaults to 1. */
   readonly margin?: number
-  /** The fraction of the larger value by which the runs can differ by chance. Defaults to 0. */
-  readonly noise?: number
+  /** Set if the runs can differ by chance. The margin then grows with the square root of the value, as chance does. */
+  readonly isNoisy?: true
+  /** For a price: the key of a gain that it outweighs if it is the larger of the two. */
+  readonly outweighs?: string
 }
 
 /** How a lab runs without its mechanism, and how the two runs are compared. `tests/contract/without.ts` checks it. */
@@ -23,8 +28,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly label: (params: Values<P>) => string
   /** What is left out, as it reads after "with" or "without": "the breaker". */
   readonly name: (params: Values<P>) => string
-  /** The settings that turn the mechanism off, or that select its simplest alternative. They hold for the whole run. */
-  readonly set: Partial<Values<P>>
+  /** Returns the settings that turn the mechanism off, or select its simplest alternative, for a run's initial settings. */
+  readonly set: (initial: Values<P>) => Partial<Values<P>>
   /** The act that turns the mechanism off at time 0, if no setting does. */
   readonly act?: string
   /** Acts that operate the mechanism, which the run without it leaves out. */
@@ -33,8 +38,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly keepsDesign?: true
   /** Whether a run has the mechanism off. By default, it has if all of `set` applies. */
   readonly isOff?: (params: Values<P>, world: World) => boolean
-  /** What to try while the runs do not differ, as a sentence. */
-  readonly hint: string
+  /** What to try while the mechanism has gained nothing, as a sentence. Empty if the user is already trying it. */
+  readonly hint: (params: Values<P>) => string
   /** What the mechanism is for, most important first. The first that differs decides whether it helps. */
   readonly gains: Readonly<Record<string, Figure<P, World>>>
   /** What the mechanism can cost, most important first. */
@@ -42,37 +47,53 @@ export interface Without<P extends Params = Params, World = unknown> {
 }
 
 /** The declaration of any lab, with its type parameters erased. */
-export type AnyWithout = Omit<Without, 'set'> & { readonly set: ParamValues }
+export type AnyWithout = Omit<Without, 'set'> & { readonly set: (initial: ParamValues) => ParamValues }
 
 /** What a run has come to at one instant. */
 export interface RunOutcome {
   /** The mechanism's name under the run's current settings. */
   readonly name: string
   readonly isOff: boolean
+  readonly hint: string
   /** The values of the lab's gains and prices, by key. */
   readonly figures: Readonly<Record<string, number>>
 }
 
-type Declared<P extends Params, World> = Omit<Without<P, World>, 'label' | 'name'> & {
+type Declared<P extends Params, World> = Omit<Without<P, World>, 'label' | 'name' | 'set' | 'hint'> & {
+  readonly hint: string | Without<P, World>['hint']
+  readonly set: Partial<Values<P>> | Without<P, World>['set']
   readonly name: string | Without<P, World>['name']
 }
 
 /** Declares a lab's run without its mechanism. The switch is named after the mechanism. */
-export function defineWithout<P extends Params, World>({ name, ...rest }: Declared<P, World>): Without<P, World> {
+export function defineWithout<P extends Params, World>({
+  name,
+  hint,
+  set,
+  ...rest
+}: Declared<P, World>): Without<P, World> {
   const nameOf = typeof name === 'string' ? () => name : name
-  return { ...rest, name: nameOf, label: (params) => `Without ${nameOf(params)}` }
+  const setOf = typeof set === 'function' ? set : () => set
+  return {
+    ...rest,
+    name: nameOf,
+    set: setOf,
+    hint: typeof hint === 'string' ? () => hint : hint,
+    label: (params) => `Without ${nameOf(params)}`,
+  }
 }
 
 /** Reads the outcome of a run at its current position. */
 export function readOutcome<P extends Params, World>(
-  { name, set, isOff, gains, prices }: Without<P, World>,
+  { name, set, hint, isOff, gains, prices }: Without<P, World>,
   { world, params, now }: { readonly world: World; readonly params: Values<P>; readonly now: Millis },
 ): RunOutcome {
   const figures: Record<string, number> = {}
   for (const [key, { read }] of Object.entries({ ...gains, ...prices })) figures[key] = read(world, params, now)
   return {
     name: name(params),
-    isOff: isOff?.(params, world) ?? Object.entries(set).every(([key, value]) => params[key] === value),
+    hint: hint(params),
+    isOff: isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value),
     figures,
   }
 }

@@ -6,7 +6,12 @@ import type { AnyWithout } from '../contract/without.ts'
 import { type Scenario, withDesign, withSettings } from './scenario.ts'
 
 /** Returns what remains of an act once it can neither operate the mechanism nor change the settings that turn it off. */
-function keepOff(lab: AnyLab, { set, omittedActs = [] }: AnyWithout, act: PlannedAct): readonly PlannedAct[] {
+function keepOff(
+  lab: AnyLab,
+  { omittedActs = [] }: AnyWithout,
+  set: ParamValues,
+  act: PlannedAct,
+): readonly PlannedAct[] {
   const declared = lab.acts[act.do ?? '']
   if (!declared) return [act]
   if (omittedActs.includes(act.do ?? '')) return []
@@ -26,7 +31,8 @@ export function withoutMechanism(scenario: Scenario, lab: AnyLab): Scenario {
   const without = lab.play?.without as AnyWithout | undefined
   if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
   const builtIn = without.keepsDesign || !scenario.params[DESIGN] ? scenario : withDesign(lab, scenario, '')
-  const off = withSettings(builtIn, without.set)
-  const acts = off.acts.flatMap((act) => keepOff(lab, without, act))
+  const set = without.set(scenario.params)
+  const off = withSettings(builtIn, set)
+  const acts = off.acts.flatMap((act) => keepOff(lab, without, set, act))
   return { ...off, acts: without.act ? [{ at: 0, do: without.act }, ...acts] : acts }
 }

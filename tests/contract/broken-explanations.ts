@@ -28,6 +28,11 @@ const cases: readonly RuleViolationCase[] = [
     message: /any.rejected is 1, but the run has 0/,
     lab: withCaption(({ world }) => say('Some were rejected.', { rejected: world.rejected + 1 })),
   },
+  {
+    rule: 'captions without the mechanism have the run’s figures and do not hide harm',
+    message: /any.rejected is 1, but the run has 0/,
+    lab: withCaption(() => say('Some were rejected.', { rejected: 1 })),
+  },
   { rule: IN_PRESETS, message: /nothing verifies any.doors/, lab: withCaption(() => say('Doors.', { doors: 7 })) },
   { rule: IN_PRESETS, message: /contains “1 requests”/, lab: withCaption(() => say('It rejected 1 requests.')) },
   {

@@ -1,6 +1,8 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { PLAY, type TrackedStop } from '../../src/contract/play.ts'
+import { defineWithout } from '../../src/contract/without.ts'
 import { overAdmittingLab, type RuleViolationCase } from './broken.ts'
+import type { params } from './toy-diagrams.ts'
 import { type ToyParams, type ToyWorld, toyLab } from './toy-lab.ts'
 
 const preset = {
@@ -15,7 +17,15 @@ const preset = {
   shows: { by: 5000, parts: { 'way.yes': 5 } },
 } as const
 
-const play = { charts: ['refused'], metrics: ['refused'] }
+const without = defineWithout<typeof params, ToyWorld>({
+  name: 'the gate',
+  set: { strict: false },
+  hint: 'Send a burst.',
+  gains: { served: { text: 'the slots took {n} {call|calls}', read: ({ calls, refused }) => calls - refused } },
+  prices: { refused: { text: '{n} {call was|calls were} rejected', read: ({ refused }) => refused } },
+})
+
+const play = { charts: ['refused'], metrics: ['refused'], without }
 
 /** The toy lab with a Play that satisfies every rule. */
 export const playableToyLab: AnyLab = {
@@ -78,5 +88,25 @@ export const brokenPlays: readonly RuleViolationCase[] = [
     rule: 'Play follows one request to its outcome when it is sent during a fault',
     message: /no outcome after breaks=/,
     lab: losesTrack,
+  },
+  {
+    rule: 'Without keeps the mechanism off and replays everything else, whatever the user does',
+    message: /the mechanism is on/,
+    lab: withPlay({ without: { ...without, set: () => ({}), isOff: ({ strict }: ToyParams) => !strict } }),
+  },
+  {
+    rule: 'Without gives both runs the same arrivals and faults',
+    message: /load differs/,
+    lab: withPlay({ without: { ...without, set: () => ({ strict: false, load: 'random' }) } }),
+  },
+  {
+    rule: 'Without shows that the mechanism helps under the lab’s fault',
+    message: /no clear gain/,
+    lab: withPlay({ without: { ...without, gains: {} } }),
+  },
+  {
+    rule: 'Without tells the two runs’ figures in a short sentence of a steady kind',
+    message: /does not have/,
+    lab: withPlay({ without: { ...without, gains: { served: { ...without.gains['served'], text: 'few got in' } } } }),
   },
 ]

@@ -24,6 +24,7 @@ import { textRules } from './texts.ts'
 import { thorough } from './thorough.ts'
 import { viewRules } from './views.ts'
 import { warningRules } from './warnings.ts'
+import { withoutCaptionRule, withoutRules } from './without.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -43,7 +44,7 @@ const quickRules: readonly ContractRule[] = [
 ]
 
 /** Rules on captions, steps and Why. */
-export const explainingRules: readonly ContractRule[] = [...captionRules, ...stepRules, ...whyRules]
+export const explainingRules: readonly ContractRule[] = [...captionRules, withoutCaptionRule, ...stepRules, ...whyRules]
 
 /** Rules that simulate many scenarios. */
 const slowRules: readonly ContractRule[] = [
@@ -57,6 +58,7 @@ const slowRules: readonly ContractRule[] = [
   ...warningRules,
   ...viewRules,
   ...slowPlayRules,
+  ...withoutRules,
   ...explainingRules,
 ]
 

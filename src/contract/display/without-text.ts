@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, formatPercent, formatRoundedDuration, pluralize } from '../../base/units.ts'
+import { formatNumber, formatRoundedDuration, pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { Params } from '../param.ts'
 import type { Figure, RunOutcome, Without } from '../without.ts'
@@ -11,6 +11,7 @@ interface Difference {
   readonly figure: AnyFigure
   readonly withValue: number
   readonly withoutValue: number
+  readonly gap: number
   /** Whether the run with the mechanism has the better value. */
   readonly isBetter: boolean
 }
@@ -19,26 +20,37 @@ interface Difference {
 export interface WithoutAccount {
   /** `same`: no difference yet. `costs`: a price and no gain. `off`: the user's own run has the mechanism off too. */
   readonly kind: 'same' | 'helps' | 'worse' | 'costs' | 'off'
-  /** Plain text, of one or two sentences. */
+  /** Plain text, short enough for two lines. */
   readonly text: string
   /** The keys of the figures that the text reports, in its order. */
   readonly figures: readonly string[]
 }
 
-function listDifferences(figures: Without['gains'], withIt: RunOutcome, withoutIt: RunOutcome): Difference[] {
+/** A difference that the previous account reported stays until it falls below this part of its margin. */
+const HYSTERESIS = 0.5
+
+function listDifferences(
+  figures: Without['gains'],
+  withIt: RunOutcome,
+  withoutIt: RunOutcome,
+  reported: readonly string[],
+): Difference[] {
   return Object.entries(figures).flatMap(([key, figure]) => {
-    const { margin = 1, noise = 0, isBenefit = false } = figure
+    const { margin = 1, isNoisy = false, isBenefit = false } = figure
     const withValue = withIt.figures[key] ?? NaN
     const withoutValue = withoutIt.figures[key] ?? NaN
-    const matters = Math.abs(withValue - withoutValue) >= Math.max(margin, noise * Math.max(withValue, withoutValue))
-    return matters ? { key, figure, withValue, withoutValue, isBetter: isBenefit === withValue > withoutValue } : []
+    const size = Math.max(margin, Math.abs(withValue), Math.abs(withoutValue))
+    const threshold = (isNoisy ? Math.sqrt(margin * size) : margin) * (reported.includes(key) ? HYSTERESIS : 1)
+    const gap = Math.abs(withValue - withoutValue)
+    const isBetter = isBenefit ? withValue > withoutValue : withValue < withoutValue
+    const looksDifferent = formatFigure(figure, withValue) !== formatFigure(figure, withoutValue)
+    return gap >= threshold && looksDifferent ? { key, figure, withValue, withoutValue, gap, isBetter } : []
   })
 }
 
-/** Formats a figure's value as the sentence shows it. */
-export function formatFigure({ unit }: Pick<AnyFigure, 'unit'>, value: number): string {
-  if (unit === 'ms') return value < 1000 ? formatDuration(Math.round(value)) : formatRoundedDuration(value)
-  return unit === 'share' ? formatPercent(value) : formatNumber(Math.round(value))
+function formatFigure({ unit }: AnyFigure, value: number): string {
+  if (unit !== 'ms') return formatNumber(Math.round(value))
+  return value < 50 ? '0 s' : formatRoundedDuration(value)
 }
 
 const fillClause = (text: string, count: number, value: string): string =>
@@ -46,37 +58,53 @@ const fillClause = (text: string, count: number, value: string): string =>
     .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => pluralize(Math.round(count), one, many))
     .replace('{n}', value)
 
-function describeDifference({ figure, withValue, withoutValue, isBetter }: Difference): string {
-  if (figure.isBenefit) {
-    const gap = Math.abs(withValue - withoutValue)
+/** Tells a difference as a clause. One that does not decide the comparison leaves out “instead of 0”. */
+function describeDifference({ figure, withValue, withoutValue, gap, isBetter }: Difference, decides: boolean): string {
+  if (figure.isBenefit)
     return fillClause(figure.text, gap, `${formatFigure(figure, gap)} ${isBetter ? 'more' : 'fewer'}`)
-  }
   const clause = fillClause(figure.text, withValue, formatFigure(figure, withValue))
-  return withoutValue === 0 ? clause : `${clause} instead of ${formatFigure(figure, withoutValue)}`
+  return withoutValue === 0 && !decides ? clause : `${clause} instead of ${formatFigure(figure, withoutValue)}`
 }
 
 /** Tells the deciding difference, and then the most important one that points the other way. */
 function weigh(name: string, deciding: Difference, all: readonly Difference[]): WithoutAccount {
   const opposite = all.find(({ isBetter }) => isBetter !== deciding.isBetter)
-  const first = describeDifference(deciding)
+  const first = describeDifference(deciding, true)
   const figures = opposite ? [deciding.key, opposite.key] : [deciding.key]
-  const second = opposite ? ` ${deciding.isBetter ? 'In return' : 'However'}, ${describeDifference(opposite)}.` : ''
+  const link = deciding.isBetter ? 'In return' : 'However'
+  const second = opposite ? ` ${link}, ${describeDifference(opposite, false)}.` : ''
   return deciding.isBetter
     ? { kind: 'helps', text: `With ${name}, ${first}.${second}`, figures }
     : { kind: 'worse', text: `The run with ${name} does worse: ${first}.${second}`, figures }
 }
 
-/** Gives the mechanism's gain and price, from the outcomes of the runs with and without it at the same instant. */
-export function describeWithout(lab: AnyLab, withIt: RunOutcome, withoutIt: RunOutcome): WithoutAccount {
+/** Returns the first gain, unless a price of the same kind is larger. After “helps”, it must be a quarter larger. */
+function findDeciding(gain: Difference, prices: readonly Difference[], previous?: WithoutAccount): Difference {
+  const limit = previous?.kind === 'helps' ? gain.gap * 1.25 : gain.gap
+  const outweighs = ({ figure, gap, isBetter }: Difference) => figure.outweighs === gain.key && !isBetter && gap > limit
+  return (gain.isBetter && prices.find(outweighs)) || gain
+}
+
+/**
+ * Gives the mechanism's gain and price, from the outcomes of the runs with and without it at the same instant. During
+ * playback, pass the `previous` account, which keeps a difference near its margin from coming and going.
+ */
+export function describeWithout(
+  lab: AnyLab,
+  withIt: RunOutcome,
+  withoutIt: RunOutcome,
+  previous?: WithoutAccount,
+): WithoutAccount {
   const without = lab.play?.without as Without | undefined
   if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
-  const { name } = withIt
-  if (withIt.isOff) return { kind: 'off', text: `Your settings also leave this run without ${name}.`, figures: [] }
-  const gains = listDifferences(without.gains, withIt, withoutIt)
-  const prices = listDifferences(without.prices, withIt, withoutIt)
-  if (gains[0]) return weigh(name, gains[0], [...gains, ...prices])
-  const price = prices.find(({ isBetter }) => !isBetter)
-  if (!price) return { kind: 'same', text: `There is no clear difference yet. ${without.hint}`, figures: [] }
-  const text = `With ${name}, ${describeDifference(price)}, for no gain so far. ${without.hint}`
+  const { name, hint } = withIt
+  if (withIt.isOff) return { kind: 'off', text: `Your settings leave both runs without ${name}.`, figures: [] }
+  const gains = listDifferences(without.gains, withIt, withoutIt, previous?.figures ?? [])
+  const prices = listDifferences(without.prices, withIt, withoutIt, previous?.figures ?? [])
+  if (gains[0]) return weigh(name, findDeciding(gains[0], prices, previous), [...gains, ...prices])
+  const price = prices[0]
+  if (!price) return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
+  if (price.isBetter) return weigh(name, price, prices)
+  const text = `With ${name}, ${describeDifference(price, false)}. There is no clear gain yet. ${hint}`.trim()
   return { kind: 'costs', text, figures: [price.key] }
 }

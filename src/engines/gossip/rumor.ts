@@ -151,7 +151,11 @@ function updateStopCounter(rumor: Rumor, config: RumorConfig, node: number, usef
   const count = (rumor.count[node] as number) + 1
   rumor.count[node] = count
   const ends = config.interest === 'coin' ? rng.bernoulli(1 / config.k) : count >= config.k
-  if (!ends) return
+  if (ends) stopSpreading(rumor, node)
+}
+
+/** Makes an infective node keep the rumor to itself. */
+export function stopSpreading(rumor: Rumor, node: number): void {
   rumor.state[node] = REMOVED
   rumor.infective -= 1
 }

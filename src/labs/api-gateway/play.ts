@@ -2,6 +2,7 @@ import type { Playground } from '../../contract/play.ts'
 import type { GatewayWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { listTrackedStops } from './view/tracked-request.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, GatewayWorld> = {
   buttons: [['noisy', 'calm']],
@@ -23,4 +24,5 @@ export const play: Playground<typeof params, GatewayWorld> = {
       }
     return undefined
   },
+  without,
 }

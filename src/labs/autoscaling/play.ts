@@ -2,6 +2,7 @@ import type { Playground } from '../../contract/play.ts'
 import type { ScalingWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { canScale } from './view/data/system.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, ScalingWorld> = {
   buttons: [['surge']],
@@ -22,4 +23,5 @@ export const play: Playground<typeof params, ScalingWorld> = {
       set: { beneath: true },
     }
   },
+  without,
 }

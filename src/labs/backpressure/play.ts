@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { PressureWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, PressureWorld> = {
   buttons: [['burst']],
@@ -15,4 +16,5 @@ export const play: Playground<typeof params, PressureWorld> = {
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'item', stops: ({ tracked }) => tracked.stops },
+  without,
 }

@@ -2,6 +2,7 @@ import type { Playground } from '../../contract/play.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
 import type { ChainWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, ChainWorld> = {
   charts: ['line', 'users'],
@@ -16,4 +17,5 @@ export const play: Playground<typeof params, ChainWorld> = {
       set: { begins: 'canFinish' },
     }
   },
+  without,
 }

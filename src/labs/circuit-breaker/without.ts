@@ -10,7 +10,7 @@ export const without = defineWithout<typeof params, BreakerWorld>({
   act: 'disable',
   omittedActs: ['reset', 'force', 'disable'],
   isOff: (_, { audit }) => audit.state === 'disabled',
-  hint: 'Take the backend down.',
+  hint: ({ backend }) => (backend === 'up' ? 'Take the backend down.' : ''),
   gains: {
     timedOut: {
       text: '{n} {caller|callers} waited for a timeout',
@@ -23,6 +23,7 @@ export const without = defineWithout<typeof params, BreakerWorld>({
       text: '{n} {call|calls} succeeded',
       read: ({ requests }) => requests.served.succeeded,
       isBenefit: true,
+      outweighs: 'failed',
     },
     rejected: { text: '{n} {call was|calls were} rejected', read: ({ totals }) => totals.rejected + totals.fallback },
   },

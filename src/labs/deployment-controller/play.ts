@@ -2,6 +2,7 @@ import type { Playground } from '../../contract/play.ts'
 import { isDeployment } from '../../engines/rollout/rollout.ts'
 import type { ReleaseWorld } from './model/world.ts'
 import { hasCanaryAnalysis, type params } from './params/index.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, ReleaseWorld> = {
   charts: ['share', 'answers'],
@@ -15,4 +16,5 @@ export const play: Playground<typeof params, ReleaseWorld> = {
       set: isDeployment(values) ? { pipeline: true } : { analysis: true },
     }
   },
+  without,
 }

@@ -14,6 +14,9 @@ export const without = defineWithout<typeof params, LockWorld>({
     stale: { text: 'the storage accepted {n} stale {write|writes}', read: ({ totals }) => totals.conflicts },
   },
   prices: {
-    rejected: { text: '{n} {write was|writes were} rejected', read: ({ totals }) => totals.rejected },
+    rejected: {
+      text: '{n} harmless {write was|writes were} rejected',
+      read: ({ totals }) => totals.harmlessRejections,
+    },
   },
 })

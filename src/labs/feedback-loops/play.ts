@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { FeedbackWorld } from './model/index.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, FeedbackWorld> = {
   charts: ['calls', 'users'],
@@ -14,4 +15,5 @@ export const play: Playground<typeof params, FeedbackWorld> = {
       set: { late: 'again', tries: Math.max(1, tries) },
     }
   },
+  without,
 }

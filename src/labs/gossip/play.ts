@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { GossipWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
@@ -11,4 +12,5 @@ export const play: Playground<typeof params, GossipWorld> = {
       ? { text: 'Failure detection is off, so no node notices a crash.', label: 'Enable SWIM', set: { watch: 'swim' } }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'rumor', stops: ({ tracked }) => tracked.stops },
+  without,
 }

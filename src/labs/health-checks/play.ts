@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { HealthWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, HealthWorld> = {
   buttons: [['dbDown', 'heal']],
@@ -28,4 +29,5 @@ export const play: Playground<typeof params, HealthWorld> = {
       set: { liveReads: 'own' },
     }
   },
+  without,
 }

@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { BudgetWorld } from './model/index.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, BudgetWorld> = {
   charts: ['limits', 'leasedLoad', 'staticLoad', 'centralLoad', 'served'],
@@ -14,4 +15,5 @@ export const play: Playground<typeof params, BudgetWorld> = {
           set: { way: 'handed' },
         }
       : undefined,
+  without,
 }

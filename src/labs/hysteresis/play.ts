@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, SwitchingWorld> = {
   charts: ['reading', 'changes'],
@@ -13,4 +14,5 @@ export const play: Playground<typeof params, SwitchingWorld> = {
       set: { band: 0.1 },
     }
   },
+  without,
 }

@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { LoopWorld } from './model/index.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, LoopWorld> = {
   charts: ['instances', 'picture', 'requests'],
@@ -13,4 +14,5 @@ export const play: Playground<typeof params, LoopWorld> = {
           set: { rule: 'share' },
         }
       : undefined,
+  without,
 }

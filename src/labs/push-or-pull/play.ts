@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { FleetWorld } from './model/world.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, FleetWorld> = {
   charts: ['wrong', 'messages'],
@@ -14,4 +15,5 @@ export const play: Playground<typeof params, FleetWorld> = {
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'change', stops: ({ tracked }) => tracked.stops },
+  without,
 }

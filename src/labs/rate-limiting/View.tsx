@@ -27,7 +27,7 @@ export default function View({ compact = false, compared, data, speed }: LabView
   const allowed = sum((sender) => sender.allowed)
   const rate = sum((sender) => sender.allowedRate + sender.rejectedRate)
   const place = useTraffic(now, speed, rate, Math.max(RATE_PER_MARKER, rate / MAX_MARKERS))
-  const hasLimiter = !(compact && isUnlimited)
+  const hasLimiter = system.isLimiting && !(compact && isUnlimited)
   const counts = `${formatNumber(allowed)} allowed, ${formatNumber(sum((sender) => sender.rejected))} rejected`
   return (
     <Scene

@@ -3,13 +3,21 @@ import type { LimiterWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { playLimits } from './presets.ts'
 import { isUnlimited } from './view/traffic.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, LimiterWorld> = {
   charts: ['count', 'meter', 'ahead', 'reasons', 'tokens', 'window', 'queue', 'outcomes', 'users'],
   metrics: ['admitted', 'refused'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (values) =>
-    isUnlimited(values)
-      ? { text: 'The limit is too high to protect the backend.', label: 'Set a limit', set: playLimits }
-      : undefined,
+    !values.limiting
+      ? {
+          text: 'Rate limiting is off, so every call reaches the backend.',
+          label: 'Enable limiter',
+          set: { limiting: true },
+        }
+      : isUnlimited(values)
+        ? { text: 'The limit is too high to protect the backend.', label: 'Set a limit', set: playLimits }
+        : undefined,
+  without,
 }

@@ -27,7 +27,8 @@ const level = (lane: LaneKey, label: string, unit: 'tokens' | 'calls'): LimiterP
   label,
   unit,
   kind: 'level',
-  read: (world, _, now) => limiterLevel(world, configOf(world, limiterIndex[lane]), limiterIndex[lane], world.key, now),
+  read: (world, { limiting }, now) =>
+    limiting ? limiterLevel(world, configOf(world, limiterIndex[lane]), limiterIndex[lane], world.key, now) : NaN,
 })
 
 /** Measures the token balance of a user's key; NaN if the user does not exist. */
@@ -36,7 +37,7 @@ const tokensOf = (user: number): LimiterProbe => ({
   unit: 'tokens',
   kind: 'level',
   read: (world, settings, now) =>
-    user > settings.users
+    user > settings.users || !settings.limiting
       ? NaN
       : limiterLevel(
           world,
@@ -130,8 +131,8 @@ export const probes = {
     unit: 'calls',
     kind: 'level',
     selectedBy: 'focus',
-    read: (world, { focus, showDistributed }, now) =>
-      showDistributed || focus === 'distributed' ? distributedLevel(world, false, world.key, now) : NaN,
+    read: (world, { focus, limiting, showDistributed }, now) =>
+      limiting && (showDistributed || focus === 'distributed') ? distributedLevel(world, false, world.key, now) : NaN,
   },
   admitted: {
     label: 'Allowed by the charted limiter',
@@ -233,7 +234,7 @@ export const probes = {
     unit: '',
     kind: 'level',
     selectedBy: 'focus',
-    read: (world, { focus }, now) =>
-      focus === 'hybrid' || focus === 'gates' ? NaN : levelNow(world, limiterIndex[focus], now),
+    read: (world, { focus, limiting }, now) =>
+      !limiting || focus === 'hybrid' || focus === 'gates' ? NaN : levelNow(world, limiterIndex[focus], now),
   },
 } as const satisfies Readonly<Record<string, LimiterProbe>>

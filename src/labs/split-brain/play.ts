@@ -2,6 +2,7 @@ import type { Playground } from '../../contract/play.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
 import type { ClusterWorld } from './model/world.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, ClusterWorld> = {
   buttons: [['crash', 'restart']],
@@ -17,4 +18,5 @@ export const play: Playground<typeof params, ClusterWorld> = {
     }
   },
   sendOne: { act: 'sendOne', noun: 'write', stops: ({ tracked }) => tracked.stops },
+  without,
 }

@@ -45,6 +45,18 @@ export const acts: Readonly<Record<string, Act<typeof params, HerdEvent>>> = {
     args: { spread: durationParam(2000, 'Duration', 'The reads are spread over this time.', { min: 0, max: 60_000 }) },
     event: ({ spread = 2000 }) => ({ type: 'crowd', arrived: 0, spread }),
   }),
+  stampede: act<typeof params, HerdEvent>(
+    'faults',
+    'Start a stampede',
+    'Expires every key just as every client reads.',
+    {
+      icon: 'zap',
+      key: '3',
+      flag: 'stampede',
+      args: { spread: durationParam(100, 'Duration', 'The reads are spread over this time.', { min: 0, max: 60_000 }) },
+      event: ({ spread = 100 }) => ({ type: 'stampede', spread }),
+    },
+  ),
   sendOne: act('load', 'Send one', 'Sends one read of the key that is shown, and marks its path.', {
     icon: 'step-forward',
     key: '2',

@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { HerdWorld } from './model/world.ts'
 import { type params, resolveCacheSettings } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, HerdWorld> = {
   charts: ['running', 'reads'],
@@ -14,4 +15,5 @@ export const play: Playground<typeof params, HerdWorld> = {
           set: { profile: 'own', scope: 'shared' },
         }
       : undefined,
+  without,
 }

@@ -160,7 +160,7 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     from: 500,
     speed: 0.5,
-    fault: ['expire'],
+    fault: ['stampede'],
     shows: { by: 10_000, parts: { 'entry.renews': 5 } },
   },
 ]

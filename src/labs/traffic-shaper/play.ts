@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
 import type { ShaperWorld } from './model/world.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, ShaperWorld> = {
   charts: ['rates', 'waits'],
@@ -14,4 +15,5 @@ export const play: Playground<typeof params, ShaperWorld> = {
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'packet', stops: ({ tracked }) => tracked.stops },
+  without,
 }

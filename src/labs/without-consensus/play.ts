@@ -1,9 +1,11 @@
 import type { Playground } from '../../contract/play.ts'
 import type { ShopWorld } from './model/world.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 export const play: Playground<typeof params, ShopWorld> = {
   charts: ['sold', 'counted', 'things', 'stale', 'beliefs'],
   metrics: ['bad', 'refused'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
+  without,
 }

@@ -20,7 +20,7 @@ const MAX_EVENTS = 60_000
 const NO_FACTS: CaptionFacts = { figures: {} }
 
 /** Describes the first caption at these times that is false, or calm while work fails. */
-function findFalseCaption(
+export function findFalseCaption(
   lab: AnyLab,
   facts: CaptionFacts,
   scenario: Scenario,

@@ -24,6 +24,7 @@ export const facts: CaptionFacts = {
     source: (run) => run.number('rumor.begins', 'node'),
     roundNumber: (run) => worldOf(run).round.number,
     callers: (run) => worldOf(run).round.callers,
+    fanout: (run) => (run.params['forwards'] ? run.setting('fanout') : size(run) - 1),
     rounds: (run) => worldOf(run).rounds,
     downFor: (run, { member }) => run.now - worldOf(run).stats.downAt[member!]!,
     watcher: (run) => worldOf(run).stats.observer,

@@ -1,9 +1,11 @@
 import type { Playground } from '../../../src/contract/play.ts'
 import type { BulkheadWorld } from './model/world.ts'
 import type { params } from './params.ts'
+import { without } from './without.ts'
 
 /** What Play shows first. Add `sendOne` to follow a single request through the picture. */
 export const play: Playground<typeof params, BulkheadWorld> = {
   charts: ['concurrency', 'requests'],
   metrics: ['succeeded', 'rejected'],
+  without,
 }

@@ -63,6 +63,9 @@ const limitEdges = {
   after: [gates.afterSkipped, gates.afterAsked, gates.afterPassed, gates.afterRefused],
 } as const
 
+const isLegitimate = ({ flaw, sender }: ReturnType<typeof createRequest>): boolean =>
+  sender === 'user' && flaw === 'none'
+
 /** Connects users and backends to the shared request simulation. */
 export const requestKit: RequestKit<GatewayWorld, GatewayContext> = new RequestKit<GatewayWorld, GatewayContext>({
   onRequest(world, caller, _attempt, ctx) {
@@ -126,6 +129,7 @@ export function receiveRequest(
     now,
     typeof from === 'number' ? random.callers : random.offenders,
   )
+  if (isLegitimate(request)) counts.legitimateArrivals += 1
   while (open.length < row) open.push(null)
   open[row] = request
   if (isTracked) {
@@ -370,7 +374,7 @@ export function respond(
   if (kind !== 'ok' && request.sender !== 'user') counts.abusiveStopped[gate] += 1
   if (!world.sample[0] || now - getCompletionTime(world.sample[0]) >= SAMPLE_EVERY)
     world.sample = [request, ...world.sample.slice(0, RECENT_REQUESTS - 1)]
-  if (request.sender === 'user' && request.flaw === 'none') {
+  if (isLegitimate(request)) {
     counts.legitimate += 1
     if (kind === 'ok') {
       recordLatency(world.requests.latencies, now, now - request.at)

@@ -48,6 +48,7 @@ export interface Connection {
 const createCounts = (backends: number) => ({
   arrived: 0,
   responses: { ok: 0, denied: 0, limited: 0, failed: 0 },
+  legitimateArrivals: 0,
   /** Completed legitimate requests. Of these, `failed` did not get a 200 and `slow` got it after more than 250 ms. */
   legitimate: 0,
   failed: 0,

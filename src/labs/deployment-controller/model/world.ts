@@ -84,7 +84,10 @@ export interface ReleaseWorld extends HasDesignSlot, HasCode {
     'offered' | 'good1' | 'good2' | 'failed' | 'refused' | 'badGateway' | 'hurt' | 'expectedHurt',
     number
   >
-  readonly totals: Record<'passes' | 'good' | 'bad' | 'unclear' | 'mostPods' | 'extraPods', number>
+  readonly totals: Record<
+    'passes' | 'good' | 'bad' | 'unclear' | 'mostPods' | 'extraPods' | 'needlessRollbacks',
+    number
+  >
   /** Status before the controller last ran. Invariants compare it with the current status. */
   statusBefore: ReturnType<typeof getRolloutStatus>
 }
@@ -118,7 +121,7 @@ export function createWorld(params: ReleaseParams): ReleaseWorld {
     manualRequests: 0,
     tracking: createTracking(),
     calls: { offered: 0, good1: 0, good2: 0, failed: 0, refused: 0, badGateway: 0, hurt: 0, expectedHurt: 0 },
-    totals: { passes: 0, good: 0, bad: 0, unclear: 0, mostPods: params.replicas, extraPods: 0 },
+    totals: { passes: 0, good: 0, bad: 0, unclear: 0, mostPods: params.replicas, extraPods: 0, needlessRollbacks: 0 },
     statusBefore: getRolloutStatus(rollout),
   }
 }

@@ -18,6 +18,8 @@ export interface LockTotals {
   falseExpiries: number
   accepted: number
   rejected: number
+  /** Rejected writes that would not have conflicted with another holder's. */
+  harmlessRejections: number
   /** Stale writes that the storage accepted. */
   conflicts: number
   pauses: number
@@ -93,6 +95,7 @@ export const createTotals = (): LockTotals => ({
   falseExpiries: 0,
   accepted: 0,
   rejected: 0,
+  harmlessRejections: 0,
   conflicts: 0,
   pauses: 0,
   crashes: 0,

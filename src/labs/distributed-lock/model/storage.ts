@@ -52,6 +52,7 @@ function handleWrite(world: LockWorld, event: Message, ctx: LockContext): void {
   logWrite(writes, client, resource, token, event.sentAt, now, ctx.number, flags)
   if (accepted) totals.accepted += 1
   else totals.rejected += 1
+  if (!accepted && harmless) totals.harmlessRejections += 1
   if (accepted && isDesignedClient(world, client)) {
     incrementDesignCounter(world, harmless ? 'ownWrites' : 'ownConflicts')
     if (!harmless) clientDriver.blame(world, ctx, 'overwrites')

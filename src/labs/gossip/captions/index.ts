@@ -117,9 +117,9 @@ function describeCluster(run: GossipRunState): Caption {
     source: world.source,
     roundNumber: round.number,
     callers: round.callers,
-    fanout: values.fanout,
+    fanout: values.forwards ? values.fanout : replicas.nodes.used - 1,
     rounds: world.rounds,
-    isPush: values.way === 'push',
+    isPush: values.way === 'push' || !values.forwards,
     isWasteful: phase === 'complete' ? rumor.infective > 0 : round.known > round.news,
   }
   return spreading(

@@ -28,6 +28,7 @@ function describeDeliveries({ params: values, world }: GossipInquiry): string {
   const lost = since('lost')
   const messages = `${formatCount(sent, 'messages')} with rumor ${formatNumber(world.number)}`
   if (sent === 0) return `Rumor ${formatNumber(world.number)} began at n${world.source}, and no node has sent it yet.`
+  if (!values.forwards) return `Node n${world.source} sent ${messages}, and ${formatNumber(lost)} got lost.`
   if (lost === 0)
     return `Nodes sent ${messages} to random peers, and ${formatNumber(since('known'))} reached a node that already had it.`
   const cause = world.replicas.partitioned
@@ -42,6 +43,8 @@ function describeDeliveries({ params: values, world }: GossipInquiry): string {
 function explainMiss(inquiry: GossipInquiry, missed: string): string {
   const { findEarlier, now, occurrence, params: values, world } = inquiry
   const { node, round } = occurrence?.values ?? {}
+  if (occurrence?.part === rumor.tires && !values.forwards)
+    return `${describeDeliveries(inquiry)} No node forwards a rumor, so it never reached ${missed}.`
   if (occurrence?.part === rumor.tires)
     return (
       `${describeDeliveries(inquiry)} A node stops ${describeStopRule(values)}, ` +
@@ -93,6 +96,7 @@ export function account(inquiry: GossipInquiry): string | undefined {
       obstacle === 'partition' && phase === 'spreading'
         ? ' Only the nodes on its side of the partition can get it.'
         : ''
+    if (!values.forwards) return `${describeDeliveries(inquiry)} No node forwards a rumor.${blocked}`
     return (
       `${describeDeliveries(inquiry)} Each ${values.way === 'push' ? 'infective ' : ''}node contacts ` +
       `${formatCount(values.fanout, 'peers')} every ${formatDuration(values.roundPeriod)}.${blocked}`

@@ -3,12 +3,12 @@ import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
 import { describeMemberMove, describeRumorMove } from './moves.ts'
 
-function rumorHighlight({ replicas, rumor }: GossipWorld, { interest }: GossipParams): Highlight {
+function rumorHighlight({ replicas, rumor }: GossipWorld, { forwards, interest }: GossipParams): Highlight {
   const { nodes, up } = replicas
   const { informed, infective } = rumor
   return {
     current: [],
-    unreachable: interest === 'kept' && informed === infective ? ['silent'] : [],
+    unreachable: forwards && interest === 'kept' && informed === infective ? ['silent'] : [],
     population: { ignorant: up - informed, telling: infective, silent: informed - infective, down: nodes.used - up },
   }
 }

@@ -8,7 +8,8 @@ import type { GossipParams, params } from '../params/index.ts'
 type GossipMove = Move<typeof params, GossipWorld>
 
 /** Says when a node stops spreading a rumor, as the end of a sentence. */
-export function describeStopRule({ interest, k, response }: GossipParams): string {
+export function describeStopRule({ forwards, interest, k, response }: GossipParams): string {
+  if (!forwards) return 'after sending it to every other node once'
   const messages = response === 'blind' ? 'messages' : 'duplicates'
   return interest === 'counter'
     ? `after sending ${formatCount(k, messages)}`

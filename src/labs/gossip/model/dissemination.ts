@@ -6,6 +6,7 @@ import {
   recordTransmission,
   SUSCEPTIBLE,
   shouldContactPeers,
+  stopSpreading,
 } from '../../../engines/gossip/rumor.ts'
 import { randomTarget } from '../../../engines/gossip/target.ts'
 import { randomIndexExcept } from '../../../engines/rng.ts'
@@ -38,6 +39,7 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   world.isOvertaking = world.complete === NEVER && world.rumor.infective > 0
   world.lastMissed = world.number > 0 && world.complete === NEVER ? world.replicas.up - world.rumor.informed : 0
   if (world.lastMissed > 0) world.incompleteRumors += 1
+  world.missedNodes += world.lastMissed
   world.previousStop = world.isOvertaking ? undefined : world.lastStop
   world.lastStop = undefined
   world.informedBy = {}
@@ -54,6 +56,7 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   receiveRumor(world.rumor, node, ctx.now)
   world.round = createRoundStats(0, ctx.now)
   resetPrediction(world.prediction, world.replicas.up)
+  if (!ctx.params.forwards) world.prediction.valid = false
   ctx.recordPart(parts.begins, node, world.number)
   checkRumorConvergence(world, ctx)
   beginRounds(world, ctx)
@@ -71,6 +74,10 @@ export function checkRumorConvergence(world: GossipWorld, ctx: GossipContext): v
 /** Runs one node's round: pushes to or pulls from `fanout` peers. */
 export function contactPeers(world: GossipWorld, ctx: GossipContext, node: number): void {
   const { config, replicas, rumor } = world
+  if (!ctx.params.forwards) {
+    broadcast(world, ctx, node)
+    return
+  }
   if (!isRunning(replicas, node) || replicas.nodes.used < 2 || !shouldContactPeers(rumor, config, node)) return
   world.round.callers += 1
   for (let time = 0; time < config.fanout; time += 1) {
@@ -79,6 +86,17 @@ export function contactPeers(world: GossipWorld, ctx: GossipContext, node: numbe
     if (config.way !== 'pull' && isInfective(rumor, node)) sendRumor(world, ctx, node, partner)
     else if (config.way !== 'push') sendPull(world, ctx, node, partner)
   }
+}
+
+/** Direct mail (Demers et al. 1987, section 1.2): the source sends the rumor to every other node once. */
+function broadcast(world: GossipWorld, ctx: GossipContext, node: number): void {
+  if (!isInfective(world.rumor, node)) return
+  if (node === world.source) {
+    world.round.callers += 1
+    for (let peer = 0; peer < world.replicas.nodes.used; peer += 1) if (peer !== node) sendRumor(world, ctx, node, peer)
+  }
+  stopSpreading(world.rumor, node)
+  recordStop(world, ctx, node)
 }
 
 /** Picks a random peer, limited to alive and suspect members under SWIM. Returns −1 if there is none. */
@@ -126,10 +144,14 @@ export function recordLoss({ round, totals }: GossipWorld, ctx: GossipContext, n
 
 /** Applies the stop rule to the sender after a transmission. */
 function applyStopRule(world: GossipWorld, ctx: GossipContext, node: number, useful: boolean): void {
-  const { config, round, rumor } = world
+  const { config, rumor } = world
   if (config.interest === 'kept' || !isInfective(rumor, node)) return
   recordTransmission(rumor, config, node, useful, ctx.random.interest)
-  if (isInfective(rumor, node)) return
+  if (!isInfective(rumor, node)) recordStop(world, ctx, node)
+}
+
+function recordStop(world: GossipWorld, ctx: GossipContext, node: number): void {
+  const { round, rumor } = world
   ctx.recordPart(parts.tires, node, rumor.count[node] as number, round.number)
   if (rumor.infective === 0)
     world.lastStop = {
@@ -172,6 +194,7 @@ function learn(world: GossipWorld, ctx: GossipContext, node: number, from: numbe
   ctx.recordPart(parts.hears, node, from, round.number, rumor.informed)
   if (world.tracked.id === from) trackHop(world, node, ctx)
   checkRumorConvergence(world, ctx)
+  if (!ctx.params.forwards) stopSpreading(rumor, node)
   return true
 }
 

@@ -109,7 +109,7 @@ function spread(world: GossipWorld, named: number, ctx: GossipContext): void {
   if (node >= 0) beginRumor(world, ctx, node)
 }
 
-const interestNames = ['interest', 'response', 'k', 'counts'] as const
+const interestNames = ['forwards', 'interest', 'response', 'k', 'counts'] as const
 
 function changed(world: GossipWorld, before: GossipParams, ctx: GossipContext): void {
   const { params } = ctx

@@ -100,6 +100,8 @@ export interface GossipWorld extends HasDesignSlot {
   /** The running nodes that the previous rumor never reached, and the number of earlier rumors that missed any. */
   lastMissed: number
   incompleteRumors: number
+  /** The sum of `lastMissed` over all earlier rumors. */
+  missedNodes: number
   /** When the last infective node stopped spreading the current rumor and the previous one, if that has happened. */
   lastStop: Occurrence | undefined
   previousStop: Occurrence | undefined
@@ -133,11 +135,12 @@ const totals = (): RumorTotals => ({
 })
 
 /** Maps parameters to the rumor engine's configuration. The stop rule is applied per message. */
-export const toRumorConfig = ({ way, fanout, response, interest, k, counts }: GossipParams): RumorConfig => ({
+export const toRumorConfig = ({ forwards, way, fanout, response, interest, k, counts }: GossipParams): RumorConfig => ({
   way,
   fanout,
   response,
-  interest,
+  // Direct mail has no stop rule, and so no feedback.
+  interest: forwards ? interest : 'kept',
   k,
   judged: 'instant',
   counts,
@@ -175,6 +178,7 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     lastStop: undefined,
     previousStop: undefined,
     incompleteRumors: 0,
+    missedNodes: 0,
     informedBy: {},
     tracked: createTracking(),
     roundGeneration: 0,

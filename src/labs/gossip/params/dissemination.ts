@@ -1,8 +1,9 @@
-import { choice, durationParam, group, numberParam } from '../../../contract/declare.ts'
+import { choice, durationParam, group, numberParam, toggle } from '../../../contract/declare.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 
 const hasRumors = (params: ParamValues): boolean => params['rumors'] === true
-const hasStopRule = (params: ParamValues): boolean => hasRumors(params) && params['interest'] !== 'kept'
+const gossips = (params: ParamValues): boolean => hasRumors(params) && params['forwards'] === true
+const hasStopRule = (params: ParamValues): boolean => gossips(params) && params['interest'] !== 'kept'
 
 /** Rumor dissemination and stop rule settings. */
 export const disseminationParams = group('mechanism', {
@@ -15,13 +16,13 @@ export const disseminationParams = group('mechanism', {
       pull: ['Pull', 'Every node polls random peers. Peers that are spreading the rumor respond with it.'],
       pushPull: ['Push-pull', 'Every node contacts random peers, and the rumor can travel in either direction.'],
     },
-    { as: 'segments', shownWhen: hasRumors },
+    { as: 'segments', shownWhen: gossips },
   ),
   fanout: numberParam(1, 'nodes', 'Fan-out', 'Number of random peers that a node contacts per round.', {
     min: 1,
     max: 10,
     limits: { max: 1000, reason: 'every message is simulated' },
-    shownWhen: hasRumors,
+    shownWhen: gossips,
   }),
   roundPeriod: durationParam(200, 'Round period', 'Time between a node’s gossip rounds.', {
     min: 20,
@@ -87,6 +88,12 @@ export const disseminationParams = group('mechanism', {
       together: ['Synchronized', 'All nodes start each round together, as the theory assumes.'],
       own: ['Independent', 'Each node runs its own timer, as in real systems.'],
     },
+    { advanced: true, shownWhen: hasRumors },
+  ),
+  forwards: toggle(
+    true,
+    'Forward rumors',
+    'Whether nodes pass a rumor on. If not, its source sends it to every node once, which is called direct mail.',
     { advanced: true, shownWhen: hasRumors },
   ),
 })

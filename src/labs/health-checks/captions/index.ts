@@ -41,7 +41,8 @@ const hanging = defineCaption('hanging', 'caution', ({ restarts }: Numbers<'rest
 const overloaded = defineCaption(
   'overloaded',
   'caution',
-  () => 'Overloaded pods fail requests and have no thread free for probes.',
+  ({ isProbed }: { readonly isProbed: boolean }) =>
+    `Overloaded pods fail requests${isProbed ? ' and have no thread free for probes' : ''}.`,
 )
 
 const slowProbes = defineCaption(
@@ -200,9 +201,10 @@ const findLatestLoss = ({ latest }: HealthRunState) =>
 function findLastingCause(run: HealthRunState): Caption | undefined {
   const { now, params: values, world } = run
   if (values.hungShare > 0) return hanging({ restarts: world.totals.restarts }, findLatestProbe(run))
+  const isProbed = values.readyReads !== 'none' || values.liveReads !== 'none' || values.rotationBy === 'active'
   const isOverloaded =
     values.sharedThreads && world.replicas.some(({ overloadedAt }) => now - overloadedAt < CAPTION_DURATION)
-  return isOverloaded ? overloaded({}, findLatestProbe(run)) : undefined
+  return isOverloaded ? overloaded({ isProbed }, findLatestProbe(run)) : undefined
 }
 
 /** Under a lasting fault, pods are removed and restarted faster than each event can be read, so this gives totals. */

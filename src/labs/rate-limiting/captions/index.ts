@@ -154,7 +154,13 @@ export function caption(run: LimiterRunState): Caption {
 
 function describeOutage(run: LimiterRunState): Caption | undefined {
   const { focus, order, server, showDistributed, unreachable } = run.params
-  if (server === 'up' || isLocalCounting(order) || !(showDistributed || focus === 'distributed')) return undefined
+  if (
+    !run.params.limiting ||
+    server === 'up' ||
+    isLocalCounting(order) ||
+    !(showDistributed || focus === 'distributed')
+  )
+    return undefined
   const failsOpen = unreachable === 'open'
   return outage({ failsOpen }, findDecision(run, failsOpen ? 'allows' : 'rejects'))
 }

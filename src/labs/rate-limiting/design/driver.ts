@@ -59,6 +59,7 @@ export function decideByDesign(
   const admitted = answer === 'allow'
   if (admitted !== allowed) designDriver.blame(world, ctx, admitted ? 'excess' : 'needless')
   incrementDesignCounter(world, `${admitted ? 'followed' : 'dropped'}${user === 1 ? 'First' : 'Others'}`)
+  if (!admitted) world.totals.refusedByDesign += 1
   if (index < 0) return
   world.designStats ??= createLimiterStats(ctx.now)
   world.designStats[admitted ? 'admitted' : 'refused'][0]! += 1

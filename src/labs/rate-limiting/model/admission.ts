@@ -1,4 +1,4 @@
-import { createDecision } from '../../../engines/rate-limit/decision.ts'
+import { createDecision, setAllowed } from '../../../engines/rate-limit/decision.ts'
 import type { BucketEdge, MultiTierEdge } from '../../../engines/rate-limit/flow.ts'
 import { getOrCreateState, type KeyedStore } from '../../../engines/rate-limit/keyed-store.ts'
 import { algorithmOf, type LimiterConfig, type LimiterState } from '../../../engines/rate-limit/limiter.ts'
@@ -14,7 +14,7 @@ import { auditBalance, auditCharge } from './audit.ts'
 import { bucketOf, flowchartLimiter } from './buckets.ts'
 import { sendToGateway } from './gateways.ts'
 import { appendCall } from './history.ts'
-import { limiterIndex } from './lanes.ts'
+import { LIMITER_COUNT, limiterIndex } from './lanes.ts'
 import { recordLevels } from './level-history.ts'
 import { recordDecision } from './outcomes.ts'
 import { addressOf, keyOf, type LimiterContext, type LimiterWorld } from './world.ts'
@@ -33,10 +33,19 @@ export function handleCall(world: LimiterWorld, ctx: LimiterContext, user: numbe
   if (user === 1) world.totals.first += 1
   const index = key === world.key ? appendCall(world.history, now, call, ctx.number) : -1
   if (index >= 0) world.stats.arrived += 1
-  decideSingles(world, ctx, call, user, key, index)
-  decideSeveral(world, ctx, call, user, index)
-  sendToGateway(world, ctx, call, user, key, index)
+  if (params.limiting) {
+    decideSingles(world, ctx, call, user, key, index)
+    decideSeveral(world, ctx, call, user, index)
+    sendToGateway(world, ctx, call, user, key, index)
+  } else bypassLimiters(world, ctx, call, user, index)
   if (index >= 0) recordLevels(world, now, key, index, true)
+}
+
+/** Allows a call on behalf of every limiter, without using up any quota. */
+function bypassLimiters(world: LimiterWorld, ctx: LimiterContext, call: number, user: number, index: number): void {
+  setAllowed(decision, 0, 0)
+  for (let lane = 0; lane < LIMITER_COUNT; lane += 1)
+    recordDecision(world, ctx, lane, call, user, index, decision, ctx.params.cost)
 }
 
 function decideSingles(

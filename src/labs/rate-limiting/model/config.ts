@@ -111,6 +111,7 @@ export const levelCurveSettingsOf = (params: LimiterParams, since: Millis, offse
 
 /** Settings whose change resets the per-limiter statistics. */
 export const statsResetParams = [
+  'limiting',
   'limit',
   'window',
   'capacity',

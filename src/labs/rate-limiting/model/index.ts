@@ -137,6 +137,9 @@ function resetLimiters(world: LimiterWorld, ctx: LimiterContext): void {
 }
 
 function resetStats(world: LimiterWorld, ctx: LimiterContext): void {
+  const { designStats, stats, totals } = world
+  totals.earlierPeak.set(stats.peak.map((peak, lane) => Math.max(peak, totals.earlierPeak[lane]!)))
+  totals.earlierDesignPeak = Math.max(totals.earlierDesignPeak, designStats?.peak[0] ?? 0)
   world.stats = createLimiterStats(ctx.now)
   world.designStats &&= createLimiterStats(ctx.now)
   world.statsGeneration += 1

@@ -7,7 +7,7 @@ import type { LimiterWorld } from './world.ts'
 const KEPT_BY_CODE = 'your code keeps the tokens'
 
 const within = (world: LimiterWorld, settings: LimiterParams, lane: number): boolean =>
-  (world.stats.peak[lane] as number) <= nominalLimit(settings, lane)
+  !settings.limiting || (world.stats.peak[lane] as number) <= nominalLimit(settings, lane)
 
 /** Whether the distributed limiter's settings guarantee its limit. */
 const isLimitGuaranteed = ({ clock, member, order, unreachable }: LimiterParams): boolean =>

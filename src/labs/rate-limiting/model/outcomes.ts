@@ -43,7 +43,7 @@ export function recordDecision(
   const { now, params } = ctx
   const admitted = decision.allowed
   const isSelected = lane === limiterIndex[params.focus]
-  const path = isSelected && index >= 0 ? recordPath(ctx, call, decision) : undefined
+  const path = isSelected && index >= 0 && params.limiting ? recordPath(ctx, call, decision) : undefined
   if (isTracked(world, lane, call)) trackDecision(world, now, admitted, decision.delay, path?.slice())
   if (!admitted) world.rejectedAt[lane] = now
   const column = admitted ? totals.admitted : totals.refused

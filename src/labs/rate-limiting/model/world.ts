@@ -40,6 +40,10 @@ export interface LimiterTotals {
   /** Allowed and rejected calls per limiter. */
   readonly admitted: Float64Array
   readonly refused: Float64Array
+  refusedByDesign: number
+  /** The peak of each limiter, and of the user's design, before the statistics last restarted. */
+  readonly earlierPeak: Float64Array
+  earlierDesignPeak: number
   /** User 1's calls per limiter. */
   readonly admittedFirst: Float64Array
   readonly refusedFirst: Float64Array
@@ -131,6 +135,9 @@ const totals = (): LimiterTotals => ({
   first: 0,
   admitted: new Float64Array(LIMITER_COUNT),
   refused: new Float64Array(LIMITER_COUNT),
+  refusedByDesign: 0,
+  earlierPeak: new Float64Array(LIMITER_COUNT),
+  earlierDesignPeak: 0,
   admittedFirst: new Float64Array(LIMITER_COUNT),
   refusedFirst: new Float64Array(LIMITER_COUNT),
   followedFirst: 0,

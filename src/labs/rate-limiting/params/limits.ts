@@ -124,6 +124,14 @@ export const limitParams = group('mechanism', {
   showDistributed: shown('Distributed', false),
   showHybrid: shown('Hybrid', false),
   showGates: shown('Multi-tier', false),
+  limiting: toggle(
+    true,
+    'Rate limiting',
+    'Whether the limiters run. If not, every call is allowed (Envoy: filter_enabled).',
+    {
+      advanced: true,
+    },
+  ),
 })
 
 function shown(label: string, on: boolean) {

@@ -221,6 +221,7 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     received: countReceived(world, params, now),
     capacity: backendCapacity(params),
     isUnlimited: isUnlimited(params),
+    isLimiting: params.limiting,
   }
 }
 

@@ -112,6 +112,6 @@ export const backendCapacity = ({ backendLimit, users }: LimiterParams): number 
 /** A limit of this many times the backend's capacity protects nothing. */
 const INEFFECTIVE_FACTOR = 100
 
-/** Whether the charted limiter is set so high that it is as good as absent. */
+/** Whether limiting is off, or the charted limiter is set so high that it is as good as absent. */
 export const isUnlimited = (params: LimiterParams): boolean =>
-  nominalLimit(params, limiterIndex[params.focus]) >= INEFFECTIVE_FACTOR * backendCapacity(params)
+  !params.limiting || nominalLimit(params, limiterIndex[params.focus]) >= INEFFECTIVE_FACTOR * backendCapacity(params)

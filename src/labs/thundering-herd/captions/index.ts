@@ -194,6 +194,7 @@ export const eventDescriptions: Readonly<Record<HerdEvent['type'], string>> = {
   done: 'The database checked for finished queries',
   timeout: 'A read timeout was due',
   expire: 'Expired manually',
+  stampede: 'The key expired as every client was about to read',
   purge: 'Cache purged',
   write: 'Data written',
   kill: 'Refresher killed',

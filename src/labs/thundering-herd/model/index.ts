@@ -115,6 +115,10 @@ export const model: Model<HerdParams, HerdWorld, HerdEvent, (typeof streams)[num
       world.queries.generation[row] === generation && endRefresh(world, row, 'died', ctx),
     unlocked: (world, { lock }, ctx) => wakeWaiters(world, lock, ctx),
     expire: (world, _, ctx) => forEntries(world, expireNow, ctx),
+    stampede(world, { spread }, ctx) {
+      forEntries(world, expireNow, ctx)
+      ctx.after(0, { type: 'crowd', arrived: 0, spread })
+    },
     purge(world, _, ctx) {
       forEntries(world, invalidate, ctx)
       invalidateLeases(world, ctx)

@@ -25,6 +25,7 @@ export type HerdEvent =
   | { readonly type: 'unlocked'; readonly lock: number }
   | { readonly type: 'write'; readonly key: number }
   | { readonly type: 'done' | 'timeout' | 'expire' | 'purge' | 'kill' | 'killAll' | 'tracked' }
+  | { readonly type: 'stampede'; readonly spread: Millis }
 
 /** Names of the random streams. */
 export const streams = [

@@ -246,6 +246,7 @@ function measureCallQuality({ calls, changed, flows, waits }: ShaperWorld, _even
   if (delivered > 0) calls.quality = opinionScore(calls.wait || 0, dropped / (delivered + dropped), { exp, log })
   else calls.quality = rateOf(flows.offered, CALLS, 1000, now) > 0 ? 1 : NaN
   ctx.after(SAMPLE_INTERVAL, { type: 'judge' })
+  if (calls.state !== 'good') calls.degradedTime += SAMPLE_INTERVAL
   const edge = callQualityTransition(calls.state, calls.wait, calls.quality)
   if (!edge) return
   calls.state = callQualityMachine.next(calls.state, edge)

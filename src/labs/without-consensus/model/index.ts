@@ -23,6 +23,7 @@ import {
   canReachMajority,
   createWorld,
   demandWeights,
+  evaluateRun,
   ITEM_COUNT,
   isDeepEqual,
   localValue,
@@ -34,6 +35,7 @@ import {
   type ShopState,
   type ShopWorld,
   selectedStrategy,
+  strategiesByDataType,
   streams,
   traced,
 } from './world.ts'
@@ -219,6 +221,8 @@ function sendTrackedRequest(world: ShopWorld, ctx: ShopContext): void {
 
 /** Gives every shop a fresh replica for a new stock. Network faults and closed shops stay as they are. */
 function startNextSale(world: ShopWorld, event: ShopEvent, ctx: ShopContext): void {
+  for (const strategy of strategiesByDataType[ctx.params.shared])
+    world.earlierSales[strategy] = evaluateRun(world, strategy, ctx.params)
   const { accepted, convergenceTime, pendingRequest, rejected, states } = createWorld(ctx.params)
   Object.assign(world, { accepted, convergenceTime, pendingRequest, rejected, states })
   world.sale += 1

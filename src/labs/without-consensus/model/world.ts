@@ -151,6 +151,8 @@ export function createWorld(params: ShopParams) {
     buyers: 0,
     /** Counts the finished sales. Messages of an earlier sale are ignored. */
     sale: 0,
+    /** The results of the finished sales, per strategy. */
+    earlierSales: {} as Partial<Record<ReplicationStrategy, RunResult>>,
     /** The number of quota requests before the current sale. */
     earlierQuotaRequests: 0,
     /** The request that the user sent, identified by its shop. `trackedCount` is that shop's counter after it. */
@@ -210,6 +212,22 @@ export function evaluateStrategy(
   }
   const likes = strategy === 'overwrite' ? all.lww.value : strategy === 'merge' ? counterValue(all.counter) : done
   return { correct: likes, incorrect: done - likes, rejected: refused }
+}
+
+/** A strategy's anomalies and avoidable rejections over all sales. `forgotten` sales are missing from the ticket count. */
+export type RunResult = Readonly<Record<'incorrect' | 'rejected' | 'forgotten', number>>
+
+/** Adds a strategy's results in the current sale to those of the finished ones. */
+export function evaluateRun(world: ShopWorld, strategy: ReplicationStrategy, params: ShopParams): RunResult {
+  const { incorrect, rejected } = evaluateStrategy(world, strategy, params)
+  const earlier = world.earlierSales[strategy] ?? { incorrect: 0, rejected: 0, forgotten: 0 }
+  const overwrites = params.shared === 'tickets' && strategy === 'overwrite'
+  const counted = overwrites ? params.stock - world.states.map(({ lww }) => lww).reduce(mergeRegisters).value : 0
+  return {
+    incorrect: earlier.incorrect + incorrect,
+    rejected: earlier.rejected + rejected,
+    forgotten: earlier.forgotten + (overwrites ? world.accepted.overwrite - counted : 0),
+  }
 }
 
 /** Whether this shop can reach a majority of all shops, including itself. */

@@ -23,6 +23,7 @@ function handleRequest(world: BulkheadWorld, ctx: Context): void {
     return
   }
   world.inFlight += 1
+  world.peakInFlight = Math.max(world.peakInFlight, world.inFlight)
   ctx.after(ctx.params.serviceTime, { type: 'completion' })
   updateState(world, ctx)
 }
@@ -47,7 +48,15 @@ export const model: Model<BulkheadParams, BulkheadWorld, BulkheadEvent, 'arrival
   streams: ['arrivals'],
   start(ctx) {
     ctx.at(0, { type: 'arrival' })
-    return { state: 'available', requests: 0, inFlight: 0, succeeded: 0, rejected: 0, activity: createActivityLog() }
+    return {
+      state: 'available',
+      requests: 0,
+      inFlight: 0,
+      peakInFlight: 0,
+      succeeded: 0,
+      rejected: 0,
+      activity: createActivityLog(),
+    }
   },
   handle: createDispatcher(handlers),
   changed: (world, _previous, ctx) => updateState(world, ctx),

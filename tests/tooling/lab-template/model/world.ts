@@ -9,6 +9,7 @@ export interface BulkheadWorld {
   state: 'available' | 'full'
   requests: number
   inFlight: number
+  peakInFlight: number
   succeeded: number
   rejected: number
   readonly activity: ActivityLog

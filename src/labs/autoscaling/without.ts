@@ -1,0 +1,27 @@
+import { defineWithout } from '../../contract/without.ts'
+import type { ScalingWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+import { probes } from './probes.ts'
+
+/** The same load on as many instances as the run started with. */
+export const without = defineWithout<typeof params, ScalingWorld>({
+  name: 'autoscaling',
+  set: ({ startInstances }) => ({ minInstances: startInstances, maxInstances: startInstances }),
+  omittedActs: ['setByHand'],
+  isOff: ({ minInstances, maxInstances }) => minInstances >= maxInstances,
+  hint: ({ capacity, rate, startInstances }) => (rate <= startInstances * capacity ? 'Raise the request rate.' : ''),
+  gains: {
+    slow: {
+      text: '{n} {request was|requests were} slow, queued or failed',
+      read: ({ latency, traffic }) => traffic.arrived - latency.fast,
+      margin: 100,
+      isNoisy: true,
+    },
+  },
+  prices: {
+    billed: {
+      text: '{n} {instance-minute was|instance-minutes were} billed',
+      read: (world, values, now) => probes.instanceHours.read(world, values, now) * 60,
+    },
+  },
+})

@@ -1,0 +1,29 @@
+import { defineWithout } from '../../contract/without.ts'
+import type { HealthWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+/** The same pods when nothing takes one out of rotation or restarts one that is running. */
+export const without = defineWithout<typeof params, HealthWorld>({
+  name: 'health checks',
+  set: { readyReads: 'none', liveReads: 'none', startupProbe: false, rotationBy: 'readiness', outliers: false },
+  hint: 'Hang a process.',
+  gains: {
+    succeeded: {
+      text: '{n} {request was|requests were} served',
+      read: ({ totals }) => totals.served - totals.requests,
+      isBenefit: true,
+      margin: 4,
+      isNoisy: true,
+    },
+  },
+  prices: {
+    falseRestarts: {
+      text: '{n} healthy {process was|processes were} restarted',
+      read: ({ totals }) => totals.falseRestarts,
+    },
+    falseRemovals: {
+      text: 'a healthy pod left the rotation {n} {time|times}',
+      read: ({ totals }) => totals.falseRemovals,
+    },
+  },
+})

@@ -1,0 +1,30 @@
+import { defineWithout } from '../../contract/without.ts'
+import type { SwitchingWorld } from './model/index.ts'
+import type { params } from './params.ts'
+
+/** The same readings through a switch that follows each one across a single threshold. */
+export const without = defineWithout<typeof params, SwitchingWorld>({
+  name({ averaged, band, hold, inARow }) {
+    if (band > 0) return 'hysteresis'
+    return inARow > 1 ? 'debouncing' : hold > 0 ? 'the hold time' : averaged > 1 ? 'averaging' : 'hysteresis'
+  },
+  set: { band: 0, inARow: 1, hold: 0, averaged: 1 },
+  hint: 'Raise the noise.',
+  gains: {
+    changes: {
+      text: 'the switch changed state {n} {time|times}',
+      read: ({ own }) => own.switch.changeCount,
+      margin: 2,
+      isNoisy: true,
+    },
+  },
+  prices: {
+    wrong: {
+      text: 'the switch was in the wrong state for {n}',
+      read: ({ own }) => own.wrong,
+      unit: 'ms',
+      margin: 500,
+      isNoisy: true,
+    },
+  },
+})

@@ -1,0 +1,53 @@
+import { defineWithout } from '../../contract/without.ts'
+import { limiterIndex } from './model/lanes.ts'
+import type { LimiterWorld } from './model/world.ts'
+import type { LimiterParams, params } from './params/index.ts'
+
+/** A limiter's own latency can move one call into the next window. */
+const PEAK_MARGIN = 2
+
+const isOnlyKey = ({ countBy, users }: LimiterParams): boolean => users === 1 || countBy === 'everyone'
+
+/** The most calls that the charted limiter has allowed in one window, also before its settings last changed. */
+function countPeakCalls(
+  { designSlot, designStats, stats, totals }: LimiterWorld,
+  { cost, focus }: LimiterParams,
+): number {
+  const lane = limiterIndex[focus]
+  const units = designSlot
+    ? Math.max(totals.earlierDesignPeak, designStats?.peak[0] ?? 0)
+    : Math.max(totals.earlierPeak[lane]!, stats.peak[lane]!)
+  return units / cost
+}
+
+const countRejected = ({ designSlot, totals }: LimiterWorld, { focus }: LimiterParams): number =>
+  designSlot ? totals.refusedByDesign : totals.refused[limiterIndex[focus]]!
+
+/** The same calls when all of them reach the backend. */
+export const without = defineWithout<typeof params, LimiterWorld>({
+  name: 'the limiter',
+  set: { limiting: false },
+  omittedActs: ['setTokens', 'forget'],
+  hint: 'Send a burst.',
+  gains: {
+    peak: {
+      text: 'the backend received at most {n} {call|calls} per window',
+      read: (world, values) => (isOnlyKey(values) ? countPeakCalls(world, values) : NaN),
+      margin: PEAK_MARGIN,
+    },
+    peakOfKey: {
+      text: 'the backend received at most {n} {call|calls} per window for the key that is shown',
+      read: (world, values) => (isOnlyKey(values) ? NaN : countPeakCalls(world, values)),
+      margin: PEAK_MARGIN,
+    },
+    received: {
+      text: 'the backend received {n} {call|calls}',
+      read: (world, values) => world.totals.calls - countRejected(world, values),
+      margin: 4,
+      isNoisy: true,
+    },
+  },
+  prices: {
+    rejected: { text: '{n} {call was|calls were} rejected', read: countRejected },
+  },
+})

@@ -1,0 +1,48 @@
+import { defineWithout } from '../../contract/without.ts'
+import type { HerdWorld } from './model/world.ts'
+import { overdue } from './overdue.ts'
+import type { params } from './params.ts'
+import { resolveCacheSettings } from './params.ts'
+import { probes } from './probes.ts'
+
+/** The same reads through a plain cache-aside, in which every reader that misses queries the database. */
+export const without = defineWithout<typeof params, HerdWorld>({
+  name: 'stampede protection',
+  set: { profile: 'own', scope: 'none', early: 'never', grace: 0 },
+  isOff(values) {
+    const { early, grace, scope } = resolveCacheSettings(values)
+    return scope === 'none' && early === 'never' && grace === 0
+  },
+  hint: 'Start a stampede.',
+  gains: {
+    failed: {
+      text: '{n} {read|reads} failed',
+      read: (world, values, now) => world.reads.failed + overdue.count(world, values, now),
+      isNoisy: true,
+    },
+    peak: {
+      text: 'the database ran at most {n} {query|queries} at once',
+      read: ({ stats }) => stats.peakConcurrency,
+      margin: 2,
+      isNoisy: true,
+    },
+    slow: { text: '{n} {read|reads} waited over 200 ms', read: probes.slow.read, margin: 3, isNoisy: true },
+    waited: {
+      text: '{n} {read|reads} waited for the database',
+      // Reads that fail or are stuck would lower this count.
+      read: (world, values, now) =>
+        world.reads.failed + overdue.count(world, values, now) > 0 ? NaN : world.reads.waited + world.readers.used,
+      margin: 3,
+      isNoisy: true,
+    },
+  },
+  prices: {
+    stale: { text: '{n} {read|reads} got a stale value', read: ({ reads }) => reads.stale },
+    queries: {
+      text: 'the database ran {n} {query|queries}',
+      read: ({ stats }) => stats.queries,
+      margin: 5,
+      isNoisy: true,
+    },
+  },
+})

@@ -1,0 +1,45 @@
+import type { Figure } from '../../contract/without.ts'
+import { defineWithout } from '../../contract/without.ts'
+import type { ShopWorld } from './model/world.ts'
+import { evaluateRun, type ReplicationStrategy, type RunResult, selectedStrategy } from './model/world.ts'
+import type { params, ShopParams } from './params.ts'
+
+type Reader = Figure<typeof params, ShopWorld>['read']
+
+const names: Readonly<Record<ReplicationStrategy, string>> = {
+  overwrite: 'CRDT merge',
+  union: 'set union',
+  merge: 'CRDT merge',
+  rights: 'quotas',
+  majority: 'majority approval',
+  homes: 'quorums',
+  standIns: 'quorums',
+}
+
+const total =
+  (key: keyof RunResult): Reader =>
+  (world, values) =>
+    evaluateRun(world, selectedStrategy(values), values)[key]
+
+/** Reads the incorrect results if the shops share this type of data. */
+const incorrect =
+  (shared: ShopParams['shared']): Reader =>
+  (world, values, now) =>
+    values.shared === shared ? total('incorrect')(world, values, now) : 0
+
+/** The same requests when the latest write replaces the others. A price is read from and written to one replica. */
+export const without = defineWithout<typeof params, ShopWorld>({
+  name: (values) => names[selectedStrategy(values)],
+  set: ({ shared }) => (shared === 'price' ? { writeAnswers: 1, readAnswers: 1 } : { way: 'overwrite' }),
+  hint: 'Partition the network, or raise the request rate.',
+  gains: {
+    oversold: { text: '{n} {ticket was|tickets were} oversold', read: incorrect('tickets') },
+    forgotten: { text: '{n} {sale was|sales were} missing from the count', read: total('forgotten') },
+    likes: { text: '{n} {like was|likes were} lost', read: incorrect('likes') },
+    items: { text: '{n} {item is|items are} wrong in the basket', read: incorrect('basket') },
+    stale: { text: '{n} {read was|reads were} stale', read: incorrect('price'), isNoisy: true },
+  },
+  prices: {
+    rejected: { text: '{n} {request was|requests were} rejected needlessly', read: total('rejected') },
+  },
+})

@@ -1,0 +1,54 @@
+import type { PlannedAct } from '../../src/contract/preset.ts'
+
+/** How the tests compare a lab's runs with and without its mechanism. */
+export interface WithoutFacts {
+  /** The probe that counts arrivals, or shows the load that causes them. Both runs must agree on it at every instant. */
+  readonly arrivals?: string
+  /** Random streams that the mechanism's own decisions draw from. Both runs must use every other stream alike. */
+  readonly ownStreams?: readonly string[]
+  /** What the mechanism is for, if that is not Play's fault button: acts that follow each other after 10 s. */
+  readonly trouble?: readonly Omit<PlannedAct, 'at'>[]
+}
+
+/**
+ * A fault rate, such as message loss, is drawn for each attempt or message. Where the mechanism decides which of those
+ * are sent, the runs share the rate and not the individual draws.
+ */
+export const withoutFacts: Readonly<Record<string, WithoutFacts>> = {
+  // The contract's own test lab: only an admitted call can break the gate.
+  'toy-gate': { ownStreams: ['faults'] },
+  'circuit-breaker': { arrivals: 'calls' },
+  'rate-limiting': { arrivals: 'calls', ownStreams: ['gateways', 'network'] },
+  // Closed loop: a client thinks again when its write is accepted or rejected. Pauses and crashes keep their times.
+  'distributed-lock': { ownStreams: ['wishes', 'work', 'backoff', 'network'] },
+  // Closed loop: backpressure works by changing what the producers send. Their wanted rate is a setting.
+  backpressure: { ownStreams: ['producer1', 'producer2', 'service', 'signals'] },
+  // Arrivals are a Poisson count for each interval, and a change of the fleet ends an interval. The load is the same.
+  autoscaling: {
+    arrivals: 'offered',
+    ownStreams: ['arrivals', 'startUps', 'victims'],
+    trouble: [{ set: { crashRate: 360 } }],
+  },
+  gossip: { ownStreams: ['partners', 'network'], trouble: [{ set: { loss: 0.4 } }] },
+  'health-checks': { arrivals: 'requests', ownStreams: ['jitter', 'probes', 'phases', 'queries', 'flaky', 'service'] },
+  'thundering-herd': { arrivals: 'reads', ownStreams: ['jitter', 'work', 'faults', 'retries'] },
+  'cascading-timeouts': {
+    arrivals: 'users',
+    ownStreams: ['backoff', 'faults'],
+    trouble: [{ do: 'stop' }, { do: 'start' }],
+  },
+  'split-brain': { arrivals: 'asked', ownStreams: ['network', 'timeouts'] },
+  'api-gateway': { arrivals: 'offered', ownStreams: ['faults', 'backoff'] },
+  'deployment-controller': { arrivals: 'calls', ownStreams: ['faults', 'answers', 'pods'] },
+  // Uploads are a closed loop under TCP. Mislabelled ones defeat priorities, which is what the fault button shows.
+  'traffic-shaper': { ownStreams: ['loss'], trouble: [{ set: { uploads: 4 } }] },
+  oscillation: { arrivals: 'needed' },
+  // While the state changes often, each push repairs the one before, and watches are slow to reconnect after a crash.
+  'push-or-pull': { arrivals: 'sinceChange', trouble: [{ set: { loss: 0.3, changes: 0 } }, { do: 'more' }] },
+  'without-consensus': { arrivals: 'merge' },
+  'feedback-loops': { arrivals: 'users', ownStreams: ['callers'] },
+  // One outlier crosses both thresholds.
+  hysteresis: { arrivals: 'reading', trouble: [{ set: { noise: 0.08 } }] },
+  // Static quotas need no parent, so its faults harm only the run that has one.
+  'hierarchical-control': { arrivals: 'questions', trouble: [{ set: { crowd: 6 } }] },
+}

@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest'
+import { describeWithout } from '../../src/contract/display/without-text.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { PLAY } from '../../src/contract/play.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
+import { readOutcome } from '../../src/contract/without.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
+import { withoutMechanism } from '../../src/scenario/without.ts'
+import { startRun } from '../contract/running.ts'
+
+const breaker = (await loadLab('circuit-breaker')) as AnyLab
+
+/** Runs Play with and without the mechanism. */
+async function compare(id: string, set: ParamValues, acts: readonly PlannedAct[], time: number) {
+  const lab = (await loadLab(id)) as AnyLab
+  const play = presetScenario(lab, PLAY)
+  const scenario = { ...play, params: { ...play.params, ...set }, acts }
+  const [withIt, withoutIt] = [scenario, withoutMechanism(scenario, lab)].map((each) => {
+    const run = startRun(lab, each)
+    run.advance({ time, event: Infinity })
+    const probe = (name: string) => lab.probes[name]!.read(run.world, run.params as never, run.now)
+    return { ...readOutcome(lab.play!.without, run as never).figures, probe } as Record<string, number> & {
+      probe: typeof probe
+    }
+  })
+  return { withIt: withIt!, withoutIt: withoutIt! }
+}
+
+describe('the sentence', () => {
+  const outcome = (figures: object, isOff = false) => ({
+    name: 'the breaker',
+    hint: 'Take the backend down.',
+    isOff,
+    figures: { timedOut: 0, failed: 0, succeeded: 50, rejected: 0, ...figures },
+  })
+
+  test.each([
+    ['same', {}, {}, 'There is no clear difference yet. Take the backend down.'],
+    [
+      'helps',
+      { timedOut: 12, succeeded: 45 },
+      { timedOut: 96 },
+      'With the breaker, 12 callers waited for a timeout instead of 96. In return, 5 fewer calls succeeded.',
+    ],
+    [
+      'costs',
+      { rejected: 1 },
+      {},
+      'With the breaker, 1 call was rejected. There is no clear gain yet. Take the backend down.',
+    ],
+    [
+      'worse',
+      { failed: 22, succeeded: 24 },
+      { failed: 35 },
+      'The run with the breaker does worse: 26 fewer calls succeeded. However, 22 calls failed at the backend instead of 35.',
+    ],
+  ])('is of the kind %s', (kind, withIt, withoutIt, text) => {
+    expect(describeWithout(breaker, outcome(withIt), outcome(withoutIt))).toMatchObject({ kind, text })
+  })
+
+  test('says so if the user has turned the mechanism off', () => {
+    expect(describeWithout(breaker, outcome({ timedOut: 3 }, true), outcome({}, true)).kind).toBe('off')
+  })
+
+  test('ignores a difference that chance explains, unless it was just reported', async () => {
+    const health = (await loadLab('health-checks')) as AnyLab
+    const short = (requests: number) => outcome({ succeeded: -requests })
+    const reported = describeWithout(health, short(70), short(100))
+    expect(reported.kind).toBe('helps')
+    expect(describeWithout(health, short(85), short(100)).kind).toBe('same')
+    expect(describeWithout(health, short(85), short(100), reported).kind).toBe('helps')
+  })
+})
+
+test('the run without the breaker keeps the faults, and drops the design and the manual overrides', () => {
+  const play = presetScenario(breaker, PLAY)
+  const acts = [
+    { at: 1, do: 'kill' },
+    { at: 2, do: 'reset' },
+  ]
+  const off = withoutMechanism({ ...play, params: { ...play.params, design: 'stateDiagram-v2' }, acts }, breaker)
+  expect(off).toEqual({ ...play, acts: [{ at: 0, do: 'disable' }, acts[0]] })
+})
+
+describe('the figures', () => {
+  test('count callers that are stuck under a long timeout', async () => {
+    const { withoutIt } = await compare('circuit-breaker', { callTimeout: 60_000, backend: 'down' }, [], 20_100)
+    // Four calls per second, of which those of the first 10 s are overdue.
+    expect(withoutIt).toMatchObject({ timedOut: 40, failed: 0 })
+  })
+
+  test('keep the limiter’s peak when a setting restarts its statistics', async () => {
+    const acts = [
+      { at: 1000, do: 'burst' },
+      { at: 9000, set: { capacity: 3 } },
+    ]
+    const { withIt, withoutIt } = await compare('rate-limiting', { background: 0 }, acts, 10_000)
+    expect(withIt).toMatchObject({ peak: 12, rejected: 13 })
+    expect(withoutIt).toMatchObject({ peak: 25, rejected: 0 })
+  })
+
+  test('direct mail sends each rumor to every other node once, and misses as many as it loses', async () => {
+    const { withoutIt } = await compare('gossip', { loss: 0.4, rumorRate: 0 }, [], 5000)
+    expect(withoutIt['messages']).toBeCloseTo(11 / 12)
+    expect(withoutIt['missed']).toBe(withoutIt.probe('lost'))
+    expect(withoutIt['missed']).toBeGreaterThan(0)
+  })
+
+  test('add up the oversold tickets of all sales', async () => {
+    const first = await compare('without-consensus', { rate: 30 }, [], 14_999)
+    const next = await compare('without-consensus', { rate: 30 }, [], 15_001)
+    expect(first.withIt['oversold']).toBeGreaterThan(0)
+    expect(next.withIt.probe('bad')).toBe(0)
+    expect(next.withIt['oversold']).toBe(first.withIt.probe('bad'))
+  })
+
+  test('count a rollback as needless only if the release is healthy', async () => {
+    const abort = [{ at: 30_000, do: 'abort' }]
+    expect((await compare('deployment-controller', {}, abort, 40_000)).withIt['rolledBack']).toBe(1)
+    const faulty = await compare('deployment-controller', { newErrors: 0.3 }, [], 120_000)
+    expect(faulty.withIt.probe('badChecks')).toBeGreaterThan(0)
+    expect(faulty.withIt['rolledBack']).toBe(0)
+  })
+})
+
+test('the herd’s fault button starts a herd', async () => {
+  const herd = (await loadLab('thundering-herd')) as AnyLab
+  const [button] = herd.presets.find(({ key }) => key === PLAY)!.fault!
+  const { withIt, withoutIt } = await compare('thundering-herd', {}, [{ at: 1000, do: button }], 3000)
+  // Each of the 20 servers runs at most one query, and otherwise each of the 40 clients does.
+  expect(withIt.probe('mostAtOnce')).toBeGreaterThan(10)
+  expect(withIt.probe('mostAtOnce')).toBeLessThanOrEqual(20)
+  expect(withoutIt.probe('mostAtOnce')).toBeGreaterThanOrEqual(40)
+})
