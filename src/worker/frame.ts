@@ -52,7 +52,8 @@ export function buildFrame(
   const { simulation } = run
   const { tally, position } = simulation
   const isShown: ScopeFilter = ({ scope }) => scope === undefined || (request.scopes?.includes(scope) ?? true)
-  const probes = shownProbes(lab, isShown)
+  const hasScopes = Object.values<Scoped>(lab.probes).some(({ scope }) => scope !== undefined)
+  const probes = hasScopes ? shownProbes(lab, isShown) : undefined
   const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
   return {
     id: request.id,
@@ -127,7 +128,7 @@ function detailOf(
   { lab, recorder, run }: ActiveRun,
   acts: readonly PlannedAct[],
   window: ChartWindow,
-  probes: ReadonlySet<string>,
+  probes: ReadonlySet<string> | undefined,
 ): FrameDetail {
   const { position, params, world, now } = run.simulation
   return {
