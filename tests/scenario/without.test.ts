@@ -103,7 +103,7 @@ describe('the figures', () => {
 
   test('direct mail sends each rumor to every other node once, and misses as many as it loses', async () => {
     const { withoutIt } = await compare('gossip', { loss: 0.4, rumorRate: 0 }, [], 5000)
-    expect(withoutIt['messages']).toBeCloseTo(11 / 12)
+    expect(withoutIt['messages']).toBeCloseTo(11)
     expect(withoutIt['missed']).toBe(withoutIt.probe('lost'))
     expect(withoutIt['missed']).toBeGreaterThan(0)
   })

@@ -33,8 +33,9 @@ export const without = defineWithout<typeof params, GossipWorld>({
       read: ({ stats }, { rumors }) => (rumors ? 0 : stats.falseDeaths),
     },
     messages: {
-      text: 'each node sent {n} {message|messages}',
-      read: (world, values, now) => probes[values.rumors ? 'rumorTraffic' : 'memberTraffic'].read(world, values, now),
+      text: 'the nodes sent {n} {message|messages}',
+      read: (world, values, now) =>
+        probes[values.rumors ? 'rumorTraffic' : 'memberTraffic'].read(world, values, now) * values.nodes,
       isNoisy: true,
     },
   },

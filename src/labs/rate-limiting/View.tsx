@@ -32,7 +32,7 @@ export default function View({ compact = false, compared, data, speed }: LabView
   return (
     <Scene
       summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}. ${counts}.`}
-      controls={!hasLimiter && gauges}
+      controls={!hasLimiter && system.isLimiting && gauges}
     >
       {(size) => {
         const layout = arrangeLimiter(size, senders.length, hasLimiter, system.limits.length > 0)
