@@ -1,3 +1,4 @@
+import { checkSoon } from './state/run/watchdog.ts'
 import './styles.css'
 import { createRoot } from 'react-dom/client'
 import { getStepInterval } from '../view/motion.ts'
@@ -30,7 +31,7 @@ function start(): void {
   if (!root) throw new Error('the page has no root')
   surviveTranslation(document.body)
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
-  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps())
+  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps(), checkSoon)
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   startRouter()

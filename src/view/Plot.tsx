@@ -9,14 +9,16 @@ type PlotRenderer = (width: number, height: number) => ReactNode
 interface PlotProps {
   /** Minimum height. Inside a card, the plot fills the remaining space. */
   readonly height: number
+  /** Set if the plot changes in steps, or so slowly that the usual playback steps show it smoothly. */
+  readonly isSteady?: boolean
   readonly children: PlotRenderer
   /** Content layered over the SVG, such as drag handles. */
   readonly overlay?: PlotRenderer | undefined
 }
 
 /** An SVG that fills its container. It is hidden from screen readers, so callers must provide a text alternative. */
-export function Plot({ children, height: min, overlay }: PlotProps) {
-  useFrequentFrames()
+export function Plot({ children, height: min, isSteady = false, overlay }: PlotProps) {
+  useFrequentFrames(!isSteady)
   const container = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(container)
   return (

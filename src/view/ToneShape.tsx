@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import type { Tone } from '../machine/part.ts'
 
 const shapes: Readonly<Record<Tone, React.ReactNode>> = {
@@ -21,13 +22,19 @@ const shapes: Readonly<Record<Tone, React.ReactNode>> = {
 }
 
 /** The shape that accompanies each status color, so that status is never conveyed by color alone. */
-export function ToneShape({ tone, className = '' }: { readonly tone: Tone; readonly className?: string }) {
+export const ToneShape = memo(function ToneShape({
+  tone,
+  className = '',
+}: {
+  readonly tone: Tone
+  readonly className?: string
+}) {
   return (
     <svg className={`tone-shape ${className}`} data-tone={tone} viewBox="0 0 12 12" width="12" height="12" aria-hidden>
       {shapes[tone]}
     </svg>
   )
-}
+})
 
 /** The flag icon that marks an action. */
 export function FlagShape() {

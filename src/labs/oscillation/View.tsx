@@ -37,6 +37,7 @@ export default function View({ compact, compared, data, map, onAct, params, view
         <Legend items={legend.slice(0, delay > 0 ? 4 : 3)} />
         <div className="loop-run">
           <Plot
+            isSteady
             height={70}
             overlay={(width, height) => !blind && <DelayGrip {...drawing} width={width} height={height} />}
           >

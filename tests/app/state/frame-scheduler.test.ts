@@ -234,3 +234,15 @@ test.each([
   }
   expect(sent.map(({ command }) => command)).toEqual(steps.map(playTo))
 })
+
+test('a spaced step requests only the animation frame that shows it, and the next step waits for that frame', async () => {
+  const requested: number[] = []
+  const playTo = (): Command => ({ kind: 'go', to: position })
+  const { scheduler, sent, fireFrame, waiting } = bench({ playTo, stepInterval: () => 100 }, () => {
+    queueMicrotask(() => requested.push(waiting()))
+    return {}
+  })
+  scheduler.wake()
+  await fireFrame(0)
+  expect([requested, waiting(), sent.length]).toEqual([[0], 1, 1])
+})

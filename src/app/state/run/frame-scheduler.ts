@@ -170,7 +170,8 @@ export class FrameScheduler {
     if (command && early > 0 && this.#played !== undefined && !this.#behind) {
       // Waiting with animation frames would make the browser restyle every moving marker in each of them.
       clearTimeout(this.#stepTimer)
-      this.#stepTimer = setTimeout(() => this.wake(), early - (this.#host.wall() - wall))
+      const wait = interval - elapsed - (this.#host.wall() - wall)
+      this.#stepTimer = setTimeout(() => this.#next(this.#host.wall()), wait)
       return
     }
     this.#played = command ? wall : undefined
@@ -183,7 +184,9 @@ export class FrameScheduler {
     const { command, done } = queued
     this.#busy = true
     this.#missed = undefined
-    this.wake()
+    // A spaced step needs only the animation frame that shows its result. A hidden tab has none, so playback stops there.
+    const isSpaced = queued.elapsed !== undefined && !this.#behind && (this.#host.stepInterval?.() ?? 0) > 0
+    if (!isSpaced) this.wake()
     if (detail) this.#detailed = this.#host.wall()
     this.#detailDue = !detail
     this.#client ??= this.#host.connect()
@@ -202,6 +205,7 @@ export class FrameScheduler {
         // If an animation frame was missed, continue playback or an unfinished command immediately. Other commands
         // wait for the next frame, so that their caller can queue a follow-up.
         if (this.#missed !== undefined && (this.#underway || queued.elapsed !== undefined)) this.#next(this.#missed)
+        else if (isSpaced) this.wake()
       },
       (failure: unknown) => client === this.#client && this.#recover(failure),
     )

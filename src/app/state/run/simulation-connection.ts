@@ -42,8 +42,9 @@ export function connectSimulation(
   connect: () => SimulationClient,
   nextFrame: (call: (wall: Millis) => void) => void,
   stepInterval?: () => Millis,
+  nextTimeoutCheck = nextFrame,
 ): void {
-  createClient = () => withWatchdog(connect(), nextFrame)
+  createClient = () => withWatchdog(connect(), nextTimeoutCheck)
   scheduler = new FrameScheduler({
     connect: createClient,
     nextFrame,

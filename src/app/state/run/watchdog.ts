@@ -18,7 +18,14 @@ const JOB_TIMEOUT: Timeout = {
 
 type NextFrame = (call: (wall: Millis) => void) => void
 
-/** Rejects if the response times out. The timeout restarts on each animation frame in which `isAlive` is true. */
+/**
+ * Schedules the next check of a timeout, which a hidden tab postpones. An animation frame for each would make the browser
+ * restyle every moving marker.
+ */
+export const checkSoon: NextFrame = (call) =>
+  void setTimeout(() => (document.hidden ? requestAnimationFrame(call) : call(performance.now())), MAX_FRAME_GAP / 2)
+
+/** Rejects if the response times out. The timeout restarts on each check in which `isAlive` is true. */
 function withTimeout<Answer>(
   response: Promise<Answer>,
   timeout: Timeout,
@@ -44,7 +51,7 @@ function withTimeout<Answer>(
 }
 
 /**
- * Adds timeouts to a client. They advance only on animation frames, so a hidden tab or a sleeping machine does not
+ * Adds timeouts to a client. They advance only when `nextFrame` calls, so a hidden tab or a sleeping machine does not
  * terminate a worker.
  */
 export function withWatchdog(client: SimulationClient, nextFrame: NextFrame): SimulationClient {

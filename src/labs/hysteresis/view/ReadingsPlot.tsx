@@ -42,7 +42,11 @@ export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
   const clipped = reads.some(({ value }) => value < floor) ? `. Lowest dots: below ${formatPercent(floor)}` : ''
   return (
     <div className="switch-readings">
-      <Plot height={90} overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}>
+      <Plot
+        isSteady
+        height={90}
+        overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}
+      >
         {(width, height) => <Readings {...props} width={width} height={height - extra} />}
       </Plot>
       <StripLegend reads={reads} switches={switches} note={period + clipped} />

@@ -60,7 +60,7 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
       <p className="switch-times" data-many={planes[which] > 9}>
         <strong>{formatNumber(planes[which])}</strong> {planes[which] === 1 ? 'change' : 'changes'}
       </p>
-      <Plot height={96} overlay={handle}>
+      <Plot isSteady height={96} overlay={handle}>
         {(width, height) => (
           <>
             <Rails rule={rule} x={across(width)} height={height} on={last?.[which] ?? false} />
@@ -74,7 +74,7 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
         )}
       </Plot>
       <div className="switch-strip">
-        <Plot height={STRIP_HEIGHT + 2}>
+        <Plot isSteady height={STRIP_HEIGHT + 2}>
           {(width) => <Strip reads={planes.reads} which={which} x={(n) => (n * width) / READINGS_PER_MINUTE} />}
         </Plot>
         <StripLegend reads={planes.reads} switches={[which]} note="Spare pool in the last minute" />
