@@ -26,6 +26,7 @@ export default function View({ compact, data, params, playing, speed }: LabViewP
   const states = clients.map((client) => `Client ${client.number}: ${describeClient(client)}.`)
   return (
     <Scene
+      className="lock-frame"
       controls={
         compact && (
           <Options param="fencing" label={label} current={String(params['fencing'])} options={fencingOptions} />

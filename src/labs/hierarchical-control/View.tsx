@@ -56,7 +56,7 @@ export default function View({ compact, compared, data, onSet, params, playing, 
     <StrategyRow strategies={strategies} current={way} onChoose={(key) => onSet('way', key)} />
   )
   return (
-    <Scene summary={cells.map(describeCell).join(' ')} controls={controls}>
+    <Scene className="hierarchy-frame" summary={cells.map(describeCell).join(' ')} controls={controls}>
       {(scene) => {
         const layout = arrangeCells(scene)
         const { bottom, top, width } = layout

@@ -1,4 +1,5 @@
 import type { Tone } from '../../machine/part.ts'
+import { memoByValue } from '../memo-by-value.ts'
 import type { Point } from '../system/LaneMarkers.tsx'
 import type { PressRequest } from '../touch/controls.ts'
 import { Press } from '../touch/Press.tsx'
@@ -19,7 +20,7 @@ interface LinkProps {
 const SCISSORS = 'M-2 2l7-8M2 2l-7-8M-2 2a2.2 2.2 0 1 0 .1.1M2 2a2.2 2.2 0 1 1-.1.1'
 
 /** A network link. Its ends may be the centres of nodes, which cover it. */
-export function Link({ from, press, state, to, tone }: LinkProps) {
+export const Link = memoByValue(function Link({ from, press, state, to, tone }: LinkProps) {
   const [x, y] = between(from, to)
   const degrees = (Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI
   const half = Math.hypot(to[0] - x, to[1] - y)
@@ -41,4 +42,4 @@ export function Link({ from, press, state, to, tone }: LinkProps) {
       {press && <Press quiet {...press} />}
     </div>
   )
-}
+})

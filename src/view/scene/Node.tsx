@@ -1,5 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Tone } from '../../machine/part.ts'
+import { memoByValue } from '../memo-by-value.ts'
 import type { Point } from '../system/LaneMarkers.tsx'
 import type { PressRequest } from '../touch/controls.ts'
 import { Press } from '../touch/Press.tsx'
@@ -51,7 +52,7 @@ interface NodeProps {
 }
 
 /** A process in a scene. */
-export function Node(props: NodeProps) {
+export const Node = memoByValue(function Node(props: NodeProps) {
   const {
     at,
     badge,
@@ -108,7 +109,7 @@ export function Node(props: NodeProps) {
       {press && <Press name={name} quiet {...press} />}
     </div>
   )
-}
+})
 
 const toPercent = (fraction: number): number => Math.round(100 * Math.max(0, Math.min(1, fraction)))
 

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import type { Tone } from '../../machine/part.ts'
+import { memoByValue } from '../memo-by-value.ts'
 import { SystemLayout } from '../system/Boxes.tsx'
 import { useSize } from '../use-width.ts'
 import './scene.css'
@@ -18,13 +19,15 @@ export interface SceneSize {
 interface SceneProps {
   /** Text alternative for screen readers, with the current figures. */
   readonly summary: string
+  /** For a lab's own styles. A `:has()` rule on the scene would be tested again whenever a marker appears. */
+  readonly className?: string
   /** Gauges and options, which stand in a row below the picture if the screen offers any. */
   readonly controls?: ReactNode
   readonly children: (size: SceneSize) => ReactNode
 }
 
 /** A picture whose objects have pixel positions, so that routes can join them and a new figure moves nothing. */
-export function Scene({ children, controls, summary }: SceneProps) {
+export function Scene({ children, className = '', controls, summary }: SceneProps) {
   const root = useRef<HTMLElement>(null)
   const row = useRef<HTMLDivElement>(null)
   const [outerWidth, fullHeight] = useSize(root)
@@ -35,7 +38,7 @@ export function Scene({ children, controls, summary }: SceneProps) {
   const width = Math.min(WIDTH, outerWidth) - (isNarrow ? 12 : 32)
   const height = Math.min(HEIGHT, outerHeight)
   return (
-    <SystemLayout ref={root} summary={summary} dense>
+    <SystemLayout ref={root} className={`scene-frame ${className}`} summary={summary} dense>
       {width > 0 && (
         <div
           className="scene"
@@ -70,7 +73,13 @@ interface PlaceProps {
 }
 
 /** Positions an object or a label in a scene. */
-export function Place({ box: [left, top, width, height], children, className = '', object, tone }: PlaceProps) {
+export const Place = memoByValue(function Place({
+  box: [left, top, width, height],
+  children,
+  className = '',
+  object,
+  tone,
+}: PlaceProps) {
   return (
     <div
       className={`scene-place ${className}`}
@@ -81,4 +90,4 @@ export function Place({ box: [left, top, width, height], children, className = '
       {children}
     </div>
   )
-}
+})

@@ -55,7 +55,7 @@ export function HealthSystem({ compact = false, data, params, playing, speed }: 
     </>
   )
   return (
-    <Scene summary={summarize(frame)} controls={controls}>
+    <Scene className="health-frame" summary={summarize(frame)} controls={controls}>
       {(scene) => {
         const layout = arrangePods(scene, pods.length, probes.length)
         const { columnOf, isLabelled, left, right, row, size } = layout

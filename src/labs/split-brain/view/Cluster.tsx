@@ -33,6 +33,7 @@ export function Cluster({ compact, compared, data, followed, onAct, onFollow, pa
   )
   return (
     <Scene
+      className="brain-frame"
       controls={compact ? quorums : cluster.profileDifference}
       summary={`${nodes.map(describeNode).join('. ')}. Committed writes lost: ${formatNumber(lost)}.`}
     >
