@@ -48,14 +48,13 @@ interface ChartRowProps {
   readonly at: Millis | undefined
   readonly scheduler: RedrawScheduler
   readonly hidden: ReadonlySet<string>
-  readonly onToggle: (chart: string, probe: string) => void
 }
 
 /**
  * One chart with its legend and axes. Between scheduled redraws, a CSS transform keeps it aligned with the time axis.
  */
 export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
-  const { lab, chart, shown, row, left, width, at, hidden, onToggle } = props
+  const { lab, chart, shown, row, left, width, at, hidden } = props
   const element = useRef<HTMLDivElement>(null)
   const data = useRowData(props, element)
   const factor = getChartUnitMultiplier(chart, lab.probes)
@@ -92,7 +91,6 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
           other={other}
           time={at}
           hidden={hidden}
-          onToggle={onToggle}
         />
       </div>
       <div

@@ -19,7 +19,7 @@ interface ToolsProps extends ChartsProps {
 
 const ICON = { size: 15, strokeWidth: 1.75 }
 
-/** Zoom buttons and a menu. The menu repeats the zoom and legend controls at a size suitable for touch. */
+/** Zoom buttons and a menu. The menu repeats them at a size suitable for touch, and hides or shows each series. */
 export function ChartTools(props: ToolsProps) {
   const { lab, view, cursor, position, onView } = props
   const { status, copyCsv, saveSvg, savePng } = useChartExports(props)

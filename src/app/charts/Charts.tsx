@@ -79,7 +79,6 @@ export default function Charts(props: ChartsProps) {
             at={cursor ?? (playing ? undefined : position)}
             scheduler={scheduler}
             hidden={hidden[chart.key] ?? NONE}
-            onToggle={toggle}
           />
         ))}
       </TimeRangeContext>

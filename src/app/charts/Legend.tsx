@@ -1,4 +1,3 @@
-import { type KeyboardEvent, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart, Series } from '../../contract/chart.ts'
 import { type ChartRowLayout, legendEntryWidth } from './column-layout.ts'
@@ -16,12 +15,11 @@ interface LegendProps {
   readonly chart: Chart
   readonly names: ChartRowLayout['names']
   readonly entries: readonly LegendEntry[]
-  /** The series of another run, which cannot be hidden. */
+  /** The series of another run. */
   readonly other: LegendEntry | undefined
   /** The time that the values describe. Undefined during playback. */
   readonly time: Millis | undefined
   readonly hidden: ReadonlySet<string>
-  readonly onToggle: (chart: string, probe: string) => void
 }
 
 /** A unit is set off from the title, unless the title names it or it continues the title, as "per second" does. */
@@ -31,9 +29,8 @@ function formatUnit({ title, unit }: Chart): string {
   return /^(per|in|of) |\(/.test(unit) ? unit : `(${unit})`
 }
 
-/** A chart's title, unit and series values. Clicking a series in a legend hides or shows it. */
-export function Legend(props: LegendProps) {
-  const { chart, names, entries, time } = props
+/** A chart's title, unit and series values. */
+export function Legend({ chart, names, entries, other, time, hidden }: LegendProps) {
   const only = names === 'title' ? entries[0] : undefined
   return (
     <>
@@ -48,48 +45,27 @@ export function Legend(props: LegendProps) {
         )}
         {time !== undefined && <span className="chart-time">{formatTimestamp(time)}</span>}
       </div>
-      {names === 'legend' && <Toggles {...props} />}
-    </>
-  )
-}
-
-/** The legend's show/hide buttons. They share one tab stop, and arrow keys move between them. */
-function Toggles({ chart, entries, other, hidden, onToggle }: LegendProps) {
-  const [last, setReached] = useState(0)
-  const reached = Math.min(last, entries.length - 1)
-  const move = (event: KeyboardEvent) => {
-    const by = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key] ?? 0
-    if (by === 0) return
-    event.preventDefault()
-    event.stopPropagation()
-    const next = (reached + by + entries.length) % entries.length
-    setReached(next)
-    event.currentTarget.querySelectorAll('button')[next]?.focus()
-  }
-  return (
-    <div role="toolbar" className="chart-legend" aria-label={`${chart.title} series`} onKeyDown={move}>
-      {entries.map(({ series, style, value }, i) => (
-        <button
-          key={series.probe}
-          type="button"
-          className="chart-series"
-          style={{ width: legendEntryWidth(series) }}
-          tabIndex={i === reached ? 0 : -1}
-          aria-pressed={!hidden.has(series.probe)}
-          data-off={hidden.has(series.probe) || undefined}
-          title={series.theory === undefined ? series.label : `${series.label}, ${series.theory}`}
-          onFocus={() => setReached(i)}
-          onClick={() => onToggle(chart.key, series.probe)}
-        >
-          <Entry kind={chart.kind} series={series} style={style} value={value} />
-        </button>
-      ))}
-      {other && (
-        <p className="chart-series" style={{ width: legendEntryWidth(other.series) }}>
-          <Entry kind="lines" {...other} />
-        </p>
+      {names === 'legend' && (
+        <div className="chart-legend">
+          {entries.map(({ series, style, value }) => (
+            <p
+              key={series.probe}
+              className="chart-series"
+              style={{ width: legendEntryWidth(series) }}
+              data-off={hidden.has(series.probe) || undefined}
+              title={series.theory === undefined ? series.label : `${series.label}, ${series.theory}`}
+            >
+              <Entry kind={chart.kind} series={series} style={style} value={value} />
+            </p>
+          ))}
+          {other && (
+            <p className="chart-series" style={{ width: legendEntryWidth(other.series) }}>
+              <Entry kind="lines" {...other} />
+            </p>
+          )}
+        </div>
       )}
-    </div>
+    </>
   )
 }
 

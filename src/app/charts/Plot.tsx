@@ -115,7 +115,13 @@ function otherRunLine({ probe }: Series, props: PlotProps): ReactElement {
   })
   const type = chart.kind === 'lines' && chart.stepped ? 'stepAfter' : 'linear'
   const { stroke, width } = OTHER_RUN_STYLE
-  return <Curve type={type} points={points} fill="none" stroke={stroke} strokeWidth={width} strokeLinejoin="round" />
+  const line = { type, points, fill: 'none', strokeLinejoin: 'round' } as const
+  return (
+    <>
+      {chart.kind === 'bars' && <Curve {...line} stroke="var(--ground)" strokeWidth={width + 2.5} />}
+      <Curve {...line} stroke={stroke} strokeWidth={width} />
+    </>
+  )
 }
 
 /** Stacks the series in the given order. One path per series is much cheaper than one element per bar. */

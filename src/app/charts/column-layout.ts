@@ -50,8 +50,7 @@ export const FLAG_LANE_HEIGHT = 22
 export const AXIS_HEIGHT = 20
 const STRIP_HEIGHT = 18
 const TITLE_HEIGHT = 18
-/** A legend's entries are buttons, so they have the minimum target size of WCAG 2.2. */
-const LEGEND_LINE_HEIGHT = 24
+const LEGEND_LINE_HEIGHT = 18
 const LEGEND_GAP = 6
 const PADDING = 12
 const ROW_GAP = 12

@@ -98,12 +98,12 @@ test('after a rewind, legends show the values at the playback position', () => {
   expect(summaries()[0]).toBe('Calls per second at 00:00.250: answered 20, refused 10')
 })
 
-test('clicking a legend entry toggles its series', () => {
+test('the menu toggles a series, and the legend says that it is off', () => {
   charts()
-  const button = page.querySelector<HTMLButtonElement>('button.chart-series')
+  const button = page.querySelector<HTMLButtonElement>('.chart-menu fieldset button')
   act(() => button?.click())
   expect(button?.getAttribute('aria-pressed')).toBe('false')
-  expect(button?.textContent).toContain('off')
+  expect(page.querySelector('.chart-series')?.textContent).toContain('off')
   act(() => button?.click())
   expect(button?.getAttribute('aria-pressed')).toBe('true')
 })

@@ -101,7 +101,7 @@ test('lines on one value are drawn side by side within the plot, and others stay
 test('the header grows by a line for each wrapped line of the legend', () => {
   const many = { ...latency, series: Array.from({ length: 6 }, (_, i) => ({ probe: `p${i}`, label: `p${i}` })) }
   const header = (width: number) => layoutChartColumn(lab(undefined), [many], { width }).rows[0]!.header
-  expect(header(340) - header(800)).toBe(24)
+  expect(header(340) - header(800)).toBe(18)
 })
 
 test('a fitted chart fills its height, and only a lab with a main machine has a state strip', () => {
