@@ -84,14 +84,7 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
   return (
     <div ref={element} className="chart-row" data-chart={chart.key} style={{ top: row.top, height: row.height }}>
       <div className="chart-label" style={{ top: -row.header }}>
-        <Legend
-          chart={chart}
-          names={row.names}
-          entries={entries}
-          other={other}
-          time={at}
-          hidden={hidden}
-        />
+        <Legend chart={chart} names={row.names} entries={entries} other={other} time={at} hidden={hidden} />
       </div>
       <div
         className="chart-plot"

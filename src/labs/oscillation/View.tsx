@@ -25,7 +25,8 @@ const legend = [
 export default function View({ compact, compared, data, map, onAct, params, view }: LabViewProps) {
   const { blind, delay, rule } = params as LoopParams
   const run = data as RunPlotData
-  const hand = rule === 'hand'
+  // Beside a run with a controller, this one only shows what happens if nobody acts.
+  const hand = rule === 'hand' && compared === undefined
   const late = delay > 0 ? `${formatDuration(delay)} late` : 'immediately'
   const required = formatNumber(run.needed.at(-1) ?? NaN)
   const hasMap = view === 'map' && !hand

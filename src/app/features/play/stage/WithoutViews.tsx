@@ -3,6 +3,7 @@ import { useContext, useRef, useState } from 'react'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { WithoutAccount } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { useWidth } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
@@ -17,6 +18,9 @@ import { PHONE_WIDTH, TabView } from './Views.tsx'
 /** The heights in pixels of a view other than the system's picture, and of a compact picture. */
 const VIEW_HEIGHT = 380
 const COMPACT_HEIGHT = 180
+
+/** The second run follows the first, so its picture offers nothing to press or drag. */
+const UNTOUCHABLE: PictureControls = { ...NO_CONTROLS, hasSliders: true }
 
 interface WithoutViewsProps {
   readonly lab: AnyLab
@@ -82,7 +86,14 @@ function Picture({ lab, tab, compact, title }: Omit<WithoutViewsProps, 'natural'
       <div className="overview-system" data-compact={compact}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <div className="view-pane" tabIndex={0} inert={!isOwn}>
-          <LabView lab={lab} view={tab.key} maps={false} compact={compact} paired />
+          <LabView
+            lab={lab}
+            view={tab.key}
+            maps={false}
+            compact={compact}
+            paired
+            {...(!isOwn && { controls: UNTOUCHABLE })}
+          />
         </div>
         {isOwn && <ActorMarker />}
         {isOwn && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
