@@ -17,7 +17,8 @@ test('one switch shows the same run without the mechanism, and Start over can be
   const account = page.locator('.without-account')
   const failed = page.locator('.metric', { hasText: 'Failed' })
   await expect(account).toHaveAttribute('data-kind', 'helps')
-  const [own, other] = [await failed.locator('strong').textContent(), await failed.locator('small b').textContent()]
+  const own = await failed.locator('strong').textContent()
+  const other = await failed.locator('small b').textContent()
   expect(Number(other)).toBeGreaterThan(Number(own))
   await expect(account).toContainText(new RegExp(`${own} calls .* instead of ${other}\\b`))
   await expect(page.locator('.without .d-drawing')).toHaveCount(1)

@@ -200,6 +200,7 @@ const runtimeModules = [
   '/contract/display/text.ts',
   '/contract/trace.ts',
   '/contract/display/visible-parts.ts',
+  '/contract/display/without-text.ts',
 ]
 
 function runtimeImports(source: Source): readonly string[] {

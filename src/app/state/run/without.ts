@@ -17,16 +17,21 @@ export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
   const [account, setAccount] = useState<WithoutAccount>()
   useEffect(() => {
     let recent: readonly { readonly time: Millis; readonly outcome: Frame['outcome'] }[] = []
+    let latest: WithoutAccount | undefined
     const update = (): void => {
       const { frame: first } = useSession.getState()
       const { frame: second, catchingUp } = useBaselineRun.getState()
       if (first && first.outcome !== recent.at(-1)?.outcome)
         recent = [...recent.slice(1 - KEPT_FRAMES), { time: first.position.time, outcome: first.outcome }]
       const own = recent.findLast(({ time }) => time === second?.position.time)?.outcome
-      if (catchingUp) setAccount(undefined)
+      if (catchingUp) {
+        latest = undefined
+        setAccount(undefined)
+      }
       if (catchingUp || !own || !second?.outcome) return
-      const next = describeWithout(lab, own, second.outcome)
-      setAccount((before) => (before?.text === next.text ? before : next))
+      const next = describeWithout(lab, own, second.outcome, latest)
+      if (next.text !== latest?.text) setAccount(next)
+      latest = next
     }
     // The second run's store changes with every frame of either run.
     const unsubscribe = useBaselineRun.subscribe(update)
