@@ -24,12 +24,22 @@ export const readCurves =
     curves?.[sampled.indexOf(probe)] ?? Float64Array.of(NaN)
 
 /** Adds each message probe to its corresponding request probe, so that messages count as requests. */
-export const withAddends =
-  (sampled: Curves, { addends }: Pick<FaultResponse, 'addends'>): Curves =>
-  (probe) => {
+export function withAddends(sampled: Curves, { addends }: Pick<FaultResponse, 'addends'>): Curves {
+  // Callers ask for a curve once for each of its samples.
+  const sums = new Map<string, Float64Array>()
+  return (probe) => {
     const addend = addends?.[probe]
-    return addend === undefined ? sampled(probe) : sampled(probe).map((value, at) => value + sampled(addend)[at]!)
+    if (addend === undefined) return sampled(probe)
+    if (!sums.has(probe)) {
+      const added = sampled(addend)
+      sums.set(
+        probe,
+        sampled(probe).map((value, at) => value + added[at]!),
+      )
+    }
+    return sums.get(probe)!
   }
+}
 
 export const exceedsNoise = (more: number, fewer: number): boolean => more - fewer > NOISE * Math.sqrt(more + fewer)
 
