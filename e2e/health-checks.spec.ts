@@ -29,7 +29,6 @@ test('the dashboard shows degraded services, and endpoint responses follow a rew
 test('a liveness probe that checks the database kills replicas, and Why traces it to the outage', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks?preset=restart-storm', 18_000)
-  await openView(page, 'Container states')
   await openTab(page, 'Log')
   await page
     .getByRole('button', { name: /is killed: 3 liveness failures in a row/ })

@@ -13,6 +13,11 @@ export interface TrackedStop {
   readonly object: string
   /** The diagram parts that it took to get there, as indices in the part registry. */
   readonly parts: readonly number[]
+  /**
+   * Keys of the states that handled it. Most requests cause no transition, so a diagram in which the path has no arrow
+   * draws a self-transition on these.
+   */
+  readonly staysIn?: readonly string[] | undefined
   /** What happened to it, as a short phrase: "took a token". */
   readonly text: string
   /** Set on the last stop. */

@@ -25,6 +25,11 @@ export function recordStop(tracking: Tracking, stop: TrackedStop): void {
   if (stop.outcome !== undefined || tracking.stops.length < MAX_STOPS) tracking.stops.push(stop)
 }
 
+/** Notes the state that handled the tracked request at its latest stop. */
+export function recordHandlingState({ stops }: Tracking, state: string): void {
+  stops[stops.length - 1] = { ...stops.at(-1)!, staysIn: [state] }
+}
+
 /** Returns a context for the current event that also appends each part that it records to `parts`. */
 export const collectParts = <Params, Event, Stream extends string>(
   ctx: SimContext<Params, Event, Stream>,

@@ -1,6 +1,9 @@
 import { isTabInactive, listMainSettings } from '../../src/contract/display/layout.ts'
+import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import type { TrackedStop } from '../../src/contract/play.ts'
+import { topLevelState } from '../../src/machine/machine.ts'
 import { readCaption } from '../../src/worker/caption.ts'
 import {
   changeOf,
@@ -81,6 +84,17 @@ function sliderMatters(lab: AnyLab, set: ParamValues, slider: string, stress: Ge
     const other = outcomeAt(position)
     return low.some(([probe, sum]) => Math.abs(sum - (other.get(probe) ?? sum)) > NOTICEABLE * Math.abs(sum))
   })
+}
+
+/** Whether a path takes an arrow of the Overview's diagram, or names one of its states for a self-transition. */
+function lightsOverview(lab: AnyLab, values: ParamValues, path: readonly TrackedStop[]): boolean {
+  const arrows = listVisibleParts(lab, values, undefined)
+  const { nodes, states } = lab.partRegistry.diagrams[lab.layout.overviewDiagram(values as never)]
+  return path.some(
+    ({ parts, staysIn = [] }) =>
+      parts.some((part) => arrows.includes(lab.partRegistry.names[part]!)) ||
+      staysIn.some((state) => topLevelState(state) in (states ?? nodes)),
+  )
 }
 
 /** Moves a slider back, or presses the button that reverts a fault. */
@@ -185,6 +199,8 @@ export const slowPlayRules: readonly ContractRule[] = [
         if (stops(playUntil(lab, run, FIRST_MOMENT / 2).world).length > 0) yield 'a path exists before anything is sent'
         const path = stops(playUntil(lab, run, OUTCOME_TIME).world)
         if (path.length < 2 || path.at(-1)?.outcome === undefined) yield `it has no outcome with ${name}`
+        if (!findOff(lab, set) && !lightsOverview(lab, playParams(lab, set), path))
+          yield `it lights no arrow of the Overview’s diagram with ${name}`
         for (const part of path.flatMap(({ parts }) => parts))
           if (!(run.tally.lastTime[part]! >= path[0]!.at))
             yield `${lab.partRegistry.names[part]} did not occur with ${name}`

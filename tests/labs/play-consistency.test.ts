@@ -88,12 +88,12 @@ test('no traffic is drawn to an ejected backend', async () => {
 
 test('the shaper’s diagram and picture show the same queue delay', async () => {
   const { notes, picture } = (await watch('traffic-shaper', { uploads: 11, scheduler: 'fifo' }, 8)).at(-1)!
-  expect(notes['queue']).toBe(formatDuration((picture as ShaperViewData).router.lanes[0]!.length))
+  expect(notes['fifo']).toBe(formatDuration((picture as ShaperViewData).router.lanes[0]!.length))
 })
 
 test('the predictive policy’s diagram shows its forecast', async () => {
   const { notes } = (await watch('autoscaling', { policy: 'predictive' }, 5)).at(-1)!
-  expect(notes['evaluate']).toMatch(/\/s forecast/)
+  expect(notes['predictive2']).toMatch(/^[\d,]+\/s$/)
 })
 
 test('the pull diagram counts each poll once, and no watch event', async () => {
@@ -132,4 +132,9 @@ test('a guard that names its values is not repeated with their identifiers', asy
   expect(formatGuard(lab, part, [2, 2, 2, 2], playParams(lab))).toEqual({
     numbers: 'successful probes 2 ≥ required 2, out of 2',
   })
+})
+
+test('after a change of policy, the diagram shows no value from the policy before', async () => {
+  const [first] = await watch('autoscaling', { policy: 'steps', evaluatePeriod: 60_000 }, 1)
+  expect(first!.notes).toEqual({ steps1: expect.stringMatching(/^read in \d+ s$/) })
 })

@@ -181,6 +181,7 @@ function settingsOf(props: DiagramProps): LiveDiagramSettings {
     stopped: own(props.stopped ?? '')[0],
     pinned: own(props.pinned ?? '')[0],
     tracked: props.tracked?.flatMap(own) ?? [],
+    trackedStates: props.trackedStates,
     featured: own(props.featured ?? '')[0],
   }
 }

@@ -105,6 +105,7 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
       pinned={pinned}
       featured={featured}
       tracked={tracked}
+      trackedStates={stops?.flatMap(({ staysIn = [] }) => staysIn) ?? []}
       {...(!idle && !isReadOnly && { onPick: inspect, onToggleBreakpoint: toggleBreakpoint })}
     />
   )

@@ -23,6 +23,7 @@ export interface LiveDiagramSettings {
   readonly featured: string | undefined
   /** The transitions that the user's own request has taken. */
   readonly tracked: readonly string[]
+  readonly trackedStates?: readonly string[] | undefined
 }
 
 export interface LiveDiagramOptions {

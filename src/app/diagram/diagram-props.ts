@@ -48,6 +48,8 @@ export interface DiagramProps {
   readonly featured?: string | undefined
   /** The parts that the user's own request has taken. */
   readonly tracked?: readonly string[]
+  /** Keys of the states that handled that request. */
+  readonly trackedStates?: readonly string[]
   /** Called with `diagram.part` on click or Enter. Without it, the diagram is read-only. */
   readonly onPick?: (part: string) => void
   readonly editor?: DiagramEditor | undefined

@@ -8,6 +8,7 @@ import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './di
 import { setEdgeLabel } from './edge-graphics.ts'
 import { createLiveEdges } from './live-edges.ts'
 import { createLiveStates, formatTimeInState } from './live-states.ts'
+import { setSelfTransition } from './self-transition.ts'
 import { getEdgeEndpoints, nodeInfo } from './topology.ts'
 
 export interface LiveDrawing {
@@ -57,7 +58,7 @@ export function createLiveDrawing(
   const apply = () => {
     states.mark(settings.atCursor)
     markSelections(graphics, settings)
-    markTrackedPath(graphics, definition, settings.tracked)
+    markTrackedPath(graphics, definition, settings)
   }
   apply()
   return {
@@ -92,15 +93,25 @@ function markSelections(graphics: DiagramGraphics, settings: LiveDiagramSettings
   for (const [key, { group }] of graphics.nodes) group.classList.toggle('d-featured', settings.featured === key)
 }
 
-/** Marks the arrows that the user's own request took, and their targets. A hidden nested state marks its parent. */
-function markTrackedPath(graphics: DiagramGraphics, definition: DiagramDefinition, parts: readonly string[]): void {
+/**
+ * Marks the arrows that the user's own request took, and their targets. A hidden nested state marks its parent.
+ * A request that took none of the drawn arrows gets a self-transition on the states that handled it.
+ */
+function markTrackedPath(
+  graphics: DiagramGraphics,
+  definition: DiagramDefinition,
+  settings: LiveDiagramSettings,
+): void {
+  const { tracked: parts, trackedStates = [] } = settings
   const reached = parts.map((part) => topLevelState(getEdgeEndpoints(definition, part).to))
-  for (const { keys, group } of graphics.lines)
-    group.classList.toggle(
-      'd-tracked',
-      keys.some((key) => parts.includes(key)),
-    )
-  for (const [key, { group }] of graphics.nodes) group.classList.toggle('d-tracked', reached.includes(key))
+  const taken = graphics.lines.filter(({ keys }) => keys.some((key) => parts.includes(key)))
+  const toDrawn = (state: string): string => (graphics.nodes.has(state) ? state : topLevelState(state))
+  const kept = taken.length > 0 ? [] : trackedStates.map(toDrawn)
+  for (const line of graphics.lines) line.group.classList.toggle('d-tracked', taken.includes(line))
+  for (const [key, { group }] of graphics.nodes) {
+    group.classList.toggle('d-tracked', reached.includes(key) || kept.includes(key))
+    setSelfTransition(group, kept.includes(key))
+  }
 }
 
 /** Returns the current state or, if the diagram counts instances per state, the state with the most instances. */

@@ -13,6 +13,7 @@ import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
+import { usesThresholds } from './params/conditions.ts'
 import { params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
@@ -20,17 +21,6 @@ import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
 import { views } from './view/data/index.ts'
 import { warnings } from './warnings.ts'
-
-/** The decision flowchart's edges carry the selected policy's conditions. */
-const policyDiagrams = {
-  thresholds: 'machine',
-  predictive: 'decision',
-  matrix: 'decision',
-  steps: 'decision',
-  tracking: 'decision',
-  scheduled: 'decision',
-  hpa: 'hpa',
-} as const
 
 const lab = defineLab({
   id: 'autoscaling',
@@ -65,11 +55,12 @@ const lab = defineLab({
       'hpaDownWindow',
     ],
     exercise: ['decision', 'machine', 'matrix'],
-    overviewDiagram: ({ policy }) => policyDiagrams[policy],
+    overviewDiagram: (values) => (usesThresholds(values) ? 'machine' : 'policy'),
     systemHeight: 184,
     isScene: true,
     inactive: {
       decision: { when: ({ policy }) => policy === 'hpa', set: { policy: 'thresholds' } },
+      policy: { when: usesThresholds, set: { policy: 'hpa' } },
       hpa: { when: ({ policy }) => policy !== 'hpa', set: { policy: 'hpa' } },
     },
     sweepTabs: [{ key: 'cooldowns', label: 'Startup time and cooldown', kind: 'map' }],

@@ -7,12 +7,14 @@ import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
-import { params } from './params.ts'
+import { type LoopParams, params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
+
+const automaticOnly = { when: ({ rule }: LoopParams) => rule === 'hand', set: { rule: 'share' } } as const
 
 /** Oscillation lab: a controller scales instances using delayed metrics. */
 export const oscillation = defineLab({
@@ -33,10 +35,13 @@ export const oscillation = defineLab({
   metrics,
   layout: {
     mainSettings: ['rule', 'gain', 'step', 'band', 'cure'],
-    // The capacity states would give a hidden instance count away.
-    overviewDiagram: ({ blind }) => (blind ? 'loop' : 'balance'),
+    overviewDiagram({ blind, rule }) {
+      // Only the control loop shows that the instance count is hidden.
+      if (blind) return 'loop'
+      return rule === 'hand' ? 'balance' : 'controller'
+    },
     systemHeight: 205,
-    inactive: { map: { when: ({ rule }) => rule === 'hand', set: { rule: 'share' } } },
+    inactive: { map: automaticOnly, controller: automaticOnly },
   },
   play,
   dials: ['load', 'delay'],

@@ -6,8 +6,9 @@ import { account } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
-import { diagrams } from './diagrams/index.ts'
+import { chooseOverviewDiagram, diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import { selectedBranch } from './diagrams/scheduler-flow.ts'
 import { corrections } from './model/corrections.ts'
 import { model, SAMPLE_INTERVAL } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -44,11 +45,12 @@ const lab = defineLab({
         ? ['scheduler', queue, 'shapedTo', 'rootBurst', 'rootCburst']
         : ['scheduler', queue, 'shapedTo', 'shaperBurst']
     },
-    overviewDiagram: ({ scheduler }) => (scheduler === 'htb' ? 'htb' : scheduler === 'fqCodel' ? 'fq' : 'packet'),
+    overviewDiagram: chooseOverviewDiagram,
     isScene: true,
     systemHeight: 225,
     statusOnly: ['calls'],
     inactive: {
+      scheduler: { when: (values) => !selectedBranch(values), set: { scheduler: 'priority' } },
       htb: { when: ({ scheduler }) => scheduler !== 'htb', set: { scheduler: 'htb' } },
       fq: { when: (values) => !usesFqCodel(values), set: { scheduler: 'fqCodel' } },
       codel: { when: (values) => !usesFqCodel(values), set: { scheduler: 'fqCodel' } },

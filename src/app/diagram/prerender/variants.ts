@@ -51,6 +51,8 @@ export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVa
     }
   }
   cover(presets.map(initial), 1)
+  // The branch of each algorithm is a diagram of its own.
+  if (!diagram.omits) cover(nearbySettings(lab).map(initial), 0)
   cover([...nearbySettings(lab).map(initial), ...later], MAX_HIDDEN_PARTS)
   // A much larger drawing would take the picture's place as soon as a slider moves.
   cover(raisedDialSettings(lab).map(initial), 1)

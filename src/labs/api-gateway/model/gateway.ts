@@ -291,6 +291,7 @@ function handleAttemptEnd(
     closeConnection(world, request.user)
   addTraceStep(request, 'backend', failure ?? 'ok', now, peer.index + 1, took)
   syncAfterAttempt(world, request, ctx)
+  if (request.path) request.backendState = world.backends[peer.index]!.state
   if (failure) {
     const backend = world.backends[peer.index]!
     const isBacklogged = backend.condition === 'healthy' && world.requests.services.waiting[peer.index]! > 0

@@ -85,6 +85,8 @@ export function createRequest(
     edges: 0,
     /** Only for a request sent by hand: its diagram parts, each with the number of steps up to it. */
     path: null as { step: number; part: number }[] | null,
+    /** For such a request: the state of the backend of its latest attempt. */
+    backendState: '',
     crashes: 0,
     deadline: Infinity,
     status: 0,

@@ -32,7 +32,9 @@ export function listTrackedStops({ open, poolSize, tracked }: GatewayWorld): rea
     const step = steps[index]!
     const backend = poolSize > backendNumbers.length ? 'backends' : `backend${step.numbers[0]}`
     const object = isRouted(step) || step.gate === 'backend' ? backend : step.gate
-    stops.push({ at: step.at, object, parts: partsOf(index + 1), text: describeStep(step, passed, reason) })
+    const isLatestAttempt = step === steps.findLast(({ gate }) => gate === 'backend')
+    const staysIn = isLatestAttempt ? [request.backendState] : []
+    stops.push({ at: step.at, object, parts: partsOf(index + 1), staysIn, text: describeStep(step, passed, reason) })
   }
   if (!tracked.finished) return stops
   const outcome = status === 200 ? 'fine' : status < 500 ? 'refused' : 'failed'

@@ -71,7 +71,7 @@ type Badge = DecisionEvidence['items'][number]
 /** Maximum number of evaluations listed as evidence. */
 const MAX = 8
 
-const { decision, hpa, machine } = partRegistry.parts
+const { decision, hpa, machine, policy } = partRegistry.parts
 
 const acts: readonly number[] = [
   machine.exceeds,
@@ -84,6 +84,7 @@ const acts: readonly number[] = [
   hpa.applies,
   hpa.stabilises,
   hpa.limits,
+  ...Object.values<number>(policy),
 ]
 
 const toneOf = ({ current, desired, outcome }: DecisionRecord): Badge['tone'] => {

@@ -1,18 +1,9 @@
-import {
-  formatDuration,
-  formatNumber,
-  formatPercent,
-  formatQuantity,
-  formatTimestamp,
-  type Millis,
-} from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatPercent, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import type { Highlight } from '../../../contract/lab.ts'
-import { predictLoad } from '../../../engines/autoscaling/forecast.ts'
-import { matchMatrixRow } from '../../../engines/autoscaling/matrix.ts'
 import type { ScalingOutcome } from '../../../engines/autoscaling/scaler.ts'
-import { scheduledInstances } from '../../../engines/autoscaling/schedule.ts'
-import { forecastConfig, instanceLimits, matrixConfig, scheduleOf } from '../model/config.ts'
+import { instanceLimits } from '../model/config.ts'
 import { type DecisionRecord, lastDecision } from '../model/decision-log.ts'
+import { describeMetric } from '../model/metric-units.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { ScalingParams } from '../params/index.ts'
 
@@ -26,19 +17,20 @@ const ends: Readonly<Record<ScalingOutcome, string>> = {
   corrected: 'apply',
 }
 
+/** The last evaluation, unless a policy that is no longer selected made it. */
+export const findPolicyDecision = ({ decisionLog, marks }: ScalingWorld): DecisionRecord | undefined =>
+  decisionLog.total > marks.policyIndex ? lastDecision(decisionLog) : undefined
+
 /** Highlights the last evaluation's outcome and annotates the flowchart with its values. */
-export function decisionHighlight(world: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
+export function decisionHighlight(world: ScalingWorld, params: ScalingParams): Highlight {
   if (params.policy === 'hpa') return { current: [], notes: { metrics: 'the HPA decides' } }
-  const last = lastDecision(world.decisionLog)
+  const last = findPolicyDecision(world)
   if (!last) return { current: [], notes: { metrics: 'not evaluated yet' } }
   const { min, max } = instanceLimits(params)
   const notes: Record<string, string> = {
     metrics: metricsText(last),
-    evaluate: formatComparison(world, params, last, now),
-    cooling:
-      last.left > 0 && last.outcome !== 'applied'
-        ? `yes, ${formatDuration(Math.ceil(last.left / 1000) * 1000)} left`
-        : 'no',
+    evaluate: params.policy === 'matrix' ? `row: ${matchedRow(last)}` : describeMetric(last.measure, last.measured),
+    cooling: describeCooldown(last),
     limits: `${min} to ${max}`,
   }
   const { actionAt, from, to } = world.marks
@@ -49,23 +41,17 @@ export function decisionHighlight(world: ScalingWorld, params: ScalingParams, no
 }
 
 /** Formats CPU, memory and request rate, in the order of the node's label. */
-const metricsText = ({ cpu, memory, rps }: DecisionRecord): string =>
+export const metricsText = ({ cpu, memory, rps }: DecisionRecord): string =>
   `${formatPercent(cpu)}, ${formatPercent(memory)}, ${Number.isNaN(rps) ? '–' : formatNumber(Math.round(rps))}/s`
 
-/** Formats the comparison made by the active policy. */
-function formatComparison(world: ScalingWorld, params: ScalingParams, last: DecisionRecord, now: Millis): string {
-  const { bound, cpu, current, measured, memory, rps } = last
-  if (params.policy === 'scheduled') return `${formatNumber(scheduledInstances(scheduleOf(params), now))} scheduled`
-  if (params.policy === 'predictive') {
-    const load = predictLoad(world.autoscaler.forecast, forecastConfig(params), now)
-    return Number.isNaN(load) ? 'no forecast' : `${formatNumber(Math.round(load))}/s forecast`
-  }
-  if (Number.isNaN(measured)) return 'no metric'
-  if (params.policy === 'matrix')
-    return `row: ${matrixRowLabels[matchMatrixRow(matrixConfig(params), { cpu, memory, rps }, current)]}`
-  const sign = measured > bound ? '>' : measured < bound ? '<' : '='
-  return `${formatPercent(measured)} ${sign} ${formatPercent(bound)}`
+function describeCooldown({ left, outcome }: DecisionRecord): string {
+  if (left <= 0 || outcome === 'applied') return 'no'
+  return left === Infinity ? 'still scaling' : `yes, ${formatDuration(Math.ceil(left / 1000) * 1000)} left`
 }
+
+/** The action of the matrix row that an evaluation matched. */
+export const matchedRow = ({ why }: DecisionRecord): string =>
+  why in matrixRowLabels ? matrixRowLabels[why as keyof typeof matrixRowLabels] : 'none'
 
 /** Display label for each matrix row. */
 export const matrixRowLabels = {

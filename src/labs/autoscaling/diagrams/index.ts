@@ -11,6 +11,8 @@ import type { params, ScalingParams } from '../params/index.ts'
 import { findRecentAction, isFlapping } from '../view/data/system.ts'
 import { decisionHighlight } from './decision-highlight.ts'
 import { hpaHighlight } from './hpa-highlight.ts'
+import { listOtherBranches } from './policy-flow.ts'
+import { policyHighlight } from './policy-highlight.ts'
 
 /** Highlights the anti-flapping state and shows the remaining cooldown. */
 function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
@@ -115,7 +117,7 @@ function describeEvaluation({ now, params: settings, world }: ScalingMove): Move
 const describeTransition = (move: ScalingMove): MoveDetails =>
   move.key === 'exceeds' || move.key === 'underuses' ? describeEvaluation(move) : { object: 'autoscaler' }
 
-/** The decision flowchart, the anti-flapping state machine and the HPA flowchart. */
+/** The decision flowchart, the anti-flapping state machine, the HPA's algorithm and each policy in brief. */
 export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   {
     key: 'decision',
@@ -140,6 +142,13 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
     tab: 'Kubernetes HPA in full',
     highlight: hpaHighlight,
     omits: hpaOmits,
+    describeMove: describeEvaluation,
+  },
+  {
+    key: 'policy',
+    tab: 'Selected policy',
+    highlight: policyHighlight,
+    unselected: listOtherBranches,
     describeMove: describeEvaluation,
   },
 ]

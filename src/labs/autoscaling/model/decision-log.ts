@@ -37,6 +37,13 @@ export interface DecisionRecord {
   readonly left: Millis
 }
 
+/** The end of the policy flowchart at which an evaluation arrives. */
+export function policyOutcome(record: DecisionRecord): 'adds' | 'removes' | 'keeps' | 'waits' {
+  const { current, desired, outcome, wanted } = record
+  if (desired !== current) return desired > current ? 'adds' : 'removes'
+  return outcome === 'held' && wanted === current ? 'keeps' : 'waits'
+}
+
 const columns = {
   event: new Float64Array(),
   cpu: new Float64Array(),

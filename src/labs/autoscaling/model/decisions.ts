@@ -44,7 +44,7 @@ export function runEvaluation(world: ScalingWorld, ctx: ScalingContext): void {
   }
   const record = toDecisionRecord(world, result, ctx)
   auditCooldown(world, record, params)
-  if (!world.designSlot) recordDecisionPath(world, ctx)
+  if (!world.designSlot) recordDecisionPath(world, record, ctx)
   if (record.outcome === 'applied') recordCauses(world, ctx)
   if (result.desired !== current) recordAction(world, record, ctx)
   if (!world.designSlot) recordTransitions(world, ctx)

@@ -2,6 +2,7 @@ import { expireCooldown } from '../../../engines/autoscaling/scaler.ts'
 import { defineTimer } from '../../../kits/control/timer.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import type { Model } from '../../../sim/model.ts'
+import { usesThresholds } from '../params/conditions.ts'
 import type { ScalingParams } from '../params/index.ts'
 import { autoscalerConfig, instanceLimits } from './config.ts'
 import { runEvaluation } from './decisions.ts'
@@ -63,7 +64,7 @@ const handle = createDispatcher<ScalingWorld, ScalingEvent, ScalingContext>({
     world.surge.until = ctx.now + lasts
     world.marks.surge = ctx.number
   },
-  sendOne: (world, _, { now }) => sendOne(world, now),
+  sendOne: (world, _, ctx) => sendOne(world, ctx),
   kill: (world, { position }, ctx) => crashInstances(world, ctx, 1, position),
   outage: (world, { share }, ctx) => crashInstances(world, ctx, Math.round(world.fleet.instances.length * share)),
   byHand(world, { instances }, ctx) {
@@ -81,6 +82,8 @@ function changed(world: ScalingWorld, before: ScalingParams, ctx: ScalingContext
   const { params } = ctx
   processTraffic(world, ctx)
   world.config = autoscalerConfig(params)
+  if (params.policy !== before.policy || usesThresholds(params) !== usesThresholds(before))
+    world.marks.policyIndex = world.decisionLog.total
   if (params.trace !== before.trace) world.trace = parseLoadTrace(params)
   if (params.places !== before.places) advanceFleet(world, ctx)
   updateCapacity(world, params)

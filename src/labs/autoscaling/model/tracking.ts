@@ -1,13 +1,17 @@
-import { formatCount, type Millis } from '../../../base/units.ts'
+import { formatCount } from '../../../base/units.ts'
 import { recordStop, startTracking } from '../../../kits/tracking.ts'
-import type { ScalingWorld } from './world.ts'
+import { listStages, selectedBranch } from '../diagrams/policy-flow.ts'
+import type { ScalingContext, ScalingWorld } from './world.ts'
 
 const NOT_QUEUED = Infinity
 
-/** Adds a request to the end of the next batch and starts to follow it. */
-export function sendOne({ tracking, traffic }: ScalingWorld, at: Millis): void {
+/** Adds a request to the end of the next batch and starts to follow it. A policy sees it only as part of a metric. */
+export function sendOne({ autoscaler, tracking, traffic }: ScalingWorld, { now: at, params }: ScalingContext): void {
+  const branch = selectedBranch(params)
+  const input = branch === undefined || branch === 'scheduled' ? [] : listStages(branch).slice(0, 1)
+  const staysIn = [autoscaler.scaler.state, ...input]
   traffic.manual += 1
-  startTracking(tracking, NOT_QUEUED, { at, object: 'users', parts: [], text: 'was sent' })
+  startTracking(tracking, NOT_QUEUED, { at, object: 'users', parts: [], staysIn, text: 'was sent' })
 }
 
 /** Follows the request into the queue. As the last of its batch, it is rejected if any request is. */

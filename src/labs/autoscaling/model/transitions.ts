@@ -4,10 +4,12 @@ import type { ScalerEdge } from '../../../engines/autoscaling/machine.ts'
 import { cooldownEnd } from '../../../engines/autoscaling/scaler.ts'
 import { recordTrail } from '../../../machine/trail.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { listStages, outcomeEdge, selectedBranch } from '../diagrams/policy-flow.ts'
+import { type DecisionRecord, policyOutcome } from './decision-log.ts'
 import { TRAFFIC_TICK } from './traffic.ts'
 import { NEVER, type ScalingContext, type ScalingWorld } from './world.ts'
 
-const { decision, hpa, machine } = partRegistry.parts
+const { decision, hpa, machine, policy } = partRegistry.parts
 
 /** The cooldown includes its last instant, so its timer fires 1 ms later. */
 const AFTER = 1
@@ -42,10 +44,15 @@ function onTransition({ audit, marks }: ScalingWorld, edge: ScalerEdge, ctx: Sca
 }
 
 /** Records the flowchart edges taken by the last evaluation. */
-export function recordDecisionPath(world: ScalingWorld, ctx: ScalingContext): void {
+export function recordDecisionPath(world: ScalingWorld, record: DecisionRecord, ctx: ScalingContext): void {
   const { autoscaler } = world
   if (ctx.params.policy === 'hpa') recordTrail<HpaEdge>(autoscaler.hpa.trail, hpa, ctx)
   else recordTrail<DecisionEdge>(autoscaler.scaler.decisionTrail, decision, ctx)
+  const branch = selectedBranch(ctx.params)
+  if (!branch) return
+  const stages = record.outcome === 'ignored' ? [] : listStages(branch)
+  for (const edge of [...stages, outcomeEdge(branch, policyOutcome(record))])
+    ctx.recordPart(policy[edge]!, world.decisionLog.total + 1)
 }
 
 /** Whether the queue holds half a second of work or more. */

@@ -41,6 +41,8 @@ export interface ScalingEventRefs {
   decisionIndex: number
   /** Index of the first evaluation after the last manual scaling, or -1. */
   manualIndex: number
+  /** Index of the first evaluation by the selected policy. */
+  policyIndex: number
   /** Time of the last loss of instances. */
   lossAt: Millis
   /** Time of the last crash. */
@@ -143,6 +145,7 @@ const marks = (): ScalingEventRefs => ({
   to: 0,
   decisionIndex: 0,
   manualIndex: -1,
+  policyIndex: 0,
   lossAt: NEVER,
   crashAt: NEVER,
   stage: NEVER,

@@ -34,6 +34,7 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
       at: ctx.now,
       object: 'queue',
       parts: [flow.first, flow.checks, level, ...listLatestTransitions(world)],
+      staysIn: [queue.state, queue.codel.state],
       text,
     })
   }

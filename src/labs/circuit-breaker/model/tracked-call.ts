@@ -1,5 +1,6 @@
 import { CLIENT_ERROR, CONNECTION_ERROR, OK, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
-import { trackCall } from '../../../kits/requests/tracked-call.ts'
+import { isTracked, trackCall } from '../../../kits/requests/tracked-call.ts'
+import { recordHandlingState } from '../../../kits/tracking.ts'
 import type { BreakerContext, BreakerWorld } from './world.ts'
 
 const admissions: Readonly<Record<string, string>> = {
@@ -25,6 +26,7 @@ export function trackAdmission(
 ): void {
   if (world.audit.state === 'disabled') trackCall(world, row, ctx, 'calls', 'bypassed the disabled breaker', parts)
   else trackCall(world, row, ctx, 'breaker', admissions[admission] ?? 'was allowed by the breaker', parts)
+  if (isTracked(world, row)) recordHandlingState(world.tracking, world.breaker.state)
 }
 
 export function trackResult(world: BreakerWorld, ctx: BreakerContext, row: number, parts: readonly number[]): void {

@@ -17,7 +17,7 @@ const endings = [
 
 /** `tracking.id` is the request's position among this second's remaining requests. Ends its path if it is among `counts`. */
 export function trackOutcome(
-  { tracking }: ReleaseWorld,
+  { rollout, tracking }: ReleaseWorld,
   version: Version,
   counts: Readonly<Record<(typeof endings)[number][0], number>>,
   at: Millis,
@@ -26,7 +26,13 @@ export function trackOutcome(
     if (tracking.id === undefined) return
     tracking.id -= counts[key]
     if (tracking.id >= 0) continue
-    recordStop(tracking, { at, object: 'traffic', parts: [], text: `was routed to version ${version}` })
+    recordStop(tracking, {
+      at,
+      object: 'traffic',
+      parts: [],
+      staysIn: [rollout.state],
+      text: `was routed to version ${version}`,
+    })
     recordStop(tracking, { at, object: `version${version}`, parts: [], text, outcome })
   }
 }

@@ -157,7 +157,8 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
     key: 'acquisition',
     tab: 'Lock acquisition',
     highlight: sequenceHighlight('acquisition'),
-    omits: ({ service, waiting }) => (waiting === 'none' && service !== 'lease' ? ['queued', 'called'] : []),
+    omits: ({ service, waiting }) =>
+      waiting === 'none' && service !== 'lease' ? ['queued', 'called'] : ['held', 'retry'],
     describeMove: markClient,
   },
   {

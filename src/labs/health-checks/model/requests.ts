@@ -172,5 +172,5 @@ function trackRouting({ tracking }: HealthWorld, { now: at, params }: HealthCont
   const pod =
     replica.fault === HUNG ? 'a hung pod' : replica.inFlight > params.capacity ? 'an overloaded pod' : 'the pod'
   recordStop(tracking, { at, object: 'balancer', parts: [], text: `was routed to ${name}` })
-  recordStop(tracking, { at, object: name, parts: [], text: `reached ${pod}` })
+  recordStop(tracking, { at, object: name, parts: [], staysIn: [replica.container.state], text: `reached ${pod}` })
 }

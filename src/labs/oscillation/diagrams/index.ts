@@ -1,10 +1,11 @@
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
-import type { Diagram } from '../../../contract/lab.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
-import { type params, requiredInstances } from '../params.ts'
+import { type LoopParams, type params, requiredInstances } from '../params.ts'
 import { observedInstances, observedShortfall } from '../probes.ts'
 import { isSwinging } from '../view/swings.ts'
+import { listOtherControllers } from './controller-flow.ts'
 
 /** Gives the error that the controller saw, and what it did about it. */
 function describeEvaluation({ key, params: values, world }: Move<typeof params, LoopWorld>): MoveDetails {
@@ -24,6 +25,36 @@ function describeEvaluation({ key, params: values, world }: Move<typeof params, 
   return { object: 'correction', reason }
 }
 
+function signed(instances: number): string {
+  const size = Math.round(Math.abs(instances) * 10) / 10
+  return size === 0 ? '0' : `${instances > 0 ? '+' : '−'}${formatNumber(size)}`
+}
+
+function balanceHighlight(world: LoopWorld, values: LoopParams, now: Millis): Highlight {
+  const { ready, state } = world
+  const isOnTarget = Math.abs(requiredInstances(values, now) - ready) <= SETTLING_TOLERANCE
+  const isSettling = state !== 'enough' && isOnTarget && !isSwinging(world)
+  return { current: [state], notes: isSettling ? { [state]: 'settling' } : {} }
+}
+
+/** Gives each term of the selected controller's last evaluation, in instances. */
+function controllerHighlight(world: LoopWorld, values: LoopParams, now: Millis): Highlight {
+  const { acted, controller } = world
+  const { current, notes } = balanceHighlight(world, values, now)
+  const { error, gain, order, rule, waited } = acted
+  if (rule !== values.rule || rule === 'hand') return { current }
+  if (waited) return { current, notes: { ...notes, error: signed(error), correction: 'cooldown' } }
+  const terms =
+    rule === 'thresholds'
+      ? { band: signed(controller.direction * values.step) }
+      : {
+          proportional: signed(gain * error),
+          integral: signed(controller.integral),
+          derivative: signed(controller.derivative),
+        }
+  return { current, notes: { ...notes, error: signed(error), ...terms, correction: signed(order) } }
+}
+
 export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   {
     key: 'loop',
@@ -41,13 +72,15 @@ export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   {
     key: 'balance',
     tab: 'Capacity states',
-    highlight: (world, values, now) => {
-      const { ready, state } = world
-      const isOnTarget = Math.abs(requiredInstances(values, now) - ready) <= SETTLING_TOLERANCE
-      const isSettling = state !== 'enough' && isOnTarget && !isSwinging(world)
-      return { current: [state], notes: isSettling ? { [state]: 'settling' } : {} }
-    },
+    highlight: balanceHighlight,
     omits: () => ['exceeds'],
     describeMove: () => ({ object: 'actual' }),
+  },
+  {
+    key: 'controller',
+    tab: 'Selected controller',
+    highlight: controllerHighlight,
+    unselected: ({ rule }) => listOtherControllers(rule === 'hand' ? 'share' : rule),
+    describeMove: (move) => describeEvaluation({ ...move, key: move.world.acted.waited ? 'waits' : move.key }),
   },
 ]

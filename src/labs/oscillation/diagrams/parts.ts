@@ -1,6 +1,7 @@
 import { defineFlow } from '../../../machine/flow.ts'
 import { defineMachine } from '../../../machine/machine.ts'
 import { createPartRegistry } from '../../../machine/part.ts'
+import { controllerFlow } from './controller-flow.ts'
 
 const settles = {
   to: 'enough',
@@ -157,4 +158,4 @@ const loop = defineFlow({
 })
 
 /** Assigns a numeric id to every diagram edge in this lab. */
-export const partRegistry = createPartRegistry({ balance, loop })
+export const partRegistry = createPartRegistry({ balance, loop, controller: controllerFlow })

@@ -4,6 +4,7 @@ import { type ControllerConfig, computeCorrection, createController } from '../.
 import { CONTROL_PERIOD, createControlLoop, defineControlLoop, type EvaluateEvent } from '../../../kits/control/loop.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import type { Model, SimContext } from '../../../sim/model.ts'
+import { controllerPaths } from '../diagrams/controller-flow.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { INSTANCE_CAPACITY, type LoopParams, loadAt, requiredInstances } from '../params.ts'
 
@@ -52,8 +53,8 @@ const createWorld = (params: LoopParams, now: Millis) => ({
   beyond: 0,
   /** Settling time; NaN until the loop has settled. */
   recovery: NaN,
-  /** Details of the last evaluation, for the invariant checks. */
-  acted: { age: 0, delay: 0, first: true, waited: false, order: 0 },
+  /** Details of the last evaluation, for the invariant checks and the controller's flowchart. */
+  acted: { age: 0, delay: 0, first: true, waited: false, order: 0, error: 0, gain: params.gain, rule: params.rule },
   /** Initial instance count. */
   began: Math.min(params.most, requiredInstances(params, now)),
 })
@@ -103,7 +104,7 @@ function computeAdjustment(world: LoopWorld, difference: number, params: LoopPar
 /** Resets the step response measurements after a load change. */
 const restarted = (now: Millis) => ({ changedAt: now, side: 0, beyond: 0, near: 0, recovery: NaN })
 
-const { balance, loop: loopEdges } = partRegistry.parts
+const { balance, controller, loop: loopEdges } = partRegistry.parts
 
 /** Updates overshoot and settling time from the current error. */
 function measureResponse(world: LoopWorld, missing: number, ctx: LoopContext): void {
@@ -155,6 +156,13 @@ function act(world: LoopWorld, order: number, difference: number, ctx: LoopConte
   world.direction = Math.sign(order)
 }
 
+/** Records an evaluation's path through the selected controller. In a cooldown, the controller computes nothing. */
+function recordControllerPath({ acted, loop: { history }, state }: LoopWorld, ctx: LoopContext): void {
+  if (acted.rule === 'hand') return
+  const terms = acted.waited ? [] : controllerPaths[acted.rule]
+  for (const edge of [...terms, state]) ctx.recordPart(controller[edge], history.total)
+}
+
 const loop = defineControlLoop<LoopWorld, LoopContext>({
   sense: (_, { now, params }) => requiredInstances(params, now),
   noise: ({ params }) => ({ deviation: params.noise, correlation: 0 }),
@@ -176,11 +184,21 @@ const loop = defineControlLoop<LoopWorld, LoopContext>({
     world.asked = 0
     history.ordered[at] = order
     const age = now - history.time[entryRow(history, seen)]!
-    world.acted = { age, delay: params.delay, first: seen === 0, waited, order }
+    world.acted = {
+      age,
+      delay: params.delay,
+      first: seen === 0,
+      waited,
+      order,
+      error: difference,
+      gain: params.gain,
+      rule: params.rule,
+    }
     act(world, order, difference, ctx)
     // Record an overshoot immediately so that the state diagram matches the plot.
     if (!params.blind && Math.abs(needed - world.ready) > SETTLING_TOLERANCE)
       enterState(world, needed - world.ready, ctx)
+    recordControllerPath(world, ctx)
     const lost = Math.min(world.ready, (params.lost * CONTROL_PERIOD) / 1000)
     world.ready -= lost
     world.lost += lost

@@ -44,10 +44,11 @@ const writeOutcomes: Partial<Record<keyof OutcomeCounts, readonly [text: string,
   queued: ['was queued for the next leader', 'caution'],
 }
 
-const createStop = ({ ctx }: StepContext, message: number, node: number, text: string): TrackedStop => ({
+const createStop = ({ ctx, world }: StepContext, message: number, node: number, text: string): TrackedStop => ({
   at: ctx.now,
   object: `node-${nodeLetter(node)}`,
   parts: ctx.params.watched === 'all' ? [message] : [],
+  staysIn: world.nodes.filter(({ id }) => id === node).map(({ role }) => role),
   text,
 })
 

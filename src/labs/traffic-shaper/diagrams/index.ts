@@ -1,5 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
+import { isCode } from '../../../contract/param.ts'
 import { tokensOf } from '../../../engines/scheduling/bucket.ts'
 import { modeOf } from '../../../engines/scheduling/htb.ts'
 import { flattenQueues } from '../../../engines/scheduling/queue.ts'
@@ -7,8 +9,9 @@ import { rateOf } from '../../../kits/flows/counter.ts'
 import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig, totalDropped } from '../model/world.ts'
 import { classLabels, type params, type ShaperParams, usesFqCodel } from '../params.ts'
 import { drainTime, modemDelay } from '../probes.ts'
-import { describeClass, describeCodel, describeFlow, describePacket } from './moves.ts'
+import { describeClass, describeCodel, describeFlow, describePacket, describeScheduling } from './moves.ts'
 import { partRegistry } from './parts.ts'
+import { listOtherBranches, selectedBranch } from './scheduler-flow.ts'
 
 function population(machine: 'htb' | 'fq' | 'codel', members: readonly string[]): Highlight {
   const count = (state: string) => [state, members.filter((member) => member === state).length] as const
@@ -33,6 +36,20 @@ function packetHighlight(world: ShaperWorld, values: ShaperParams, now: Millis):
   const queues = { queue: formatDuration(drainTime(world, values)), modem: formatDuration(modemDelay(world, values)) }
   const tokens = router.shaper && { bucket: `${formatNumber(Math.round(tokensOf(router.shaper, now)))} bytes` }
   return { current: [], notes: { ...rates, ...queues, ...tokens } }
+}
+
+function schedulerHighlight(world: ShaperWorld, values: ShaperParams, now: Millis): Highlight {
+  const { arrival = '', drop = '', line = '', queue = '' } = packetHighlight(world, values, now).notes ?? {}
+  return { current: [], notes: { arrival, drop, line, [selectedBranch(values) ?? 'fifo']: queue } }
+}
+
+/** Returns the selected scheduler's own diagram, unless packets can also be held or dropped outside it. */
+export function chooseOverviewDiagram(values: ShaperParams): 'htb' | 'fq' | 'packet' | 'scheduler' {
+  if (values.scheduler === 'htb') return 'htb'
+  if (values.scheduler === 'fqCodel') return 'fq'
+  const isMetered = toRouterConfig(values).meters.some(({ limit }) => limit !== 'none')
+  const hasOtherStages = isMetered || values.modem || values.lostOnWay > 0 || usesFqCodel(values)
+  return hasOtherStages || isCode(designOf(values)) ? 'packet' : 'scheduler'
 }
 
 /** Hides the edges of disabled stages, unless they were used earlier in the run. */
@@ -91,4 +108,11 @@ export const diagrams: readonly Diagram<typeof params, ShaperWorld>[] = [
     describeMove: describeCodel,
   },
   { key: 'calls', tab: 'Calls', highlight: ({ calls }) => ({ current: [calls.state], since: calls.since }) },
+  {
+    key: 'scheduler',
+    tab: 'Selected scheduler',
+    highlight: schedulerHighlight,
+    unselected: listOtherBranches,
+    describeMove: describeScheduling,
+  },
 ]

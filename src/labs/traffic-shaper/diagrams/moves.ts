@@ -7,6 +7,7 @@ import { flattenQueues } from '../../../engines/scheduling/queue.ts'
 import { queuedPackets } from '../../../engines/scheduling/router.ts'
 import { connections, getSchedulerClasses, getTrafficType, type ShaperWorld } from '../model/world.ts'
 import { classLabels, type params } from '../params.ts'
+import { selectedBranch } from './scheduler-flow.ts'
 
 type ShaperMove = Move<typeof params, ShaperWorld>
 
@@ -38,6 +39,20 @@ export function describePacket({
   }
   const object = key === 'modemFull' ? 'modem' : ['full', 'late', 'overLimit'].includes(key) ? 'router' : 'link'
   return { actor, object, reason: reasons[key] }
+}
+
+export function describeScheduling({ key, params: settings, values, world }: ShaperMove): MoveDetails {
+  const { packet: id, waited = 0 } = values
+  const { modem, router, transmissions } = world
+  const known = [...transmissions.map((each) => each.packet), ...queuedPackets(router), ...modem.packets, router.held]
+  const packet = known.find((each) => each?.id === id)
+  const actor = packet ? `${nouns[getTrafficType(packet)]} packet ${formatNumber(packet.id)}` : undefined
+  const branch = selectedBranch(settings) ?? 'fifo'
+  const reasons: Readonly<Record<string, string>> = {
+    [`${branch}Sends`]: `It waited ${formatDuration(waited)}, and was selected because ${schedulingReasons[branch]}.`,
+    [`${branch}Waits`]: `It has waited ${formatDuration(waited)}, and the scheduler selected another packet first.`,
+  }
+  return { actor, object: 'router', reason: reasons[key] }
 }
 
 export function describeClass({ key, params: values, values: { number = 1 }, world }: ShaperMove): MoveDetails {

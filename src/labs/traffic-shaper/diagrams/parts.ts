@@ -3,6 +3,7 @@ import { callQualityMachine } from '../../../engines/call-quality.ts'
 import { fqMachine, htbMachine } from '../../../engines/scheduling/machines.ts'
 import { packetFlow } from '../../../engines/scheduling/packet-flow.ts'
 import { createPartRegistry } from '../../../machine/part.ts'
+import { schedulerFlow } from './scheduler-flow.ts'
 
 export const partRegistry = createPartRegistry({
   packet: packetFlow,
@@ -10,4 +11,5 @@ export const partRegistry = createPartRegistry({
   htb: htbMachine,
   fq: fqMachine,
   codel: codelMachine,
+  scheduler: schedulerFlow,
 })

@@ -34,7 +34,8 @@ import type { Model, SimContext } from '../../../sim/model.ts'
 import { admitByCode, reconfigureByCode, selectByCode } from '../design/code.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperParams } from '../params.ts'
-import { trackDelivery, trackEdge } from './tracking.ts'
+import { recordChoice, recordEnqueue, recordOverflow } from './scheduler-path.ts'
+import { listVoiceClassModes, trackDelivery, trackEdge } from './tracking.ts'
 import {
   CALLS,
   connections,
@@ -85,6 +86,7 @@ const contextOf = (world: ShaperWorld, ctx: ShaperContext): RouterContext => ({
   },
   onDrop(packet, reason) {
     world.packets[reason] += 1
+    recordOverflow(world, reason, packet.id, ctx)
     recordActivity(world.drops, DROP_SITES[reason], ctx.now)
     add(world.flows.dropped, getTrafficType(packet), packet.bytes, ctx.now)
   },
@@ -98,6 +100,7 @@ function offer(world: ShaperWorld, connection: number, bytes: number, ctx: Shape
   add(world.flows.offered, getTrafficType(packet), bytes, ctx.now)
   if (world.code) admitByCode(world, packet, ctx, context)
   else admit(world.router, packet, context)
+  if (context.drops === 0) recordEnqueue(world, packet.id, ctx)
   forward(world, ctx, context)
 }
 
@@ -119,9 +122,7 @@ function forward(world: ShaperWorld, ctx: ShaperContext, context = contextOf(wor
       startTransmission(world, takeHead(modem), ctx)
       continue
     }
-    const packet = world.code
-      ? selectByCode(world, ctx, context)
-      : (nextPacket(router, context) ?? timeUntilRouterReady(router, now))
+    const packet = world.code ? selectByCode(world, ctx, context) : selectPacket(world, ctx, context)
     if (typeof packet === 'number') {
       wait = Math.min(wait, packet)
       break
@@ -137,6 +138,17 @@ function forward(world: ShaperWorld, ctx: ShaperContext, context = contextOf(wor
   if (now + wait >= world.wakeAt) return
   world.wakeAt = now + wait
   ctx.at(world.wakeAt, { type: 'wake' })
+}
+
+/** Returns the packet that the router sends now, or else the time until it can send one. */
+function selectPacket(world: ShaperWorld, ctx: ShaperContext, context: RouterContext): Packet | Millis {
+  const { router } = world
+  const wasHolding = router.held !== null
+  const packet = nextPacket(router, context)
+  // The shaper may hold the scheduler's choice until it has the tokens.
+  const chosen = wasHolding ? null : (packet ?? router.held)
+  if (chosen) recordChoice(world, chosen, ctx)
+  return packet ?? timeUntilRouterReady(router, ctx.now)
 }
 
 function startTransmission({ flows, transmissions, waits }: ShaperWorld, packet: Packet, ctx: ShaperContext): void {
@@ -294,6 +306,7 @@ export const model: Model<ShaperParams, ShaperWorld, ShaperEvent, (typeof stream
         at: ctx.now,
         object: 'voice',
         parts: [],
+        staysIn: listVoiceClassModes(world, ctx.params, ctx.now),
         text: 'left a voice call',
       })
       offer(world, callConnection, VOICE_PACKET_BYTES, ctx)

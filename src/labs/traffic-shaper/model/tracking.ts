@@ -1,10 +1,12 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
+import { modeOf } from '../../../engines/scheduling/htb.ts'
 import type { RouterEdge } from '../../../engines/scheduling/packet.ts'
 import type { PacketEdge } from '../../../engines/scheduling/packet-flow.ts'
 import { recordStop } from '../../../kits/tracking.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { ShaperWorld } from './world.ts'
+import type { ShaperParams } from '../params.ts'
+import { getSchedulerClasses, type ShaperWorld } from './world.ts'
 
 const { fq, packet } = partRegistry.parts
 
@@ -36,6 +38,12 @@ export function trackEdge({ packets, tracked }: ShaperWorld, edge: RouterEdge, i
   if (!isPacketEdge(edge) || id !== tracked.id) return
   const [object, text, outcome] = stops[edge]
   recordStop(tracked, { at: now, object, parts: [packet[edge]], text, outcome })
+}
+
+/** The mode of HTB's class for voice, if HTB is the scheduler. */
+export function listVoiceClassModes({ router }: ShaperWorld, params: ShaperParams, now: Millis): readonly string[] {
+  const leaf = router.queue.htb?.classes[getSchedulerClasses(params).indexOf('calls')]
+  return leaf ? [modeOf(leaf, now)] : []
 }
 
 export function trackDelivery({ tracked }: ShaperWorld, arrived: Millis, now: Millis): void {

@@ -1,15 +1,11 @@
 import { formatCount } from '../../../base/units.ts'
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
-import { remainingQuota } from '../../../engines/crdt/bounded-counter.ts'
-import { evaluateStrategy, optimisticStrategy, type ShopWorld, selectedStrategy } from '../model/world.ts'
+import { evaluateStrategy, optimisticStrategy, quotaStateOf, type ShopWorld, selectedStrategy } from '../model/world.ts'
 import type { params, ShopParams } from '../params.ts'
 import { describeReplication, describeRequest, describeShop } from './moves.ts'
 
-const statesOf = ({ pendingRequest, states }: ShopWorld) =>
-  states.map(({ rights }, shop) =>
-    pendingRequest[shop] ? 'asking' : remainingQuota(rights, shop) > 0 ? 'inHand' : 'out',
-  )
+const statesOf = (world: ShopWorld) => world.states.map((_, shop) => quotaStateOf(world, shop))
 
 function replicaHighlight(world: ShopWorld, values: ShopParams): Highlight {
   const peer = world.wasPartitioned ? 'same side only' : 'no partition'

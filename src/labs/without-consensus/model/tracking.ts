@@ -1,9 +1,9 @@
 import { nodeLetter } from '../../../base/units.ts'
-import { recordStop, startTracking } from '../../../kits/tracking.ts'
+import { recordHandlingState, recordStop, startTracking } from '../../../kits/tracking.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { QuorumOutcome } from './quorum.ts'
-import { type ShopContext, type ShopWorld, selectedStrategy } from './world.ts'
+import { quotaStateOf, type ShopContext, type ShopWorld, selectedStrategy } from './world.ts'
 
 const { buyer, replica } = partRegistry.parts
 
@@ -34,8 +34,10 @@ export function trackDecision(world: ShopWorld, shop: number, isAccepted: boolea
   const strategy = selectedStrategy(ctx.params)
   const add = (parts: readonly number[], text: string, outcome?: Tone) => trackAtShop(world, ctx, parts, text, outcome)
   if (strategy === 'rights') {
+    const isTracked = world.tracked.id !== undefined
     if (isAccepted) add([buyer.asksRight, buyer.rightYes], 'was served from the shop’s quota', 'fine')
     else add([buyer.asksRight, buyer.rightNo], 'was rejected because the quota was used up', 'refused')
+    if (isTracked) recordHandlingState(world.tracked, quotaStateOf(world, shop))
   } else if (strategy === 'majority') {
     if (isAccepted) add([buyer.asksAll, buyer.majorityYes], 'was approved by a majority', 'fine')
     else add([buyer.asksAll, buyer.majorityNo], 'got no majority approval', 'refused')

@@ -260,3 +260,9 @@ export function localValue(
 
 /** The strategy in the replication diagram, which covers the two that decide locally. */
 export const optimisticStrategy = ({ way }: ShopParams): ReplicationStrategy => (way === 'overwrite' ? way : 'merge')
+
+/** A shop's state in the quota diagram. */
+export function quotaStateOf({ pendingRequest, states }: ShopWorld, shop: number): 'asking' | 'inHand' | 'out' {
+  if (pendingRequest[shop]) return 'asking'
+  return remainingQuota(states[shop]!.rights, shop) > 0 ? 'inHand' : 'out'
+}
