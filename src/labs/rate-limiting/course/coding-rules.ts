@@ -92,9 +92,9 @@ export const rules: readonly Requirement<typeof params>[] = [
     acts: [burst(100, 4), burst(850, 1), burst(1200, 1)],
     note: 'It gains 2 tokens per second continuously, and keeps every fraction.',
   }),
-  rule('rejection', 'A rejected request takes no tokens', {
+  rule('rejection', 'A rejected request neither takes nor adds tokens', {
     acts: [burst(100, 4), burst(500, 3), burst(1200, 2)],
-    note: 'The three rejected requests must not change what it has earned since it was emptied.',
+    note: 'A rejection must not change what it has earned since it was emptied.',
   }),
   rule('cap', 'An idle bucket fills only to its capacity', {
     acts: [burst(100, 1), burst(10_000, 5)],
