@@ -35,7 +35,7 @@ interface MessagesProps {
 }
 
 /** A message's marker on the line that it travels. */
-export interface Flight {
+interface Flight {
   readonly marker: LaneMarker
   readonly points: readonly [Point, Point]
 }

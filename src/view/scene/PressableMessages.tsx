@@ -10,8 +10,9 @@ import { type Area, areaAround, findFreeSpot } from './free-spots.ts'
 import { MessageCard } from './MessageCard.tsx'
 import { findFlight, type Message, Messages } from './Messages.tsx'
 
-/** More buttons than this would hide the picture. Messages in flight come first. */
+/** More buttons than this would hide the picture. Messages in flight come first, and others only fill a quiet picture. */
 const MAX_BUTTONS = 24
+const QUIET_BUTTONS = 10
 /** The room in pixels that a button needs, with its ring. A chip with a token is wider. */
 const ROUND: Point = [28, 28]
 const WIDE: Point = [56, 28]
@@ -62,11 +63,13 @@ function measureObstacles(scene: Element): readonly Area[] {
 /** Gives each message that can be read a spot of its own, as near to its marker as the other objects allow. */
 function placeButtons({ messages, now, speed }: PressableMessagesProps, obstacles: readonly Area[]) {
   const taken = [...obstacles]
-  const isUnderway = ({ arrivesAt }: ReadableMessage): number => Number(arrivesAt > now)
+  const isUnderway = ({ arrivesAt, isDropped, isLost }: ReadableMessage): number =>
+    Number(arrivesAt > now && (!isLost || isDropped === true))
   const buttons = messages
     .toSorted((a, b) => isUnderway(b) - isUnderway(a))
     .flatMap((message) => {
-      if (!message.read || taken.length - obstacles.length >= MAX_BUTTONS) return []
+      const limit = isUnderway(message) ? MAX_BUTTONS : QUIET_BUTTONS
+      if (!message.read || taken.length - obstacles.length >= limit) return []
       // A response in flight does not wait for the slower drawing of its request.
       const flight = findFlight(isUnderway(message) ? { ...message, hop: 0 } : message, now, speed, false)
       const size = message.isWide ? WIDE : ROUND
