@@ -48,7 +48,7 @@ export function findConsequence(plan: Plan, { diagnosis, fault }: Finding): stri
   return exhausted && `${plainTitle(exhausted)} runs out of workers`
 }
 
-export const nameHarmed = (plan: Plan, { mostHarmed }: Finding): string => mostHarmed ?? listWorkloads(plan)[0]!.name
+const nameHarmed = (plan: Plan, { mostHarmed }: Finding): string => mostHarmed ?? listWorkloads(plan)[0]!.name
 
 /** States what follows from a fault, as a clause. */
 export function describeHarm(plan: Plan, finding: Finding): string {
