@@ -24,8 +24,30 @@ export function useFrequentFrames(isMoving = true): void {
   }, [isMoving])
 }
 
+let heldTime: Millis | undefined
+let clockOffset: Millis = 0
+
+/** The wall-clock time by which drawings pace their changes. It never runs backwards. */
+export const readDisplayClock = (): Millis => heldTime ?? performance.now() + clockOffset
+
+/** Moves the display clock forward and holds it there, together with the markers. A clip is recorded in such steps. */
+export function stepDisplayClock(elapsed: Millis): void {
+  heldTime = readDisplayClock() + elapsed
+}
+
+/** Lets the display clock run on from where it was held. */
+export function releaseDisplayClock(): void {
+  clockOffset = readDisplayClock() - performance.now()
+  heldTime = undefined
+}
+
 /** Keeps an animation running from `elapsed`, which may be negative. `period` is the duration of one that repeats. */
 export function runAnimationFrom(animation: Animation, elapsed: Millis, period = Infinity): void {
+  if (heldTime !== undefined) {
+    animation.pause()
+    animation.currentTime = elapsed
+    return
+  }
   const start = Number(document.timeline.currentTime) - elapsed
   const drift = Math.abs(start - Number(animation.startTime)) % period
   if (animation.startTime === null || Math.min(drift, period - drift) > MAX_DRIFT) animation.startTime = start

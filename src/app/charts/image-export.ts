@@ -179,6 +179,10 @@ export async function svgToPng(svg: string): Promise<Blob> {
   if (!context) throw new Error('this browser does not support a 2D canvas')
   context.scale(2, 2)
   context.drawImage(image, 0, 0, width, height)
+  return canvasToPng(canvas)
+}
+
+export function canvasToPng(canvas: HTMLCanvasElement): Promise<Blob> {
   return new Promise((resolve, reject) => {
     canvas.toBlob(
       (blob) => (blob ? resolve(blob) : reject(new Error('the browser could not encode the PNG'))),

@@ -2,6 +2,7 @@ import type { Highlight } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { topLevelState } from '../../machine/machine.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
+import { readDisplayClock } from '../../view/motion.ts'
 import { highlightBranches } from './branch-graphics.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
@@ -38,7 +39,7 @@ export function createLiveDrawing(
   let summarizedAt = Number.NEGATIVE_INFINITY
   const show = (next: DiagramFrame) => {
     frame = next
-    const now = performance.now()
+    const now = readDisplayClock()
     const highlight = next.highlight[settings.diagram] ?? { current: [] }
     if (labels.show(next.params)) onLabelsChange(labels.of)
     const waits = [states.show(highlight, next.position.time, now), edges.show(next, settings, now)].filter(

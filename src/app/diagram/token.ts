@@ -26,6 +26,8 @@ export function createTransitionDot(overlay: SVGGElement): MoveDot {
       animation = undefined
       route = lines
     }
+    // A dot that is held for a clip does not arrive by itself.
+    if (elapsed >= duration && animation?.playState === 'paused') animation.finish()
     // After a rewind, an edge that has not been taken yet has no finite time.
     if (lines.length === 0 || !Number.isFinite(elapsed) || elapsed >= duration) return
     const area = overlay.closest('.diagram-window')

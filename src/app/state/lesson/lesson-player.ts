@@ -18,7 +18,7 @@ import { openSession, pushUndoStep } from '../run/run.ts'
 import { getPendingOpenCommand } from '../run/simulation-connection.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE, type StepPhase, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
-import { type Session, useSession } from '../session/session.ts'
+import { type Session, subscribeToRun, useSession } from '../session/session.ts'
 import { recordStepVisit } from '../storage/lesson-progress.ts'
 import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
 import { selectLabProgress, useProgress } from '../storage/progress.ts'
@@ -261,4 +261,4 @@ function handleSessionChange(session: Session, before: Session): void {
   else if (phase === 'before' && before.playing && session.frame?.stop?.by === 'violation') play()
 }
 
-useSession.subscribe(handleSessionChange)
+subscribeToRun(handleSessionChange)

@@ -3,7 +3,8 @@ import type { PlannedAct } from '../../../contract/preset.ts'
 
 /** The open dialog and its initial selection. */
 export type DialogState =
-  | { readonly shown: 'help' | 'switcher' | 'share' | 'sequence' | 'sweep' | 'weak-points' | 'none' }
+  | { readonly shown: 'help' | 'switcher' | 'sequence' | 'sweep' | 'weak-points' | 'none' }
+  | { readonly shown: 'share'; readonly expanded?: true }
   | { readonly shown: 'export'; readonly target?: string }
   | { readonly shown: 'plan'; readonly act?: PlannedAct | string }
   | { readonly shown: 'theory'; readonly law: string }

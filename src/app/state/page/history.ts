@@ -120,7 +120,7 @@ export function persistCurrentRun(): void {
   document.addEventListener('visibilitychange', () => document.hidden && saveCurrentRun())
   const write = (): void => {
     // Until a run has opened, the frame is that of the previous one.
-    timer = pendingOpen.current ? setTimeout(write, URL_INTERVAL) : undefined
+    timer = pendingOpen.current || useSession.getState().isReplaying ? setTimeout(write, URL_INTERVAL) : undefined
     if (timer === undefined) updateUrl()
   }
   useSession.subscribe((session, before) => {
@@ -157,7 +157,7 @@ export function saveCurrentRun(): void {
         ...session.study,
       }
     : toSharedScenario(session)
-  if (!shared?.position || activeEntry === undefined) return
+  if (!shared?.position || activeEntry === undefined || session.isReplaying) return
   // If a seek is in progress, save its target position.
   const to = !pending && session.frame?.underway?.to
   const goal = to && to.time < Infinity && { position: { time: to.time, event: Math.min(to.event, LAST_EVENT) } }

@@ -7,7 +7,7 @@ import { PLAYBACK_SPEEDS, seek, setSpeed, zoomTo } from '../run/playback.ts'
 import { openSharedScenario } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
 import { fetchLabFor } from '../session/loaded-labs.ts'
-import { showTextNotice, useSession } from '../session/session.ts'
+import { showTextNotice, subscribeToRun, useSession } from '../session/session.ts'
 import { applyDisplayOptions } from './navigation.ts'
 
 /** A segment of a run that starts at its link's position. Every bookmark is a valid clip. */
@@ -53,7 +53,7 @@ export async function openClip(clip: RunClip, signal: AbortSignal): Promise<void
 
 /** Pauses playback at a time, and resets the zoom if playback continues. Returns an unsubscribe function. */
 const pauseAt = (until: Millis): (() => void) =>
-  useSession.subscribe(({ frame, playing, zoomed }, before) => {
+  subscribeToRun(({ frame, playing, zoomed }, before) => {
     if (!playing || !frame || !before.frame || frame === before.frame || frame.position.time < until) return
     if (before.frame.position.time < until) seek(until)
     else if (zoomed) zoomTo(undefined)

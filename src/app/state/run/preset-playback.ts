@@ -6,7 +6,7 @@ import { serializeActs } from '../../../scenario/act-text.ts'
 import type { PresetResult } from '../../../worker/protocol.ts'
 import { useLesson } from '../session/lesson.ts'
 import { findMissingAction, findPreset } from '../session/scenario-edits.ts'
-import { type Session, showNotice, useSession } from '../session/session.ts'
+import { type Session, showNotice, subscribeToRun, useSession } from '../session/session.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../storage/progress.ts'
 import { seekEvent, setSpeed } from './playback.ts'
 import { openPreset, openPresetWithoutActions } from './run.ts'
@@ -88,7 +88,7 @@ export function startPresetPlayback(): () => void {
     }, PRECOMPUTE_DELAY)
   }
   begin(useSession.getState())
-  const unsubscribe = useSession.subscribe((session, before) => {
+  const unsubscribe = subscribeToRun((session, before) => {
     if (session.opened !== before.opened) begin(session)
     else if (useLesson.getState().active) return
     else if (session.frame !== before.frame && session.pauseAt) {

@@ -10,7 +10,7 @@ import { createRetryActions } from '../page/history.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import { dismissNoticesByTitle, type Session, showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from '../session/time-range.ts'
-import { FrameScheduler, type SimulationClient } from './frame-scheduler.ts'
+import { FrameScheduler, type SchedulerHost, type SimulationClient } from './frame-scheduler.ts'
 import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
 import { withWatchdog } from './watchdog.ts'
 
@@ -22,6 +22,7 @@ const MAX_FAILURES = 3
 const PLAY_AXIS: Millis = 6000
 const NOT_STARTED = 'The simulation could not be started.'
 
+let host: SchedulerHost | undefined
 let scheduler: FrameScheduler | undefined
 let createClient: (() => SimulationClient) | undefined
 let failures = 0
@@ -45,18 +46,40 @@ export function connectSimulation(
   nextTimeoutCheck = nextFrame,
 ): void {
   createClient = () => withWatchdog(connect(), nextTimeoutCheck)
-  scheduler = new FrameScheduler({
+  host = {
     connect: createClient,
     nextFrame,
     wall: now,
     playTo,
     stepInterval,
-    onFrame: (frame) => handleFrame(useSession.getState().drill?.filter(frame) ?? frame),
+    onFrame: (frame) => useSession.getState().isReplaying || showFrame(frame),
     onDisconnect: handleDisconnect,
     view: () => useSession.getState().labView,
     scopes: () => useSession.getState().scopes,
     window: () => toChartWindow(useSession.getState().view),
+  }
+  scheduler = new FrameScheduler(host)
+}
+
+const showFrame = (frame: Frame): void => handleFrame(useSession.getState().drill?.filter(frame) ?? frame)
+
+/** Sends all commands to a new worker, and shows its frames, until the returned function is called. */
+export function divertCommands(onDisconnect: (failure: unknown) => void): () => void {
+  if (!host) throw new Error('the simulation is not connected yet')
+  const own = scheduler
+  const client = createSecondaryClient()
+  const diverted: FrameScheduler = new FrameScheduler({
+    ...host,
+    connect: () => client,
+    playTo: () => undefined,
+    onFrame: (frame) => scheduler === diverted && showFrame(frame),
+    onDisconnect,
   })
+  scheduler = diverted
+  return () => {
+    scheduler = own
+    client.close()
+  }
 }
 
 /** Opens a connection for a secondary run. The caller must close it. */
@@ -100,8 +123,8 @@ export function refreshFrameDetail(): void {
 }
 
 function playTo(elapsed: Millis): Command | undefined {
-  const { playing, frame, speed, pauseAt } = useSession.getState()
-  if (!playing || !frame) return undefined
+  const { playing, frame, speed, pauseAt, isReplaying } = useSession.getState()
+  if (!playing || !frame || isReplaying) return undefined
   // Round to microseconds, because links store action and pause times at full precision.
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
   const to = pauseAt && time >= pauseAt.time ? pauseAt : { time, event: Infinity }

@@ -48,6 +48,8 @@ export interface Session {
   /** A custom message from a shared link, which replaces the preset's description. */
   readonly sentence: string | undefined
   readonly playing: boolean
+  /** True while the page shows a replay for a clip in place of the user's run. */
+  readonly isReplaying?: boolean
   /** True while a run that follows the main one shows another time or scenario. */
   readonly catchingUp: boolean
   /** The actual playback speed, if it is below the selected speed. */
@@ -141,6 +143,12 @@ export const useSession = create<Session>()(() => ({
   past: [],
   future: [],
 }))
+
+/** Subscribes to the user's run. The listener does not see a replay, after which the session is as it was. */
+export const subscribeToRun = (listener: (session: Session, before: Session) => void): (() => void) =>
+  useSession.subscribe((session, before) => {
+    if (!session.isReplaying && !before.isReplaying) listener(session, before)
+  })
 
 /** Updates the goals, trial or comparison. */
 export const updateExperimentConfig = (change: ExperimentConfig): void =>

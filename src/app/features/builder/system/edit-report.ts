@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../../base/units.ts'
-import { type Session, useSession } from '../../../state/session/session.ts'
+import { type Session, subscribeToRun } from '../../../state/session/session.ts'
 import { useEditReport } from './store.ts'
 
 /** How many requests had failed by a time. */
@@ -48,7 +48,7 @@ function describeUndo({ future, past }: Session, before: Session): string | unde
 /** Undo and Redo move their step, and then open its run. */
 let lastMove: string | undefined
 
-useSession.subscribe((session, before) => {
+subscribeToRun((session, before) => {
   if (session.opened !== before.opened) {
     awaited = undefined
     useEditReport.setState({ outcome: (session.opened.undone && lastMove) || '', replay: '', isRejected: false })

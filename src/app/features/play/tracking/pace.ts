@@ -1,6 +1,6 @@
 import type { Millis } from '../../../../base/units.ts'
 import type { TrackedStop } from '../../../../contract/play.ts'
-import { type Session, useSession } from '../../../state/session/session.ts'
+import { type Session, subscribeToRun, useSession } from '../../../state/session/session.ts'
 import { useTrackedPath } from '../../../state/session/tracked-path.ts'
 
 /** Wall-clock time for which a stop is shown. Several stops often share one instant of virtual time. */
@@ -56,7 +56,7 @@ export function paceTrackedPath(): () => void {
     else if (reached.length > shown && timer === undefined) show(reached.slice(0, shown + 1))
   }
   update(useSession.getState())
-  const unsubscribe = useSession.subscribe(update)
+  const unsubscribe = subscribeToRun(update)
   return () => {
     unsubscribe()
     clearTimeout(timer)

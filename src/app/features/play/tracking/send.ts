@@ -1,7 +1,7 @@
 import type { Frame } from '../../../../worker/protocol.ts'
 import { pause, play } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { subscribeToRun, useSession } from '../../../state/session/session.ts'
 
 const hasOutcome = (frame: Frame | undefined): boolean => frame?.tracked?.at(-1)?.outcome !== undefined
 
@@ -11,7 +11,7 @@ export async function sendOne(act: string): Promise<void> {
   const sent = await triggerAction(act)
   if (wasPlaying || hasOutcome(sent)) return
   play()
-  const unsubscribe = useSession.subscribe((session) => {
+  const unsubscribe = subscribeToRun((session) => {
     const isInterrupted = !session.playing || session.opened !== opened
     if (!isInterrupted && !hasOutcome(session.frame)) return
     unsubscribe()

@@ -14,7 +14,7 @@ interface FormatListProps {
   readonly address: string | undefined
 }
 
-/** Copy and download buttons for the diagram, summary, log and chart data. */
+/** Copy and download buttons for the view, diagram, summary, log and chart data. */
 export function FormatList({ lab, frame, address }: FormatListProps) {
   const [status, setStatus] = useState('')
   const [chosen, choose] = useState(lab.main)
@@ -22,17 +22,17 @@ export function FormatList({ lab, frame, address }: FormatListProps) {
   // A frame has only the series of the scopes on screen, but the CSV has a column for every one.
   useWatchedScope(...lab.charts.map(({ scope }) => scope))
   const candidates = listExportedDiagrams(lab, frame)
-  const diagram = candidates.find(({ key }) => key === chosen) ?? candidates[0]!
+  const diagram = candidates.find(({ key }) => key === chosen) ?? candidates[0]
   const report = (work: Promise<string>): void =>
     void work.then(setStatus, ({ message }: Error) => setStatus(`Export failed: ${message}.`))
   return (
     <section className="formats">
-      <h3>Images and data{comparing && ', from run A'}</h3>
+      <h3>Images and data{comparing && ', from run A except for the PNG'}</h3>
       {candidates.length > 1 && (
         <select
           className="menu"
           aria-label="Diagram"
-          value={diagram.key}
+          value={diagram?.key}
           onChange={({ target }) => choose(target.value)}
         >
           {candidates.map(({ key, tab }) => (
@@ -64,7 +64,7 @@ export function FormatList({ lab, frame, address }: FormatListProps) {
         ))}
       </ul>
       <p aria-live="polite" className="field-note">
-        {status}
+        {status || (!diagram && 'This view has no Mermaid diagram. Open one that has, to export it as SVG or Mermaid.')}
       </p>
     </section>
   )

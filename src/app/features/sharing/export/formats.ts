@@ -5,12 +5,13 @@ import { labelLines } from '../../../../machine/mermaid-text.ts'
 import type { Frame, FrameDetail } from '../../../../worker/protocol.ts'
 import { listVisibleCharts } from '../../../charts/column-layout.ts'
 import { chartsToCsv } from '../../../charts/csv.ts'
-import { diagramToSvg, svgToPng } from '../../../charts/image-export.ts'
+import { diagramToSvg } from '../../../charts/image-export.ts'
 import { getDiagramDefinition, type LabDiagram } from '../../../diagram/source.ts'
 import { nodeInfo } from '../../../diagram/topology.ts'
 import { sendCommand } from '../../../state/run/simulation-connection.ts'
 import { graphToMermaid } from '../../builder/system/graph/mermaid.ts'
 import { readGraphAsSvg } from '../../builder/system/graph/snapshot.ts'
+import { viewToPng } from '../capture/view-camera.ts'
 import { frameToMarkdown, frameToMermaid, logToCsv } from './text-formats.ts'
 
 /** An export of the current frame that can be copied or downloaded. */
@@ -37,7 +38,7 @@ const findVisibleDrawing = (key: string): SVGSVGElement | HTMLElement | undefine
     ),
   ].find((drawing) => drawing.getClientRects().length > 0)
 
-/** Lists the visible diagrams, or all of them if none is visible. A system always offers its graph. */
+/** Lists the visible diagrams. A system always offers its graph. */
 export function listExportedDiagrams(lab: AnyLab, frame: Frame): readonly ExportedDiagram[] {
   const all = lab.diagrams.map((diagram) => ({
     key: diagram.key,
@@ -46,7 +47,7 @@ export function listExportedDiagrams(lab: AnyLab, frame: Frame): readonly Export
     mermaid: () => frameToMermaid(lab, diagram, frame),
   }))
   const visible = all.filter(({ key }) => findVisibleDrawing(key))
-  if (!isSystem(lab)) return visible.length > 0 ? visible : all
+  if (!isSystem(lab)) return visible
   const mermaid = (): string => graphToMermaid(required(frame.view, 'open the “Overview” view first').data)
   return [{ key: 'graph', tab: 'Overview', legend: () => [], mermaid }, ...visible]
 }
@@ -64,40 +65,41 @@ function required<T>(value: T | undefined, otherwise: string): T {
   return value
 }
 
-/** Lists the exports of a frame. `address` is its URL, or undefined if the run is too long for a link. */
-export function listExportFormats(
-  lab: AnyLab,
-  diagram: ExportedDiagram,
-  frame: Frame,
-  address: string | undefined,
-): readonly ExportFormat[] {
+function listDiagramFormats(lab: AnyLab, diagram: ExportedDiagram): readonly ExportFormat[] {
   const name = `${lab.id}-${diagram.key}`
-  const svg = (): Promise<string> => {
+  const svg = async (): Promise<string> => {
     const drawing = required(findVisibleDrawing(diagram.key), `open the “${diagram.tab}” view first`)
     const write = (element: SVGSVGElement): Promise<string> => diagramToSvg(element, diagram.legend())
     return drawing instanceof SVGSVGElement ? write(drawing) : readGraphAsSvg(drawing, write)
   }
-  const charts = (detail: FrameDetail) => chartsToCsv(lab, listVisibleCharts(lab, frame.params), detail, detail.window)
   return [
-    {
-      label: 'Diagram as PNG',
-      hint: 'for slides and chat',
-      file: `${name}.png`,
-      content: async () => svgToPng(await svg()),
-    },
-    { label: 'Diagram as SVG', hint: 'scalable vector image', file: `${name}.svg`, content: async () => svg() },
+    { label: 'Diagram as SVG', hint: `“${diagram.tab}”, scalable`, file: `${name}.svg`, content: svg },
     {
       label: 'Diagram as Mermaid',
-      hint: 'editable source',
+      hint: `“${diagram.tab}”, editable`,
       file: `${name}.mmd`,
       content: async () => diagram.mermaid(),
     },
+  ]
+}
+
+/** Lists the exports of a frame. `address` is its URL, or undefined if the run is too long for a link. */
+export function listExportFormats(
+  lab: AnyLab,
+  diagram: ExportedDiagram | undefined,
+  frame: Frame,
+  address: string | undefined,
+): readonly ExportFormat[] {
+  const charts = (detail: FrameDetail) => chartsToCsv(lab, listVisibleCharts(lab, frame.params), detail, detail.window)
+  return [
+    { label: 'View as PNG', hint: 'what is on screen, with its caption', file: `${lab.id}.png`, content: viewToPng },
+    ...(diagram ? listDiagramFormats(lab, diagram) : []),
     {
       label: 'Summary as Markdown',
-      hint: 'link, diagram, metrics, actions',
+      hint: diagram ? 'link, diagram, metrics, actions' : 'link, metrics, actions',
       file: `${lab.id}.md`,
       content: async () =>
-        frameToMarkdown(lab, diagram.mermaid(), frame, required(address, 'this run is too long for a link')),
+        frameToMarkdown(lab, diagram?.mermaid(), frame, required(address, 'this run is too long for a link')),
     },
     {
       label: 'Log as CSV',

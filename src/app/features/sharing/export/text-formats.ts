@@ -38,7 +38,7 @@ export function frameToMermaid(lab: AnyLab, diagram: LabDiagram, frame: Frame): 
  * Returns a Markdown summary of a frame. The diagram is a Mermaid block, which GitHub and GitLab render without an
  * image host.
  */
-export function frameToMarkdown(lab: AnyLab, mermaid: string, frame: Frame, address: string): string {
+export function frameToMarkdown(lab: AnyLab, mermaid: string | undefined, frame: Frame, address: string): string {
   const { levels, totals, pending } = frame.detail?.samples.here ?? {}
   const metrics = formatMetrics(lab, frame.params, { ...levels, ...totals, ...pending }, frame.detail?.overdue)
   const acts = pastActions(lab, frame).map(({ time, text }) => `- ${formatTimestamp(time)} ${escapeText(text)}`)
@@ -47,7 +47,7 @@ export function frameToMarkdown(lab: AnyLab, mermaid: string, frame: Frame, addr
   const blocks = [
     `### ${inlineLink(`${lab.title}, ${formatRoundedDuration(frame.position.time)}`, address)}`,
     frame.caption.text.split('**').map(escapeText).join('**'),
-    codeBlock('mermaid', mermaid),
+    ...(mermaid === undefined ? [] : [codeBlock('mermaid', mermaid)]),
     metrics
       .map(({ label, value, note }) => `- ${escapeText(label)}: **${escapeText(value)}** ${escapeText(note)}`.trimEnd())
       .join('\n'),

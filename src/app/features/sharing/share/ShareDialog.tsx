@@ -4,22 +4,25 @@ import { useEffect, useId, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { downloadRun } from '../../../state/page/bookmark.ts'
+import { useDialogs } from '../../../state/page/dialogs.ts'
 import { openFile } from '../../../state/routing/navigation.ts'
 import { pauseAndWait } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
+import { CaptureControls } from '../capture/CaptureControls.tsx'
 import { EmbedCode } from '../embed/EmbedCode.tsx'
 import { AddToSequence } from '../present/AddToSequence.tsx'
 import { presentSequenceFile } from '../present/actions.ts'
 import { currentRunUrl } from './share-url.ts'
 
-/** Shares the run as a link, file, bookmark or embed, and shows its digest for verification. */
+/** Shares the run as a link, a clip or an image. Files, embeds, bookmarks and the digest are one click further. */
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const sentence = useSession((state) => state.sentence)
   const [withPosition, setWithPosition] = useState(() => !useSession.getState().playing)
   const [frame, setFrame] = useState<Frame>()
+  const isExpanded = useDialogs((dialog) => dialog.shown === 'share' && dialog.expanded === true)
   const [fileError, setFileError] = useState<string>()
   const open = async (file: File): Promise<void> => {
     if (await presentSequenceFile(file)) return
@@ -27,6 +30,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
     if (error === undefined) onClose()
     setFileError(error)
   }
+  const link = currentRunUrl(withPosition, sentence)
   useEffect(() => {
     void pauseAndWait().then(setFrame)
   }, [])
@@ -36,31 +40,57 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
         The link contains your actions and this view, and reproduces the same run in any browser. Unless it is paused,
         it plays from shortly before your last change.
       </p>
-      <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
-      <LinkField link={currentRunUrl(withPosition, sentence)} />
-      <dl className="facts">
-        <div>
-          <dt>Time</dt>
-          <dd className="mono">{frame ? formatTimestamp(frame.position.time) : '–'}</dd>
-        </div>
-        <div>
-          <dt>Event</dt>
-          <dd className="mono">{frame?.position.event ?? '–'}</dd>
-        </div>
-        <div data-hint="A hash of the run up to this event. Matching digests mean identical runs.">
-          <dt>Digest</dt>
-          <dd className="mono" data-testid="digest">
-            {frame?.digest ?? '–'}
-          </dd>
-        </div>
-      </dl>
-      <AddToSequence />
-      <EmbedCode paused={withPosition} />
-      <FileButtons onFile={(file) => void open(file)} />
+      <WhileIdle>
+        <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
+        <LinkField link={link} />
+      </WhileIdle>
+      {frame && <CaptureControls frame={frame} />}
+      <WhileIdle>
+        <details className="share-more" open={isExpanded || link === undefined}>
+          <summary>Files, embeds, sequences and the digest</summary>
+          <div>
+            <FileButtons onFile={(file) => void open(file)} />
+            <EmbedCode paused={withPosition} />
+            <AddToSequence />
+            <RunFacts frame={frame} />
+          </div>
+        </details>
+      </WhileIdle>
       <p role="alert" className="failed-text">
         {fileError}
       </p>
     </Dialog>
+  )
+}
+
+/** Suspends controls that read the run while a clip's replay stands in for it. */
+function WhileIdle({ children }: { readonly children: React.ReactNode }) {
+  const isReplaying = useSession((state) => state.isReplaying)
+  return (
+    <div className="share-group" inert={isReplaying}>
+      {children}
+    </div>
+  )
+}
+
+function RunFacts({ frame }: { readonly frame: Frame | undefined }) {
+  return (
+    <dl className="facts">
+      <div>
+        <dt>Time</dt>
+        <dd className="mono">{frame ? formatTimestamp(frame.position.time) : '–'}</dd>
+      </div>
+      <div>
+        <dt>Event</dt>
+        <dd className="mono">{frame?.position.event ?? '–'}</dd>
+      </div>
+      <div data-hint="A hash of the run up to this event. Matching digests mean identical runs.">
+        <dt>Digest</dt>
+        <dd className="mono" data-testid="digest">
+          {frame?.digest ?? '–'}
+        </dd>
+      </div>
+    </dl>
   )
 }
 

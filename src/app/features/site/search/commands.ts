@@ -42,10 +42,10 @@ export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonl
     command('Export', 'configuration, download, yaml, png, svg, mermaid, markdown, csv', () =>
       openDialog({ shown: 'export' }),
     ),
-    command('Share', 'link, copy link, save', () => openDialog({ shown: 'share' })),
+    command('Share', 'link, copy link, save, clip, gif, image, screenshot', () => openDialog({ shown: 'share' })),
     command('Present', 'projector, full screen, QR code', presentRun),
-    command('Add to sequence', '', () => openDialog({ shown: 'share' })),
-    command('Embed in a page', 'embed, iframe', () => openDialog({ shown: 'share' })),
+    command('Add to sequence', '', () => openDialog({ shown: 'share', expanded: true })),
+    command('Embed in a page', 'embed, iframe', () => openDialog({ shown: 'share', expanded: true })),
     command('Sweep a setting', 'many runs', () => openDialog({ shown: 'sweep' })),
     command('Schedule a fault', 'plan, schedule a fault, size, duration, timeline', () =>
       openDialog({ shown: 'plan' }),

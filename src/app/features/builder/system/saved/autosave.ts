@@ -10,7 +10,13 @@ import { parseSystem } from '../../../../../system/format/parse.ts'
 import { getHistoryEntryId } from '../../../../state/page/history.ts'
 import { currentScenario } from '../../../../state/run/simulation-connection.ts'
 import { isEmbedded } from '../../../../state/session/embedded.ts'
-import { type Session, showNotice, type UndoStep, useSession } from '../../../../state/session/session.ts'
+import {
+  type Session,
+  showNotice,
+  subscribeToRun,
+  type UndoStep,
+  useSession,
+} from '../../../../state/session/session.ts'
 import {
   addSystem,
   createSystemId,
@@ -185,7 +191,7 @@ export function saveDraft(draft: string | undefined): void {
 
 if (!isEmbedded) {
   followRun()
-  useSession.subscribe(({ frame, opened, requested }, before) => {
+  subscribeToRun(({ frame, opened, requested }, before) => {
     if (requested && requested !== before.requested) saveSettings(requested)
     // The scenario of an opening run is known only after the current task has sent its command.
     else if (opened !== before.opened || frame !== before.frame) queueMicrotask(followRun)

@@ -18,7 +18,7 @@ import { LAST_EVENT } from '../../../../../scenario/valid-values.ts'
 import { pause, seekPosition, setSpeed } from '../../../../state/run/playback.ts'
 import { openSession } from '../../../../state/run/run.ts'
 import { sendCommand } from '../../../../state/run/simulation-connection.ts'
-import { useSession } from '../../../../state/session/session.ts'
+import { subscribeToRun, useSession } from '../../../../state/session/session.ts'
 
 /** A scenario and a moment in it. */
 export type TaskRun = NonNullable<TaskVerdict['run']>
@@ -115,7 +115,7 @@ export function playCode(lab: AnyLab, task: CodingTask, answer: TaskAnswer): voi
 
 /** Pauses a preview at its end. Returns a function that stops watching. */
 export const pauseAtPreviewEnd = (): (() => void) =>
-  useSession.subscribe(({ frame, pauseAt }, before) => {
+  subscribeToRun(({ frame, pauseAt }, before) => {
     // The frame of the previous run stays until this one has opened.
     if (!pauseAt || frame === before.frame || frame?.position.time !== pauseAt.time) return
     useSession.setState({ pauseAt: undefined })

@@ -1,0 +1,80 @@
+import './capture.css'
+import { Film, ImageDown } from 'lucide-react'
+import { useState } from 'react'
+import { formatNumber, type Millis } from '../../../../base/units.ts'
+import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+import { useLesson } from '../../../state/session/lesson.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { convertUnit, QuantityField } from '../../../ui/controls/QuantityField.tsx'
+import { planClip, suggestClipRange } from './clip-plan.ts'
+import { useCapture } from './use-capture.ts'
+
+const toSeconds = (time: Millis): number => convertUnit(time, 1 / 1000)
+
+/** Saves a clip or an image of the visible view. `frame` is where the run is paused. */
+export function CaptureControls({ frame: { scenario, position, end } }: { readonly frame: Frame }) {
+  // What a lesson has not played yet may be the answer to its question.
+  const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
+  const [speed] = useState(() => useSession.getState().speed)
+  const [range, setRange] = useState(() => suggestClipRange({ acts: scenario.acts, now: position.time, speed, limit }))
+  const { status, saveClip, saveImage, cancel } = useCapture()
+  const isRecording = status.kind === 'recording'
+  const plan = range.to > range.from ? planClip(range, speed) : undefined
+  const submit = (event: React.SyntheticEvent): void => {
+    event.preventDefault()
+    if (isRecording) cancel()
+    else if (plan) void saveClip(plan)
+  }
+  const field = (label: string, key: 'from' | 'to') => (
+    <QuantityField
+      label={label}
+      unit="s"
+      min={0}
+      max={toSeconds(limit)}
+      required
+      disabled={isRecording}
+      defaultValue={toSeconds(range[key])}
+      onValue={(seconds) => setRange({ ...range, [key]: convertUnit(seconds, 1000) })}
+    />
+  )
+  return (
+    <div className="capture">
+      <form aria-label="Clip" onSubmit={submit}>
+        <div>
+          <h3>Clip</h3>
+          <p aria-live="polite">
+            {plan
+              ? `A GIF of this view and its caption, at ${formatNumber(plan.speed)}× speed.`
+              : 'The end of the clip must be after its start.'}
+          </p>
+          <div className="clip-range">
+            {field('From', 'from')}
+            {field('To', 'to')}
+          </div>
+        </div>
+        <button type="submit" className="button" disabled={!plan}>
+          {!isRecording && <Film size={16} strokeWidth={1.75} aria-hidden />}
+          {isRecording ? 'Cancel' : 'Save clip'}
+        </button>
+      </form>
+      <div>
+        <div>
+          <h3>Image</h3>
+          <p>A PNG of this view and its caption, as they are now.</p>
+        </div>
+        <button type="button" className="button" disabled={isRecording} onClick={() => void saveImage()}>
+          <ImageDown size={16} strokeWidth={1.75} aria-hidden />
+          Save image
+        </button>
+      </div>
+      <div className="capture-status">
+        <p role="status" className={status.kind === 'failed' ? 'failed-text' : undefined}>
+          {isRecording && (status.share < 1 ? 'Recording the clip…' : 'Encoding the GIF…')}
+          {'text' in status && status.text}
+        </p>
+        {isRecording && <progress aria-label="Clip" value={status.share < 1 ? status.share : undefined} />}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,64 @@
+import { useEffect, useRef, useState } from 'react'
+import { formatNumber } from '../../../../base/units.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { downloadBlob } from '../../../ui/clipboard.ts'
+import { loadModule } from '../../../ui/module-loading.ts'
+import type { ClipPlan } from './clip-plan.ts'
+
+/** These events can open or store a run, so the user's own must be back before the page handles them. */
+const INTERRUPTIONS = ['popstate', 'pagehide', 'drop']
+
+type CaptureStatus =
+  | { readonly kind: 'idle' }
+  | { readonly kind: 'recording'; readonly share: number }
+  | { readonly kind: 'saved' | 'cancelled' | 'failed'; readonly text: string }
+
+interface Capture {
+  readonly status: CaptureStatus
+  readonly saveClip: (plan: ClipPlan) => Promise<void>
+  readonly saveImage: () => Promise<void>
+  readonly cancel: () => void
+}
+
+function save(blob: Blob, extension: string): CaptureStatus {
+  const name = `${useSession.getState().lab?.id}.${extension}`
+  downloadBlob(blob, name)
+  return { kind: 'saved', text: `Saved ${name} (${formatNumber(Math.ceil(blob.size / 1000))} kB).` }
+}
+
+const describeFailure = (error: unknown): string =>
+  (error instanceof Error ? error.message : String(error)).replace(/\.$/, '')
+
+/** Saves the visible view as a clip or an image. A recording is cancelled when its component goes away. */
+export function useCapture(): Capture {
+  const [status, setStatus] = useState<CaptureStatus>({ kind: 'idle' })
+  const recording = useRef<AbortController>(undefined)
+  useEffect(() => () => recording.current?.abort(), [])
+  const cancel = (): void => recording.current?.abort()
+  const saveClip = async (plan: ClipPlan): Promise<void> => {
+    const own = new AbortController()
+    const { signal } = own
+    recording.current = own
+    for (const type of INTERRUPTIONS) addEventListener(type, cancel, { capture: true, signal })
+    const report = (share: number): void => void (signal.aborted || setStatus({ kind: 'recording', share }))
+    report(0)
+    try {
+      const { recordClip } = await loadModule(() => import('./record-clip.ts'))
+      setStatus(save(await recordClip(plan, report, signal), 'gif'))
+    } catch (error) {
+      const text = `The clip could not be saved: ${describeFailure(error)}. Try “Save image” instead.`
+      setStatus(signal.aborted ? { kind: 'cancelled', text: 'The clip was cancelled.' } : { kind: 'failed', text })
+    } finally {
+      own.abort()
+    }
+  }
+  const saveImage = async (): Promise<void> => {
+    try {
+      const { viewToPng } = await loadModule(() => import('./view-camera.ts'))
+      setStatus(save(await viewToPng(), 'png'))
+    } catch (error) {
+      setStatus({ kind: 'failed', text: `The image could not be saved: ${describeFailure(error)}.` })
+    }
+  }
+  return { status, saveClip, saveImage, cancel }
+}

@@ -1,0 +1,106 @@
+import { formatTimestamp } from '../../../../base/units.ts'
+import { describeAct } from '../../../../contract/display/text.ts'
+import { canvasToPng } from '../../../charts/image-export.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { copyElement, withAncestors } from './copy-element.ts'
+import { readPageStyles } from './page-styles.ts'
+
+// The browser draws a copy of the view's markup, with the page's style sheets, as an SVG image.
+
+const FOOTER_HEIGHT = 28
+
+/** Controls that only act on the page are left out, and nothing moves or scrolls. */
+const IMAGE_STYLES = `
+*, ::before, ::after { animation: none !important; transition: none !important; scrollbar-width: none !important }
+.caption > button, .diagram-zoom, .editing-badge, .run-head > button { display: none !important }
+[data-picture="out"] { visibility: hidden !important }
+.image-footer { display: flex; align-items: center; gap: 16px; height: ${FOOTER_HEIGHT}px; padding: 0 14px; white-space: nowrap;
+  border-top: 1px solid var(--line); background: var(--panel); color: var(--ink-2); font: 13px var(--font-sans);
+  font-variant-numeric: tabular-nums }
+.image-footer > :nth-child(2) { flex: 1; overflow: hidden; text-overflow: ellipsis; color: var(--ink); font-weight: 600 }`
+
+const isVisible = (element: Element): boolean => element.getClientRects().length > 0
+
+/** Returns the element of the visible view. The message of its error completes "could not be saved: ". */
+export function findView(): HTMLElement {
+  const view = document.getElementById('view')
+  if (!view || !isVisible(view)) throw new Error('no picture or diagram is on screen')
+  return view
+}
+
+/** Lists the view, and the caption if that is not a part of it. */
+function listParts(): readonly HTMLElement[] {
+  const view = findView()
+  const captions = [...document.querySelectorAll<HTMLElement>('.caption')].filter(isVisible)
+  return captions.some((caption) => view.contains(caption)) ? [view] : [view, ...captions.slice(0, 1)]
+}
+
+/** The sliders are not in the image, so its last line names the latest change, besides the lab and the time. */
+function createFooter(): HTMLElement {
+  const footer = Object.assign(document.createElement('div'), { className: 'image-footer' })
+  const { lab, frame } = useSession.getState()
+  if (!lab || !frame) return footer
+  const act = frame.scenario.acts.findLast(({ at }) => at <= frame.position.time)
+  const change = act ? `⚑ ${describeAct(lab, act, frame.params)}` : ''
+  for (const textContent of [`Setpoint · ${lab.title}`, change, formatTimestamp(frame.position.time)])
+    footer.append(Object.assign(document.createElement('span'), { textContent }))
+  return footer
+}
+
+/** Draws the visible view and its caption. Every picture has the size that they had when the camera was created. */
+export interface ViewCamera {
+  /** In CSS pixels. */
+  readonly width: number
+  readonly height: number
+  /** Copies the page before it returns, so the page may change while the picture is being drawn. */
+  take(scale: number): Promise<CanvasRenderingContext2D>
+}
+
+export async function createViewCamera(): Promise<ViewCamera> {
+  const style = Object.assign(document.createElement('style'), { textContent: (await readPageStyles()) + IMAGE_STYLES })
+  const encodedStyle = encode(style)
+  const width = findView().clientWidth
+  const heights = listParts().map((part) => Math.max(part.offsetHeight, part.scrollHeight))
+  const height = heights.reduce((sum, part) => sum + part, FOOTER_HEIGHT)
+  const { theme = 'light' } = document.documentElement.dataset
+  const { backgroundColor } = getComputedStyle(document.body)
+  const copyPage = (): HTMLElement => {
+    const page = document.createElement('div')
+    for (const [index, part] of listParts().entries()) {
+      const copy = copyElement(part)
+      const size = `width: ${width}px; height: ${heights[index]}px; min-height: 0; max-height: none`
+      copy.style.cssText += `; position: relative; inset: 0; margin: 0; ${size}`
+      page.append(withAncestors(part, copy))
+    }
+    page.append(createFooter(), document.getElementById('hatches')?.cloneNode(true) ?? '')
+    return page
+  }
+  const take = async (scale: number): Promise<CanvasRenderingContext2D> => {
+    const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" data-theme="${theme}">`
+    const frame = `<foreignObject width="${width}" height="${height}">`
+    const content = encodedStyle + encode(copyPage())
+    const image = new Image()
+    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(start + frame)}${content}</foreignObject></svg>`
+    await image.decode()
+    return paint(image, Math.round(width * scale), Math.round(height * scale), backgroundColor)
+  }
+  return { width, height, take }
+}
+
+const encode = (node: Node): string => encodeURIComponent(new XMLSerializer().serializeToString(node))
+
+function paint(image: HTMLImageElement, width: number, height: number, ground: string): CanvasRenderingContext2D {
+  const canvas = Object.assign(document.createElement('canvas'), { width, height })
+  const context = canvas.getContext('2d', { willReadFrequently: true })
+  if (!context) throw new Error('this browser does not support a 2D canvas')
+  context.fillStyle = ground
+  context.fillRect(0, 0, width, height)
+  context.drawImage(image, 0, 0, width, height)
+  return context
+}
+
+/** Returns the visible view and its caption as a PNG, at twice their size. */
+export async function viewToPng(): Promise<Blob> {
+  const camera = await createViewCamera()
+  return canvasToPng((await camera.take(2)).canvas)
+}
