@@ -206,7 +206,7 @@ const libraryImporters = {
   recharts: '^src/app/charts/',
   zustand: '^src/app/(state/|features/[^/]+/[^/]+/store[.]ts$)',
   'qrcode.react': '^src/app/features/sharing/present/',
-  'modern-gif': '^src/app/features/sharing/capture/gif[.]ts$',
+  gifenc: '^src/app/features/sharing/capture/gif[.]ts$',
   minisearch: '^src/app/features/site/search/',
   diff: '^src/app/ui/diff-lines[.]ts$',
   fflate: '^src/(scenario/sharing/packing[.]ts|tooling/site[.]mjs)$',
@@ -386,7 +386,7 @@ const rules = [
   {
     name: 'no-product-in-tooling',
     comment: 'In tooling, only the generators of derived files and the worker’s loader may import product code',
-    from: { path: '^src/tooling/', pathNot: '^src/tooling/(diagram|regenerate|source-worker)' },
+    from: { path: '^src/tooling/', pathNot: '^src/tooling/(diagram|gallery|regenerate|source-worker)' },
     to: { path: '^src/', pathNot: '^src/tooling/' },
   },
   {

@@ -83,7 +83,7 @@ const withGlobals = [
   ...withDocument,
   'tests/**/*.test.tsx',
   'tests/app/{shell,state}/**/*.test.ts',
-  'tests/app/features/{course/practice/progress,play/plan/plan,play/sweep/sweep}.test.ts',
+  'tests/app/features/{course/practice/progress,play/plan/plan,play/sweep/sweep,sharing/capture/capture}.test.ts',
   'tests/**/{mermaid,client}.test.ts',
 ]
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { createServer, get, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, test } from '@playwright/test'
-import { clockOf, collectErrors, expectAccessible } from './page.ts'
+import { clockOf, collectErrors, expandShare, expectAccessible } from './page.ts'
 
 /** The Content Security Policy that docs/guides/embedding.md documents. */
 const [POLICY] = /default-src[^`]+/.exec(
@@ -70,6 +70,7 @@ test('the embed code runs cross-site under strict security policies without affe
 }) => {
   await page.goto('./#/circuit-breaker?at=1000')
   await page.getByRole('button', { name: 'Share' }).click()
+  await expandShare(page)
   await page.getByRole('button', { name: 'Embed in a page' }).click()
   await page.getByRole('switch', { name: 'Open paused at the current time' }).click()
   const errors = collectErrors(page)

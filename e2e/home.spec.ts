@@ -11,6 +11,9 @@ test('a visitor breaks and restores the backend on the home page, and is told wh
   await expect(page.locator('.hero').locator('a')).toHaveText(['Start here', 'Take an on-call drill'])
   await expect(page.locator('.hero').locator('button, input, [role="slider"]')).toHaveCount(2)
   await button(page, 'Pause').click()
+  await expect(page.getByRole('link', { name: /^1 Circuit breaker/ }).locator('img:visible')).toBeInViewport({
+    ratio: 0.5,
+  })
   await button(page, 'Take down (Backend)').click()
   await expect(run).toContainText('Press the backend again to restore it.')
   await page.keyboard.press('Enter')

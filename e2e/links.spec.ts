@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, openLab, openTool, unfoldPlayback, waitForLab } from './page.ts'
+import { button, collectErrors, expandShare, openLab, openTool, unfoldPlayback, waitForLab } from './page.ts'
 
 test('a partly invalid link applies its valid values and reports the rest', async ({ page }) => {
   const errors = collectErrors(page)
@@ -58,6 +58,7 @@ test('a run is saved as a file and opened from it', async ({ page }) => {
   const dialog = page.getByRole('dialog', { name: 'Share this run' })
   await expect(dialog.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)
   const digest = await dialog.getByTestId('digest').textContent()
+  await expandShare(page)
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     dialog.getByRole('button', { name: 'Save as file' }).click(),

@@ -194,3 +194,7 @@ export async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<v
   }
   await expect(target).toBeFocused()
 }
+
+/** Reveals the files, embeds, sequences and digest of the open Share dialog. */
+export const expandShare = (page: Page): Promise<void> =>
+  page.getByText('Files, embeds, sequences and the digest').click()

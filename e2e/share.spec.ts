@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, openAt, openTool } from './page.ts'
+import { decodeFrames } from 'modern-gif'
+import { button, clockOf, collectErrors, openAt, openTool } from './page.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -41,6 +42,34 @@ test('a run is shared as a short link and exported as images, Markdown and CSV',
   const download = page.waitForEvent('download')
   await dialog.getByRole('button', { name: 'Log as CSV: Download' }).click()
   expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/^time \(ms\),event,.*,machine\.opens,/s)
+  expect(errors).toEqual([])
+})
+
+test('a custom view is saved as a clip and an image, and the run stays as it was', async ({ page }) => {
+  const errors = collectErrors(page)
+  await openAt(page, '/distributed-lock/pause?picture=fencing', 6000)
+  await button(page, 'Share').click()
+  const save = async (label: string): Promise<Buffer> => {
+    const [download] = await Promise.all([page.waitForEvent('download'), button(page, label).click()])
+    return readFileSync(await download.path())
+  }
+  const image = await save('Save image')
+  await button(page, 'Save clip').click()
+  await expect.poll(() => clockOf(page)).not.toBe(6000)
+  await button(page, 'Cancel').click()
+  await expect(page.getByText('The clip was cancelled.')).toBeVisible()
+  await page.getByRole('textbox', { name: /^From/ }).fill('8')
+  await page.getByRole('textbox', { name: /^To/ }).fill('8.5')
+  const frames = decodeFrames(new Uint8Array(await save('Save clip')).buffer)
+  expect(frames[0]?.width).toBe(800)
+  expect(frames.length).toBeGreaterThan(2)
+  expect(new Set(frames.map(({ data }) => Buffer.from(data).toString('base64'))).size).toBe(frames.length)
+  await expect.poll(() => clockOf(page)).toBe(6000)
+  expect((await save('Save image')).equals(image)).toBe(true)
+  await button(page, 'Close').click()
+  await openTool(page, 'Export')
+  expect((await save('View as PNG: Download')).equals(image)).toBe(true)
+  await expect(button(page, 'Diagram as Mermaid: Copy')).toHaveCount(0)
   expect(errors).toEqual([])
 })
 

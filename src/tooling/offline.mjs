@@ -63,7 +63,7 @@ function precachedFiles(bundle) {
     if (file.type === 'chunk' && file.isEntry && name !== fileName) visit(name)
   }
   const assets = Object.keys(bundle).filter(
-    (name) => bundle[name]?.type === 'asset' && /\.(css|woff2|js|json|txt)$/.test(name),
+    (name) => bundle[name]?.type === 'asset' && /\.(css|woff2|webp|js|json|txt)$/.test(name),
   )
   return [...visited, ...assets].sort()
 }

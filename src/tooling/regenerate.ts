@@ -1,5 +1,5 @@
-// `npm run regenerate [lab…]` writes the files that are derived from labs: drawings, golden runs and logs, reference
-// pages, outlines and the results of worked answers. Without a name, it covers all labs.
+// `npm run regenerate [lab…]` writes the files that are derived from labs: drawings, pictures, golden runs and logs,
+// reference pages, outlines and the results of worked answers. Without a name, it covers all labs.
 
 import { readFileSync } from 'node:fs'
 import { labIds as courseLabIds } from '../labs/catalog.ts'
@@ -46,6 +46,9 @@ async function regenerate(labs: readonly string[]): Promise<number> {
   console.log('\n── Drawings')
   const drawings = await run(process.execPath, [...process.execArgv, 'src/tooling/diagrams.ts', ...labs])
 
+  console.log('\n── Pictures of the home page')
+  const gallery = await run(process.execPath, [...process.execArgv, 'src/tooling/gallery.ts', ...labs])
+
   console.log('\n── Golden runs, logs, reference pages and outlines')
   const before = readGoldenRuns()
   const records = await runTool('vitest', ['run', ...listWritingTests(), '-t', 'is up to date$'], {
@@ -53,7 +56,7 @@ async function regenerate(labs: readonly string[]): Promise<number> {
   })
   reportChangedRuns(before, readGoldenRuns())
 
-  if (drawings.code === 0 && records.code === 0) return 0
+  if (drawings.code === 0 && gallery.code === 0 && records.code === 0) return 0
   console.error('Some files were not regenerated. Fix the errors above, and run the command again.')
   return 1
 }

@@ -24,26 +24,16 @@ export function useFrequentFrames(isMoving = true): void {
   }, [isMoving])
 }
 
-let heldTime: Millis | undefined
-let clockOffset: Millis = 0
+let isHeld = false
 
-/** The wall-clock time by which drawings pace their changes. It never runs backwards. */
-export const readDisplayClock = (): Millis => heldTime ?? performance.now() + clockOffset
-
-/** Moves the display clock forward and holds it there, together with the markers. A clip is recorded in such steps. */
-export function stepDisplayClock(elapsed: Millis): void {
-  heldTime = readDisplayClock() + elapsed
-}
-
-/** Lets the display clock run on from where it was held. */
-export function releaseDisplayClock(): void {
-  clockOffset = readDisplayClock() - performance.now()
-  heldTime = undefined
+/** While animations are held, each stays where the latest frame has placed it. */
+export function holdAnimations(held: boolean): void {
+  isHeld = held
 }
 
 /** Keeps an animation running from `elapsed`, which may be negative. `period` is the duration of one that repeats. */
 export function runAnimationFrom(animation: Animation, elapsed: Millis, period = Infinity): void {
-  if (heldTime !== undefined) {
+  if (isHeld) {
     animation.pause()
     animation.currentTime = elapsed
     return

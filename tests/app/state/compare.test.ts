@@ -10,9 +10,10 @@ import {
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek, zoomTo } from '../../../src/app/state/run/playback.ts'
+import { replayRun } from '../../../src/app/state/run/replay.ts'
 import { openPreset, setParam, triggerAction } from '../../../src/app/state/run/run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
-import { useSession } from '../../../src/app/state/session/session.ts'
+import { subscribeToRun, useSession } from '../../../src/app/state/session/session.ts'
 import type { Params } from '../../../src/contract/param.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
@@ -211,4 +212,46 @@ test('zooming while paused refreshes the charts of the second run', async () => 
   await advanceFrames(4)
   expect(second().detail?.window.to).toBeLessThan(1000)
   expect(second().detail?.window).toEqual(first().detail?.window)
+})
+
+test('a replay moves both runs beyond their end, unseen by listeners, and leaves the session as it was', async () => {
+  startComparison()
+  await advanceFrames(6)
+  const before = first()
+  const workers = open
+  const seen: unknown[] = []
+  const unsubscribe = subscribeToRun((session) => seen.push(session))
+  const shown: unknown[] = []
+  const replay = replayRun(2, new AbortController().signal, async (showAt) => {
+    for (const time of [1000, 9000]) {
+      await showAt(time)
+      shown.push([first().frame?.position.time, second().frame?.position.time, first().playing, first().speed])
+    }
+  })
+  await Promise.all([replay, advanceFrames(10)])
+  unsubscribe()
+  expect(shown).toEqual([
+    [1000, 1000, true, 2],
+    [9000, 9000, true, 2],
+  ])
+  expect(first()).toEqual(before)
+  expect([seen, open, second().frame?.position.time]).toEqual([[], workers, 3000])
+  seek(2000)
+  await advanceFrames(3)
+  expect(first().frame?.end).toEqual(before.frame?.end)
+})
+
+test('a replay that is cancelled, or whose worker fails, brings the run back', async () => {
+  const before = first()
+  const controller = new AbortController()
+  const cancelled = replayRun(1, controller.signal, (showAt) => showAt(8000))
+  controller.abort(new Error('cancelled'))
+  expect(first()).toEqual(before)
+  await expect(cancelled).rejects.toThrow('cancelled')
+  failing = true
+  const failed = replayRun(1, new AbortController().signal, (showAt) => showAt(8000))
+  failing = false
+  await expect(failed).rejects.toThrow('the worker stopped')
+  await advanceFrames(3)
+  expect(first()).toEqual(before)
 })

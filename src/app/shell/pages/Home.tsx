@@ -48,7 +48,9 @@ function Chapter({ group, labs }: { readonly group: (typeof labGroups)[number]; 
   if (labs.length === 0) return null
   return (
     <div className="chapter" data-chapter={group.key}>
-      <h3 data-hint={group.line}>{group.title}</h3>
+      <h3 className={group.key === 'exercises' ? 'unseen' : undefined} data-hint={group.line}>
+        {group.title}
+      </h3>
       <ul>
         {labs.map((listed) => (
           <li key={listed.id}>

@@ -4,8 +4,8 @@ import { selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
-// A thumbnail is decoration, so one that fails to load is left empty.
-const LabThumbnail = lazyComponent('The thumbnail', () => afterFirstPicture(() => import('./lab-thumbnails.tsx')), {
+// A picture is decoration, so one that fails to load is left empty.
+const LabPicture = lazyComponent('The picture', () => afterFirstPicture(() => import('./LabPicture.tsx')), {
   frame: () => null,
 })
 const LabCount = lazyComponent(
@@ -16,25 +16,20 @@ const LabCount = lazyComponent(
   },
 )
 
-/** A link to a lab, with its thumbnail, number, question and, once opened, its progress. */
+/** A link to a lab, with its picture, number, question and progress. */
 export function LabCard({ listed: { id, number, title, question } }: { readonly listed: ListedLab }) {
   const opened = useProgress((state) => selectLabProgress(state, id).opened)
   return (
     <a className="lab-card" href={playLink(id)}>
-      <span className="card-thumbnail">
-        <LabThumbnail id={id} />
+      <span className="lab-card-picture">
+        <LabPicture id={id} />
       </span>
       <span className="lab-card-text">
         <span>
-          <span className="lab-card-number">{number}</span> {title}
+          <span className="lab-card-number">{number}</span> {title} {opened && <LabCount lab={id} />}
         </span>{' '}
         <span className="lab-card-question">{question}</span>
       </span>
-      {opened && (
-        <span className="standing">
-          <LabCount lab={id} />
-        </span>
-      )}
     </a>
   )
 }

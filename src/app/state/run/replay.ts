@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import { releaseDisplayClock, stepDisplayClock } from '../../../view/motion.ts'
 import type { Command } from '../../../worker/protocol.ts'
+import { releaseDisplayClock, stepDisplayClock } from '../../ui/display-clock.ts'
 import { type Session, useSession } from '../session/session.ts'
 import { useBaselineRun } from './baseline-store.ts'
 import { useSecondRun } from './compare.ts'

@@ -1,10 +1,16 @@
-import { encode } from 'modern-gif'
+import { GIFEncoder, nearestColorIndex, type Palette, quantize } from 'gifenc'
 import type { Millis } from '../../../../base/units.ts'
 
 /** Small enough for a chat message or a pull request. */
 const MAX_BYTES = 3_000_000
 /** The last frame stays longer, so that its caption can be read and the loop has a visible end. */
 const FINAL_PAUSE: Millis = 1500
+/** The last of a GIF's 256 colours marks a pixel that has not changed. */
+const UNCHANGED = 255
+/** The most frequent colours are those of flat areas. They stay exact, or a moving marker would leave a trail. */
+const EXACT_COLOURS = 64
+/** The disposal method that leaves a frame in place under the next. */
+const KEEP_FRAME = 1
 
 export interface Film {
   readonly width: number
@@ -15,22 +21,63 @@ export interface Film {
 }
 
 /** Encodes a looping GIF. If it is too large, frames are left out, and the duration stays the same. */
-export async function encodeGif(film: Film, maxBytes = MAX_BYTES): Promise<ArrayBuffer> {
+export function encodeGif(film: Film, maxBytes = MAX_BYTES): ArrayBuffer {
+  const palette = choosePalette(film)
   let stride = 1
   for (;;) {
-    const gif = await encodeEvery(stride, film)
+    const gif = encodeEvery(stride, film, palette)
     if (gif.byteLength <= maxBytes) return gif
     if (stride >= film.frames.length) throw new Error('the view has too much detail for a GIF')
     stride = Math.ceil((stride * gif.byteLength) / maxBytes)
   }
 }
 
-function encodeEvery(stride: number, { width, height, frames, interval }: Film): Promise<ArrayBuffer> {
+const toRgb = (pixel: number): readonly number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255]
+
+/** Visits the pixels that differ from the previous frame. Most of a view stands still, so these are few. */
+function forEachChange(
+  frame: ArrayBuffer,
+  previous: ArrayBuffer | undefined,
+  visit: (pixel: number, position: number) => void,
+): void {
+  const pixels = new Int32Array(frame)
+  const before = previous && new Int32Array(previous)
+  for (let position = 0; position < pixels.length; position += 1) {
+    if (pixels[position] !== before?.[position]) visit(pixels[position]!, position)
+  }
+}
+
+function choosePalette({ frames }: Film): Palette {
+  const counts = new Map<number, number>()
+  for (const [index, frame] of frames.entries())
+    forEachChange(frame, frames[index - 1], (pixel) => counts.set(pixel, (counts.get(pixel) ?? 0) + 1))
+  const colours = [...counts].sort(([, a], [, b]) => b - a).map(([pixel]) => pixel)
+  const others = new Uint8Array(Int32Array.from(colours.slice(EXACT_COLOURS)).buffer)
+  const approximated = others.length > 0 ? quantize(others, UNCHANGED - EXACT_COLOURS) : []
+  return [...colours.slice(0, EXACT_COLOURS).map(toRgb), ...approximated]
+}
+
+function encodeEvery(stride: number, { width, height, frames, interval }: Film, palette: Palette): ArrayBuffer {
+  const gif = GIFEncoder()
+  const nearest = new Map<number, number>()
   const last = frames.length - 1
-  const kept = frames.flatMap((data, index) => {
-    if (index === last) return [{ data, delay: FINAL_PAUSE }]
-    return index % stride === 0 ? [{ data, delay: interval * Math.min(stride, last - index) }] : []
-  })
-  // The frames are opaque, so blending each pixel with a background would only cost time.
-  return encode({ width, height, frames: kept, premultipliedAlpha: true })
+  let previous: ArrayBuffer | undefined
+  for (const [index, frame] of frames.entries()) {
+    if (index % stride !== 0 && index !== last) continue
+    const indexes = new Uint8Array(width * height).fill(UNCHANGED)
+    forEachChange(frame, previous, (pixel, position) => {
+      if (!nearest.has(pixel)) nearest.set(pixel, nearestColorIndex(palette, toRgb(pixel)))
+      indexes[position] = nearest.get(pixel)!
+    })
+    gif.writeFrame(indexes, width, height, {
+      ...(!previous && { palette: Array.from({ length: UNCHANGED + 1 }, (_, slot) => palette[slot] ?? [0, 0, 0]) }),
+      delay: index === last ? FINAL_PAUSE : interval * Math.min(stride, last - index),
+      transparent: previous !== undefined,
+      transparentIndex: UNCHANGED,
+      dispose: KEEP_FRAME,
+    })
+    previous = frame
+  }
+  gif.finish()
+  return gif.bytes().buffer
 }

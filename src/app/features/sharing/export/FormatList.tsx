@@ -27,7 +27,7 @@ export function FormatList({ lab, frame, address }: FormatListProps) {
     void work.then(setStatus, ({ message }: Error) => setStatus(`Export failed: ${message}.`))
   return (
     <section className="formats">
-      <h3>Images and data{comparing && ', from run A except for the PNG'}</h3>
+      <h3>Images and data{comparing && ', from run A'}</h3>
       {candidates.length > 1 && (
         <select
           className="menu"

@@ -5,7 +5,7 @@ import { labelLines } from '../../../../machine/mermaid-text.ts'
 import type { Frame, FrameDetail } from '../../../../worker/protocol.ts'
 import { listVisibleCharts } from '../../../charts/column-layout.ts'
 import { chartsToCsv } from '../../../charts/csv.ts'
-import { diagramToSvg } from '../../../charts/image-export.ts'
+import { diagramToSvg, svgToPng } from '../../../charts/image-export.ts'
 import { getDiagramDefinition, type LabDiagram } from '../../../diagram/source.ts'
 import { nodeInfo } from '../../../diagram/topology.ts'
 import { sendCommand } from '../../../state/run/simulation-connection.ts'
@@ -67,13 +67,19 @@ function required<T>(value: T | undefined, otherwise: string): T {
 
 function listDiagramFormats(lab: AnyLab, diagram: ExportedDiagram): readonly ExportFormat[] {
   const name = `${lab.id}-${diagram.key}`
-  const svg = async (): Promise<string> => {
+  const svg = (): Promise<string> => {
     const drawing = required(findVisibleDrawing(diagram.key), `open the “${diagram.tab}” view first`)
     const write = (element: SVGSVGElement): Promise<string> => diagramToSvg(element, diagram.legend())
     return drawing instanceof SVGSVGElement ? write(drawing) : readGraphAsSvg(drawing, write)
   }
   return [
-    { label: 'Diagram as SVG', hint: `“${diagram.tab}”, scalable`, file: `${name}.svg`, content: svg },
+    {
+      label: 'Diagram as PNG',
+      hint: `“${diagram.tab}”, whole`,
+      file: `${name}.png`,
+      content: async () => svgToPng(await svg()),
+    },
+    { label: 'Diagram as SVG', hint: `“${diagram.tab}”, scalable`, file: `${name}.svg`, content: async () => svg() },
     {
       label: 'Diagram as Mermaid',
       hint: `“${diagram.tab}”, editable`,
@@ -92,7 +98,12 @@ export function listExportFormats(
 ): readonly ExportFormat[] {
   const charts = (detail: FrameDetail) => chartsToCsv(lab, listVisibleCharts(lab, frame.params), detail, detail.window)
   return [
-    { label: 'View as PNG', hint: 'what is on screen, with its caption', file: `${lab.id}.png`, content: viewToPng },
+    {
+      label: 'View as PNG',
+      hint: 'all that is on screen, with its caption',
+      file: `${lab.id}.png`,
+      content: viewToPng,
+    },
     ...(diagram ? listDiagramFormats(lab, diagram) : []),
     {
       label: 'Summary as Markdown',

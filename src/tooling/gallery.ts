@@ -1,0 +1,108 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from '@playwright/test'
+import type { AnyLab } from '../contract/lab.ts'
+import { roundToGrid } from '../contract/param.ts'
+import { PLAY, playSpeedOf } from '../contract/play.ts'
+import { labIds, loadLab } from '../labs/catalog.ts'
+import { presetScenario } from '../scenario/scenario.ts'
+import { encodeLink } from '../scenario/sharing/codec.ts'
+import { LAST_EVENT } from '../scenario/valid-values.ts'
+import { ensureBrowser } from './browser.mjs'
+import { fingerprint } from './fingerprint.mjs'
+
+// Photographs each lab's picture in Play for the home page, as a step of `npm run regenerate [lab…]`. The browser starts
+// only if a picture's source has changed.
+
+const FOLDER = 'src/app/shell/pages/gallery'
+const INPUTS = join(FOLDER, 'inputs.json')
+const THEMES = ['light', 'dark']
+/** In this window a picture is at its narrowest short of the phone layout, so its objects are largest in a card. */
+const WINDOW = { width: 1290, height: 900 }
+/** Times in playback, in milliseconds. The picture shows the trouble and the mechanism's response. */
+const FAULT_AT = 2000
+const PICTURE_AT = 7000
+/** How far the fault slider is raised, as a share of its range. */
+const FAULT_SHARE = 0.6
+
+function linkToPicture(lab: AnyLab): string {
+  const speed = playSpeedOf(lab)
+  const scenario = presetScenario(lab, PLAY)
+  const [, fault] = lab.dials
+  const param = lab.params[fault]
+  if (param?.kind !== 'number') throw new Error(`${lab.id}: the fault slider, ${fault}, is not a number.`)
+  const raised = param.min + (param.max - param.min) * FAULT_SHARE
+  const act = { at: FAULT_AT * speed, set: { [fault]: roundToGrid(param, raised) } }
+  const acts = [...scenario.acts, act].sort((a, b) => a.at - b.at)
+  const position = { time: PICTURE_AT * speed, event: LAST_EVENT }
+  return encodeLink({ scenario: { ...scenario, acts }, position, breakpoints: [] }, lab)
+}
+
+const hashInputs = (id: string): string =>
+  fingerprint([`src/labs/${id}/View.tsx`, `src/labs/${id}/view`, 'src/view', 'src/app/ui/styles/tokens.css']).slice(
+    0,
+    16,
+  )
+
+async function photograph(page: Page, site: string, lab: AnyLab): Promise<void> {
+  await page.goto(`${site}#${linkToPicture(lab)}`)
+  await page.getByRole('heading', { name: lab.question }).waitFor()
+  await page.locator('#view .d-drawing').waitFor()
+  await page.locator('#view .diagram-wait').first().waitFor({ state: 'detached' })
+  const [notice] = await page.locator('.notice').allTextContents()
+  if (notice !== undefined) throw new Error(`${lab.id}: ${notice}`)
+  const picture = page.locator('#view .overview-system > .view-pane')
+  for (const theme of THEMES) {
+    await page.evaluate(`document.documentElement.dataset.theme = '${theme}', document.fonts.ready`)
+    const png = (await picture.screenshot()).toString('base64')
+    // Playwright writes only PNG and JPEG. The browser's WebP is a fifth of their size.
+    const webp = await page.evaluate<string>(`(async () => {
+      const image = Object.assign(new Image(), { src: 'data:image/png;base64,${png}' })
+      await image.decode()
+      const canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height })
+      canvas.getContext('2d').drawImage(image, 0, 0)
+      return canvas.toDataURL('image/webp', 0.8).split(',')[1]
+    })()`)
+    writeFileSync(join(FOLDER, `${lab.id}.${theme}.webp`), Buffer.from(webp, 'base64'))
+  }
+}
+
+async function photographAll(ids: readonly string[], onDone: (id: string) => void): Promise<void> {
+  const [{ chromium }, { createServer }] = await Promise.all([import('@playwright/test'), import('vite')])
+  const executablePath = await ensureBrowser()
+  const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ['--disable-lcd-text'] })
+  const server = await createServer({
+    logLevel: 'error',
+    cacheDir: 'node_modules/.setpoint/gallery',
+    server: { port: 0, host: '127.0.0.1', watch: null },
+  })
+  try {
+    await server.listen()
+    const page = await browser.newPage({ viewport: WINDOW })
+    page.setDefaultTimeout(120_000)
+    for (const id of ids) {
+      await photograph(page, server.resolvedUrls?.local[0] ?? '', (await loadLab(id))!)
+      onDone(id)
+    }
+  } finally {
+    await browser.close()
+    await server.close()
+  }
+}
+
+mkdirSync(FOLDER, { recursive: true })
+for (const file of readdirSync(FOLDER))
+  if (file.endsWith('.webp') && !labIds.includes(file.split('.')[0] ?? '')) rmSync(join(FOLDER, file))
+
+const hashes: Record<string, string> = existsSync(INPUTS) ? JSON.parse(readFileSync(INPUTS, 'utf8')) : {}
+const isCurrent = (id: string): boolean =>
+  hashes[id] === hashInputs(id) && THEMES.every((theme) => existsSync(join(FOLDER, `${id}.${theme}.webp`)))
+const requested = process.argv.slice(2)
+const stale = labIds.filter((id) => (requested.length === 0 || requested.includes(id)) && !isCurrent(id))
+if (stale.length > 0) {
+  await photographAll(stale, (id) => {
+    hashes[id] = hashInputs(id)
+    writeFileSync(INPUTS, `${JSON.stringify(hashes, [...labIds], 2)}\n`)
+  })
+}
+console.log(`Photographed ${stale.length} labs.`)

@@ -1,0 +1,13 @@
+import { readdirSync, statSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { labIds } from '../../../src/labs/catalog.ts'
+
+const FOLDER = 'src/app/shell/pages/gallery'
+
+test('every lab has a small picture for the home page in both themes', () => {
+  const files = readdirSync(FOLDER).filter((file) => file.endsWith('.webp'))
+  const expected = labIds.flatMap((id) => [`${id}.light.webp`, `${id}.dark.webp`])
+  expect(files.sort(), 'Run `npm run regenerate <lab>`.').toEqual(expected.sort())
+  // A theme's seven exercises then load within a second at 1.6 Mbit/s.
+  expect(files.filter((file) => statSync(`${FOLDER}/${file}`).size > 25_000)).toEqual([])
+})
