@@ -21,15 +21,21 @@ export interface Film {
 }
 
 /** Encodes a looping GIF. If it is too large, frames are left out, and the duration stays the same. */
-export function encodeGif(film: Film, maxBytes = MAX_BYTES): ArrayBuffer {
-  const palette = choosePalette(film)
+export async function encodeGif(film: Film, signal: AbortSignal, maxBytes = MAX_BYTES): Promise<ArrayBuffer> {
+  const palette = await choosePalette(film, signal)
   let stride = 1
   for (;;) {
-    const gif = encodeEvery(stride, film, palette)
+    const gif = await encodeEvery(stride, film, palette, signal)
     if (gif.byteLength <= maxBytes) return gif
     if (stride >= film.frames.length) throw new Error('the view has too much detail for a GIF')
     stride = Math.ceil((stride * gif.byteLength) / maxBytes)
   }
+}
+
+/** Lets the page respond between two frames, and stops there if the user has cancelled. */
+async function yieldToPage(signal: AbortSignal): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve))
+  signal.throwIfAborted()
 }
 
 const toRgb = (pixel: number): readonly number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255]
@@ -47,17 +53,24 @@ function forEachChange(
   }
 }
 
-function choosePalette({ frames }: Film): Palette {
+async function choosePalette({ frames }: Film, signal: AbortSignal): Promise<Palette> {
   const counts = new Map<number, number>()
-  for (const [index, frame] of frames.entries())
+  for (const [index, frame] of frames.entries()) {
     forEachChange(frame, frames[index - 1], (pixel) => counts.set(pixel, (counts.get(pixel) ?? 0) + 1))
+    await yieldToPage(signal)
+  }
   const colours = [...counts].sort(([, a], [, b]) => b - a).map(([pixel]) => pixel)
   const others = new Uint8Array(Int32Array.from(colours.slice(EXACT_COLOURS)).buffer)
   const approximated = others.length > 0 ? quantize(others, UNCHANGED - EXACT_COLOURS) : []
   return [...colours.slice(0, EXACT_COLOURS).map(toRgb), ...approximated]
 }
 
-function encodeEvery(stride: number, { width, height, frames, interval }: Film, palette: Palette): ArrayBuffer {
+async function encodeEvery(
+  stride: number,
+  { width, height, frames, interval }: Film,
+  palette: Palette,
+  signal: AbortSignal,
+): Promise<ArrayBuffer> {
   const gif = GIFEncoder()
   const nearest = new Map<number, number>()
   const last = frames.length - 1
@@ -77,6 +90,7 @@ function encodeEvery(stride: number, { width, height, frames, interval }: Film, 
       dispose: KEEP_FRAME,
     })
     previous = frame
+    await yieldToPage(signal)
   }
   gif.finish()
   return gif.bytes().buffer

@@ -1,6 +1,6 @@
 import { replayRun } from '../../../state/run/replay.ts'
 import { type ClipPlan, FRAME_INTERVAL } from './clip-plan.ts'
-import type { Film } from './gif.ts'
+import { encodeGif, type Film } from './gif.ts'
 import { createViewCamera, findView } from './view-camera.ts'
 
 const CLIP_WIDTH = 800
@@ -49,38 +49,12 @@ async function film(plan: ClipPlan, onProgress: (share: number) => void, signal:
   return { width, height, frames: frames.map(({ data }) => data.buffer), interval: FRAME_INTERVAL }
 }
 
-async function encodeInWorker(film: Film, signal: AbortSignal): Promise<Blob> {
-  signal.throwIfAborted()
-  const worker = new Worker(new URL('./gif-worker.ts', import.meta.url), { type: 'module' })
-  try {
-    return await new Promise((resolve, reject) => {
-      signal.addEventListener('abort', () => reject(signal.reason))
-      worker.addEventListener('message', ({ data }) => resolve(new Blob([data], { type: 'image/gif' })))
-      worker.addEventListener('error', ({ message }) => reject(new Error(message || 'the encoder could not be loaded')))
-      worker.postMessage(film, [...film.frames])
-    })
-  } finally {
-    worker.terminate()
-  }
-}
-
-/** A browser that guards against fingerprinting refuses to return a canvas's pixels, or returns noise. */
-function canReadPixels(): boolean {
-  const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })
-  if (!context) return false
-  const colour = [40, 120, 200, 255]
-  const tolerance = 4
-  context.fillStyle = `rgb(${colour.slice(0, 3).join(' ')})`
-  context.fillRect(0, 0, 4, 4)
-  return context.getImageData(0, 0, 4, 4).data.every((value, index) => Math.abs(value - colour[index % 4]!) < tolerance)
-}
-
 /** Records the visible view as a GIF. `onProgress` receives the share of frames taken; encoding follows at 1. */
 export async function recordClip(
   plan: ClipPlan,
   onProgress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Blob> {
-  if (!canReadPixels()) throw new Error('this browser does not let the page read what it has drawn')
-  return encodeInWorker(await film(plan, onProgress, signal), signal)
+  const gif = await encodeGif(await film(plan, onProgress, signal), signal)
+  return new Blob([gif], { type: 'image/gif' })
 }

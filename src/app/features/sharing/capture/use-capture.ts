@@ -3,6 +3,7 @@ import { formatNumber } from '../../../../base/units.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { downloadBlob } from '../../../ui/clipboard.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
+import { canReadPixels } from './canvas-access.ts'
 import type { ClipPlan } from './clip-plan.ts'
 
 /** These events can open or store a run, so the user's own must be back before the page handles them. */
@@ -46,7 +47,8 @@ export function useCapture(): Capture {
       const { recordClip } = await loadModule(() => import('./record-clip.ts'))
       setStatus(save(await recordClip(plan, report, signal), 'gif'))
     } catch (error) {
-      const text = `The clip could not be saved: ${describeFailure(error)}. Try “Save image” instead.`
+      const offer = canReadPixels() ? ' Try “Save image” instead.' : ''
+      const text = `The clip could not be saved: ${describeFailure(error)}.${offer}`
       setStatus(signal.aborted ? { kind: 'cancelled', text: 'The clip was cancelled.' } : { kind: 'failed', text })
     } finally {
       own.abort()

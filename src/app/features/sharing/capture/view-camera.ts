@@ -2,6 +2,7 @@ import { formatTimestamp } from '../../../../base/units.ts'
 import { describeAct } from '../../../../contract/display/text.ts'
 import { canvasToPng } from '../../../charts/image-export.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { canReadPixels, NO_CANVAS_ACCESS } from './canvas-access.ts'
 import { copyElement, withAncestors } from './copy-element.ts'
 import { readPageStyles } from './page-styles.ts'
 
@@ -57,6 +58,7 @@ export interface ViewCamera {
 }
 
 export async function createViewCamera(): Promise<ViewCamera> {
+  if (!canReadPixels()) throw new Error(NO_CANVAS_ACCESS)
   const style = Object.assign(document.createElement('style'), { textContent: (await readPageStyles()) + IMAGE_STYLES })
   const encodedStyle = encode(style)
   const width = findView().clientWidth

@@ -49,16 +49,18 @@ function createBusyFilm(): Film {
   return { width: size, height: size, frames, interval: 100 }
 }
 
-test('a GIF that is too large loses frames, but keeps its duration and its last frame', () => {
+test('a GIF that is too large loses frames, but keeps its duration and its last frame', async () => {
+  const { signal } = new AbortController()
   const delays = (gif: ArrayBuffer): readonly number[] => decode(gif).frames.map(({ delay }) => delay)
-  const whole = encodeGif(createBusyFilm())
+  const whole = await encodeGif(createBusyFilm(), signal)
   expect(delays(whole)).toEqual([100, 100, 100, 100, 100, 100, 100, 100, 1500])
   const limit = whole.byteLength * 0.8
-  const small = encodeGif(createBusyFilm(), limit)
+  const small = await encodeGif(createBusyFilm(), signal, limit)
   expect(small.byteLength).toBeLessThanOrEqual(limit)
   expect(delays(small)).toEqual([200, 200, 200, 200, 1500])
   expect(decodeFrames(small).at(-1)?.data).toEqual(new Uint8ClampedArray(createBusyFilm().frames.at(-1)!))
-  expect(() => encodeGif(createBusyFilm(), 100)).toThrow('too much detail')
+  await expect(encodeGif(createBusyFilm(), signal, 100)).rejects.toThrow('too much detail')
+  await expect(encodeGif(createBusyFilm(), AbortSignal.abort(new Error('cancelled')))).rejects.toThrow('cancelled')
 })
 
 test('an image uses the media queries and viewport units of the window, not its own', () => {
