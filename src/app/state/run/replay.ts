@@ -12,7 +12,7 @@ const BUDGET: Millis = 50
 /** Long enough for a diagram to forget the rates and highlights of the frames before a jump. */
 const SETTLING_TIME: Millis = 2000
 
-/** Shows the run at a time, and resolves once every run on screen is there. */
+/** Shows the run at a time, and resolves once every run on screen is there. Showing a time again lets diagrams settle. */
 type ShowAt = (time: Millis) => Promise<void>
 
 /**
@@ -46,7 +46,7 @@ export async function replayRun(
       shown === undefined
         ? { kind: 'open', scenario, position }
         : { kind: 'go', to: position, jump: true, budget: BUDGET }
-    stepDisplayClock(shown === undefined ? SETTLING_TIME : (time - shown) / speed)
+    stepDisplayClock(shown === undefined || shown === time ? SETTLING_TIME : (time - shown) / speed)
     shown = time
     const frame = await Promise.race([sendCommand(command), ended])
     if (frame.error !== undefined) throw new Error(frame.error)
