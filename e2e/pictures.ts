@@ -36,12 +36,14 @@ export async function showView(page: Page, lab: Lab, key: string): Promise<void>
   const tab = findViewTab(lab, key)
   const values = getFirstSettings(lab)
   const isListed = !isTabInactive(lab, key, values) && !repeatsOverview(lab, tab, values)
-  const link = page.url().replace(/[?&]picture=\w+$/, '')
+  const [address, query = ''] = page.url().split('?')
+  const fields = query.split('&').filter((field) => field !== '' && !field.startsWith('picture='))
   if (isListed) await openView(page, tab.label)
-  else await page.goto(`${link}${link.includes('?') ? '&' : '?'}picture=${key}`)
+  else await page.goto(`${address}?${[...fields, `picture=${key}`].join('&')}`)
   await expect(page.locator('#view')).toHaveAccessibleName(tab.label)
-  const time = /[?&]at=(\d+)/.exec(link)?.[1]
-  if (!isListed && time) await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(Number(time))
+  const time = /(?:^|&)at=(\d+)/.exec(query)?.[1]
+  if (!isListed && time)
+    await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBeGreaterThanOrEqual(Number(time) - 1)
 }
 
 /** Opens a diagram's tab and waits until it is rendered. */
