@@ -85,7 +85,7 @@ function legendHeight(series: readonly Series[], width: number): number {
   return lines * LEGEND_LINE_HEIGHT
 }
 
-const endLabelWidth = ({ series }: Chart): number => Math.max(48, ...series.map(({ label }) => label.length * 6)) + 8
+const endLabelWidth = ({ series }: Chart): number => Math.max(48, ...series.map(({ label }) => label.length * 6.3)) + 10
 
 /** Decides from all of a chart's series, so that the names keep their place when another series appears. */
 function placeNames(chart: Chart, width: number): ChartRowLayout['names'] {
