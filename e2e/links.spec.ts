@@ -45,7 +45,8 @@ test('the home page searches, offers symptoms when nothing matches, and opens a 
   await expect(page).toHaveURL(/at=/)
   await page.goBack()
   await expect(page.getByText('You were in')).toBeVisible()
-  await expect(page.getByRole('link', { name: /^1 Circuit breaker .* 0 of \d+ done/ })).toBeVisible()
+  // A visit alone earns no progress mark.
+  await expect(page.getByRole('link', { name: /^1 Circuit breaker When should .*recovered\?$/ })).toBeVisible()
   await search.fill('windup')
   await page.getByRole('option', { name: /^windup Term/ }).click()
   await expect(page.getByRole('term')).toHaveText(['windup'])
