@@ -4,7 +4,8 @@ import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
 
 const manual = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'))
-const pages = ['README.md', '.github/CONTRIBUTING.md', ...manual.map((path) => join('docs', path))]
+const besideCode = ['app', 'design', 'system', 'worker'].map((folder) => join('src', folder, 'README.md'))
+const pages = ['README.md', '.github/CONTRIBUTING.md', ...besideCode, ...manual.map((path) => join('docs', path))]
 
 function tokensOf(page: string): readonly Token[] {
   const tokens: Token[] = []

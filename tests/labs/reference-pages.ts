@@ -36,16 +36,20 @@ function sharedFolders(id: string): string[] {
 
 const list = (items: readonly string[]) => items.map((item) => `- ${escapeText(item)}`).join('\n')
 
-/** A table of the numeric parameters, with the slider's range and the valid range. */
+/** A table of the numeric parameters, with the slider's range and the valid range. Those with equal ranges share a row. */
 function ranges(lab: AnyLab): string {
-  const rows = Object.entries(lab.params as Params).flatMap(([name, param]) => {
-    if (param.kind !== 'number') return []
+  const namesByRanges = new Map<string, readonly string[]>()
+  for (const [name, param] of Object.entries(lab.params as Params)) {
+    if (param.kind !== 'number') continue
     const valid = validRange(param)
     const span = ({ min, max }: Grid): string =>
       `${formatSetting(min, param.unit)} to ${formatSetting(max, param.unit)}`
-    return [`| \`${name}\` | ${span(param)} | ${span(valid)} | ${escapeText(valid.reason ?? '')} |`]
-  })
-  const table = ['| Parameter | Slider | Valid range | Limited because |', '| --- | --- | --- | --- |', ...rows]
+    const reason = valid.reason ? `, because ${escapeText(valid.reason)}` : ''
+    const cells = `${span(param)} | ${span(valid)}${reason}`
+    namesByRanges.set(cells, [...(namesByRanges.get(cells) ?? []), `\`${name}\``])
+  }
+  const rows = Array.from(namesByRanges, ([cells, names]) => `| ${names.join(', ')} | ${cells} |`)
+  const table = ['| Parameter | Slider | Valid range |', '| --- | --- | --- |', ...rows]
   return `## ${lab.number}. ${lab.title}\n\n${table.join('\n')}`
 }
 

@@ -135,14 +135,12 @@ function describeFormat(): string {
 
 testDerivedFile('docs/reference/system-reference.md', describeFormat, 'system')
 
-test.each([
-  'docs/guides/system.md',
-  'docs/reference/system-format.md',
-  'docs/reference/system-model.md',
-  'docs/reference/system-queues.md',
-])('every complete system in %s runs', (page) => {
-  const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
-  const complete = blocks.filter((text) => /^services:/m.test(text) && /^traffic:/m.test(text))
-  expect(complete).not.toEqual([])
-  for (const text of complete) expect(start(text).until(5000).read('succeeded')).toBeGreaterThan(0)
-})
+test.each(['docs/reference/system-format.md', 'docs/reference/system-model.md'])(
+  'every complete system in %s runs',
+  (page) => {
+    const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
+    const complete = blocks.filter((text) => /^services:/m.test(text) && /^traffic:/m.test(text))
+    expect(complete).not.toEqual([])
+    for (const text of complete) expect(start(text).until(5000).read('succeeded')).toBeGreaterThan(0)
+  },
+)

@@ -78,7 +78,7 @@ describe('publishing', () => {
   })
 
   test('the docs and the KEDA export say that a capacity needs x-overflow: reject-publish', () => {
-    for (const page of ['system-reference', 'system-queues'])
+    for (const page of ['system-reference', 'system-model'])
       expect(readFileSync(`docs/reference/${page}.md`, 'utf8')).toContain('`x-overflow: reject-publish`')
     const mentions = (queue: object): boolean => {
       const { simulation, lab } = start(shop({}, queue, { autoscaler: { metric: 'backlog', target: 1, max: 4 } }))
