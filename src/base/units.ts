@@ -122,6 +122,9 @@ export function formatSetting(value: number, unit: Unit): string {
 /** Removes the plural ending of a regular noun. A rate such as "/s" is unchanged. */
 export const singular = (noun: string): string => noun.replace(/\Bs$/, '')
 
+/** Formats a value, such as a mean count, as the nearest whole number. */
+export const formatRounded = (value: number): string => formatNumber(Math.round(value))
+
 /** Formats a count with a singular or plural noun: "1 call", "3 calls". */
 export const formatCount = (count: number, noun: string): string =>
   `${formatNumber(count)} ${count === 1 ? singular(noun) : noun}`

@@ -3,7 +3,15 @@ import { type FinishedRun, summarizeRun } from '../api/single-run.ts'
 import type { Story, UnhealthyPeriod } from '../api/story-types.ts'
 import type { RunResult } from '../api/types.ts'
 import { sum } from '../base/math.ts'
-import { capitalize, formatCount, formatNumber, formatPercent, formatQuantity, formatTimestamp } from '../base/units.ts'
+import {
+  capitalize,
+  formatCount,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+  formatRounded,
+  formatTimestamp,
+} from '../base/units.ts'
 import { type Harm, lostShare, readHarm } from '../contract/system/harm.ts'
 import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
@@ -14,8 +22,6 @@ import { formatTable, keepWorst } from './sim-report.ts'
 /** These limits keep the short form within one screen. */
 const MAX_SHOWN = { periods: 4, triggers: 3, peaks: 3, sources: 3, services: 5 }
 
-const whole = (count: number): string => formatNumber(Math.round(count))
-
 /** Says how a period began and, if another cause held for longer, what kept it going. */
 function describeCauses({ causes }: UnhealthyPeriod): readonly string[] {
   const [first] = causes
@@ -24,7 +30,7 @@ function describeCauses({ causes }: UnhealthyPeriod): readonly string[] {
   return first === longest ? [first.text] : [`At first: ${first.text}`, `Later: ${longest.text}`]
 }
 
-const describeStuck = (stuck: number): string => (stuck > 0 ? `, including ${whole(stuck)} still stuck` : '')
+const describeStuck = (stuck: number): string => (stuck > 0 ? `, including ${formatRounded(stuck)} still stuck` : '')
 
 function describePeriod(period: UnhealthyPeriod): readonly string[] {
   const { actions, from, lost, peaks, status, stuck, to } = period
@@ -32,10 +38,10 @@ function describePeriod(period: UnhealthyPeriod): readonly string[] {
   const more = actions.length > triggers.length ? ` and ${actions.length - triggers.length} more` : ''
   const time = `from ${formatTimestamp(from)} to ${to === null ? 'the end' : formatTimestamp(to)}`
   const highest = keepWorst(peaks, MAX_SHOWN.peaks, ({ count }) => count).map(
-    ({ at, count, noun }) => `${whole(count)} ${noun} at ${formatTimestamp(at)}`,
+    ({ at, count, noun }) => `${formatRounded(count)} ${noun} at ${formatTimestamp(at)}`,
   )
   return [
-    `  ${capitalize(status)} ${time}, with ${whole(lost + stuck)} lost${describeStuck(stuck)}.` +
+    `  ${capitalize(status)} ${time}, with ${formatRounded(lost + stuck)} lost${describeStuck(stuck)}.` +
       (triggers[0] ? ` Actions: ${triggers.join(', ')}${more}.` : ''),
     ...describeCauses(period).map((cause) => `    ${cause}`),
     ...(highest[0] ? [`    Peak: ${highest.join(', then ')}.`] : []),
@@ -51,10 +57,12 @@ function describeStory({ lab }: RunRequest, story: Story, { workloads }: Harm, l
   const hidden = periods.filter((period) => !shown.includes(period))
   const count = periods.length > 0 ? formatCount(periods.length, 'unhealthy periods') : 'no unhealthy period'
   return [
-    `  The run had ${count}. It lost ${whole(lost)} of ${whole(lost + useful)} ${noun}` +
+    `  The run had ${count}. It lost ${formatRounded(lost)} of ${formatRounded(lost + useful)} ${noun}` +
       `${lost > 0 ? ` (${formatPercent(lostShare({ lost, useful }))}) to failures or delays` : ''}${describeStuck(stuck)}.`,
     ...shown.flatMap(describePeriod),
-    ...(hidden[0] ? [`  ${formatCount(hidden.length, 'other periods')} lost ${whole(sum(hidden.map(lossOf)))}.`] : []),
+    ...(hidden[0]
+      ? [`  ${formatCount(hidden.length, 'other periods')} lost ${formatRounded(sum(hidden.map(lossOf)))}.`]
+      : []),
   ].join('\n')
 }
 
@@ -70,13 +78,13 @@ function formatParts({ lab }: RunRequest, { probes }: RunResult, { workloads }: 
   return [
     formatTable([
       [heading('Source', sources, workloads), 'In time', 'Lost'],
-      ...sources.map(({ lost, name, useful }) => [name, whole(useful), whole(lost)]),
+      ...sources.map(({ lost, name, useful }) => [name, formatRounded(useful), formatRounded(lost)]),
     ]),
     formatTable([
       [heading('Service', services, names), 'Received', 'Failed', 'Rejected', 'Ready at the end'],
       ...services.map((name) => [
         name,
-        ...['requests', 'failed', 'rejected'].map((probe) => whole(read(name, probe))),
+        ...['requests', 'failed', 'rejected'].map((probe) => formatRounded(read(name, probe))),
         `${read(name, 'ready')} of ${read(name, 'replicas')}`,
       ]),
     ]),

@@ -37,7 +37,7 @@ export interface CodeCall extends Position {
 
 /** The first call at which a class broke a rule. */
 export interface RuleViolation {
-  /** An element of the list that the judge was given. */
+  /** The call that broke the rule, which is one of `JudgedRun.calls`. */
   readonly call: CodeCall
   /** What the call had to return: "false", or "a permit". The verdict adds what it did return. */
   readonly expected: string

@@ -27,7 +27,7 @@ export const system = defineDerivedLab({
   challenges: incidentChallenges,
   omissions: [
     'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',
-    'Operations share one FIFO queue per replica. Each attempt draws its calls anew, independently of other services.',
+    'Operations share one FIFO queue per replica. Each attempt draws its calls again, independently of other services.',
     'Threads share their replica’s cores equally. There is no switching cost, garbage collection or noisy neighbour.',
     'All requests of a service hold the same memory, and none leaks. Outlier detection counts only consecutive errors.',
     'Networks have a fixed latency and no bandwidth limit or packet loss.',

@@ -12,7 +12,7 @@ type Lab = Partial<LabProgress>
 type Version = Pick<EarlierVersion, 'answer' | 'afterReference'>
 
 /** What a merge writes on the answers that it sets aside. */
-type Stamp = Pick<EarlierVersion, 'reason' | 'time'>
+type MergeDetails = Pick<EarlierVersion, 'reason' | 'time'>
 
 /** One entry of `tasks` in both copies, and as they last had it in common. */
 interface Copies {
@@ -125,10 +125,10 @@ function mergeLesson(mine: Lab, theirs: Lab, base: Lab): Lab {
 }
 
 /** Merges two copies of the progress in one lab. */
-export function mergeLab(stamp: Stamp, mine: Lab = {}, theirs: Lab = {}, base: Lab = {}): Lab {
+export function mergeLab(details: MergeDetails, mine: Lab = {}, theirs: Lab = {}, base: Lab = {}): Lab {
   const earlier = { ...mergeFields(mine.earlier ?? {}, theirs.earlier ?? {}, base.earlier, mergeVersions) }
   const setAside = (editor: string, versions: readonly Version[]): void => {
-    for (const version of versions) earlier[editor] = mergeVersions([{ ...version, ...stamp }], earlier[editor])
+    for (const version of versions) earlier[editor] = mergeVersions([{ ...version, ...details }], earlier[editor])
   }
   const tasks = new Map(Object.entries({ ...theirs.tasks, ...mine.tasks }))
   for (const [key, other] of Object.entries(theirs.tasks ?? {})) {
@@ -157,7 +157,7 @@ export function mergeLab(stamp: Stamp, mine: Lab = {}, theirs: Lab = {}, base: L
 type Copy = Partial<Progress>
 
 /** Merges two copies of all progress. */
-export function mergeProgress(stamp: Stamp, mine: Copy, theirs: Copy, base: Copy): Copy {
-  const labs = mergeFields(mine.labs ?? {}, theirs.labs ?? {}, base.labs, (...lab) => mergeLab(stamp, ...lab))
+export function mergeProgress(details: MergeDetails, mine: Copy, theirs: Copy, base: Copy): Copy {
+  const labs = mergeFields(mine.labs ?? {}, theirs.labs ?? {}, base.labs, (...lab) => mergeLab(details, ...lab))
   return { ...mergeFields(mine, theirs, base, pickChanged), labs }
 }

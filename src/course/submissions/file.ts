@@ -40,22 +40,22 @@ function describeBinary(text: string): string | undefined {
 function listEntries(marked: MarkedText, { columns, isOneLearner }: FileContext): readonly Entry[] {
   const lines = marked.text.split('\n')
   const records = readRecords(marked)
-  const whole = {
+  const fileEntry = {
     line: lines.findIndex(hasMark) + 1,
     name: records?.[0]?.name ?? '',
     links: marked.linksIn(marked.text),
   }
-  if (isOneLearner === 'yes') return [whole]
+  if (isOneLearner === 'yes') return [fileEntry]
   const table = readClassTable(marked, columns)
   if (table) return table
   const { count, areNames } = listLinkNames(marked)
   if (records && !(areNames && count > 1)) return records
-  if (whole.links.length === 0) return isOneLearner === 'probably' ? [whole] : []
+  if (fileEntry.links.length === 0) return isOneLearner === 'probably' ? [fileEntry] : []
   const list = readClassList(marked)
   const named = list.flatMap(({ name, links }) => (name === '' ? [] : links))
-  if (isOneLearner === 'unknown' || areNames || repeatsTask(named) || repeatsTask(whole.links)) return list
+  if (isOneLearner === 'unknown' || areNames || repeatsTask(named) || repeatsTask(fileEntry.links)) return list
   const rest = list.filter(({ name, links }) => name !== '' && links.length === 0)
-  return [whole, ...rest.map((entry) => ({ ...entry, skipped: lines[entry.line - 1]! }))]
+  return [fileEntry, ...rest.map((entry) => ({ ...entry, skipped: lines[entry.line - 1]! }))]
 }
 
 /** Returns at least one submission, which says why if the file cannot be read. */

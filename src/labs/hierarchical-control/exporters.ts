@@ -7,11 +7,11 @@ import type { BudgetParams, params } from './params.ts'
 const quarter = ({ budget }: BudgetParams): number => Math.floor(budget / CELL_COUNT)
 
 /** Doorman accepts only whole seconds. */
-const whole = (millis: number): number => Math.max(1, Math.round(millis / 1000))
+const toWholeSeconds = (millis: number): number => Math.max(1, Math.round(millis / 1000))
 
 function doorman(values: BudgetParams): string {
   const { alone, budget, lease, reportEvery } = values
-  const refresh = whole(reportEvery)
+  const refresh = toWholeSeconds(reportEvery)
   return fileText([
     ...formatComments('#', [
       `Refresh five times as often as the load shifts: at least every ${formatSeconds(values.moveEvery / 5)} for this load.`,
@@ -24,7 +24,7 @@ function doorman(values: BudgetParams): string {
     `    safe_capacity: ${{ stop: 0, safe: quarter(values), goOn: -1 }[alone]}`,
     '    algorithm:',
     '      kind: FAIR_SHARE',
-    `      lease_length: ${Math.max(refresh + 1, whole(lease * reportEvery))}`,
+    `      lease_length: ${Math.max(refresh + 1, toWholeSeconds(lease * reportEvery))}`,
     `      refresh_interval: ${refresh}`,
     '  # Doorman requires a final catch-all entry. This one grants no capacity to unlisted resources.',
     '  - identifier_glob: "*"',

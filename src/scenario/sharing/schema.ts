@@ -24,16 +24,16 @@ const time = (what: string): Schema => ({
   minimum: 0,
   maximum: MAX_RUN_DURATION,
 })
-const whole = (description: string, minimum: number): Schema => ({ description, type: 'integer', minimum })
+const integerSchema = (description: string, minimum: number): Schema => ({ description, type: 'integer', minimum })
 const texts = (description: string): Schema => ({ description, type: 'array', items: { type: 'string' } })
 
 /** Fields common to all labs. */
 const fields: Readonly<Record<Exclude<ScenarioFileField, 'lab'>, Schema>> = {
   $schema: { type: 'string' },
   setpoint: { description: 'The version of this format.', const: FORMAT_VERSION },
-  semantics: whole('The lab’s behaviour version when the file was created.', 1),
+  semantics: integerSchema('The lab’s behaviour version when the file was created.', 1),
   preset: { description: 'The preset that supplies values for omitted fields.', type: 'string' },
-  seed: whole('Random seed. The same seed gives the same run.', 0),
+  seed: integerSchema('Random seed. The same seed gives the same run.', 0),
   params: { description: 'The settings at the start.', type: 'object' },
   acts: {
     description: 'Scheduled actions and setting changes, sorted by time.',
@@ -52,7 +52,7 @@ const fields: Readonly<Record<Exclude<ScenarioFileField, 'lab'>, Schema>> = {
   position: closed(
     {
       time: time('The time at which the app opens and the CLI stops'),
-      event: whole('The number of the last processed event.', 0),
+      event: integerSchema('The number of the last processed event.', 0),
     },
     'time',
   ),
@@ -60,7 +60,7 @@ const fields: Readonly<Record<Exclude<ScenarioFileField, 'lab'>, Schema>> = {
   goals: texts('Bounds on probes at the end of each run: p99:atMost:300.'),
   trial: closed(
     {
-      seeds: { ...whole('The number of seeds on which the goals are checked.', 1), maximum: MAX_SEEDS },
+      seeds: { ...integerSchema('The number of seeds on which the goals are checked.', 1), maximum: MAX_SEEDS },
       until: time('The length of each run'),
       fromStart: { description: 'Apply settings that were changed during the run from time 0.', type: 'boolean' },
     },

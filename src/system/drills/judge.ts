@@ -70,7 +70,7 @@ const mainSymptoms = (incident: Incident, scope: string): string =>
 const describePeriod = (incident: Incident): string => `From ${periodOf(incident).map(formatDuration).join(' to ')}`
 
 /** Describes a scope's symptoms, with a trailing space for concatenation. Returns "" if it stayed healthy. */
-function describeAffected(incident: Incident, scope: string): string {
+function describeSymptomsOf(incident: Incident, scope: string): string {
   const symptoms = mainSymptoms(incident, scope)
   return symptoms && `${nameOf(incident.spec, scope)} was affected. ${describePeriod(incident)}, ${symptoms}. `
 }
@@ -95,7 +95,7 @@ function judgeOrigin({ trigger }: Judged, incident: Incident, scope: string): Pl
     const what = trigger?.description ?? `The trouble started at ${titleOfScope(spec, scope)}.`
     return right(`${what} ${symptoms && `${describePeriod(incident)}, ${symptoms}.`}`)
   }
-  const affected = describeAffected(incident, scope)
+  const affected = describeSymptomsOf(incident, scope)
   return affected ? wrong(affected + explainVictim(incident, scope)) : rejectHealthy(incident, scope)
 }
 
@@ -116,9 +116,9 @@ async function judgeCulprit(
   const found = planted.find(({ key }) => isNamed(key))?.scope
   if (found !== undefined)
     return right(
-      `${describeAffected(incident, found)}A setting of ${titleOfScope(spec, found)} made the trouble an outage.`,
+      `${describeSymptomsOf(incident, found)}A setting of ${titleOfScope(spec, found)} made the trouble an outage.`,
     )
-  const affected = describeAffected(incident, scope)
+  const affected = describeSymptomsOf(incident, scope)
   if (!(affected || planted.length > 0 || listOrigins(spec).includes(scope))) return rejectHealthy(incident, scope)
   const remedies = listUsualChanges(spec, scope).filter(({ values }) => isNamed(Object.keys(values)[0]!))
   for (const remedy of remedies)

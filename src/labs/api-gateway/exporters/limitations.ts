@@ -28,7 +28,8 @@ export const envoyLimitations = (values: GatewayParams): readonly string[] =>
       'Envoy’s reset condition retries failed connections, resets and per-try timeouts alike.',
     values.tries > 1 &&
       values.budget === 'finagle' &&
-      'Envoy’s retry budget limits concurrent retries rather than retries per 10 s.',
+      'Envoy’s retry budget limits concurrent retries rather than retries per 10 s. ' +
+        'Recent versions can count over a period: see budget_interval.',
     filterOrders[values.gateOrder].commit === 'together' &&
       limitsInPhase(values, 'after').length > 1 &&
       'Each Envoy filter charges its limit even if a later filter rejects the request.',

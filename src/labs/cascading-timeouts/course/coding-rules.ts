@@ -11,8 +11,8 @@ type Run = Check<typeof params, ChainWorld>
 /** Allows a class to round its times up. */
 const ROUNDING: Millis = 1
 
-/** Objects once a counter has grown by more than `limit` since `from`. `explain` gets its growth in the whole run. */
-const limitGrowth =
+/** Objects once a counter has increased by more than `limit` since `from`. `explain` gets its increase over the whole run. */
+const maxCounterIncrease =
   (
     read: (world: ChainWorld) => number,
     limit: number,
@@ -28,7 +28,7 @@ const limitGrowth =
   }
 
 const maxFailures = (limit: number, advice: string, from: Millis = 0) =>
-  limitGrowth(
+  maxCounterIncrease(
     ({ requests: { served } }) => served.failed + served.rejected,
     limit,
     from,
@@ -43,7 +43,7 @@ const OUTAGE_TIME: Millis = 10_000
 const MAX_LATE_RETRIES = 10
 
 const limitsRetries = (from: Millis) =>
-  limitGrowth(
+  maxCounterIncrease(
     ({ requests }) => requests.services.reached.at(-1)!,
     300,
     from,
@@ -225,7 +225,7 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         'C fails every call from 3 s to 3.3 s, which affects three requests. Users wait 2 s.',
         { set: fastChain, acts: errors(3000, 3300), traffic: 4000 },
         maxFailures(0, 'It needs enough retries, with enough backoff, to outlast the error.'),
-        limitGrowth(
+        maxCounterIncrease(
           ({ requests: { served, services } }) => services.reached.at(-1)! - served.offered,
           20,
           0,

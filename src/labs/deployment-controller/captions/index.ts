@@ -34,7 +34,7 @@ type Canary = Numbers<'canaryVersion' | 'canaryShare'>
 /** Set where a canary without a router gets a share of the traffic that differs from its weight. */
 type Rounding = { readonly plannedWeight: number | undefined }
 
-const describeAffected = ({ hurt, isPipeline }: Affected): string =>
+const describeReleaseImpact = ({ hurt, isPipeline }: Affected): string =>
   isPipeline
     ? 'Another release will follow.'
     : hurt > 0
@@ -62,7 +62,7 @@ const stable = defineCaption(
     (figures.badGateway > 0
       ? `. ${formatCount(figures.badGateway, 'requests')} got a 502 from stopped pods.`
       : ' and is no longer analysed.') +
-    ` ${describeAffected(figures)}`,
+    ` ${describeReleaseImpact(figures)}`,
 )
 
 const rolledBack = defineCaption(
@@ -76,9 +76,9 @@ const rolledBack = defineCaption(
     const version = `Version ${figures.canaryVersion}`
     const cause = describeRollbackCause(figures)
     if (figures.phase === 'aborting')
-      return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeAffected(figures)}`
+      return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
     const next =
-      figures.phase === 'done' ? describeAffected(figures) : `Its next release has ${describeShare(figures)}.`
+      figures.phase === 'done' ? describeReleaseImpact(figures) : `Its next release has ${describeShare(figures)}.`
     return `${version} was **rolled back** because ${cause}. ${next}`
   },
 )
@@ -89,7 +89,7 @@ const stalled = defineCaption(
   (figures: Affected & Canary & Numbers<'deadline'>) =>
     `Version ${figures.canaryVersion} is **stalled**, because no new pod became available for ` +
     `${formatDuration(figures.deadline)}. ` +
-    `It will not be rolled back automatically. ${describeAffected(figures)}`,
+    `It will not be rolled back automatically. ${describeReleaseImpact(figures)}`,
 )
 
 const paused = defineCaption(

@@ -36,7 +36,8 @@ export const swimParams = group('mechanism', {
   streamProbe: toggle(
     true,
     'TCP fallback',
-    'Retries a timed-out probe over TCP, which is not affected by packet loss (the inverse of DisableTcpPings).',
+    'Retries a timed-out probe over TCP (the inverse of DisableTcpPings). The model never loses it; ' +
+      'real TCP retransmits and can miss the deadline.',
     { advanced: true, shownWhen: usesSwim },
   ),
   suspicion: toggle(

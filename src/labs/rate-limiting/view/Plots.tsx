@@ -10,7 +10,7 @@ interface PlotProps {
 }
 
 /** Returns an SVG path that draws the relative path `shape` at each time. */
-const stamp = (times: Float64Array, x: TimeScale, y: number, shape: string): string =>
+const repeatShape = (times: Float64Array, x: TimeScale, y: number, shape: string): string =>
   Array.from(times, (time) => `M${x(time).toFixed(1)} ${y}${shape}`).join('')
 
 /** Draws the time axis of all rows, and the arriving calls as tick marks. */
@@ -28,8 +28,8 @@ export function Arrivals({ side: { boundaries, from, now, times }, x }: PlotProp
           window resets
         </text>
       )}
-      <path className="turn" d={stamp(boundaries, x, 28, `V${HEAD}`)} />
-      <path className="call" d={stamp(times, x, HEAD - 3, 'v-12')} />
+      <path className="turn" d={repeatShape(boundaries, x, 28, `V${HEAD}`)} />
+      <path className="call" d={repeatShape(times, x, HEAD - 3, 'v-12')} />
       <path className="base" d={`M0 ${HEAD - 2.5}H${x(now)}`} />
     </svg>
   )
@@ -56,11 +56,11 @@ export function LimiterPlot(props: RowProps) {
       {points && <polygon points={`${x(curve[0]!)} ${floor} ${points} ${x(curve.at(-2)!)} ${floor}`} />}
       <path className="base" d={`M0 ${floor + 0.5}H${right}M0 ${base + 0.5}H${right}`} />
       <path className="limit" d={`M0 ${y(top)}H${right}`} />
-      <path className="turn" d={stamp(side.boundaries, x, 0, `V${base}`)} />
+      <path className="turn" d={repeatShape(side.boundaries, x, 0, `V${base}`)} />
       <polyline points={points} />
-      <path className="pending" d={stamp(decided(0), x, base, 'v-8')} />
-      <path className="admitted" d={stamp(decided(1), x, base, 'v-11a1 1 0 1 1 .1 0')} />
-      <path className="refused" d={stamp(decided(2), x, base, 'v3m-2 0l4 5m0-5l-4 5')} />
+      <path className="pending" d={repeatShape(decided(0), x, base, 'v-8')} />
+      <path className="admitted" d={repeatShape(decided(1), x, base, 'v-11a1 1 0 1 1 .1 0')} />
+      <path className="refused" d={repeatShape(decided(2), x, base, 'v3m-2 0l4 5m0-5l-4 5')} />
       <path className="call" d={`M${right} 0V${base}`} />
       {row.peak > row.bound && <Bracket {...props} />}
     </svg>

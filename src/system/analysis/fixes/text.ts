@@ -2,8 +2,8 @@ import {
   capitalize,
   formatCount,
   formatDuration,
-  formatNumber,
   formatPercent,
+  formatRounded,
   type Millis,
 } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
@@ -12,7 +12,6 @@ import { MIN_LOSS } from '../judge/measure.ts'
 import type { Outcome } from '../judge/outcome.ts'
 import type { Fix, FixReport } from './report.ts'
 
-const whole = (count: number): string => formatNumber(Math.round(count))
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
 const roughly = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
 
@@ -25,11 +24,11 @@ const words = {
 /** Gives the two counts that each fix is compared with: the work that is never done, and the late messages. */
 function describeLoss({ lateMessages, undoneWork, usefulWork }: Outcome, { until, work }: FixReport): string {
   const { lost, noun } = words[work]
-  const total = `of ${whole(usefulWork + undoneWork + lateMessages)} ${noun}`
+  const total = `of ${formatRounded(usefulWork + undoneWork + lateMessages)} ${noun}`
   const time = `in ${formatDuration(until)}`
-  if (lateMessages < 0.5) return `${whole(undoneWork)} ${total} ${lost} ${time}`
-  if (undoneWork < 0.5) return `${whole(lateMessages)} ${total} are late ${time}`
-  return `${whole(undoneWork)} ${total} ${lost} ${time}, another ${whole(lateMessages)} are late`
+  if (lateMessages < 0.5) return `${formatRounded(undoneWork)} ${total} ${lost} ${time}`
+  if (undoneWork < 0.5) return `${formatRounded(lateMessages)} ${total} are late ${time}`
+  return `${formatRounded(undoneWork)} ${total} ${lost} ${time}, another ${formatRounded(lateMessages)} are late`
 }
 
 function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
@@ -39,19 +38,22 @@ function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
 
 /** Mentions the successes that are far slower than usual, but within their clients' timeout and so not lost. */
 const describeStall = ({ late, lostWork }: Outcome): string | false =>
-  late - lostWork >= MIN_LOSS && `${whole(late)} requests stall before they succeed.`
+  late - lostWork >= MIN_LOSS && `${formatRounded(late)} requests stall before they succeed.`
 
 function describeSaving({ undoneWork }: Outcome, before: Outcome, noun: string): string | false {
   const saved = 1 - undoneWork / before.undoneWork
-  const counts = `${whole(undoneWork)} instead of ${whole(before.undoneWork)}`
-  if (whole(undoneWork) === whole(before.undoneWork)) return undoneWork >= 0.5 && `As many ${noun} are lost.`
+  const counts = `${formatRounded(undoneWork)} instead of ${formatRounded(before.undoneWork)}`
+  if (formatRounded(undoneWork) === formatRounded(before.undoneWork))
+    return undoneWork >= 0.5 && `As many ${noun} are lost.`
   // Rounding must not claim that nothing is lost.
   const percentage = formatPercent(undoneWork >= 0.5 ? Math.min(0.99, saved) : saved)
   return saved < 0.01 ? `Lost ${noun}: ${counts}.` : `${percentage} fewer lost ${noun}: ${counts}.`
 }
 
 const describeCount = (label: string, now: number, then: number): string | false =>
-  now >= 0.5 && `${label}: ${whole(now)}${whole(now) === whole(then) ? ', as before' : ` instead of ${whole(then)}`}.`
+  now >= 0.5 &&
+  `${label}: ${formatRounded(now)}` +
+    (formatRounded(now) === formatRounded(then) ? ', as before.' : ` instead of ${formatRounded(then)}.`)
 
 /** States what a fix achieves: "Recovers in 4 s. 71% fewer lost requests: 290 instead of 1,000." */
 export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, { incident, work }: FixReport): string {
@@ -65,8 +67,8 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
     protects.length > 0 && `Protects ${formatList(protects)}.`,
     describeSaving(outcome, before, words[work].noun),
     outcome.lostWork >= 0.5 &&
-      whole(outcome.hung) !== whole(before.hung) &&
-      `Requests that hang: ${whole(outcome.hung)} instead of ${whole(before.hung)}.`,
+      formatRounded(outcome.hung) !== formatRounded(before.hung) &&
+      `Requests that hang: ${formatRounded(outcome.hung)} instead of ${formatRounded(before.hung)}.`,
     describeCount('Of those, messages still waiting at the end', outcome.waitingMessages, before.waitingMessages),
     describeCount('Messages processed late', outcome.lateMessages, before.lateMessages) ||
       (before.lateMessages >= 0.5 && 'No message is late.'),

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatRounded } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Outline, Question } from '../../../contract/system/weakness.ts'
 import { describeCosts, listChanges } from '../fixes/text.ts'
@@ -37,7 +37,6 @@ const MAX_GUESSES = 1
 
 const heading = (level: 1 | 2 | 3, text: string): Block => ({ kind: 'heading', level, text })
 const paragraph = (...sentences: readonly string[]): Block => ({ kind: 'paragraph', text: sentences.join(' ') })
-const whole = (count: number): string => formatNumber(Math.round(count))
 
 function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
   if (harmedAtEnd || Number.isNaN(recoveryTime)) return 'Not within the run'
@@ -48,7 +47,7 @@ const toRow = (label: string, link: string | undefined, outcome: Outcome): Row =
   label,
   link,
   cells: [
-    `${whole(outcome.lostWork)} of ${whole(outcome.lostWork + outcome.usefulWork)}`,
+    `${formatRounded(outcome.lostWork)} of ${formatRounded(outcome.lostWork + outcome.usefulWork)}`,
     outcome.meanLatency >= 0 ? formatDuration(Number(outcome.meanLatency.toPrecision(2))) : 'None',
     describeRecovery(outcome),
   ],

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatPercent, formatRounded, type Millis } from '../../../base/units.ts'
 import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import { isHarmless, type WeakPoint, type WeakPointReport } from './report.ts'
 import { type WeakPointSearch, watchTime } from './search.ts'
@@ -6,7 +6,6 @@ import { type WeakPointSearch, watchTime } from './search.ts'
 /** A longer recovery is reported as slow. */
 const SLOW_RECOVERY: Millis = 30_000
 
-const whole = (count: number): string => formatNumber(Math.round(count))
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
 
 export function describeLoss({ response: { addends, workloads } }: WeakPointSearch): string {
@@ -81,11 +80,11 @@ function describeWeaknesses(points: readonly WeakPoint[]): readonly string[] {
 
 function describeWorst({ additionalFailed, additionalHung, additionalLost, label }: WeakPoint): readonly string[] {
   const harms = [
-    ...(additionalFailed >= 1 ? [`${whole(additionalFailed)} more requests failed`] : []),
-    ...(additionalHung >= 1 ? [`${whole(additionalHung)} more requests hung`] : []),
+    ...(additionalFailed >= 1 ? [`${formatRounded(additionalFailed)} more requests failed`] : []),
+    ...(additionalHung >= 1 ? [`${formatRounded(additionalHung)} more requests hung`] : []),
   ]
   if (harms.length === 0 && additionalLost >= 1)
-    harms.push(`the work of ${whole(additionalLost)} more requests was lost`)
+    harms.push(`the work of ${formatRounded(additionalLost)} more requests was lost`)
   return harms.length > 0 ? [`The worst fault was “${label}”: ${harms.join(' and ')}.`] : []
 }
 
@@ -96,7 +95,8 @@ export function summarizeWeakPoints(search: WeakPointSearch, { baseline, points 
   if (requests === 0 && unobserved.length === 0)
     return 'The system received no requests, so no fault could have an effect.'
   const noun = search.response.addends ? 'requests and messages' : 'requests'
-  const counts = `${whole(failed)} of ${whole(requests)} ${noun} failed${hung >= 1 ? ` and ${whole(hung)} hung` : ''}`
+  const andHung = hung >= 1 ? ` and ${formatRounded(hung)} hung` : ''
+  const counts = `${formatRounded(failed)} of ${formatRounded(requests)} ${noun} failed${andHung}`
   const weaknesses = describeWeaknesses(points)
   const worst = points.slice(0, 1).flatMap(describeWorst)
   const unseen = `The runs saw too few ${unobserved.join(' or ')} to judge them. Choose a longer run.`

@@ -148,7 +148,8 @@ function listLimitations(plan: Plan, edge: Edge, format: string): readonly strin
     !keepsBackoff(policy, format) && 'The delays before retries differ from the simulated backoff and jitter.',
     hasBudget &&
       (isMesh(format)
-        ? 'Envoy’s retry budget limits concurrent retries, not retries per 10 s, so recovery from an outage will differ.'
+        ? 'Envoy’s retry budget limits concurrent retries, not retries per 10 s, so recovery from an outage will differ. ' +
+          'Recent versions of Envoy can count over a period: see budget_interval.'
         : 'This file cannot express the simulated retry budget, so recovery from an outage will differ.'),
     ...(format === 'resilience4j'
       ? []

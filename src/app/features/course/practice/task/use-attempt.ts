@@ -67,7 +67,7 @@ function useOwnAnswer(lab: AnyLab, task: CourseTask): TaskAnswer {
 /** Keeps the run in step with the answer. Returns a function that cancels a preview that is still waiting. */
 function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer, onOpen: (opened: boolean) => void): () => void {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
-  // An answer is read anew whenever progress changes, so only its text shows whether it has changed.
+  // An answer is read again whenever progress changes, so only its text shows whether it has changed.
   const text = JSON.stringify(answer)
   useEffect(pauseAtPreviewEnd, [])
   useEffect(() => {

@@ -5,7 +5,7 @@ import { CARD, centreOf, clamp, type GraphLayout, type Point } from '../geometry
 import { areApart, findFreeCentre } from '../layout/place.ts'
 import { CLIENTS, type GraphEdit } from './graph-edit.ts'
 
-/** Up to this many nodes, an edit arranges an automatic layout anew. In a larger one, users would lose their way. */
+/** Up to this many nodes, an edit recomputes an automatic layout. In a larger one, users would lose their way. */
 const MAX_REARRANGED = 6
 const KEY_STEP = 20
 
