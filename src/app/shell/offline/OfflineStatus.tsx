@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
-import { useOffline } from './download.ts'
+import { useOffline } from '../../state/storage/offline.ts'
 
 /** Says whether the site works without a connection yet. */
 export function OfflineStatus() {

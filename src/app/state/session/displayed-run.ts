@@ -15,5 +15,8 @@ export function useDisplayedRun<Value>(selector: (state: Session) => Value): Val
 export const selectShownParams = ({ frame, dragged }: Session): ParamValues | undefined =>
   frame && dragged ? { ...frame.params, [dragged.name]: dragged.value } : frame?.params
 
+/** The first run's settings, whichever run this subtree displays. */
+export const useShownParams = (): ParamValues | undefined => useSession(useShallow(selectShownParams))
+
 /** The displayed run's settings. The object stays the same from frame to frame until a value changes. */
 export const useDisplayedParams = (): ParamValues | undefined => useDisplayedRun(useShallow(selectShownParams))

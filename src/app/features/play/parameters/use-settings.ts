@@ -1,9 +1,8 @@
-import { useShallow } from 'zustand/react/shallow'
 import { rememberLast } from '../../../../base/remember.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
 import { useComparison } from '../../../state/run/compare.ts'
-import { selectShownParams } from '../../../state/session/displayed-run.ts'
+import { useShownParams } from '../../../state/session/displayed-run.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -22,7 +21,7 @@ export function useSettings(lab: AnyLab): EditedSettings {
   const preset = useSession((state) => state.preset)
   const stepParams = useLesson((state) => state.active?.initial)
   const baseline = stepParams ?? presetParamsOf(lab, preset)
-  const values = useSession(useShallow(selectShownParams)) ?? baseline
+  const values = useShownParams() ?? baseline
   const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
   return overrides ? { values: { ...values, ...overrides }, baseline: values } : { values, baseline }
 }
