@@ -23,7 +23,7 @@ const SIZES: Readonly<Record<DrillLevel, readonly [number, number]>> = { 1: [4, 
 const AFTER: Readonly<Record<'start' | 'end', Millis>> = { start: 70_000, end: 20_000 }
 /** The number of systems in which a pattern is tried before the next one is. */
 const ATTEMPTS = 6
-/** In these outages, the service that is overloaded or refuses work is only a victim. */
+/** In these outages, the service that is overloaded or rejects work is only a victim. */
 const MISLEADING: readonly OutageKind[] = ['retryStorm', 'cacheStampede', 'exhaustedPool', 'redeliveryBacklog']
 
 /**

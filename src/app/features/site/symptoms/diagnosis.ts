@@ -10,7 +10,7 @@ import { type ProbeReadings, SECOND, type SymptomVerdict } from './symptom.ts'
 const SEEDS = [1, 2, 3, 4, 5] as const
 /** Rates use fewer, longer intervals to reduce sampling noise. */
 const CHART_POINTS = { gauge: 400, rate: 80 }
-/** A verdict takes dozens of runs, so inputs that need more events than this per run are refused. */
+/** A verdict takes dozens of runs, so inputs that need more events than this per run are rejected. */
 const MAX_EVENTS = 10_000_000
 const SEVERITY: Readonly<Record<SymptomVerdict, number>> = { fine: 0, caution: 1, failed: 2 }
 
