@@ -91,6 +91,7 @@ test('a review of guesses alone fits on a page, has no numbered risk, and propos
   )
   expect(listNumbered(markdown)).toEqual([])
   expect(markdown).not.toMatch(/\| ---|Headroom/)
+  expect(markdown).toContain('None confirmed, which does not mean that the system is safe.')
   expect(markdown.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThan(400)
   expect(Object.fromEntries(checklist.map(({ kind, parts }) => [kind, parts.toSorted()]))).toEqual({
     'single-replica': ['web'],
@@ -109,6 +110,47 @@ test('an answer turns a question into a risk, even if it repeats the guess', asy
   const { stdout } = await sim(await toLink({ system: guessed }), '--review', ...answers)
   expect(listNumbered(stdout)).toEqual(['web → db has no timeout: when it hangs, requests to web are lost'])
   expect(stdout).toMatch(/## Questions\s+- Do calls from web to jobs time out in less than 5 s\?/)
+})
+
+const { system: shop } = await importSystem([
+  {
+    name: 'compose.yaml',
+    text: `services:
+  app:
+    build: .
+    command: gunicorn shop.wsgi --workers 3 --timeout 20
+    ports: ["80"]
+    deploy: { replicas: 2 }
+    environment: { CELERY_BROKER_URL: "redis://redis:6379/0" }
+  worker: { build: ., command: celery -A shop worker, environment: { CELERY_BROKER_URL: "redis://redis:6379/0" } }
+  redis: { image: redis }`,
+  },
+])
+const reviewShop = async (...answers: readonly string[]): Promise<string> => {
+  const settings = ['traffic.rate=2', 'worker-jobs.rate=0.5', ...answers].flatMap((answer) => ['--set', answer])
+  return (await sim(await toLink({ system: shop }), '--review', ...settings)).stdout
+}
+
+test('a review names the limits that it omits, the guesses behind its figures, and the parts that it means', async () => {
+  const text = await reviewShop('app.calls.redis.timeout=0', 'app.serviceTime=1s')
+  expect(text).toMatch(/### 1\. app → redis has no timeout[^#]*omits limits that were read for app \(--timeout 20\)\./)
+  expect(text).toContain('- Read from your files, but not simulated: app (--timeout 20).')
+  expect(text).toContain(
+    'The figures below assume that the call app → redis is required and that the call app → redis is made on every request.',
+  )
+  expect(text).toContain('workers of worker and redis (64)')
+  expect(text).toContain('Compose has no rolling update, so it also stops worker, but no run showed a loss from that.')
+  expect(text).toContain('take more than 3 s, including its calls? If so, all its 6 workers (3 per replica) are busy')
+  expect(text).toContain('Can app work without redis?')
+})
+
+test('an overload that the answers cause gives no all-clear, and no question that they have settled', async () => {
+  const text = await reviewShop('app.serviceTime=4s', 'app.queue=1')
+  expect(listNumbered(text)).toEqual(['Without any fault, app is overloaded'])
+  expect(text).toMatch(
+    /## Checklist\s+\*\*Incomplete\.\*\* .*could not be judged.* worker and redis each have only one replica/,
+  )
+  expect(text).not.toContain('Does a request to app take')
 })
 
 test('a setting confirms a guess in every command, also for the warning', async () => {

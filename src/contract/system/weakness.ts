@@ -27,6 +27,8 @@ export interface Weakness<Found extends Finding> {
   readonly line: string
   /** Where to start, from `remedy` or the diagnosis. It has not been simulated. */
   readonly advice: string
+  /** Names the settings that may limit its harm, but that the model omits. */
+  readonly caveat?: string | undefined
   /** Its part of a review, if any. A `risk` has yet to survive the range of the guesses. */
   readonly section: 'risk' | 'checklist' | 'question' | undefined
   /** A setting in the files, a setting and a call that hangs, a mechanism that made a fault worse, or only the diagnosis. */
@@ -69,8 +71,10 @@ export interface Outline {
   readonly links: readonly { readonly from: number; readonly to: number; readonly isAssumed: boolean }[]
   /** The titles of the services that no work reaches. */
   readonly unreached: readonly string[]
-  /** Each kind of guess, as a phrase: "service time (10ms)". */
+  /** Each kind of guess, as a phrase: "service time of web (10ms)". */
   readonly guesses: readonly string[]
+  /** The limits that an import read and the model omits, by service: "web (--timeout 20)". */
+  readonly unusedLimits: readonly string[]
 }
 
 /** What a search needs to know about one system, with its current settings, to explain its results. */

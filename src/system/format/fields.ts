@@ -174,6 +174,8 @@ export const serviceSection: Section = {
       'remedies, and has no effect on a run. Without it, the name decides.',
     hostPort: 'A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run.',
     external: `\`true\` or \`false\`. ${externalFlag.help} It has no effect on a run.`,
+    unusedLimits:
+      'Text that names the limits that an import read but cannot simulate. A review quotes it. It has no effect on a run.',
     guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
     patterns:
@@ -277,7 +279,7 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external'>>
+} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external' | 'unusedLimits'>>
 
 export const faultSection: Section = {
   label: 'Fault',

@@ -64,6 +64,10 @@ export function listUnstatedAttempts(spec: SystemSpec): readonly Guess[] {
     .map(({ key }) => toGuess(spec, { key: `${key}.retry.attempts`, scope: key, field, value: 1, isGuessed: true }))
 }
 
+/** Shows the guess of the setting `key`, given as it is written. */
+export const describeGuessedValue = (key: string, text: string): string =>
+  key.endsWith('.timeout') && text === '0' ? 'no timeout' : text
+
 const listOpenValues = (spec: SystemSpec): readonly Guess[] => [...guessesOf(spec), ...listUnstatedAttempts(spec)]
 
 /** Lists the guessed values of a system's text. An invalid text has none. */

@@ -30,6 +30,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const kind = readWord(reader, mapping.entries.get('kind'), ['service', 'database', 'cache', 'broker'])
   const hostPort = readPort(reader, mapping.entries.get('hostPort'))
   const isExternal = readExternal(reader, mapping.entries.get('external'))
+  const unusedLimits = readLabel(reader, mapping.entries.get('unusedLimits'))
   const calls = readCalls(reader, entry, mapping, name, names)
   const publishes = readPublishes(reader, mapping)
   const named = readOperations(reader, name, mapping, names)
@@ -43,6 +44,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     ...(kind && { kind }),
     ...(hostPort && { hostPort }),
     ...(isExternal && { external: true }),
+    ...(unusedLimits && { unusedLimits }),
     ...mapping.values,
     ...(pools && { pools: readPools(reader, pools, name, names) }),
     calls: calls.map((call) => call.spec),

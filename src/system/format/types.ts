@@ -163,6 +163,8 @@ export interface ServiceSpec extends Guessable {
   readonly hostPort?: number
   /** Someone else runs it, so no fix may change it. It has no effect on a run. */
   readonly external?: true
+  /** The limits that an import read but cannot simulate, such as `--timeout 20`. It has no effect on a run. */
+  readonly unusedLimits?: string
   readonly replicas: number
   /** Per replica, like `queue`. `UNLIMITED` unless declared. */
   readonly workers: number

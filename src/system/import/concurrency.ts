@@ -1,4 +1,5 @@
-import { UNLIMITED } from '../format/limits.ts'
+import { formatList } from '../../base/word-list.ts'
+import { MAX_LABEL_LENGTH, UNLIMITED } from '../format/limits.ts'
 import { commandLineOf, type Setting } from './brokers.ts'
 import { listNames } from './topology.ts'
 
@@ -114,9 +115,10 @@ const OPTIONS = /^(?:GUNICORN_CMD_ARGS|JAVA(?:_TOOL)?_OPT(?:ION)?S|JDK_JAVA_OPTI
 const LIMIT_VARIABLE =
   /(?:WORKERS?|THREADS|CONCURRENCY|PROCESSES|MAX_CHILDREN|TIMEOUT|POOL(?:_SIZE)?)(?:_(?:MS|SEC|SECONDS|COUNT|AMOUNT|MAX))?$/
 const LIMIT_FLAG =
-  /(?<![^\s"'])--[\w.-]{0,40}(?:workers|threads|concurrency|processes|timeout|backlog|harakiri|connections)(?=[= ]\d)/g
+  /(?<![^\s"'])(--[\w.-]{0,40}(?:workers|threads|concurrency|processes|timeout|backlog|harakiri|connections))[= ](\d[\w.]*)/g
 const CONFIGURATION_FILE = /\s(?:-[cC]|--config|--ini)[= ]\S*[./:]\w/
 const MAX_OPTIONS_LENGTH = 5000
+const MAX_QUOTED_LIMITS = 6
 
 /** Returns the command line, with the variables that its shell would expand. */
 function commandOf(configuration: readonly Setting[], variables: ReadonlyMap<string, string>): string {
@@ -146,6 +148,23 @@ function findCount(
   return found && { value: Number(found[1]), source: found[0] }
 }
 
+/** Lists the flags and variables that look like limits, with their values. Nothing else of a variable is quoted. */
+const findLimits = (command: string, variables: ReadonlyMap<string, string>): ReadonlyMap<string, string> =>
+  new Map([
+    ...[...command.matchAll(LIMIT_FLAG)].map(([, flag, value]) => [flag!, value!] as const),
+    ...[...variables].flatMap(([key, text]) => {
+      const value = LIMIT_VARIABLE.test(key.slice(-100)) && /^\d[\d.]*[a-z]{0,3}/.exec(text)?.[0]
+      return value ? [[key, value] as const] : []
+    }),
+  ])
+
+/** Joins as many limits as fit in a label, and counts the rest. */
+function joinLimits(limits: readonly string[]): string {
+  let count = Math.min(limits.length, MAX_QUOTED_LIMITS)
+  while (count > 2 && formatList(limits, count).length > MAX_LABEL_LENGTH) count -= 1
+  return formatList(limits, count).slice(0, MAX_LABEL_LENGTH)
+}
+
 /**
  * Reads how many requests or jobs a replica handles at a time from the command and environment of a common server.
  * Containers often share an environment, so variables alone identify only a server for the container's kind of `work`.
@@ -154,7 +173,7 @@ export function readWorkers(
   configuration: readonly Setting[],
   work: Work | undefined,
   notify: (notice: string) => void,
-): number | undefined {
+): { readonly workers?: number; readonly unusedLimits?: string } {
   const variables = new Map(configuration.map(({ key, text }) => [key, text]))
   const command = commandOf(configuration, variables)
   const keys = [...variables.keys()]
@@ -166,13 +185,11 @@ export function readWorkers(
   const isAsync = settings.some((text) => server?.async?.test(text))
   const counts = isAsync ? [] : (server?.factors ?? []).map((factor) => findCount(factor, command, variables))
   const stated = counts.filter((count) => count !== undefined)
-  const unused = [
-    ...(command.match(LIMIT_FLAG) ?? []),
-    ...keys.filter((key) => LIMIT_VARIABLE.test(key.slice(-100)) && /^\d/.test(variables.get(key)!)),
-  ].filter((name) => !stated.some(({ source }) => source === name))
-  if (unused[0]) notify(`These limits were read but not used: ${listNames([...new Set(unused)])}.`)
+  const unused = [...findLimits(command, variables)].filter(([name]) => !stated.some(({ source }) => source === name))
+  if (unused[0]) notify(`These limits were read but not used: ${listNames(unused.map(([name]) => name))}.`)
+  const omitted = unused[0] ? { unusedLimits: joinLimits(unused.map((limit) => limit.join(' '))) } : {}
   if (isAsync) notify(`${server!.name} serves many requests in each process here, so “workers” is guessed.`)
-  if (!server || stated.length === 0) return undefined
+  if (!server || stated.length === 0) return omitted
   // 0 worker processes means a single one.
   const product = counts.reduce(
     (all, count, index) => all * (count ? count.value || 1 : (server.defaults?.[index] ?? 1)),
@@ -184,5 +201,5 @@ export function readWorkers(
     `“workers” is ${workers}, from ${stated.map(({ source, value }) => `${source} ${value}`).join(' and ')} of ${server.name}.` +
       (mayDiffer ? ' Its other settings are assumed to be the defaults.' : ''),
   )
-  return workers
+  return { workers, ...omitted }
 }

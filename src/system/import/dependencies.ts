@@ -69,7 +69,15 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): re
 
 const targetsOf = ({ shares }: Dependency): string => shares.map(({ to }) => to).join(', ')
 
-function callsOfService(all: readonly Dependency[], notices: ServiceNotices): readonly ImportedCall[] {
+/** The settings that have the address of a job queue's broker, such as `CELERY_BROKER_URL`. */
+const BROKER_KEY = /BROKER|QUEUE|SIDEKIQ/i
+
+function callsOfService(
+  all: readonly Dependency[],
+  notices: ServiceNotices,
+  takesJobs: boolean,
+): readonly ImportedCall[] {
+  const brokers = takesJobs ? all.filter(({ key }) => BROKER_KEY.test(key)).map(targetsOf) : []
   const strongFirst = all.toSorted((a, b) => Number(a.isWeak) - Number(b.isWeak))
   const distinct = groupBy(strongFirst, targetsOf).map(
     (own) => own.find(({ isBackend, isWeak }) => isBackend && !isWeak) ?? own[0]!,
@@ -99,6 +107,7 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
         ...(isRouted && isProxy && { guessedWeight: Number((weight / total).toPrecision(2)) }),
         ...(isWeak && isBackend && shares.length === 1 && backends.length !== 1 && { weight: 'guessed' }),
         ...(isBackend && { isProxied: true }),
+        ...(brokers.includes(targetsOf(dependency)) && { isOwnBroker: true }),
         ...(isWeak ? { isOffered: true } : { isAssumed: true }),
       }
     })
@@ -135,5 +144,11 @@ export function assumeSharedCalls(
 }
 
 /** Turns dependencies into assumed calls, routes and offers. */
-export const toCalls = (dependencies: readonly Dependency[], notices: ServiceNotices): readonly ImportedCall[] =>
-  groupBy(dependencies, ({ from }) => from).flatMap((own) => callsOfService(own, notices))
+export const toCalls = (
+  dependencies: readonly Dependency[],
+  notices: ServiceNotices,
+  jobWorkers: readonly string[],
+): readonly ImportedCall[] =>
+  groupBy(dependencies, ({ from }) => from).flatMap((own) =>
+    callsOfService(own, notices, jobWorkers.includes(own[0]!.from)),
+  )

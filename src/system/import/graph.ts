@@ -56,6 +56,8 @@ export interface ImportedCall extends Caller {
   readonly isAssumed?: true
   /** Marks a proxy's call to its backend, which is known to be required. */
   readonly isProxied?: true
+  /** Marks a worker's call to the broker of its jobs, which every job requires. */
+  readonly isOwnBroker?: true
   /** Marks a call that was observed in traces, which also give its frequency. */
   readonly isMeasured?: true
   /** Weak evidence. The preview offers it, and it is added only if the user accepts it. */

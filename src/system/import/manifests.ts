@@ -212,8 +212,7 @@ class ClusterReader {
       }
     }
     const work = workOf(isBackground(name, commandLineOf(configuration)), takesJobs(name, commandLineOf(configuration)))
-    const workers =
-      role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : undefined
+    const server = role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : {}
     for (const notice of noticeTexts(notices)) this.#notices.add(name, notice)
     const original = getObjectName(object)
     return {
@@ -223,7 +222,7 @@ class ClusterReader {
       settings: {
         ...declareKind(name, fieldOf(mainContainerOf(object), 'image'), role),
         ...settings,
-        ...(workers && { workers }),
+        ...server,
       },
       // With an HPA, the replica count follows from its range, so it no longer counts as a default.
       defaulted: workload.defaulted.filter((key) => !(autoscaler && key === 'replicas')),

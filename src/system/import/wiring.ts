@@ -86,7 +86,7 @@ export class Wiring {
         return !!address && (this.#resolve(address).length > 0 || !!this.#findRule(address))
       }),
     }))
-    const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices)
+    const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices, jobWorkers)
     const missing = [...this.#describeNamespaces(), ...this.#describeUnread(), ...describeUnresolved(members)]
     return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal, jobWorkers, missing }
   }

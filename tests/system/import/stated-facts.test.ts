@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createOutline } from '../../../src/system/analysis/weaknesses/outline.ts'
+import { describeGuessedValue } from '../../../src/system/format/guesses.ts'
 import { inferStores } from '../../../src/system/format/kinds.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { importSystem } from '../../../src/system/import/system.ts'
@@ -258,6 +259,37 @@ describe('the workers of a server', () => {
     const { report, service } = await importApp(settings)
     expect(service('app').guessed).toContain('workers')
     expect(report).toContain(`read but not used: ${unused}.`)
+  })
+
+  test('leave their unused limits in the system, however many there are', async () => {
+    const limitsOf = async (settings: string) => (await importApp(settings)).service('app').unusedLimits
+    expect(await limitsOf('command: gunicorn -w 2 shop')).toBeUndefined()
+    expect(await limitsOf('command: gunicorn -w 2 --timeout=20 shop, environment: { DB_TIMEOUT: "5s;x" }')).toBe(
+      '--timeout 20 and DB_TIMEOUT 5s',
+    )
+    const many = Array.from({ length: 20 }, (_, index) => `PAYMENT_PROVIDER_${index}_TIMEOUT: 5`)
+    expect(await limitsOf(`environment: { ${many.join(', ')} }`)).toMatch(/_2_TIMEOUT 5 and 17 more$/)
+    const { service } = await imported(
+      importTopology(workload('app', 'image: shop, args: [gunicorn, --timeout, "20"]')),
+    )
+    expect(service('app').unusedLimits).toBe('--timeout 20')
+  })
+
+  test('need the broker of their jobs, while the use of another store stays a guess', async () => {
+    const { service } = await imported(
+      importTopology(`services:
+  worker:
+    image: shop
+    command: celery worker
+    environment: { DATABASE_URL: "postgres://db/shop", REDIS_URL: "redis://redis", CELERY_BROKER_URL: "redis://redis" }
+  db: { image: postgres }
+  redis: { image: redis }`),
+    )
+    expect(service('worker').calls.map(({ guessed, to }) => [to, guessed?.toSorted()])).toEqual([
+      ['db', ['optional', 'probability', 'timeout']],
+      ['redis', ['timeout']],
+    ])
+    expect(describeGuessedValue('worker.calls.redis.timeout', '0')).toBe('no timeout')
   })
 
   test('in a shared environment go to the containers that run that server', async () => {

@@ -3,6 +3,7 @@ import type { Remedy } from '../../../contract/system/remedies.ts'
 import { type Address, formatKey, parseKey } from '../../format/address.ts'
 import { listDerivedDefaults } from '../../format/derived-defaults.ts'
 import type { NumberField } from '../../format/field.ts'
+import { serviceSection } from '../../format/fields.ts'
 import { queueNames } from '../../format/operations.ts'
 import { listSettings, type SpecSetting } from '../../format/settings.ts'
 import { toYamlValue } from '../../format/write.ts'
@@ -90,12 +91,13 @@ function tuneNumber(setting: SpecSetting, field: NumberField, title: string, dir
     Math.min(max, Math.max(min, field.kind === 'integer' ? tidyCount(value) : tidy(value)))
   const verb = direction === 'up' ? 'Raise' : 'Lower'
   const from = describeValue(field, Number(setting.value))
+  const each = field === serviceSection.fields['workers'] ? ' per replica' : ''
   return adjustable(
     round(firstValue(field, present, direction, times)),
     round,
     (value) =>
       (direction === 'up' ? value > present : value < present) && {
-        label: `${verb} “${field.label}” ${title} from ${from} to ${describeValue(field, value)}`,
+        label: `${verb} “${field.label}” ${title} from ${from} to ${describeValue(field, value)}${each}`,
         reason: describeTuning(key, direction),
         set: { [key]: toYamlValue(field, value) },
       },

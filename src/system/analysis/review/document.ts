@@ -1,10 +1,9 @@
-import { formatCount, formatDuration, formatNumber, formatRounded } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatRounded, pluralize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Outline, Question } from '../../../contract/system/weakness.ts'
 import { describeCosts, listChanges } from '../fixes/text.ts'
 import type { Outcome } from '../judge/outcome.ts'
 import {
-  describeBasis,
   describeBounds,
   describeBreakingPoint,
   describeCause,
@@ -32,8 +31,8 @@ interface Row {
 const MAX_NAMES = 8
 const MAX_EFFECTS = 2
 const MAX_CHANGES = 5
-/** A risk names its leading guess, because the last section summarises them all. */
-const MAX_GUESSES = 1
+/** A risk names this many guesses, and refers to the last section for the others. */
+const MAX_GUESSES = 6
 
 const heading = (level: 1 | 2 | 3, text: string): Block => ({ kind: 'heading', level, text })
 const paragraph = (...sentences: readonly string[]): Block => ({ kind: 'paragraph', text: sentences.join(' ') })
@@ -55,13 +54,13 @@ const toRow = (label: string, link: string | undefined, outcome: Outcome): Row =
 
 function describeNoFix({ remedy }: Risk['weakness']): string {
   return remedy
-    ? `“${remedy.label}” saved no work in the model. A timeout protects only the requests that do not need the call.`
+    ? `“${remedy.label}” was tested and saved no work. A timeout protects only the requests that do not need the call.`
     : 'A brief search found no setting that helps. Open the replay and use “Suggest fixes” for a full search.'
 }
 
 function describeFix({ report, weakness }: Risk): Block {
   const [fix] = report.fixes
-  if (!fix) return { kind: 'paragraph', lead: 'No tested fix.', text: describeNoFix(weakness) }
+  if (!fix) return { kind: 'paragraph', lead: 'No fix found.', text: describeNoFix(weakness) }
   const changes = listChanges(fix)
   const rest = `# ${changes.length - MAX_CHANGES + 1} more settings are in the replay.`
   const needs = fix.needs.length > 0 ? [`It needs ${formatList(fix.needs)}.`] : []
@@ -74,16 +73,24 @@ function describeFix({ report, weakness }: Risk): Block {
   }
 }
 
+/** A risk has survived the range of the guesses, so they decide only its figures. */
+function describeAssumptions({ assumptions }: Risk['weakness']): readonly string[] {
+  if (assumptions.length === 0) return []
+  const named = assumptions.slice(0, MAX_GUESSES).map((clause) => `that ${clause}`)
+  const rest = assumptions.length > MAX_GUESSES ? ' “Assumptions and limits” lists the other guesses.' : ''
+  return [`The figures below assume ${formatList(named)}.${rest}`]
+}
+
 function describeRisk({ search }: Review, risk: Risk, index: number): readonly Block[] {
   const { links, point, report, weakness } = risk
-  const basis = describeBasis({ ...weakness, isAssumed: false }, MAX_GUESSES)
   const effects = point && point.amplifiers.length > 0 ? point.effects.slice(0, MAX_EFFECTS) : []
   const simulated = effects.length > 0 ? ['In the simulation:', ...effects] : []
   const sentences = [
     ...(point ? describeCause(weakness) : [weakness.advice]),
     ...simulated,
     ...describeParts({ ...weakness, title: weakness.headline }),
-    ...(basis ? [basis] : []),
+    ...(weakness.caveat ? [weakness.caveat] : []),
+    ...describeAssumptions(weakness),
   ]
   return [
     heading(3, `${index + 1}. ${weakness.headline}`),
@@ -127,6 +134,7 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
     names.length > 0 ? [sentence(formatList(names, MAX_NAMES))] : []
   return [
     ...(guesses.length > 0 ? [`Guessed by the import: ${guesses.join('; ')}.`] : []),
+    ...naming(outline.unusedLimits, (list) => `Read from your files, but not simulated: ${list}.`),
     ...naming(mismatches, (list) => `The model did not match the traces of ${list}.`),
     ...naming(unobserved, (list) => `The runs saw too few ${list} to judge them.`),
     ...naming(stopped, (list) => `These faults exceeded the limits of the simulation: ${list}.`),
@@ -143,7 +151,9 @@ function listLimits({ mismatches, outline, report, risks, search }: Review): rea
         ]
       : []),
     ...(risks.length > 0 && guesses.length > 0
-      ? ['Each risk remained when the guesses were given their most favourable plausible values.']
+      ? [
+          'The guesses affect the figures of a risk, but each risk also appeared with their most favourable plausible values.',
+        ]
       : []),
     ...(risks.some(({ links }) => !links.before) ? ['This system is too large for replay links.'] : []),
   ]
@@ -176,8 +186,24 @@ function describeNoRisk({ outline, questions, report: { baseline } }: Review): s
     return 'None could be judged. With its guessed values, the model loses work without any fault.'
   if (outline.guesses.length === 0)
     return 'None. The simulation showed nothing beyond what a glance at the system does.'
-  const next = questions.length > 0 ? ' The answers to the questions below may reveal one.' : ''
-  return `None. The simulation showed nothing that holds whatever the guessed values are.${next}`
+  const next = questions.length > 0 ? ' Answer the questions below to test them.' : ''
+  return `None confirmed, which does not mean that the system is safe. Results that depend on guesses are left out.${next}`
+}
+
+/** The checklist comes from the faults that lost work, so it says nothing unless they could be judged. */
+function describeChecklist({ checklist, outline, report: { baseline } }: Review): Block {
+  if (checklist.length > 0) return { kind: 'list', items: checklist.map(({ line }) => line) }
+  const hasWork = baseline.requests > 0
+  if (hasWork && !isBaselineUnhealthy(baseline)) return paragraph('Nothing to note.')
+  const reason = hasWork ? 'the model loses work without any fault' : 'no work arrived'
+  const single = outline.nodes.flatMap(({ replicas, title }) => (replicas === 1 ? title : []))
+  const sentences = [
+    `Crashes, releases and hung calls could not be judged, because ${reason}. Correct that, and review again.`,
+    ...(single.length > 0
+      ? [`${formatList(single, MAX_NAMES)} ${pluralize(single.length, 'has', 'each have')} only one replica.`]
+      : []),
+  ]
+  return { kind: 'paragraph', lead: 'Incomplete.', text: sentences.join(' ') }
 }
 
 function describeRisks(review: Review): readonly Block[] {
@@ -192,7 +218,7 @@ function describeRisks(review: Review): readonly Block[] {
 
 /** Lays out a review: the graph, the risks, the checklist, the questions, the headroom and the limits. */
 export function composeReview(review: Review): readonly Block[] {
-  const { checklist, outline, questions } = review
+  const { outline, questions } = review
   return [
     heading(1, ['Resilience review', outline.title].filter(Boolean).join(': ')),
     summarize(review),
@@ -201,7 +227,7 @@ export function composeReview(review: Review): readonly Block[] {
     heading(2, 'Risks'),
     ...describeRisks(review),
     heading(2, 'Checklist'),
-    checklist.length > 0 ? { kind: 'list', items: checklist.map(({ line }) => line) } : paragraph('Nothing to note.'),
+    describeChecklist(review),
     heading(2, 'Questions'),
     questions.length > 0 ? { kind: 'questions', questions } : paragraph('None.'),
     ...describeHeadroom(review),

@@ -25,9 +25,9 @@ const describeLoss = (search: WeakPointSearch, point: WeakPoint): string =>
     ? `The system loses ${formatNumber(Math.round(point.additionalLost))} ${workNoun(search)} and ${describeAftermath(point)}.`
     : 'The run exceeded the limits of the simulation.'
 
-function listAssumptions(assumptions: readonly string[], limit: number = MAX_ASSUMPTIONS): string {
-  const others = assumptions.length - limit
-  const named = formatList(assumptions.slice(0, limit).map((clause) => `that ${clause}`))
+function listAssumptions(assumptions: readonly string[]): string {
+  const others = assumptions.length - MAX_ASSUMPTIONS
+  const named = formatList(assumptions.slice(0, MAX_ASSUMPTIONS).map((clause) => `that ${clause}`))
   return others > 0 ? `${named} (and ${formatNumber(others)} more)` : named
 }
 
@@ -89,10 +89,7 @@ export function describeWeakness(search: WeakPointSearch, weakness: FoundWeaknes
 }
 
 /** Says whether a weakness, or only the harm that it does, rests on guesses. */
-export function describeBasis(
-  { assumptions, isAssumed }: Pick<FoundWeakness, 'assumptions' | 'isAssumed'>,
-  limit?: number,
-): string | undefined {
+export function describeBasis({ assumptions, isAssumed }: FoundWeakness): string | undefined {
   if (assumptions.length === 0) return undefined
-  return `${isAssumed ? 'This risk' : 'The harm'} rests on guesses: ${listAssumptions(assumptions, limit)}.`
+  return `${isAssumed ? 'This risk' : 'The harm'} rests on guesses: ${listAssumptions(assumptions)}.`
 }

@@ -10,7 +10,7 @@ import { type Explanation, explain } from './explain.ts'
 import { describeHarm, describeOutcome, findConsequence, locateFault } from './headline.ts'
 import { kinds } from './kinds.ts'
 import { findGuess } from './limits.ts'
-import { createOutline } from './outline.ts'
+import { createOutline, listUnusedLimits } from './outline.ts'
 import { relaxGuesses } from './plausible.ts'
 import { listQuestions } from './questions.ts'
 import { describeRequirement } from './requirements.ts'
@@ -36,6 +36,14 @@ const fillTitle = (plan: Plan, template: string, members: readonly Member<Findin
     .replace(/\{(\w+)\|([\w ]+)\}/, distinct(members.map(({ part }) => part)).length > 1 ? '$2' : '$1')
     .replace('{timeout}', () => describeTimeouts(plan, members))
     .replace('{parts}', () => names)
+
+/** A limit of the caller, such as Gunicorn's `--timeout`, may end a hung call before the model does. */
+function describeUnusedLimits(plan: Plan, members: readonly Member<Finding>[]): string | undefined {
+  const callers = distinct(members.map(({ finding }) => plan.services[locateFault(plan, finding.fault).edge!.from]!))
+  const limits = listUnusedLimits(callers)
+  if (limits.length === 0) return undefined
+  return `The real wait may be shorter, because the model omits limits that were read for ${formatList(limits, MAX_LISTED)}.`
+}
 
 /** Chooses the part of a review for a weakness, by its worst member. */
 function chooseSection(plan: Plan, worst: Member<Finding>): Weakness<Finding>['section'] {
@@ -82,13 +90,15 @@ function toWeakness<Found extends Finding>(plan: Plan, members: readonly Member<
     diagnosis: capitalize(outcome),
   }
   const requirement = describeRequirement(plan, kind, distinct(members.flatMap(({ service }) => service ?? [])))
+  const caveat = shownBy === 'hang' ? describeUnusedLimits(plan, members) : undefined
   const start =
     finding.diagnosis && `Start with ${finding.diagnosis.partTitle}, which the diagnosis names as the cause.`
   return {
     kind,
     title: entitle(template, counted),
     headline: headlines[shownBy],
-    line: [`${entitle(template, formatList(parts, MAX_LISTED))}.`, requirement ?? []].flat().join(' '),
+    line: [`${entitle(template, formatList(parts, MAX_LISTED))}.`, requirement ?? [], caveat ?? []].flat().join(' '),
+    caveat,
     advice: (remedy && `${remedy.label}.`) ?? requirement ?? start ?? 'Search for a fix to the worst fault.',
     section: chooseSection(plan, worst),
     parts,
@@ -137,6 +147,9 @@ export function createWeaknessRules({ planOf, spec }: System, params: ParamValue
       const keepsRate = weakness?.shownBy === 'hang' || weakness?.kind === 'deep-probe'
       return relaxGuesses(all.filter(({ name }) => !(keepsRate && name === 'rate')))
     },
-    listQuestions: (weaknesses) => listQuestions({ plan, guesses: all, guessesBehind, weaknesses }),
+    listQuestions(weaknesses) {
+      const relaxed = planOf({ ...params, ...relaxGuesses(all) })
+      return listQuestions({ plan, relaxed, guesses: all, guessesBehind, weaknesses })
+    },
   }
 }

@@ -1,10 +1,14 @@
 import { searchBreadthFirst } from '../../../base/graph.ts'
 import { formatCount } from '../../../base/units.ts'
+import { formatList } from '../../../base/word-list.ts'
 import type { Outline } from '../../../contract/system/weakness.ts'
 import type { Guess } from '../../format/guesses.ts'
 import { inferKinds } from '../../format/kinds.ts'
-import type { Plan } from '../../model/plan.ts'
+import type { Plan, ServicePlan } from '../../model/plan.ts'
 import { ratesOf } from '../../model/run-length.ts'
+import { plainTitle } from '../../model/titles.ts'
+
+const MAX_OWNERS = 8
 
 const callGuesses: Readonly<Record<string, (calls: string) => string>> = {
   optional: (calls) => `whether a request can succeed without ${calls}`,
@@ -13,14 +17,27 @@ const callGuesses: Readonly<Record<string, (calls: string) => string>> = {
   weight: (calls) => `the share of routed traffic of ${calls}`,
 }
 
-function summarizeGuesses(guesses: readonly Guess[]): readonly string[] {
+/** Names the services that have these guesses. It is empty for the guesses of anything else. */
+function describeOwners({ services }: Plan, guesses: readonly Guess[]): string {
+  const owners = services.filter(({ name }) => guesses.some(({ owner }) => owner === name))
+  if (owners.length === 0) return ''
+  const isAll = owners.length > 1 && owners.length === services.length
+  return ` of ${isAll ? 'every service' : formatList(owners.map(plainTitle), MAX_OWNERS)}`
+}
+
+export const listUnusedLimits = (services: readonly ServicePlan[]): readonly string[] =>
+  services.flatMap((service) =>
+    service.spec.unusedLimits ? `${plainTitle(service)} (${service.spec.unusedLimits})` : [],
+  )
+
+function summarizeGuesses(plan: Plan, guesses: readonly Guess[]): readonly string[] {
   return [...new Set(guesses.map(({ name }) => name))].map((name) => {
     const own = guesses.filter((guess) => guess.name === name)
     const { field, text } = own[0]!
     const value = own.every((guess) => guess.text === text) ? ` (${text}${name === 'rate' ? '/s' : ''})` : ''
     const label = field.label.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())
     if (own[0]!.scope === 'traffic' && name === 'rate') return `the entry points and their ${label}${value}`
-    return callGuesses[name]?.(formatCount(own.length, 'calls')) ?? `${label}${value}`
+    return callGuesses[name]?.(formatCount(own.length, 'calls')) ?? `${label}${describeOwners(plan, own)}${value}`
   })
 }
 
@@ -70,6 +87,7 @@ export function createOutline(plan: Plan, guesses: readonly Guess[]): Outline {
     unreached: services.flatMap((service) =>
       service.operations.some((index) => rates[index]! > 0 || standbys.includes(index)) ? [] : service.title,
     ),
-    guesses: summarizeGuesses(guesses),
+    guesses: summarizeGuesses(plan, guesses),
+    unusedLimits: listUnusedLimits(services),
   }
 }

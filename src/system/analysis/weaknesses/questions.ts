@@ -24,6 +24,8 @@ const MAX_WORKERS = 200
 /** What the questions are derived from. */
 export interface Unknowns {
   readonly plan: Plan
+  /** The plan with the most favourable plausible values of the guesses. */
+  readonly relaxed: Plan
   readonly guesses: readonly Guess[]
   readonly guessesBehind: (finding: Finding) => readonly Guess[]
   /** Those that are no risk, worst first. */
@@ -49,6 +51,17 @@ const isUsed = (plan: Plan, { fromOperation }: EdgePlan): boolean => ratesOf(pla
 
 const isProxy = (plan: Plan, { index }: ServicePlan): boolean => plan.operations[index]!.totalWeight > 0
 
+/** Relates the workers of all replicas to the setting, which is per replica. */
+const describePerReplica = ({ workers }: ServicePlan, total: number): string =>
+  total > workers ? ` (${workers} per replica)` : ''
+
+/** The mean number of workers that the normal load needs, by Little's law. */
+const countBusyWorkers = (plan: Plan, { operations }: ServicePlan): number =>
+  operations.reduce(
+    (sum, index) => sum + (ratesOf(plan).operations[index]! * operationLatency(plan, index).usual) / 1000,
+    0,
+  )
+
 /** Names work that passes through a caller. Harm to other work may be due to guessed limits that they share. */
 function nameStalled(plan: Plan, { from }: EdgePlan, { mostHarmed }: Finding): string {
   const sources = listSources(plan, from)
@@ -73,9 +86,11 @@ function askTimeouts(unknowns: Unknowns): readonly Question[] {
       const callees = [...new Set(edges.map(({ to }) => serviceName(plan, to)))]
       const limit = formatDuration(tidy(findUsefulTimeout(plan, edge)))
       const workers = workersOf(edge)
+      const each = describePerReplica(plan.services[edge.from]!, workers)
+      const held = workers > 1 ? `all ${workers} workers` : 'the only worker'
       const harm =
         workers <= MAX_WORKERS
-          ? `can hold ${workers > 1 ? `all ${workers} workers` : 'the only worker'} of ${caller}, which then serves nothing`
+          ? `can hold ${held} of ${caller}${each}, which then serves nothing`
           : `stalls ${nameStalled(plan, edge, finding)}`
       return ask(
         'timeout',
@@ -110,18 +125,21 @@ function findLoadGuesses(unknowns: Unknowns, { edges, index, name, operations }:
 function askLoad(unknowns: Unknowns, service: ServicePlan, workers: number): Question | undefined {
   const { plan } = unknowns
   const { rates, times } = findLoadGuesses(unknowns, service)
-  if (rates.length + times.length === 0) return undefined
+  const isOverloadKnown = countBusyWorkers(unknowns.relaxed, service) > workers
+  if (rates.length + times.length === 0 || isOverloadKnown) return undefined
   const name = plainTitle(service)
   const latency = Math.max(...service.operations.map((operation) => operationLatency(plan, operation).usual))
+  const calls = service.edges.length > 0 ? ', including its calls' : ''
   const question =
     times.length === 0
       ? `Does ${name} get more than ${formatNumber(tidy((1000 * workers) / latency))} requests/s at peak?`
       : rates.length === 0
-        ? `Does a request to ${name} take more than ${formatDuration(tidy((1000 * workers) / rateOf(plan, service)))}?`
+        ? `Does a request to ${name} take more than ${formatDuration(tidy((1000 * workers) / rateOf(plan, service)))}${calls}?`
         : `Does the peak rate of ${name}, times the seconds that a request takes, exceed ${workers}?`
   const wait = Math.max(...edgesTo(plan, service).map(({ timeout }) => timeout))
   const waiting = Number.isFinite(wait) ? `, and callers wait for up to ${formatDuration(wait)}` : ''
-  const busy = workers > 1 ? `all its ${workers} workers are` : 'its only worker is'
+  const busy =
+    workers > 1 ? `all its ${workers} workers${describePerReplica(service, workers)} are` : 'its only worker is'
   return ask('capacity', `${question} If so, ${busy} busy${waiting}.`, [...rates, ...times])
 }
 

@@ -35,9 +35,10 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
   const command = holdsData(role) ? configuration.map(({ text }) => text).join(' ') : ''
   const notify = (notice: string): void => notices.add(name, notice)
   const work = container.borrowsEnvironment ? undefined : workOf(container.isBackground, container.takesJobs)
+  const { unusedLimits, workers } = role === 'application' ? readWorkers(configuration, work, notify) : {}
   const values = {
     replicas: replicas ?? 1,
-    workers: role === 'application' ? readWorkers(configuration, work, notify) : undefined,
+    workers,
     cores: limit ? Math.max(MIN_CORES, limit) : undefined,
     maxConnections: readMaxConnections(command, fields['image'], notify),
   }
@@ -50,6 +51,7 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
         ...declareKind(name, fields['image'], role),
         ...(hostPort && { hostPort }),
         ...toSettings(serviceSection, values),
+        ...(unusedLimits && { unusedLimits }),
       },
       defaulted: replicas === undefined ? ['replicas'] : [],
       placeholders: ['workers', 'queue', 'serviceTime', ...(limit ? (['cpuTime'] as const) : []), 'startupTime'],

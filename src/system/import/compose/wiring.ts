@@ -86,13 +86,14 @@ export class Wiring {
       ...own,
       unresolved: listUnresolved(own, (host) => !!this.#resolve(host)),
     }))
-    const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices)
+    const jobWorkers = this.#kept.filter(({ takesJobs }) => takesJobs).map(({ name }) => name)
+    const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices, jobWorkers)
     return {
       calls,
       brokers: findBrokers(this.#kept, calls),
       entryPoints,
       internal: this.#kept.filter((own) => holdsData(own.role) || own.isBackground).map(({ name }) => name),
-      jobWorkers: this.#kept.filter(({ takesJobs }) => takesJobs).map(({ name }) => name),
+      jobWorkers,
       missing: [
         ...describeUnresolved(members),
         ...callers.flatMap(({ name, unread }) =>

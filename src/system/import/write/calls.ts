@@ -67,11 +67,12 @@ function putWeight(draft: Draft, map: YAMLMap, { guessedWeight = 1, weight }: Im
 }
 
 /** Records what the source leaves open: whether a new call is required, how often it is made and its timeout. */
-function markAssumptions(draft: Draft, map: YAMLMap, { isMeasured, isProxied, weight }: ImportedCall): void {
-  const isForwarded = isProxied || weight === 'guessed'
+function markAssumptions(draft: Draft, map: YAMLMap, call: ImportedCall): void {
+  const { isMeasured, isOwnBroker, isProxied, weight } = call
+  const isRequired = isProxied || isOwnBroker || weight === 'guessed'
   const open = {
-    ...(!isForwarded && { optional: false }),
-    ...(!isForwarded && !isMeasured && weight === undefined && { probability: '100%' }),
+    ...(!isRequired && { optional: false }),
+    ...(!isRequired && !isMeasured && weight === undefined && { probability: '100%' }),
     timeout: 0,
   }
   for (const [key, value] of Object.entries(open)) if (!map.has(key)) draft.markGuessed(map, key, value)

@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from 'react'
 import type { Question } from '../../../../../contract/system/weakness.ts'
-import { settleGuesses } from '../../../../../system/format/guesses.ts'
+import { describeGuessedValue, settleGuesses } from '../../../../../system/format/guesses.ts'
 import type { Entered } from '../journey/entries.ts'
 import { editSystem } from '../run-system.ts'
 
@@ -35,14 +35,14 @@ export function ReviewQuestions({ onAnswer, questions, system }: ReviewQuestions
         ) : (
           <fieldset key={text}>
             <legend>{text}</legend>
-            {settings.map(({ guess, label }) => (
+            {settings.map(({ guess, key, label }) => (
               <label key={label}>
                 {label}
                 <input
                   aria-invalid={failure?.id === label}
                   autoComplete="off"
                   spellCheck={false}
-                  placeholder={`Guess: ${guess}`}
+                  placeholder={`Guess: ${describeGuessedValue(key, guess)}`}
                   value={entered.get(label) ?? ''}
                   onChange={({ target }) => setEntered(new Map(entered).set(label, target.value))}
                 />
