@@ -4,7 +4,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { readOutcome } from '../../src/contract/without.ts'
+import { type RunOutcome, readOutcome } from '../../src/contract/without.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
@@ -17,15 +17,19 @@ async function compare(id: string, set: ParamValues, acts: readonly PlannedAct[]
   const lab = (await loadLab(id)) as AnyLab
   const play = presetScenario(lab, PLAY)
   const scenario = { ...play, params: { ...play.params, ...set }, acts }
+  const outcomes: RunOutcome[] = []
   const [withIt, withoutIt] = [scenario, withoutMechanism(scenario, lab)].map((each) => {
     const run = startRun(lab, each)
     run.advance({ time, event: Infinity })
     const probe = (name: string) => lab.probes[name]!.read(run.world, run.params as never, run.now)
-    return { ...readOutcome(lab.play!.without, run as never).figures, probe } as Record<string, number> & {
+    const outcome = readOutcome(lab.play!.without, run as never)
+    outcomes.push(outcome)
+    return { ...outcome.figures, probe } as Record<string, number> & {
       probe: typeof probe
     }
   })
-  return { withIt: withIt!, withoutIt: withoutIt! }
+  const [own, other] = outcomes
+  return { withIt: withIt!, withoutIt: withoutIt!, text: describeWithout(lab, own!, other!).text }
 }
 
 describe('the sentence', () => {
@@ -106,6 +110,15 @@ describe('the figures', () => {
     expect(withoutIt['messages']).toBeCloseTo(11)
     expect(withoutIt['missed']).toBe(withoutIt.probe('lost'))
     expect(withoutIt['missed']).toBeGreaterThan(0)
+  })
+
+  test.each<readonly [string, Omit<PlannedAct, 'at'>, number, RegExp]>([
+    ['cascading-timeouts', { do: 'stop' }, 15_000, /^With .*, C’s queue holds \d+ abandoned calls? instead of \d\d\.$/],
+    ['cascading-timeouts', { set: { slowShare: 0.61 } }, 16_554, /C’s queue holds 0 abandoned calls instead of 9\.$/],
+    ['gossip', { set: { loss: 0.64 } }, 20_000, /^With gossip, the rumors before this one missed \d+ nodes? in total/],
+    ['without-consensus', { do: 'cut' }, 12_000, /combining the shops’ counts would lose 0 sales instead of \d+/],
+  ])('of %s say what they count after %o', async (id, act, time, sentence) => {
+    expect((await compare(id, {}, [{ at: 7450, ...act }], time)).text).toMatch(sentence)
   })
 
   test('add up the oversold tickets of all sales', async () => {

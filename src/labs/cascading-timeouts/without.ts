@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { HELD_BY_SERVICE, PROCESSING } from '../../kits/requests/calls.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
+import { countAbandonedInQueue } from './diagrams/call-machine.ts'
 import type { ChainWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -38,6 +39,13 @@ export const without = defineWithout<typeof params, ChainWorld>({
       read: (world, _, now) => measureWastedWork(world, now),
       unit: 'ms',
       margin: 500,
+      isNoisy: true,
+    },
+    // Work that C has yet to waste, which shows while it is stopped or fully busy in both runs.
+    queued: {
+      text: 'C’s queue holds {n} abandoned {call|calls}',
+      read: ({ requests }) => countAbandonedInQueue(requests, requests.services.busy.length - 1),
+      margin: 3,
       isNoisy: true,
     },
   },

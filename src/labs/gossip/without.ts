@@ -3,15 +3,13 @@ import { type GossipWorld, NEVER } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
 import { probes } from './probes.ts'
 
-/**
- * Counts the running nodes that each rumor did not reach. A rumor counts when the next one begins, which happens at the
- * same time in both runs. If none will, it counts once nobody spreads it.
- */
-function countMisses(world: GossipWorld, { rumorEvery, rumorRate }: GossipParams): number {
+const hasNextRumor = ({ rumorEvery, rumorRate }: GossipParams): boolean => rumorRate > 0 || rumorEvery > 0
+
+/** Counts the running nodes that each rumor did not reach, including the current one once nobody spreads it. */
+function countMisses(world: GossipWorld): number {
   const { complete, inFlight, missedNodes, number, replicas, rumor } = world
   const hasStopped = number > 0 && complete === NEVER && rumor.infective === 0 && inFlight === 0
-  const isLast = rumorRate === 0 && rumorEvery === 0
-  return missedNodes + (hasStopped && isLast ? replicas.up - rumor.informed : 0)
+  return missedNodes + (hasStopped ? replicas.up - rumor.informed : 0)
 }
 
 /** The same rumors when their source sends each to every node once. Without rumors, the same cluster with no failure detector. */
@@ -20,7 +18,19 @@ export const without = defineWithout<typeof params, GossipWorld>({
   set: ({ rumors }) => (rumors ? { forwards: false, antiEntropy: 0 } : { watch: 'off' }),
   hint: ({ loss, rumors }) => (!rumors ? 'Crash a node.' : loss === 0 ? 'Raise the message loss.' : ''),
   gains: {
-    missed: { text: '{n} rumor {delivery was|deliveries were} missed', read: countMisses, margin: 2, isNoisy: true },
+    // A rumor counts when the next one begins, which happens at the same time in both runs.
+    missedEarlier: {
+      text: 'the rumors before this one missed {n} {node|nodes} in total',
+      read: (world, values) => (hasNextRumor(values) ? world.missedNodes : NaN),
+      margin: 2,
+      isNoisy: true,
+    },
+    missed: {
+      text: 'finished rumors missed {n} {node|nodes} in total',
+      read: (world, values) => (hasNextRumor(values) ? NaN : countMisses(world)),
+      margin: 2,
+      isNoisy: true,
+    },
     undetected: {
       text: '{n} stopped {node is|nodes are} undetected',
       read: ({ detector, replicas, stats }, { rumors }) =>

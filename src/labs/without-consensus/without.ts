@@ -34,7 +34,7 @@ export const without = defineWithout<typeof params, ShopWorld>({
   hint: 'Partition the network, or raise the request rate.',
   gains: {
     oversold: { text: '{n} {ticket was|tickets were} oversold', read: incorrect('tickets') },
-    forgotten: { text: '{n} {sale was|sales were} missing from the count', read: total('forgotten') },
+    forgotten: { text: 'combining the shops’ counts would lose {n} {sale|sales}', read: total('forgotten') },
     likes: { text: '{n} {like was|likes were} lost', read: incorrect('likes') },
     items: { text: '{n} {item is|items are} wrong in the basket', read: incorrect('basket') },
     stale: { text: '{n} {read was|reads were} stale', read: incorrect('price'), isNoisy: true },
