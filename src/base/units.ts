@@ -110,13 +110,15 @@ export function formatApart(value: number, other: number, unit: Unit): string {
   const print = (number: number, digits: number): string => groupThousands(toTrimmedFixed(number * scale, digits))
   let digits = 1
   while (digits < MAX_DECIMALS && print(value, digits) === print(other, digits)) digits += 1
-  return isSeconds ? `${print(value, digits)} s` : usual.replace(formatNumber(value * scale), print(value, digits))
+  return isSeconds
+    ? `${print(value, digits)} s`
+    : replaceNumber(usual, unit, formatNumber(value * scale), print(value, digits))
 }
 
 /** Like `formatQuantity`, but keeps three significant digits below 1, so that a small setting is not shown as 0. */
 export function formatSetting(value: number, unit: Unit): string {
   const shown = unit === 'share' ? value * 100 : value
-  return formatQuantity(value, unit).replace(formatNumber(shown), formatSignificant(shown))
+  return replaceNumber(formatQuantity(value, unit), unit, formatNumber(shown), formatSignificant(shown))
 }
 
 /** Removes the plural ending of a regular noun. A rate such as "/s" is unchanged. */
@@ -125,9 +127,15 @@ export const singular = (noun: string): string => noun.replace(/\Bs$/, '')
 /** Formats a value, such as a mean count, as the nearest whole number. */
 export const formatRounded = (value: number): string => formatNumber(Math.round(value))
 
+/** The noun agrees with the number as it is printed, which can be rounded to 1. */
+const addNoun = (number: string, noun: string): string => `${number} ${number === '1' ? singular(noun) : noun}`
+
+/** Replaces the number in a formatted quantity with a more exact one. */
+const replaceNumber = (quantity: string, unit: Unit, rounded: string, exact: string): string =>
+  unit !== 'ms' && quantity === addNoun(rounded, unit) ? addNoun(exact, unit) : quantity.replace(rounded, exact)
+
 /** Formats a count with a singular or plural noun: "1 call", "3 calls". */
-export const formatCount = (count: number, noun: string): string =>
-  `${formatNumber(count)} ${count === 1 ? singular(noun) : noun}`
+export const formatCount = (count: number, noun: string): string => addNoun(formatNumber(count), noun)
 
 /** Chooses the singular or plural form of a word for a count. */
 export const pluralize = (count: number, one: string, many: string): string => (count === 1 ? one : many)

@@ -20,7 +20,7 @@ import {
   QUESTION_REACH,
   type Question,
 } from './investigation.ts'
-import { type Consequence, recallHarm } from './past-harm.ts'
+import { type Consequence, omitRepeats, recallHarm } from './past-harm.ts'
 import type { HarmSpan, WhyExplanation } from './protocol.ts'
 import { tellMove } from './step.ts'
 
@@ -36,12 +36,17 @@ export interface WhyQuery extends Question {
 }
 
 /** Returns what the user's actions are doing to the run or, if nothing, what they did. A step alone can be routine. */
-function* findBackground(inspected: Inspected, harms: readonly HarmSpan[]): Generator<number, Consequence | undefined> {
+function* findBackground(
+  inspected: Inspected,
+  harms: readonly HarmSpan[],
+  told: string,
+): Generator<number, Consequence | undefined> {
   const { simulation } = inspected.run
   const caption = readCaption(inspected.lab, simulation)
   const { causes, story } = (yield* investigate(inspected, askAbout(caption), simulation, BACKGROUND_REACH))!
-  const past = isCalm(caption) ? yield* recallHarm(inspected, caption, harms) : undefined
-  return past ?? (causes.controls.length > 0 && story ? { controls: causes.controls, text: story } : undefined)
+  const past = isCalm(caption) ? yield* recallHarm(inspected, caption, harms, told) : undefined
+  const text = omitRepeats(story ?? '', told)
+  return past ?? (causes.controls.length > 0 && text ? { controls: causes.controls, text } : undefined)
 }
 
 const lacks = (controls: readonly ControlUses[]) => (uses: ControlUses) =>
@@ -68,15 +73,18 @@ function* tellAccount(
     consequence.text,
   ]
   const hasActed = used.length > 0 && !isSystem(lab)
-  const result = [story ?? step?.reason ?? move ?? []].flat()
-  const past = hasActed && caption && isCalm(caption) ? yield* recallHarm(inspected, caption, harms) : undefined
+  // A reason can call the actor “it”, so after an action it needs the step's title, which names the actor.
+  const reason = controls.length > 0 ? (move ?? step?.reason) : (step?.reason ?? move)
+  const result = [story ?? reason ?? []].flat()
+  const told = result.join(' ')
+  const past = hasActed && caption && isCalm(caption) ? yield* recallHarm(inspected, caption, harms, told) : undefined
   if (past) return [...tell(past, []), ...controls.filter(lacks(past.controls)).map(describe), ...result]
 
   // A step's reason gives only the last link, which can be a recovery.
   const bridge = controls.length > 0 && step && story === undefined ? [LED_HERE] : []
   const own = [...controls.map(describe), ...bridge, ...result]
   const isTold = controls.length > 0 && story !== undefined
-  const background = hasActed && step && !isTold ? yield* findBackground(inspected, harms) : undefined
+  const background = hasActed && step && !isTold ? yield* findBackground(inspected, harms, told) : undefined
   if (background) return [...own, BACKGROUND, ...tell(background, controls)]
   return isTooFarBack ? [...own, TOO_FAR_BACK] : own
 }

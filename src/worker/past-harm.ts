@@ -67,6 +67,14 @@ function listHarmTimes(
   return beforeRevert > actTimes[0]! ? [...harmed, beforeRevert] : harmed
 }
 
+const listSentences = (text: string): readonly string[] => text.match(/\S.*?(?:\.(?= )|$)/g) ?? []
+
+/** Returns a text without the sentences that it repeats, or that `told` has. */
+export function omitRepeats(text: string, told: string): string {
+  const known = new Set(listSentences(told))
+  return [...new Set(listSentences(text))].filter((sentence) => !known.has(sentence)).join(' ')
+}
+
 /** What some of the user's actions caused. */
 export interface Consequence {
   readonly controls: readonly ControlUses[]
@@ -75,12 +83,13 @@ export interface Consequence {
 
 /**
  * Asks Why at a time when a fault showed in the caption. It can be over before the user asks about it, and the account
- * of the current, calm caption alone would suggest that it did nothing.
+ * of the current, calm caption alone would suggest that it did nothing. `told` is the rest of the account.
  */
 export function* recallHarm(
   inspected: Inspected,
   current: Caption,
   harms: readonly HarmSpan[],
+  told: string,
 ): Generator<number, Consequence | undefined> {
   const { budget, history, lab, run } = inspected
   const { acted, now } = run.simulation
@@ -92,7 +101,8 @@ export function* recallHarm(
     if (isCalm(caption) && caption.kind === current.kind) continue
     const { causes, story } = (yield* investigate(inspected, askAbout(caption), then, BACKGROUND_REACH))!
     if (causes.controls.length === 0) continue
-    const quote = [caption.text.replaceAll('**', ''), ...(story ? [story] : [])].join(' ')
+    const quote = omitRepeats(`${caption.text.replaceAll('**', '')} ${story ?? ''}`.trim(), told)
+    if (quote === '') continue
     return { controls: causes.controls, text: `The result, at ${formatTimestamp(time)}: “${quote}” That has passed.` }
   }
   return undefined

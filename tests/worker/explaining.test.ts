@@ -7,6 +7,7 @@ import type { PlannedAct } from '../../src/contract/preset.ts'
 import { formatStepResult } from '../../src/contract/step.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
+import { hysteresis } from '../../src/labs/hysteresis/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
@@ -65,6 +66,20 @@ describe('Why', () => {
     expect(askWhy(session).account!.join(' ')).toMatch(/allows probes\. In the run as a whole: The backend was down/)
   })
 
+  test('gives a step’s title between the action and the reason, which can call the actor “it”', () => {
+    const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
+    session.handle({ id: 0, kind: 'transition', budget: Infinity })
+    expect(askWhy(session).account!.join(' ')).toContain(
+      'That led to this step. Open → Half-open. The recovery timeout',
+    )
+  })
+
+  test('does not quote a sentence about past harm that it also says about the present', () => {
+    const account = askWhy(openPlay(hysteresis, [{ at: 3000, set: { noise: 0.12 } }], 31_800)).account!.join(' ')
+    expect(account).toContain('That has passed.')
+    expect(account.match(/The switch sees only noisy readings/g)).toHaveLength(1)
+  })
+
   test('does not ascribe a scheduled act to the user', () => {
     const acts = [{ at: 2000, do: 'kill' }]
     const { why } = openPlay(circuitBreaker, acts, 8000).handle({ id: 0, kind: 'why', scheduled: acts })
@@ -119,4 +134,6 @@ test('the state strip is not green while the caption reports failures', () => {
 test('two compared numbers are printed with enough digits to differ', () => {
   expect(formatApart(0.8004, 0.8, 'share')).not.toBe(formatApart(0.8, 0.8004, 'share'))
   expect(formatApart(0.97, 0.8, 'share')).toBe('97%')
+  expect(formatApart(0.999, 1, 'tokens')).toBe('0.999 tokens')
+  expect(formatApart(1.001, 3, 'tokens')).toBe('1 token')
 })

@@ -1,4 +1,4 @@
-import { formatNumber, formatQuantity } from '../../../base/units.ts'
+import { formatCount, formatNumber, formatQuantity } from '../../../base/units.ts'
 import type { LimiterEvent } from '../model/events.ts'
 
 /** Returns a one-line description of an event for the log. */
@@ -23,7 +23,7 @@ export function describeEvent(event: LimiterEvent): string {
     case 'tracked':
       return 'The selected user sent a call'
     case 'setTokens':
-      return `The bucket was set to ${formatNumber(event.tokens)} tokens`
+      return `The bucket was set to ${formatCount(event.tokens, 'tokens')}`
     case 'forget':
       return 'All limiters were reset'
     case 'setBack':
