@@ -60,10 +60,13 @@ const strained = defineCaption(
   'caution',
   (load: Load) => `Requests wait in the queue. ${describeLoad(load)}`,
 )
+/** A collapse counts successes, so the other requests may have failed or may still be waiting for a retry. */
 const collapsed = defineCaption(
   'collapsed',
   'failed',
-  (load: Load) => `Most recent requests failed. ${describeLoad(load)}`,
+  (load: Load & { readonly retriesAll: boolean }) =>
+    `${load.retriesAll ? 'Attempts timed out, and clients retry them' : 'Most recent requests have not succeeded'}. ` +
+    describeLoad(load),
 )
 
 function measureLoad(world: FeedbackWorld): Load {
@@ -92,7 +95,9 @@ export function caption(run: FeedbackRunState): Caption {
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
   const load = measureLoad(world)
   if (world.state === 'strained') return strained(load, latest(condition.strains, condition.recovers))
-  return collapsed(load, latest(call.leaves, call.holds, condition.collapses))
+  const isRecent = (part: number): boolean => isRecentFailure(now - last(part))
+  const retriesAll = isRecent(call.expires) && !isRecent(call.leaves) && !isRecent(call.holds)
+  return collapsed({ ...load, retriesAll }, latest(call.leaves, call.holds, condition.collapses))
 }
 
 /** A short queue does not mean that every request succeeds. */

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
+import { watchPlay } from '../watch-play.ts'
 import { play } from './run.ts'
 
 test.each<readonly [string, Partial<PressureParams>]>([
@@ -16,4 +17,11 @@ test.each<readonly [string, Partial<PressureParams>]>([
     backpressure.caption(createRunState(backpressure, play(8000, input) as never) as never).text
   expect(caption(set)).toContain(words)
   expect(caption({})).not.toContain(words)
+})
+
+test('the caption says why the producers are still paused when backpressure ends', () => {
+  const at = watchPlay(backpressure, { slowdown: 7.5 })
+  let second = 0
+  while (second < 30 && at(second).count('machine.relaxes') === 0) second += 0.1
+  expect(at(second).caption.text).toContain('react 300 ms later, and now send 0 items per second')
 })

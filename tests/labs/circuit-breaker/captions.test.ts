@@ -109,7 +109,10 @@ describe('the half-open caption reports probe progress', () => {
 
   test('results, calls in flight and the half-open timeout', () => {
     const library = { profile: 'resilience4j', slowAfter: 1000, probes: 4 } as const
-    expect(probing(library, 2)).toContain('probing the backend: 2 of 4 results are in, waiting for the next call.')
+    expect(probing(library, 2)).toBe(
+      'Earlier, 10 of the last 10 calls failed. The half-open breaker is probing: 2 of 4 results are in, ' +
+        'waiting for the next call.',
+    )
     const hanging = probing({ ...library, halfOpenLongest: 5000 }, 4, 2)
     expect(hanging).toContain('0 of 4 results are in, 4 in flight, all other calls are rejected.')
     expect(hanging).toContain('If still undecided, it reopens at 00:11.2.')

@@ -14,3 +14,11 @@ test('the caption tells errors from a retry storm', () => {
     'Only the retries',
   )
 })
+
+test('the caption does not report failed requests while retries save them', () => {
+  const { caption, probe } = watchPlay(lab, {}, { at: 4200, do: 'pause' })(6.5)
+  expect(probe('lost')).toBe(0)
+  expect(caption.text).toMatch(/^Attempts timed out, and clients retry them\./)
+  const withoutRetries = watchPlay(lab, { tries: 0 }, { at: 4200, do: 'pause' })(6.5)
+  expect(withoutRetries.caption.text).toMatch(/^Most recent requests have not succeeded\./)
+})

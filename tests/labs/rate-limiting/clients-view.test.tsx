@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { Backend } from '../../../src/labs/rate-limiting/view/Backend.tsx'
 import { readSystem } from '../../../src/labs/rate-limiting/view/data.ts'
 import { arrangeLimiter } from '../../../src/labs/rate-limiting/view/layout.ts'
 import { Clients } from '../../../src/labs/rate-limiting/view/Road.tsx'
@@ -19,4 +20,13 @@ test('clients that lost calls in a past burst recover in Play, and stay marked i
     )
   expect(draw(true)).not.toContain('data-tone="failed"')
   expect(draw(false)).toContain('data-tone="failed"')
+})
+
+test('without the limiter, the backend is not over a limit', () => {
+  const burst = { at: 1000, do: 'burst', with: { calls: 100, user: 1 } }
+  const run = play(begin({ focus: 'tokenBucket', pattern: 'none', background: 0, limiting: false }, [burst]), 1500)
+  const system = readSystem(run.world, run.params, run.now)
+  const markup = renderToStaticMarkup(<Backend system={system} allowed={100} otherPeak={0} isShort={false} />)
+  expect(markup).toContain('with limiter')
+  expect(markup).not.toContain('over limit')
 })

@@ -47,7 +47,7 @@ const queued = (depth: number): string => `${formatCount(depth, 'items')} ${plur
 const describeWait = ({ depth, oldestWait }: Queue): string =>
   depth === 0 ? 'nothing is waiting' : `${queued(depth)}, the oldest for ${formatDuration(Math.round(oldestWait))}`
 const describeRate = (sendRate: number): string =>
-  `The producers now send ${formatCount(Math.round(sendRate * 10) / 10, 'items')} per second.`
+  `now send ${formatCount(Math.round(sendRate * 10) / 10, 'items')} per second`
 
 const stopped = defineCaption(
   'stopped',
@@ -137,10 +137,13 @@ const onCredit = defineCaption(
 const pressuring = defineCaption(
   'pressuring',
   'caution',
-  ({ isCycling, sendRate }: Numbers<'sendRate'> & { readonly isCycling: boolean }) =>
+  ({ feedbackDelay, isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) =>
     isCycling
-      ? `**Backpressure** switches on and off as the queue fills and drains. ${describeRate(sendRate)}`
-      : `**Backpressure** started, and its signal slows the producers once it reaches them. ${describeRate(sendRate)}`,
+      ? '**Backpressure** switches on and off as the queue fills and drains. ' +
+        `The producers ${feedbackDelay > 0 ? `react ${formatDuration(feedbackDelay)} later, and ` : ''}` +
+        `${describeRate(sendRate)}.`
+      : '**Backpressure** started, and its signal slows the producers once it reaches them. ' +
+        `The producers ${describeRate(sendRate)}.`,
 )
 
 const blocking = defineCaption(
@@ -242,7 +245,11 @@ function describePressure(
   if (values.reaction === 'ignore') return ignored(queue, event)
   if (values.reaction === 'credit') return onCredit(queue, event)
   return pressuring(
-    { isCycling, sendRate: world.producers.reduce((sum, _, index) => sum + rateAt(world, values, index), 0) },
+    {
+      isCycling,
+      feedbackDelay: values.feedbackDelay,
+      sendRate: world.producers.reduce((sum, _, index) => sum + rateAt(world, values, index), 0),
+    },
     event,
   )
 }

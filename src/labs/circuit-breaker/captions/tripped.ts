@@ -92,22 +92,23 @@ function describeProbing({
     decidesAt === undefined
       ? ''
       : ` If still undecided, it ${thenOpens ? 'reopens' : 'closes'} at ${formatEventTime(decidesAt)}.`
-  return `It is **probing** the backend: ${formatNumber(probesDone)} of ${progress}, ${waits}.${limit}`
+  return `The half-open breaker is **probing**: ${formatNumber(probesDone)} of ${progress}, ${waits}.${limit}`
 }
 
-/** Half-open can be over in milliseconds, so it keeps the sentence about the opening and replaces only the rest. */
+/** Half-open can be over in milliseconds, so it shares a kind with Open, and tells the cause of the opening as past. */
 const tripped = defineCaption(
   'tripped',
   ({ isProbing }) => (isProbing ? 'caution' : 'failed'),
   (figures: Opening & ((Open & { readonly isProbing: false }) | (Probing & { readonly isProbing: true }))) => {
     const { hasWaited, limit, rule, seen } = figures
     const verb = ['timeout', 'ignoredProbe', 'failedProbes', 'slowProbes'].includes(rule) ? 'reopened' : 'opened'
-    const start = `${describeCause(figures)}, so the breaker`
-    if (figures.isProbing) return `${start} ${verb}. ${describeProbing(figures)}`
+    const cause = describeCause(figures)
+    if (figures.isProbing)
+      return `Earlier, ${cause.charAt(0).toLowerCase()}${cause.slice(1)}. ${describeProbing(figures)}`
     const excess = hasWaited
       ? ` Its threshold of ${formatNumber(limit)} applies only after ${formatCount(seen, 'calls')}.`
       : ''
-    return `${start} **${verb}**.${excess} ${describeWait(figures)}`
+    return `${cause}, so the breaker **${verb}**.${excess} ${describeWait(figures)}`
   },
 )
 

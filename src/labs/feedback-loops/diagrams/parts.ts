@@ -40,7 +40,7 @@ export const condition = defineMachine({
     collapses: {
       from: ['steady', 'strained'],
       to: 'collapsed',
-      label: 'most fail',
+      label: 'few succeed',
       description: 'Fewer than half of the requests in the last 2 s succeeded.',
       numbers: ['answered:share', 'work:ms'],
       message: 'Only {answered} of requests succeeded; the queue holds {work} of work',

@@ -21,7 +21,7 @@ interface BackendProps {
 export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
   // Play follows the latest window. A lesson or a task judges the busiest one.
   const showsPeak = !usePictureControls().hasSliders
-  const { capacity, limits, now, received, rows, senders, window } = system
+  const { capacity, isLimiting, limits, now, received, rows, senders, window } = system
   const { bound, peak, peakAt } = rows[0]!
   const isKnown = capacity > 0
   const most = isKnown ? capacity : bound
@@ -33,14 +33,16 @@ export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
     )
   const count = showsPeak ? peak : received
   const excess = Math.max(0, count - most)
-  const isOver = received > most || (peak > most && now - peakAt < window)
+  // Without the limiter, its limit is only a mark to compare with.
+  const hasLimit = isKnown || isLimiting
+  const isOver = hasLimit && (received > most || (peak > most && now - peakAt < window))
   return (
     <ServiceBox
       title="Backend"
       state={isOver ? ['failed', isKnown ? 'overloaded' : 'over limit'] : undefined}
       note={
         <>
-          <i className="limiter-limit" /> {isKnown ? 'can handle' : 'limit'}{' '}
+          <i className="limiter-limit" /> {isKnown ? 'can handle' : isLimiting ? 'limit' : 'with limiter'}{' '}
           <span>
             {formatNumber(most)} in {formatDuration(window)}
           </span>
