@@ -43,10 +43,10 @@ test('pressing P pauses the holder, and every view renders', async ({ page }) =>
     'Timeline of holders',
     'Safety with fencing',
     'Lock acquisition',
-    'Renewal and write sequence',
+    'Renewals and writes',
     'Token state machine',
     'Client states',
-    'Token check at the storage',
+    'Storage token check',
     'Message timeline',
   ]) {
     await openView(page, tab)

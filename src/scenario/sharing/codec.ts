@@ -11,8 +11,9 @@ import { parseLink } from './link-text.ts'
 import { compressText, withPackedText } from './packing.ts'
 import { readScenario, type ScenarioReadResult } from './read.ts'
 
-/** Serialised acts longer than this are compressed. */
-const MAX_ACTS_LENGTH = 300
+/** Serialised acts longer than this are compressed: in a whole link, and in a short one, which must fit in a chat message. */
+const MAX_ACTS_LENGTH = 1_500
+const MAX_SHORT_ACTS_LENGTH = 300
 
 /** The pages besides the home page and the labs. */
 export const pages = ['glossary', 'about', 'reflection', 'present', 'course', 'drill'] as const
@@ -37,7 +38,7 @@ export function encodeLink(shared: SharedScenario, named?: AnyLab): string {
   const { lab, semantics, seed, acts } = shared.scenario
   const params = named ? withoutSpecValues(named, shared.scenario.params) : shared.scenario.params
   const pairs = pairsOf({ v: FORMAT_VERSION, s: semantics, seed, ...withPackedText(params) })
-  return `/${encodeComponent(lab)}${queryOf([...pairs, ...(acts.length > 0 ? actPairs(acts) : []), ...studyPairs(shared)])}`
+  return `/${encodeComponent(lab)}${queryOf([...pairs, ...(acts.length > 0 ? actPairs(acts, MAX_ACTS_LENGTH) : []), ...studyPairs(shared)])}`
 }
 
 function withoutSpecValues(lab: AnyLab, params: Scenario['params']): Scenario['params'] {
@@ -58,7 +59,7 @@ export function encodeShortLink(shared: SharedScenario, lab: AnyLab): string {
   if (presets.length === 0) return encodeLink(shared, lab)
   const { [SPEC]: _, ...settings } = params
   const values = Object.entries({ seed, ...withPackedText(settings) })
-  const allActs = actPairs(acts)
+  const allActs = actPairs(acts, MAX_SHORT_ACTS_LENGTH)
   const study = studyPairs(shared)
   const links = presets.map(({ key }) => {
     const preset = presetScenario(lab, key)
@@ -79,14 +80,14 @@ function addedActs(input: Scenario['acts'], acts: Scenario['acts']): Pairs | und
   const known = new Set(input.map((act) => serializeActs([act])))
   const added = acts.filter((act) => !known.has(serializeActs([act])))
   const text = serializeActs(added)
-  if (text.length > MAX_ACTS_LENGTH || serializeActs(sortActs([...input, ...added])) !== serializeActs(acts))
+  if (text.length > MAX_SHORT_ACTS_LENGTH || serializeActs(sortActs([...input, ...added])) !== serializeActs(acts))
     return undefined
   return text === '' ? [] : [[input.length === 0 ? 'acts' : 'plus', text]]
 }
 
-function actPairs(acts: Scenario['acts']): Pairs {
+function actPairs(acts: Scenario['acts'], maxLength: number): Pairs {
   const text = serializeActs(acts)
-  return [text.length > MAX_ACTS_LENGTH ? ['packed', compressText(text)] : ['acts', text]]
+  return [text.length > maxLength ? ['packed', compressText(text)] : ['acts', text]]
 }
 
 const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without }: SharedScenario): Pairs =>

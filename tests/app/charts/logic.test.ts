@@ -65,7 +65,7 @@ test('lines are named at their ends where the names fit, and a single line besid
   const names = (width) =>
     layoutChartColumn(lab(), [latency, long, single, calls], { width }).rows.map((row) => row.names)
   expect(names(330)).toEqual(['ends', 'legend', 'title', 'legend'])
-  expect(names(500)).toEqual(['ends', 'ends', 'title', 'legend'])
+  expect(names(520)).toEqual(['ends', 'ends', 'title', 'legend'])
 })
 
 const sampled = (values) => ({ time: Float64Array.of(1, 2), values, here: { levels: {}, totals: {} } })

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import {
+  compareSettings,
   setSecondRunParam,
-  startComparison,
   stopComparing,
   useComparison,
   useSecondRun,
@@ -56,7 +56,7 @@ test('changing the observed subject preserves the position, pause point, zoom an
 })
 
 test('changing the observed subject in the second run applies to both runs', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam('watched', 7)
   await settle()
   expect(useComparison.getState().overrides).toEqual({})

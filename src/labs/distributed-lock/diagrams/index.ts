@@ -163,7 +163,7 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
   },
   {
     key: 'holding',
-    tab: 'Renewal and write sequence',
+    tab: 'Renewals and writes',
     highlight: sequenceHighlight('holding'),
     describeMove: markClient,
   },
@@ -185,7 +185,7 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
   },
   {
     key: 'storage',
-    tab: 'Token check at the storage',
+    tab: 'Storage token check',
     highlight: storageHighlight,
     omits: storageOmits,
     describeMove: markClient,

@@ -18,6 +18,7 @@ export const solutions: readonly Solution<typeof params>[] = [
     limits: 'It omits the network, anti-entropy and the other stop rules.',
     requires: {
       rumors: [true],
+      forwards: [true],
       interest: ['kept', 'counter'],
       response: ['feedback'],
       counts: ['consecutive'],
