@@ -44,7 +44,7 @@ async function digestOf([link, timestamp]: readonly [string, string]): Promise<s
     const digest = await waitFor('dialog [data-testid="digest"]', /^\w{16}$/)
     const run = document.querySelector('dialog .link-field input')?.getAttribute('value')
     document.querySelector<HTMLElement>('dialog [aria-label="Close"]')?.click()
-    if (run?.endsWith(`#${link}`)) return digest.textContent
+    if (run?.includes(`#${link.replace(/end$/, 'picture=')}`)) return digest.textContent
   }
   throw new Error(`${link} is shared as another link`)
 }

@@ -90,6 +90,8 @@ async function bundleChunks(input, outDir) {
           chunkFileNames: '[name]-[hash].js',
           // Editors read the API's documentation from its type declarations.
           comments: { jsdoc: false },
+          // Names stay, so that a stack trace can be read.
+          minify: { compress: false, mangle: false, codegen: { removeWhitespace: true } },
         },
       },
     },
