@@ -82,9 +82,11 @@ export const behaviourRules: readonly ContractRule[] = [
             const value = read(probe, run)
             if (Number.isFinite(value)) seen.add(key)
             else if (!Number.isNaN(value)) yield `${key} is ${value} in ${name} at ${run.now} ms`
-            if (probe.kind === 'count' && !(value >= (before.get(key) ?? 0)))
-              yield `${key} decreases to ${value} in ${name}`
-            before.set(key, value)
+            // Such a probe is one counter for each option of the setting that selects it.
+            const counter = probe.selectedBy ? `${key} of ${run.params[probe.selectedBy]}` : key
+            if (probe.kind === 'count' && !(value >= (before.get(counter) ?? 0)))
+              yield `${counter} decreases to ${value} in ${name}`
+            before.set(counter, value)
           }
         }
       }

@@ -42,15 +42,20 @@ test.each(diagrams.filter(({ file }) => file !== 'hysteresis.own.json'))(
     const drawings: PrerenderedDrawing[] = JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
     const reserved = diagram.reserves ?? []
     const { lesson }: { lesson: Lesson } = await import(`../../../src/labs/${lab.id}/course/steps.ts`)
-    const keys = lesson.steps.flatMap(({ scenario, screen }) => {
+    const layouts = lesson.steps.flatMap(({ scenario, screen }) => {
       const { params } = buildScenario(lab, scenario)
       if (findStepDiagram(lab, screen, params) !== diagram.key) return []
+      // The branch of each algorithm is a diagram of its own, and may have its own layout.
+      const branch = diagram.omits ? '' : String(diagram.unselected?.(params))
       return [[], reserved].map((taken) => {
         const omit = listHiddenEdges(diagram, params, (part) => taken.includes(part), true)
-        return selectPrerendered(drawings, lab, diagram, { compact: !screen.nested, omit, reserved })[0]!.key
+        const { key } = selectPrerendered(drawings, lab, diagram, { compact: !screen.nested, omit, reserved })[0]!
+        return { branch, key }
       })
     })
-    expect(new Set(keys).size).toBe(keys.length > 0 || diagram.reserves ? 1 : 0)
+    const branches = new Set(layouts.map(({ branch }) => branch))
+    const distinct = new Set(layouts.map(({ branch, key }) => `${branch} ${key}`))
+    expect(distinct.size).toBe(Math.max(branches.size, diagram.reserves ? 1 : 0))
   },
 )
 
