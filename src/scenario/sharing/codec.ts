@@ -38,7 +38,8 @@ export function encodeLink(shared: SharedScenario, named?: AnyLab): string {
   const { lab, semantics, seed, acts } = shared.scenario
   const params = named ? withoutSpecValues(named, shared.scenario.params) : shared.scenario.params
   const pairs = pairsOf({ v: FORMAT_VERSION, s: semantics, seed, ...withPackedText(params) })
-  return `/${encodeComponent(lab)}${queryOf([...pairs, ...(acts.length > 0 ? actPairs(acts, MAX_ACTS_LENGTH) : []), ...studyPairs(shared)])}`
+  const planned = acts.length > 0 ? actPairs(acts, MAX_ACTS_LENGTH) : []
+  return `/${encodeComponent(lab)}${queryOf([...pairs, ...planned, ...studyPairs(shared)])}`
 }
 
 function withoutSpecValues(lab: AnyLab, params: Scenario['params']): Scenario['params'] {
