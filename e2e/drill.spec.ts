@@ -1,10 +1,10 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Page, test } from '@playwright/test'
 import { createExercise } from '../src/system/drills/create-exercise.ts'
 import { Dice } from '../src/system/drills/dice.ts'
 import { decodeDrill, drillId, encodeDrill } from '../src/system/drills/link.ts'
 import { choosePatterns } from '../src/system/drills/outages/plant.ts'
 import { system } from '../src/system/lab.ts'
-import { button, collectErrors, expectAccessible } from './page.ts'
+import { button, collectErrors, expectAccessible, tabTo } from './page.ts'
 
 /** Finds a small drill whose pool is too small, so that the journeys do not depend on the generator's details. */
 async function findDrill() {
@@ -18,15 +18,6 @@ async function findDrill() {
 const verdict = (page: Page) => page.locator('.task-verdict')
 const node = (page: Page, name: string) =>
   page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: new RegExp(`^${name}(,|:|$)`, 'i') })
-
-async function tabTo(page: Page, target: Locator) {
-  await target.waitFor()
-  for (let presses = 0; presses < 200; presses += 1) {
-    if (await target.evaluate((element) => element === document.activeElement)) return
-    await page.keyboard.press('Tab')
-  }
-  throw new Error(`Tab does not reach ${target}`)
-}
 
 test('a learner completes a generated drill with the keyboard, and only evidence shows the cause', async ({ page }) => {
   const { exercise, key, seed, value } = await findDrill()

@@ -187,8 +187,11 @@ export async function expectAccessible(page: Page): Promise<void> {
   expect.soft(await findViolations(page)).toEqual([])
 }
 
+/** Presses a key until the target has the focus. A page's tab stops vary with the run, as Why has one for each cause. */
 export async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
-  for (let presses = 0; presses < 30; presses += 1) {
+  await target.waitFor()
+  const controls = await page.locator('a[href], button, input, select, textarea, summary, [tabindex]').count()
+  for (let presses = 0; presses < controls; presses += 1) {
     if (await target.evaluate((element) => element === document.activeElement)) break
     await page.keyboard.press(key)
   }
