@@ -249,7 +249,7 @@ const systemPaths = (names) => `^src/system/(${names.flatMap((name) => systemLay
 /** The modules of a lab that only its `tools.ts` needs. */
 const labTools = '(tools|exporters|importers)[./]'
 /** The modules of src/design that labs import. */
-const eagerDesignFiles = '(design-slot|driver|conventions|words|code/project)[.]ts$'
+const eagerDesignFiles = '(design-slot|driver|conventions|words|plain-words|code/project)[.]ts$'
 
 const browserCode = { path: '^src/', pathNot: '^src/(api|cli|tooling)/' }
 

@@ -196,6 +196,11 @@ export interface Lab<
   readonly semantics: number
   /** What changed with each increase of `semantics`, and which runs it can affect. */
   readonly corrections?: readonly Correction<P>[]
+  /**
+   * Space-separated keys that the lab had when its digest was first released. They must never change. In the keys that
+   * a system generates, `*` stands for a name.
+   */
+  readonly digestKeys?: Readonly<Record<'parts' | 'probes', string>>
   readonly params: P
   readonly acts: Readonly<Record<string, Act<P, Event>>>
   readonly model: Model<Values<P>, World, Event, Stream>

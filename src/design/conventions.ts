@@ -1,4 +1,5 @@
-import { toPlainWords, type Words } from './words.ts'
+import { toPlainWords } from './plain-words.ts'
+import type { Words } from './words.ts'
 
 /** An informally labeled transition. `from` and `to` are keys of `Conventions.states`, if the names are conventional. */
 export interface InformalArrow {

@@ -4,8 +4,9 @@ import type { DiagnosticCollector } from './diagnostics.ts'
 import { readBranch } from './flowchart.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
 import { type DiagramOutline, getOrDeclareState, type OutlineLabel, type OutlineState } from './outline.ts'
+import { toPlainWords } from './plain-words.ts'
 import type { CompileContext } from './rule.ts'
-import { type Outcome, opposite, readWords, toPlainWords } from './words.ts'
+import { type Outcome, opposite, readWords } from './words.ts'
 
 /** Bounds the search, because the number of paths can grow exponentially. */
 const MAX_STEPS = 3000

@@ -1,8 +1,9 @@
 import { AT_ONCE, type InformalArrow } from './conventions.ts'
 import { type DiagnosticCollector, RuleError } from './diagnostics.ts'
 import type { OutlineLabel } from './outline.ts'
+import { affirmDenied, dropDenied, toPlainWords } from './plain-words.ts'
 import { type CompileContext, compileRule, parseAssignment, splitActions, splitRule } from './rule.ts'
-import { affirmDenied, dropDenied, listQuantities, readWords, splitAlternatives, toPlainWords } from './words.ts'
+import { listQuantities, readWords, splitAlternatives } from './words.ts'
 
 /** Returns the error that a rule has when it is read literally, if any. */
 export function findRuleError(text: string, context: CompileContext): RuleError | undefined {

@@ -1,3 +1,5 @@
+import { anyOf, toPlainWords } from './plain-words.ts'
+
 export type Outcome = 'success' | 'failure'
 export type Comparison = '>' | '>=' | '<' | '<='
 
@@ -32,28 +34,7 @@ export interface Words {
   readonly isManual: boolean
 }
 
-/** Joins patterns into one that matches any of them. */
-export const anyOf = (...patterns: readonly RegExp[]): RegExp =>
-  new RegExp(patterns.map(({ source }) => source).join('|'))
-
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ')
-const ENTITIES: Readonly<Record<string, string>> = { gt: '>', lt: '<', ge: '>=', le: '<=' }
-
-/** Converts a label or name to lower-case words, without markup, quotes and emoji. */
-export const toPlainWords = (label: string): string =>
-  label
-    .replace(/<br ?\/?>|\\n/gi, ', ')
-    .replace(/<\/?(?:b|i|u|em|strong|small|code)>/gi, '')
-    .replace(/[&#](gt|lt|ge|le);/g, (_, name: string) => ENTITIES[name]!)
-    .replace(/-*->|→/g, ' to ')
-    .replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})|_|(?<=[\p{L}\d])-(?=\p{L})/gu, ' ')
-    .toLowerCase()
-    .replace(/[≥⩾]/g, '>=')
-    .replace(/[≤⩽]/g, '<=')
-    .replace(/n['’]t\b/g, ' not')
-    .replace(/[^\p{L}\d<>=%.,/()+|&-]+/gu, ' ')
-    .trim()
-
 const FAILURE = anyOf(
   /\b(?:fail(?!over|back)|err(?:or|s?\b)|exception|fault|unsuccessful|unhealthy|unavailable)/,
   /\b(?:unreachable|miss(?:ed|es)|bad\b|broken|ko\b|still down)/,
@@ -63,14 +44,6 @@ const SUCCESS = anyOf(
   /\b(?:good\b|restored|is back|recovery (?:confirmed|verified|detected))/,
 )
 const NEGATION = /\b(?:no|not|without|never) (?:\w+ )?$/
-/** What a label denies: the rest of a clause after “without”, or the word after “no”. */
-const DENIAL = /\b(?:without|never|regardless of|ignoring|skip(?:ping)?) ([^,/()]*)|\b(?:no|not) (\w+)/g
-
-/** Removes from plain words whatever they deny. */
-export const dropDenied = (text: string): string => text.replace(DENIAL, '').trim()
-
-/** Turns the denials in plain words into statements. */
-export const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2')
 
 const THRESHOLD = anyOf(
   /thresh|\blimit\b|\bmax|too (?:many|high)|enough|sufficient|repeated|multiple|several/,

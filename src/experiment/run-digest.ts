@@ -4,13 +4,6 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { Digest } from '../sim/digest.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import digestKeys from './digest-keys.json' with { type: 'json' }
-
-/**
- * Space-separated keys that each lab had when its digest was first released. Existing entries must never change.
- * In the keys that a system generates, `*` stands for a name.
- */
-const frozenKeys = new Map(Object.entries(digestKeys))
 
 const toPattern = (keys: string): RegExp =>
   new RegExp(`^(?:${keys.replaceAll('.', '\\.').replaceAll('*', '[^.]+').replaceAll(' ', '|')})$`)
@@ -21,7 +14,7 @@ const toPattern = (keys: string): RegExp =>
  */
 export function listDigestKeys(lab: AnyLab, kind: 'parts' | 'probes'): readonly string[] {
   const keys = kind === 'parts' ? lab.partRegistry.names : Object.keys(lab.probes)
-  const frozen = frozenKeys.get(lab.id)?.[kind]
+  const frozen = lab.digestKeys?.[kind]
   if (frozen === undefined) return [...keys].sort()
   const pattern = toPattern(frozen)
   return keys.filter((key) => pattern.test(key) || key.startsWith(`${DESIGN}.`)).sort()

@@ -5,6 +5,7 @@ import { incidentChallenges } from './examples/incidents/index.ts'
 import { presets } from './examples/presets.ts'
 import { newSystem, scratch } from './examples/scratch.ts'
 import { corrections } from './model/corrections.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 
 /** A graph of services and mechanisms that the user describes in YAML. */
 export const system = defineDerivedLab({
@@ -14,6 +15,7 @@ export const system = defineDerivedLab({
   question: 'How do timeouts, retries, breakers and autoscalers interact in your own architecture?',
   semantics: 5,
   corrections,
+  digestKeys,
   example,
   compile: compileText,
   importSpec: async (files, options) => {

@@ -9,6 +9,7 @@ import type { TraceEvidence } from '../system/import/trace-evidence.ts'
 import type { DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
+import { loadExplainer } from './why-loader.ts'
 
 /** A message to the worker: a session request, a job, the ID of a lab to preload, or an import to read or check. */
 export type WorkerMessage =
@@ -43,6 +44,7 @@ async function respond(request: Request): Promise<void> {
   try {
     if (request.kind === 'open') await fetchLab(request.scenario.lab)
     if (request.kind === 'open' || request.kind === 'act') await fetchRunners(request)
+    if (request.kind === 'why') await loadExplainer().catch(failToLoad)
     if (request.kind === 'open') answer({ id: request.id, begun: true })
     const frame = session.handle(request)
     answer(omitUnchangedSettings(frame, newest))

@@ -24,6 +24,8 @@ import { type Consequence, omitRepeats, recallHarm } from './past-harm.ts'
 import type { HarmSpan, WhyExplanation } from './protocol.ts'
 import { tellMove } from './step.ts'
 
+export { askAbout }
+
 const TOO_FAR_BACK = 'Earlier actions are too far back to test whether they caused this.'
 const LED_HERE = 'That led to this step.'
 const BACKGROUND = 'In the run as a whole:'

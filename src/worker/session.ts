@@ -17,15 +17,14 @@ import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
 import { readCaption } from './caption.ts'
-import { explain } from './explain.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
-import { askAbout } from './investigation.ts'
 import type { Command, CommandProgress, Frame, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
 import { describeStep } from './step.ts'
 import { listStepParts, type StepParts } from './step-parts.ts'
 import { findNextStep, findPreviousStep } from './transition-search.ts'
+import { explainer } from './why-loader.ts'
 
 /** Default wall-clock time that a command may run before it reports progress. */
 const SLICE: Millis = 50
@@ -339,6 +338,7 @@ export class Session {
 
   *#why({ part, event, scheduled }: Extract<Command, { kind: 'why' }>): Work {
     const { lab, run, recorder, scenario } = this.#current
+    const { askAbout, explain } = explainer.value
     const { names } = lab.partRegistry
     if (part !== undefined && !names.includes(part)) return { digest: false, why: { part } }
     const step = part === undefined ? this.#currentStep : undefined

@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { listDigestKeys, runDigest } from '../../src/experiment/run-digest.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
+import { loadLabs, loadSystemLab } from '../../src/labs/catalog.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
 import { Timeline } from '../../src/sim/timeline.ts'
 
 const labs = await loadLabs()
+const system = await loadSystemLab()
 const breaker = labs.find((lab) => lab.id === 'circuit-breaker')!
 const [FIRST, SECOND] = listDigestKeys(breaker, 'parts') as [string, string]
 
 const BASELINE = {
-  id: breaker.id,
+  isReleased: true,
   partKeys: [FIRST, SECOND],
   times: [1, 2, 3, 4],
   partsByEvent: [[FIRST], [SECOND], [FIRST], [SECOND]],
@@ -22,11 +23,11 @@ const BASELINE = {
 
 /** The digest of a scripted lab that differs from the baseline in the given ways. */
 function digestWith(changes: Partial<typeof BASELINE> = {}): string {
-  const { id, partKeys, times, partsByEvent, probeValues, state } = { ...BASELINE, ...changes }
-  const { designSlot: _, ...base } = breaker
+  const { isReleased, partKeys, times, partsByEvent, probeValues, state } = { ...BASELINE, ...changes }
+  const { designSlot: _, digestKeys, ...base } = breaker
   const lab: AnyLab = {
     ...base,
-    id,
+    ...(isReleased && { digestKeys: digestKeys! }),
     partRegistry: { ...base.partRegistry, names: partKeys },
     probes: Object.fromEntries(
       Object.entries(probeValues).map(([key, value]) => [key, { ...base.probes['calls']!, read: () => value }]),
@@ -69,8 +70,8 @@ test.each(
     'which earlier event recorded a part': { partsByEvent: [[SECOND], [FIRST], [FIRST], [SECOND]] },
     'probe values': { probeValues: { calls: 2 } },
     'the parts of a user design': withPart('design.arrow1'),
-    'every part of an unreleased lab': { id: 'new-lab', ...withPart('added.part') },
-    'every probe of an unreleased lab': { id: 'new-lab', probeValues: { added: 5, calls: 1 } },
+    'every part of an unreleased lab': { isReleased: false, ...withPart('added.part') },
+    'every probe of an unreleased lab': { isReleased: false, probeValues: { added: 5, calls: 1 } },
   }),
 )('the digest covers %s', (_, changes) => {
   expect(digestWith(changes)).not.toBe(digestWith())
@@ -79,7 +80,7 @@ test.each(
 test('the digest of a system covers released keys under any name, and no others', () => {
   const lab = (names: readonly string[]): AnyLab => ({
     ...breaker,
-    id: 'system',
+    digestKeys: system.digestKeys!,
     partRegistry: { ...breaker.partRegistry, names },
     probes: Object.fromEntries(names.map((key) => [key, breaker.probes['calls']!])),
   })

@@ -9,6 +9,7 @@ import { projectOptions } from './design/index.ts'
 import { diagrams, overviewDiagram } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { corrections } from './model/corrections.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
@@ -26,6 +27,7 @@ const lab = defineLab({
   question: 'How do authentication, rate limits and load balancing affect users, and which should run first?',
   semantics: 2,
   corrections,
+  digestKeys,
   params,
   acts,
   model,

@@ -11,6 +11,7 @@ import { projectOptions } from './design/project.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { corrections } from './model/corrections.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { TICK_INTERVAL } from './model/world.ts'
@@ -28,6 +29,7 @@ const lab = defineLab({
   question: 'How can a bad release be caught before it affects many users?',
   semantics: 4,
   corrections,
+  digestKeys,
   params,
   acts,
   model,

@@ -9,6 +9,7 @@ import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { corrections } from './model/corrections.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
@@ -27,6 +28,7 @@ const lab = defineLab({
   question: 'Is this service healthy, and what should happen when it is not?',
   semantics: 7,
   corrections,
+  digestKeys,
   params,
   acts,
   model,

@@ -4,6 +4,7 @@ import { account, caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { type BudgetParams, params } from './params.ts'
@@ -22,6 +23,7 @@ export const hierarchicalControl = defineLab({
   title: 'Hierarchical control',
   question: 'Which decisions should be global, and which local?',
   semantics: 1,
+  digestKeys,
   params,
   acts,
   model,

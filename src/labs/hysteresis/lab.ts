@@ -5,6 +5,7 @@ import { account, caption, describeEvent, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -21,6 +22,7 @@ export const hysteresis = defineLab({
   title: 'Hysteresis',
   question: 'Why use two thresholds instead of one?',
   semantics: 1,
+  digestKeys,
   params,
   acts,
   model,

@@ -5,6 +5,7 @@ import { account, caption, evidence } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { type LoopParams, params } from './params.ts'
@@ -23,6 +24,7 @@ export const oscillation = defineLab({
   title: 'Oscillation',
   question: 'Why can correcting errors make a system oscillate?',
   semantics: 2,
+  digestKeys,
   params,
   acts,
   model,

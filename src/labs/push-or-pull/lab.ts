@@ -4,6 +4,7 @@ import { account, caption, describeEvent } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
@@ -20,6 +21,7 @@ export const pushOrPull = defineLab({
   title: 'Push or pull',
   question: 'How do you keep every agent in sync with the desired state?',
   semantics: 1,
+  digestKeys,
   params,
   acts,
   model,

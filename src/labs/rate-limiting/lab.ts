@@ -10,6 +10,7 @@ import { selectedBranch } from './diagrams/algorithm-flow.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { corrections } from './model/corrections.ts'
+import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { limitNumbers } from './params/custom-limits.ts'
@@ -28,6 +29,7 @@ const lab = defineLab({
   question: 'Which requests get through, and what does each algorithm do to a burst?',
   semantics: 8,
   corrections,
+  digestKeys,
   params,
   acts,
   model,

@@ -1,5 +1,6 @@
 import { formatStepTitle } from '../../../src/contract/step.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
+import { loadExplainer } from '../../../src/worker/why-loader.ts'
 import type { CaptionFacts } from '../captions/figures.ts'
 import { findViolations } from '../rule.ts'
 import { captionRules } from './captions.ts'
@@ -11,6 +12,7 @@ import { listAnswers, whyRules } from './why.ts'
 
 const [id = '', only] = process.argv.slice(2)
 const lab = await loadLab(id)
+await loadExplainer()
 if (!lab) throw new Error('Usage: npm run explain -- <lab> [captions | steps | check]')
 const facts: CaptionFacts = (await import(`../../labs/${id}/caption-facts.ts`)).facts
 

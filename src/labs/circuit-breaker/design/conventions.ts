@@ -1,5 +1,6 @@
 import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
-import { anyOf, type Outcome, type Words } from '../../../design/words.ts'
+import { anyOf } from '../../../design/plain-words.ts'
+import type { Outcome, Words } from '../../../design/words.ts'
 import { params } from '../params/index.ts'
 
 /** Signals that a design cannot read. A label about one of them is not a failure threshold. */

@@ -1,5 +1,5 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
-import { anyOf, dropDenied } from '../../../design/words.ts'
+import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 
 const EXPIRY = /expir|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|no (?:heartbeat|renew)/
 

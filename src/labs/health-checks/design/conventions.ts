@@ -1,5 +1,5 @@
 import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
-import { anyOf } from '../../../design/words.ts'
+import { anyOf } from '../../../design/plain-words.ts'
 
 /** A probe that times out has failed too, so a failure runs as two rules. */
 function transition({ drawn = [], from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {

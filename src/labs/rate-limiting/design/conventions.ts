@@ -1,5 +1,6 @@
 import type { Conventions, FlowCondition, FlowStep, InformalArrow } from '../../../design/conventions.ts'
-import { anyOf, dropDenied, readWords, type Words } from '../../../design/words.ts'
+import { anyOf, dropDenied } from '../../../design/plain-words.ts'
+import { readWords, type Words } from '../../../design/words.ts'
 
 const EXHAUSTED = anyOf(
   /exceed|\bover\b|more than|reached|\bhit\b|empty|exhaust|deplet|\bfull\b|too many/,

@@ -1,0 +1,29 @@
+/** Joins patterns into one that matches any of them. */
+export const anyOf = (...patterns: readonly RegExp[]): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join('|'))
+
+const ENTITIES: Readonly<Record<string, string>> = { gt: '>', lt: '<', ge: '>=', le: '<=' }
+
+/** Converts a label or name to lower-case words, without markup, quotes and emoji. */
+export const toPlainWords = (label: string): string =>
+  label
+    .replace(/<br ?\/?>|\\n/gi, ', ')
+    .replace(/<\/?(?:b|i|u|em|strong|small|code)>/gi, '')
+    .replace(/[&#](gt|lt|ge|le);/g, (_, name: string) => ENTITIES[name]!)
+    .replace(/-*->|→/g, ' to ')
+    .replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})|_|(?<=[\p{L}\d])-(?=\p{L})/gu, ' ')
+    .toLowerCase()
+    .replace(/[≥⩾]/g, '>=')
+    .replace(/[≤⩽]/g, '<=')
+    .replace(/n['’]t\b/g, ' not')
+    .replace(/[^\p{L}\d<>=%.,/()+|&-]+/gu, ' ')
+    .trim()
+
+/** What a label denies: the rest of a clause after “without”, or the word after “no”. */
+const DENIAL = /\b(?:without|never|regardless of|ignoring|skip(?:ping)?) ([^,/()]*)|\b(?:no|not) (\w+)/g
+
+/** Removes from plain words whatever they deny. */
+export const dropDenied = (text: string): string => text.replace(DENIAL, '').trim()
+
+/** Turns the denials in plain words into statements. */
+export const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2')
