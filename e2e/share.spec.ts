@@ -48,7 +48,11 @@ test('a run is shared as a short link and exported as images, Markdown and CSV',
 test('a custom view is saved as a clip and an image, and the run stays as it was', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/distributed-lock/pause?picture=fencing', 6000)
+  await page.evaluate(() => navigator.clipboard.writeText('mine'))
   await button(page, 'Share').click()
+  await expect(page.getByText(/opens only on this computer.*clip or an image/)).toBeVisible()
+  await expect(page.getByRole('textbox', { name: /^To/ })).toHaveValue('6')
+  await page.getByRole('textbox', { name: /^To/ }).fill('10')
   const save = async (label: string): Promise<Buffer> => {
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, label).click()])
     return readFileSync(await download.path())
@@ -57,7 +61,8 @@ test('a custom view is saved as a clip and an image, and the run stays as it was
   await button(page, 'Save clip').click()
   await expect.poll(() => clockOf(page)).not.toBe(6000)
   await button(page, 'Cancel').click()
-  await expect(page.getByText('The clip was cancelled.')).toBeVisible()
+  await expect(page.getByRole('form', { name: 'Clip' }).getByText('The clip was cancelled.')).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine')
   await page.getByRole('textbox', { name: /^From/ }).fill('8')
   await page.getByRole('textbox', { name: /^To/ }).fill('8.5')
   const frames = decodeFrames(new Uint8Array(await save('Save clip')).buffer)

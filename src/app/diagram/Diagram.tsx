@@ -96,7 +96,7 @@ function Zoom({
     }
   }, [])
   return (
-    <div ref={toolbar} className="diagram-zoom">
+    <div ref={toolbar} className="diagram-zoom" data-picture="out">
       <button
         type="button"
         aria-label="Follow active state"

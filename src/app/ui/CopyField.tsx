@@ -1,26 +1,22 @@
 import { Check, Copy } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { copyText } from './clipboard.ts'
 
 interface CopyFieldProps {
   readonly label: string
   readonly text: string
-  /** Marks the dialog's primary field, which is copied automatically. */
+  /** Marks the dialog's primary field. */
   readonly main?: boolean
 }
 
 /** A read-only text field with a copy button. */
 export function CopyField({ label, text, main = false }: CopyFieldProps) {
-  const [copied, setCopied] = useState<boolean>()
+  const [attempt, setAttempt] = useState<{ readonly text: string; readonly isCopied: boolean }>()
+  const copied = attempt?.text === text ? attempt.isCopied : undefined
   const field = useRef<HTMLInputElement>(null)
-  useEffect(() => {
-    setCopied(undefined)
-    // Safari rejects copying without a user gesture, so a failure here is not reported.
-    if (main && text !== '') void copyText(text).then((done) => done && setCopied(true))
-  }, [main, text])
   const copy = (): void => {
     field.current?.select()
-    void copyText(text).then(setCopied)
+    void copyText(text).then((isCopied) => setAttempt({ text, isCopied }))
   }
   return (
     <div className="link-field">

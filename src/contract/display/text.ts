@@ -3,6 +3,7 @@ import {
   formatApart,
   formatCount,
   formatDuration,
+  formatEventTime,
   formatNumber,
   formatQuantity,
   formatRoundedDuration,
@@ -176,6 +177,18 @@ export function describeAct(lab: AnyLab, act: PlannedAct, values: ParamValues): 
     return flag.includes(`{${name}}`) ? [] : [`${label}: ${arg.nameOf?.(value) ?? bare(arg, value)}`]
   })
   return markerLabel(lab, act, values) + (details.length > 0 ? ` (${details.join(', ')})` : '')
+}
+
+/**
+ * Names an act and its time for a reader who has not seen the controls: “Crash leader” at 00:20.0. A button's label says
+ * more than its marker, but holds only for the default arguments. Those of a picture's act are codes, so they are left out.
+ */
+export function describeChange(lab: AnyLab, act: PlannedAct, values: ParamValues): string {
+  const declared = lab.acts[act.do ?? '']
+  const hasDefaults = Object.entries(act.with ?? {}).every(([name, value]) => value === declared?.args?.[name]?.default)
+  const isAsLabelled = declared && !act.set && (hasDefaults || declared.isPictureOnly)
+  const action = isAsLabelled ? `“${qualifiedLabel(declared)}”` : describeAct(lab, act, values)
+  return `${action} at ${formatEventTime(act.at)}`
 }
 
 /** Returns the headline metrics that are visible with these settings, with formatted values and notes. */

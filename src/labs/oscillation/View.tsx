@@ -77,6 +77,7 @@ function ManualControls({ blind, late, onAct, run: { missed, worst } }: ManualCo
               key={order}
               type="button"
               className="button large"
+              data-picture="out"
               aria-label={order > 0 ? `Add ${order} instances` : `Remove ${-order} instances`}
               onClick={() => onAct(order > 0 ? 'order' : 'giveBack', { instances: Math.abs(order) })}
             >

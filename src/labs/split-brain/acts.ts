@@ -29,7 +29,7 @@ const isolatedNodes = {
   as: 'bits' as const,
   nameOf(bits: number): string {
     const letters = Array.from({ length: MAX_NODES }, (_, node) => nodeLetter(node))
-    return letters.filter((_, node) => (bits >> node) & 1).join(' ') || 'the leader’s side'
+    return letters.filter((_, node) => (bits >> node) & 1).join(' ') || 'up to half, including the leader'
   },
 }
 

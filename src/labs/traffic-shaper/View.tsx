@@ -39,6 +39,7 @@ const Queues = memo(({ viewData }: { viewData: ShaperViewData }) => {
         <input
           type="range"
           aria-label="Packet"
+          data-picture="out"
           max={blocks.length - 1}
           value={marked ? blocks.indexOf(marked) : 0}
           onChange={({ target }) => mark(blocks[target.valueAsNumber]?.id)}

@@ -33,7 +33,7 @@ export const Link = memoByValue(function Link({ from, press, state, to, tone }: 
           {isCut && <path d="M-2-7l-5 14M7-7l-5 14" strokeWidth="2.5" />}
         </g>
         {press && !isCut && (
-          <g className="scene-handle">
+          <g className="scene-handle" data-picture="out">
             <circle r="10" />
             <path d={SCISSORS} />
           </g>

@@ -42,6 +42,7 @@ export function SceneCard({ children, label, onClose }: SceneCardProps) {
       ref={card}
       popover="manual"
       className="scene-card"
+      data-picture="out"
       aria-label={label}
       onKeyDown={({ key }) => key === 'Escape' && onClose()}
     >

@@ -52,7 +52,7 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
     change(next)
   }
   return (
-    <span ref={track} className="grip-track" style={style} onPointerDown={jump}>
+    <span ref={track} className="grip-track" data-picture="out" style={style} onPointerDown={jump}>
       <span
         className="grip"
         role="slider"

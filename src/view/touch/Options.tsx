@@ -35,6 +35,7 @@ export function Options({ current, label, options, param }: OptionsProps) {
           type="button"
           className="press"
           aria-current={value === String(current)}
+          data-picture={value === String(current) ? undefined : 'out'}
           data-changes={param}
           value={value}
           onClick={run}

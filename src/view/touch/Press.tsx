@@ -19,6 +19,7 @@ export function Press({ name, quiet = false, style, ...request }: PressProps) {
     <button
       type="button"
       className="press"
+      data-picture="out"
       aria-label={`${action.label} (${name})`}
       aria-pressed={action.pressed}
       data-quiet={(quiet && action.pressed === undefined) || undefined}

@@ -28,6 +28,7 @@ import {
 } from '../page/history.ts'
 import { playLink } from '../page/lab-links.ts'
 import { closeSideTool, showCourseItem } from '../page/panels.ts'
+import { describeLeadIn } from '../page/view-link.ts'
 import { applyExperimentConfig, stopComparing } from '../run/compare.ts'
 import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
@@ -160,6 +161,10 @@ export async function showCurrentRoute(): Promise<void> {
     })
     applyDisplayOptions(options)
     if (saved) useSession.setState(getUndoHistory(lab, saved) ?? {})
+    else if (options.playing)
+      useSession.setState(({ lab: shown }) => ({
+        leadIn: shown && describeLeadIn(shown, opened.shared, options.speed ?? 1),
+      }))
   } else if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
   else if (opened.kind === 'home') void showHome()
   else if (opened.kind === 'symptom') showSymptom(opened.name)

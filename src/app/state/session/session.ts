@@ -47,6 +47,8 @@ export interface Session {
     | undefined
   /** A custom message from a shared link, which replaces the preset's description. */
   readonly sentence: string | undefined
+  /** Where a playing link started the run, and the change that it leads up to. */
+  readonly leadIn: string | undefined
   readonly playing: boolean
   /** True while the page shows a replay for a clip in place of the user's run. */
   readonly isReplaying?: boolean
@@ -113,6 +115,7 @@ export const initialRunState = {
   detail: undefined,
   judged: undefined,
   sentence: undefined,
+  leadIn: undefined,
   playing: false,
   catchingUp: false,
   actualSpeed: undefined,

@@ -95,7 +95,12 @@ export function RequestPathView({
                 )}
               </div>
               {!compact && (
-                <button type="button" className="gateway-trace" onClick={() => choose(traffic.sample[0])}>
+                <button
+                  type="button"
+                  className="gateway-trace"
+                  data-picture="out"
+                  onClick={() => choose(traffic.sample[0])}
+                >
                   Trace one
                 </button>
               )}

@@ -25,7 +25,7 @@ export function RequestTrace({ request, onClose }: { readonly request: GatewayRe
         <h2>
           <ToneShape tone={statusTone(request)} /> Request {request.number}: {request.status}
         </h2>
-        <button type="button" className="button" ref={focus} onClick={close}>
+        <button type="button" className="button" data-picture="out" ref={focus} onClick={close}>
           Close
         </button>
       </header>

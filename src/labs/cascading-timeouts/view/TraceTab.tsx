@@ -50,7 +50,8 @@ function RequestTrace(props: Props) {
         picking={{ label: 'Request spans', hint: 'Select a span to explain it', cursor, text, onMove, onOpen }}
       />
       <p className="chain-reading">
-        {traced.user > 0 && <b>Request {formatNumber(traced.user)}.</b>} {text ?? describeFirstDeadline(traced)}
+        {traced.user > 0 && <b>Request {formatNumber(traced.user)}.</b>}{' '}
+        {text ?? describeFirstDeadline(traced) ?? <span data-picture="out">Select a span to explain it.</span>}
         {more > 0 && ` ${formatNumber(more)} more ${pluralize(more, 'attempt is', 'attempts are')} not shown.`}
       </p>
 

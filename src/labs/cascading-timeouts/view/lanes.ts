@@ -101,9 +101,9 @@ export const describeSegments = ({ end, name, segments }: Lane) =>
   })
 
 /** Describes which of the first two services times out first, and by how much. */
-export function describeFirstDeadline({ depth, spans }: TraceViewData): string {
+export function describeFirstDeadline({ depth, spans }: TraceViewData): string | undefined {
   const [outer, inner] = [1, 2].map((callee) => spans.find(({ service }) => service === callee)?.deadline)
-  if (outer === undefined || inner === undefined) return 'Select a span to explain it.'
+  if (outer === undefined || inner === undefined) return undefined
   const next = serviceName(1, depth)
   const order = outer <= inner ? 'before' : 'after'
   const apart = formatDuration(Math.round(Math.abs(inner - outer)))

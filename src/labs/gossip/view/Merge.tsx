@@ -46,7 +46,7 @@ export function Merge({ data }: { readonly data: unknown }) {
     setDraft({ ...draft, [side]: entry ? { ...rest, [member]: entry } : rest })
   }
   const button = (label: string, next: Draft | undefined) => (
-    <button type="button" className="button small" onClick={() => setDraft(next)}>
+    <button type="button" className="button small" data-picture="out" onClick={() => setDraft(next)}>
       {label}
     </button>
   )

@@ -69,7 +69,7 @@ function Choice({ params, onSet }: Pick<LabViewProps, 'params' | 'onSet'>) {
     onSet(name, !shown.includes(name))
   }
   return (
-    <fieldset className="limiters-choice" aria-label="Shown side by side">
+    <fieldset className="limiters-choice" data-picture="out" aria-label="Shown side by side">
       {selectableLimiters.map(visibilityParamName).map((name) => (
         <label key={name}>
           <input

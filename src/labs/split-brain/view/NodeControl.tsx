@@ -80,6 +80,7 @@ export function NodeControl(props: NodeControlProps) {
         ref={button}
         type="button"
         className="press partition-node"
+        data-picture="out"
         aria-label={describeNode(node)}
         data-quiet
         data-hint={

@@ -68,7 +68,7 @@ export function Sides({ cluster: { nodes }, layout: { hasClients, height, region
     const style = { left, width, height: height - 6 }
     if (members.length === 0)
       return (
-        <div key={side} className="brain-side" data-side={side} style={style}>
+        <div key={side} className="brain-side" data-side={side} data-picture="out" style={style}>
           Drag here
         </div>
       )

@@ -4,6 +4,7 @@ import { drillId, encodeDrill } from '../../../../system/drills/link.ts'
 import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
+import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
 import type { DrillProps } from './DrillBrief.tsx'
 
 /** The URL fragment of a drill, without the `#`. Undefined if the system is too long for a link. */
@@ -20,6 +21,7 @@ export function DrillShare({ drill: { answer, exercise }, onClose }: DrillProps 
       {bare && answered ? (
         <>
           <p>Everyone who opens this link gets drill {drillId(exercise)}, without your answer.</p>
+          <LocalLinkNote url={toAbsoluteUrl(bare)} />
           <CopyField label="Drill link" text={toAbsoluteUrl(bare)} />
           <p>To hand in your work, send this link. It carries your diagnosis and your fix.</p>
           <CopyField label="Answer link" text={toAbsoluteUrl(answered)} />

@@ -66,7 +66,11 @@ export function ComparedRuns({ lab, children }: ComparedRunsProps) {
           <header className="run-head">
             <h2>A</h2>
             <p>{labelFirstRun(design, overrides)}</p>
-            {editing === 'first' && <span className="editing-badge">Editing</span>}
+            {editing === 'first' && (
+              <span className="editing-badge" data-picture="out">
+                Editing
+              </span>
+            )}
           </header>
           {children(lab)}
         </section>
@@ -74,16 +78,27 @@ export function ComparedRuns({ lab, children }: ComparedRunsProps) {
           <header className="run-head">
             <h2>B</h2>
             <Differences lab={lab} />
-            {editing === 'second' && <span className="editing-badge">Editing</span>}
+            {editing === 'second' && (
+              <span className="editing-badge" data-picture="out">
+                Editing
+              </span>
+            )}
             <button
               type="button"
               className="button small"
+              data-picture="out"
               onClick={promoteSecondRun}
               data-hint="End the comparison and continue with run B"
             >
               Keep B
             </button>
-            <button type="button" className="icon-button" aria-label="End comparison" onClick={stopComparing}>
+            <button
+              type="button"
+              className="icon-button"
+              data-picture="out"
+              aria-label="End comparison"
+              onClick={stopComparing}
+            >
               <X size={16} strokeWidth={1.75} aria-hidden />
             </button>
           </header>

@@ -10,7 +10,13 @@ export function openWhy(): void {
 /** Explains the sentence beside it. */
 export function WhyButton() {
   return (
-    <button type="button" className="button" data-hint="Pause and explain this sentence" onClick={openWhy}>
+    <button
+      type="button"
+      className="button"
+      data-picture="out"
+      data-hint="Pause and explain this sentence"
+      onClick={openWhy}
+    >
       Why?
     </button>
   )

@@ -73,7 +73,13 @@ export function Overview({ lab, tab, natural, brief = false, maps, caption }: Ov
           style={open ? { height: pictureHeight, marginBottom } : undefined}
         >
           {(!open || override) && (
-            <button type="button" className="disclosure" aria-expanded={open} onClick={() => setOverride(!open)}>
+            <button
+              type="button"
+              className="disclosure"
+              data-picture="out"
+              aria-expanded={open}
+              onClick={() => setOverride(!open)}
+            >
               <Chevron size={15} strokeWidth={1.75} aria-hidden />
               <span className={open ? 'unseen' : undefined}>System view</span>
             </button>

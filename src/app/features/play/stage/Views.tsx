@@ -96,7 +96,12 @@ function InactiveNotice({ lab, tab }: TabViewProps) {
   return (
     <p className="inactive-notice">
       This view does not run with these settings.
-      <button type="button" className="button small primary" onClick={() => activateView(lab, tab.key)}>
+      <button
+        type="button"
+        className="button small primary"
+        data-picture="out"
+        onClick={() => activateView(lab, tab.key)}
+      >
         Set {change}
       </button>
     </p>

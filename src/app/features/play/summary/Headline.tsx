@@ -52,8 +52,14 @@ export function Headline() {
   )
 }
 
-/** Shows the caption that the sender attached to a shared link. */
+/** Shows the caption that the sender attached to a shared link, and why a playing link starts where it does. */
 export function SharedCaption() {
   const sentence = useSession((state) => state.sentence)
-  return sentence ? <p className="shared-caption">{sentence}</p> : null
+  const leadIn = useSession((state) => state.leadIn)
+  return (
+    <>
+      {sentence && <p className="shared-caption">{sentence}</p>}
+      {leadIn && <p className="shared-lead-in">{`This link replays the run ${leadIn}.`}</p>}
+    </>
+  )
 }

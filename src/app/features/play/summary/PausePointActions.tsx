@@ -35,7 +35,7 @@ function PausePointButtons() {
     return () => removeEventListener('keydown', onKey)
   }, [])
   return (
-    <span className="pause-point-actions">
+    <span className="pause-point-actions" data-picture="out">
       <button type="button" className="button small" onClick={replayPreset}>
         Watch again
       </button>

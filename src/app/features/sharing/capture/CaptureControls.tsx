@@ -8,19 +8,23 @@ import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { convertUnit, QuantityField } from '../../../ui/controls/QuantityField.tsx'
 import { planClip, suggestClipRange } from './clip-plan.ts'
-import { useCapture } from './use-capture.ts'
+import { type CaptureStatus, useCapture } from './use-capture.ts'
 
-const toSeconds = (time: Millis): number => convertUnit(time, 1 / 1000)
+const toSeconds = (time: Millis): number => convertUnit(Math.floor(time), 1 / 1000)
 
 /** Saves a clip or an image of the visible view. `frame` is where the run is paused. */
 export function CaptureControls({ frame: { scenario, position, end } }: { readonly frame: Frame }) {
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
-  const [range, setRange] = useState(() => suggestClipRange({ acts: scenario.acts, now: position.time, speed, limit }))
-  const { status, saveClip, saveImage, cancel } = useCapture()
-  const isRecording = status.kind === 'recording'
+  const [range, setRange] = useState(() => suggestClipRange({ acts: scenario.acts, now: position.time, speed }))
+  const { clipStatus, imageStatus, saveClip, saveImage, cancel } = useCapture()
+  const isRecording = clipStatus.kind === 'recording'
   const plan = range.to > range.from ? planClip(range, speed) : undefined
+  const emptyRangeText =
+    position.time === 0 && range.to === 0
+      ? 'The run is at its start. Play it first, or choose a later end.'
+      : 'The end of the clip must be after its start.'
   const submit = (event: React.SyntheticEvent): void => {
     event.preventDefault()
     if (isRecording) cancel()
@@ -44,9 +48,7 @@ export function CaptureControls({ frame: { scenario, position, end } }: { readon
         <div>
           <h3>Clip</h3>
           <p aria-live="polite">
-            {plan
-              ? `A GIF of this view and its caption, at ${formatNumber(plan.speed)}× speed.`
-              : 'The end of the clip must be after its start.'}
+            {plan ? `A GIF of this view and its caption, at ${formatNumber(plan.speed)}× speed.` : emptyRangeText}
           </p>
           <div className="clip-range">
             {field('From', 'from')}
@@ -57,6 +59,7 @@ export function CaptureControls({ frame: { scenario, position, end } }: { readon
           {!isRecording && <Film size={16} strokeWidth={1.75} aria-hidden />}
           {isRecording ? 'Cancel' : 'Save clip'}
         </button>
+        <Status status={clipStatus} />
       </form>
       <div>
         <div>
@@ -67,14 +70,21 @@ export function CaptureControls({ frame: { scenario, position, end } }: { readon
           <ImageDown size={16} strokeWidth={1.75} aria-hidden />
           Save image
         </button>
+        <Status status={imageStatus} />
       </div>
-      <div className="capture-status">
-        <p role="status" className={status.kind === 'failed' ? 'failed-text' : undefined}>
-          {isRecording && (status.share < 1 ? 'Recording the clip…' : 'Encoding the GIF…')}
-          {'text' in status && status.text}
-        </p>
-        {isRecording && <progress aria-label="Clip" value={status.share < 1 ? status.share : undefined} />}
-      </div>
+    </div>
+  )
+}
+
+function Status({ status }: { readonly status: CaptureStatus }) {
+  const isRecording = status.kind === 'recording'
+  return (
+    <div className="capture-status">
+      <p role="status" className={status.kind === 'failed' ? 'failed-text' : undefined}>
+        {isRecording && (status.share < 1 ? 'Recording the clip…' : 'Encoding the GIF…')}
+        {'text' in status && status.text}
+      </p>
+      {isRecording && <progress aria-label="Clip" value={status.share < 1 ? status.share : undefined} />}
     </div>
   )
 }

@@ -16,8 +16,6 @@ interface PlayedRun {
   readonly acts: readonly PlannedAct[]
   readonly now: Millis
   readonly speed: number
-  /** The latest time that a clip may show. */
-  readonly limit: Millis
 }
 
 /** Returns the time at which the last change before `now` began. */
@@ -29,15 +27,15 @@ function findLastChange({ acts, now, speed }: PlayedRun): Millis | undefined {
   return Math.max(start, last - MAX_GESTURE * speed)
 }
 
-/** Suggests ten seconds of playback around the last change, or up to the present if there was none. */
+/** Suggests ten seconds of playback around the last change, or up to the present. It never shows what is still to come. */
 export function suggestClipRange(run: PlayedRun): TimeRange {
-  const { now, speed, limit } = run
+  const { now, speed } = run
   const length = CLIP_LENGTH * speed
   const change = findLastChange(run)
-  const wanted = change === undefined ? now - length : change - LEAD_IN * speed
-  const tenth = 100
-  const from = Math.max(0, Math.floor(Math.min(wanted, limit - length) / tenth) * tenth)
-  return { from, to: Math.min(from + length, Math.floor(limit)) }
+  const wanted = Math.min(now - length, change === undefined ? now : change - LEAD_IN * speed)
+  const grid = FRAME_INTERVAL * Math.min(1, speed)
+  const from = Math.max(0, Math.ceil(wanted / grid) * grid)
+  return { from, to: Math.min(from + length, now) }
 }
 
 export interface ClipPlan {
@@ -51,6 +49,7 @@ export interface ClipPlan {
 export function planClip({ from, to }: TimeRange, speed: number): ClipPlan {
   const fitted = Math.max(speed, (to - from) / CLIP_LENGTH)
   const steps = Math.max(1, Math.round((to - from) / (FRAME_INTERVAL * fitted)))
-  const times = Array.from({ length: steps + 1 }, (_, step) => Math.round(from + ((to - from) * step) / steps))
-  return { speed: fitted, times }
+  const times = Array.from({ length: steps }, (_, step) => Math.round(from + ((to - from) * step) / steps))
+  // The end is not rounded, because a run that was stepped is paused at an event, between two milliseconds.
+  return { speed: fitted, times: [...times, to] }
 }

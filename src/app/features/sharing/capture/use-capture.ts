@@ -9,13 +9,14 @@ import type { ClipPlan } from './clip-plan.ts'
 /** These events can open or store a run, so the user's own must be back before the page handles them. */
 const INTERRUPTIONS = ['popstate', 'pagehide', 'drop']
 
-type CaptureStatus =
+export type CaptureStatus =
   | { readonly kind: 'idle' }
   | { readonly kind: 'recording'; readonly share: number }
   | { readonly kind: 'saved' | 'cancelled' | 'failed'; readonly text: string }
 
 interface Capture {
-  readonly status: CaptureStatus
+  readonly clipStatus: CaptureStatus
+  readonly imageStatus: CaptureStatus
   readonly saveClip: (plan: ClipPlan) => Promise<void>
   readonly saveImage: () => Promise<void>
   readonly cancel: () => void
@@ -32,7 +33,8 @@ const describeFailure = (error: unknown): string =>
 
 /** Saves the visible view as a clip or an image. A recording is cancelled when its component goes away. */
 export function useCapture(): Capture {
-  const [status, setStatus] = useState<CaptureStatus>({ kind: 'idle' })
+  const [clipStatus, setClipStatus] = useState<CaptureStatus>({ kind: 'idle' })
+  const [imageStatus, setImageStatus] = useState<CaptureStatus>({ kind: 'idle' })
   const recording = useRef<AbortController>(undefined)
   useEffect(() => () => recording.current?.abort(), [])
   const cancel = (): void => recording.current?.abort()
@@ -41,15 +43,15 @@ export function useCapture(): Capture {
     const { signal } = own
     recording.current = own
     for (const type of INTERRUPTIONS) addEventListener(type, cancel, { capture: true, signal })
-    const report = (share: number): void => void (signal.aborted || setStatus({ kind: 'recording', share }))
+    const report = (share: number): void => void (signal.aborted || setClipStatus({ kind: 'recording', share }))
     report(0)
     try {
       const { recordClip } = await loadModule(() => import('./record-clip.ts'))
-      setStatus(save(await recordClip(plan, report, signal), 'gif'))
+      setClipStatus(save(await recordClip(plan, report, signal), 'gif'))
     } catch (error) {
       const offer = canReadPixels() ? ' Try “Save image” instead.' : ''
       const text = `The clip could not be saved: ${describeFailure(error)}.${offer}`
-      setStatus(signal.aborted ? { kind: 'cancelled', text: 'The clip was cancelled.' } : { kind: 'failed', text })
+      setClipStatus(signal.aborted ? { kind: 'cancelled', text: 'The clip was cancelled.' } : { kind: 'failed', text })
     } finally {
       own.abort()
     }
@@ -57,10 +59,10 @@ export function useCapture(): Capture {
   const saveImage = async (): Promise<void> => {
     try {
       const { viewToPng } = await loadModule(() => import('./view-camera.ts'))
-      setStatus(save(await viewToPng(), 'png'))
+      setImageStatus(save(await viewToPng(), 'png'))
     } catch (error) {
-      setStatus({ kind: 'failed', text: `The image could not be saved: ${describeFailure(error)}.` })
+      setImageStatus({ kind: 'failed', text: `The image could not be saved: ${describeFailure(error)}.` })
     }
   }
-  return { status, saveClip, saveImage, cancel }
+  return { clipStatus, imageStatus, saveClip, saveImage, cancel }
 }

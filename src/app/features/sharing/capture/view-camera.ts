@@ -1,5 +1,5 @@
 import { formatTimestamp } from '../../../../base/units.ts'
-import { describeAct } from '../../../../contract/display/text.ts'
+import { describeChange } from '../../../../contract/display/text.ts'
 import { canvasToPng } from '../../../charts/image-export.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { canReadPixels, NO_CANVAS_ACCESS } from './canvas-access.ts'
@@ -10,11 +10,16 @@ import { readPageStyles } from './page-styles.ts'
 
 const FOOTER_HEIGHT = 28
 
-/** Controls that only act on the page are left out, and nothing moves or scrolls. */
+/**
+ * Nothing moves or scrolls, and controls and their hints, which `data-picture="out"` marks, are left out. They keep their
+ * room, so that nothing else shifts. A button that also shows something, such as a message or a chosen option, looks plain.
+ */
 const IMAGE_STYLES = `
 *, ::before, ::after { animation: none !important; transition: none !important; scrollbar-width: none !important }
-.caption > button, .diagram-zoom, .editing-badge, .run-head > button { display: none !important }
-[data-picture="out"] { visibility: hidden !important }
+[data-picture="out"], [data-picture="out"] * { visibility: hidden !important }
+.press-row > [data-picture="out"] { display: none !important }
+.press { box-shadow: none !important }
+.press > span { border-color: transparent !important; background: none !important; color: var(--ink) !important }
 .image-footer { display: flex; align-items: center; gap: 16px; height: ${FOOTER_HEIGHT}px; padding: 0 14px; white-space: nowrap;
   border-top: 1px solid var(--line); background: var(--panel); color: var(--ink-2); font: 13px var(--font-sans);
   font-variant-numeric: tabular-nums }
@@ -42,7 +47,7 @@ function createFooter(): HTMLElement {
   const { lab, frame } = useSession.getState()
   if (!lab || !frame) return footer
   const act = frame.scenario.acts.findLast(({ at }) => at <= frame.position.time)
-  const change = act ? `⚑ ${describeAct(lab, act, frame.params)}` : ''
+  const change = act ? `⚑ ${describeChange(lab, act, frame.params)}` : ''
   for (const textContent of [`Setpoint · ${lab.title}`, change, formatTimestamp(frame.position.time)])
     footer.append(Object.assign(document.createElement('span'), { textContent }))
   return footer

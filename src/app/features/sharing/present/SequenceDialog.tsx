@@ -17,6 +17,7 @@ import { downloadText } from '../../../ui/clipboard.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { readFileText } from '../../../ui/file-text.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
+import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
 import { AddToSequence, StorageWarning } from './AddToSequence.tsx'
 import { presentRun, presentSequence } from './actions.ts'
 import { BookmarkList } from './BookmarkList.tsx'
@@ -117,7 +118,12 @@ function Choice({ onDelete }: { readonly onDelete: () => void }) {
 function Link({ sequence }: { readonly sequence: Sequence }) {
   const link = toAbsoluteUrl(encodeSequenceLink(sequence))
   if (link.length > MAX_LINK_LENGTH) return <p>This sequence is too long for a link. Save it as a file instead.</p>
-  return <CopyField label="Link" text={link} />
+  return (
+    <>
+      <LocalLinkNote url={link} alternative="To pass the sequence on, save it as a file." />
+      <CopyField label="Link" text={link} />
+    </>
+  )
 }
 
 interface ButtonsProps {

@@ -11,11 +11,12 @@ import { useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
+import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
 import { CaptureControls } from '../capture/CaptureControls.tsx'
 import { EmbedCode } from '../embed/EmbedCode.tsx'
 import { AddToSequence } from '../present/AddToSequence.tsx'
 import { presentSequenceFile } from '../present/actions.ts'
-import { currentRunUrl } from './share-url.ts'
+import { currentRunUrl, describeOpening } from './share-url.ts'
 
 /** Shares the run as a link, a clip or an image. Files, embeds, bookmarks and the digest are one click further. */
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
@@ -36,10 +37,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   }, [])
   return (
     <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
-      <p>
-        The link contains your actions and this view, and reproduces the same run in any browser. Unless it is paused,
-        it plays from shortly before your last change.
-      </p>
+      <p aria-live="polite">{`The link contains your actions and this view. ${describeOpening(withPosition)}`}</p>
       <WhileIdle>
         <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
         <LinkField link={link} />
@@ -96,7 +94,12 @@ function RunFacts({ frame }: { readonly frame: Frame | undefined }) {
 
 function LinkField({ link }: { readonly link: string | undefined }) {
   if (link === undefined) return <p role="status">This run is too long for a link. Save it as a file instead.</p>
-  return <CopyField label="Link" text={link} main />
+  return (
+    <>
+      <LocalLinkNote url={link} alternative="To show the run to someone else, save a clip or an image." />
+      <CopyField label="Link" text={link} main />
+    </>
+  )
 }
 
 function FileButtons({ onFile }: { readonly onFile: (file: File) => void }) {

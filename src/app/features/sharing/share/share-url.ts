@@ -1,6 +1,8 @@
+import { formatEventTime } from '../../../../base/units.ts'
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
 import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { encodeLinkIfShort, toOpening, toSharedScenario } from '../../../state/page/history.ts'
+import { describeLeadIn } from '../../../state/page/view-link.ts'
 import { useSession } from '../../../state/session/session.ts'
 
 /**
@@ -13,4 +15,15 @@ export function currentRunUrl(paused: boolean, say: string | undefined): string 
   const { shared, options } = toOpening(current, !paused)
   const fragment = encodeLinkIfShort(shared)
   return fragment && toAbsoluteUrl(withDisplayOptions(fragment, { ...options, say }))
+}
+
+/** Says how the link of `currentRunUrl` opens. It is empty before the first frame. */
+export function describeOpening(paused: boolean): string {
+  const session = useSession.getState()
+  const current = toSharedScenario(session)
+  if (!current || !session.lab) return ''
+  const { shared, options } = toOpening(current, !paused)
+  if (!shared.position) return 'It plays the run from the start.'
+  if (!options.playing) return `It opens paused at ${formatEventTime(shared.position.time)}.`
+  return `It replays the run ${describeLeadIn(session.lab, shared, session.speed)}.`
 }

@@ -63,6 +63,7 @@ test.each([
   ['health-checks', 'kill', { replica: 4 }, 'process killed (replica: orders-2)'],
   ['health-checks', 'cut', { service: 0, dependency: 2 }, 'service disconnected (service: Auth, dependency: Cache)'],
   ['split-brain', 'part', { sides: 10 }, 'partition (isolated nodes: B D)'],
+  ['split-brain', 'part', {}, 'partition (isolated nodes: up to half, including the leader)'],
   ['split-brain', 'link', { oneWay: 1 }, 'link A–C (one way)'],
   ['gossip', 'crash', { node: 17 }, 'crash (node: n17)'],
 ])('in %s, action %s names its target as the view does', (lab, name, numbers, words) => {

@@ -4,12 +4,12 @@ import { planClip, suggestClipRange } from '../../../../../src/app/features/shar
 import { encodeGif, type Film } from '../../../../../src/app/features/sharing/capture/gif.ts'
 import { resolveViewport } from '../../../../../src/app/features/sharing/capture/page-styles.ts'
 
-const suggest = (times: readonly number[], now: number, speed = 1, limit = Infinity) =>
-  suggestClipRange({ acts: times.map((at) => ({ at, set: { rate: at } })), now, speed, limit })
+const suggest = (times: readonly number[], now: number, speed = 1) =>
+  suggestClipRange({ acts: times.map((at) => ({ at, set: { rate: at } })), now, speed })
 
 describe('the suggested range', () => {
-  test('starts shortly before the last change, and continues beyond the present', () => {
-    expect(suggest([3000, 20_000], 21_000)).toEqual({ from: 18_000, to: 28_000 })
+  test('starts shortly before the last change', () => {
+    expect(suggest([3000, 20_000], 40_000)).toEqual({ from: 18_000, to: 28_000 })
   })
 
   test('treats a drag as one change, and ignores faults that are still to come', () => {
@@ -18,16 +18,18 @@ describe('the suggested range', () => {
 
   test('ends at the present if nothing was changed, and never starts before the run', () => {
     expect(suggest([], 42_000)).toEqual({ from: 32_000, to: 42_000 })
-    expect(suggest([500], 1000)).toEqual({ from: 0, to: 10_000 })
+    expect(suggest([500], 12_000)).toEqual({ from: 0, to: 10_000 })
   })
 
   test('is ten seconds of playback at any speed', () => {
-    expect(suggest([600_000], 700_000, 20)).toEqual({ from: 560_000, to: 760_000 })
+    expect(suggest([600_000], 900_000, 20)).toEqual({ from: 560_000, to: 760_000 })
   })
 
-  test('stays within what a lesson has played', () => {
-    expect(suggest([14_000], 15_000, 1, 15_000)).toEqual({ from: 5000, to: 15_000 })
-    expect(suggest([], 4000, 1, 4000)).toEqual({ from: 0, to: 4000 })
+  test('ends exactly where the run is paused, if the change was recent', () => {
+    expect(suggest([14_000], 15_000)).toEqual({ from: 5000, to: 15_000 })
+    expect(suggest([500], 1000)).toEqual({ from: 0, to: 1000 })
+    expect(suggest([], 0)).toEqual({ from: 0, to: 0 })
+    expect(planClip(suggest([20_000], 21_234.56), 1).times.at(-1)).toBe(21_234.56)
   })
 })
 

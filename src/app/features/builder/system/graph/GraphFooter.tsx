@@ -25,7 +25,7 @@ export function GraphFooter({ camera, focus, onArrange, children }: GraphFooterP
   ]
   return (
     <Panel position="bottom-left" className="graph-footer">
-      <div className="graph-buttons">
+      <div className="graph-buttons" data-picture="out">
         {buttons.map(
           ([label, Icon, onClick]) =>
             onClick && (

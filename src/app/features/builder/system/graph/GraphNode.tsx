@@ -49,6 +49,7 @@ export function GraphNode({ id, isConnectable }: NodeProps) {
         position={isDown ? Position.Bottom : Position.Right}
         isConnectable={isConnectable}
         title="Drag to another node to connect the two"
+        data-picture="out"
         style={{ '--scale': 1 / resolution } as React.CSSProperties}
       />
       <Handle type="target" position={isDown ? Position.Top : Position.Left} isConnectable={false} />

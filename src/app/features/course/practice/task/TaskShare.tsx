@@ -3,6 +3,7 @@ import { MAX_LINK_LENGTH } from '../../../../../scenario/sharing/link-text.ts'
 import { toAbsoluteUrl } from '../../../../state/page/bookmark.ts'
 import { CopyField } from '../../../../ui/CopyField.tsx'
 import { Dialog } from '../../../../ui/Dialog.tsx'
+import { LocalLinkNote } from '../../../../ui/LocalLinkNote.tsx'
 import { wasReferenceShownFirst } from '../../outline/saved-work.ts'
 import type { AttemptProps } from './TaskBrief.tsx'
 
@@ -18,7 +19,10 @@ export function TaskShare({
       {link.length > MAX_LINK_LENGTH ? (
         <p role="status">This answer is too long for a link.</p>
       ) : (
-        <CopyField label="Link" text={toAbsoluteUrl(link)} main />
+        <>
+          <LocalLinkNote url={toAbsoluteUrl(link)} />
+          <CopyField label="Link" text={toAbsoluteUrl(link)} main />
+        </>
       )}
     </Dialog>
   )

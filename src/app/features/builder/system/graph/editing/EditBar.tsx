@@ -29,7 +29,7 @@ export function EditBar({ spec }: { readonly spec: SystemSpec }) {
     setEnds(suggestConnection(spec, caller))
   }
   return (
-    <div className="edit-bar">
+    <div className="edit-bar" data-picture="out">
       <fieldset>
         <legend className="unseen">Edit the system</legend>
         <Palette />
