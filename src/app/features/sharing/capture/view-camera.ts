@@ -9,6 +9,9 @@ import { readPageStyles } from './page-styles.ts'
 // The browser draws a copy of the view's markup, with the page's style sheets, as an SVG image.
 
 const FOOTER_HEIGHT = 28
+/** Below this width, the footer's action gets a line of its own, because it would be cut off. */
+const NARROW_WIDTH = 600
+const NARROW_FOOTER_HEIGHT = 46
 
 /**
  * Nothing moves or scrolls, and controls and their hints, which `data-picture="out"` marks, are left out. They keep their
@@ -23,7 +26,10 @@ const IMAGE_STYLES = `
 .image-footer { display: flex; align-items: center; gap: 16px; height: ${FOOTER_HEIGHT}px; padding: 0 14px; white-space: nowrap;
   border-top: 1px solid var(--line); background: var(--panel); color: var(--ink-2); font: 13px var(--font-sans);
   font-variant-numeric: tabular-nums }
-.image-footer > :nth-child(2) { flex: 1; overflow: hidden; text-overflow: ellipsis; color: var(--ink); font-weight: 600 }`
+.image-footer > :nth-child(2) { flex: 1; overflow: hidden; text-overflow: ellipsis; color: var(--ink); font-weight: 600 }
+.image-footer[data-narrow] { flex-wrap: wrap; place-content: center space-between; row-gap: 2px;
+  height: ${NARROW_FOOTER_HEIGHT}px }
+.image-footer[data-narrow] > :nth-child(2) { flex-basis: 100%; min-height: 1lh; order: -1 }`
 
 const isVisible = (element: Element): boolean => element.getClientRects().length > 0
 
@@ -42,8 +48,9 @@ function listParts(): readonly HTMLElement[] {
 }
 
 /** The sliders are not in the image, so its last line names the latest change, besides the lab and the time. */
-function createFooter(): HTMLElement {
+function createFooter(isNarrow: boolean): HTMLElement {
   const footer = Object.assign(document.createElement('div'), { className: 'image-footer' })
+  footer.toggleAttribute('data-narrow', isNarrow)
   const { lab, frame } = useSession.getState()
   if (!lab || !frame) return footer
   const act = frame.scenario.acts.findLast(({ at }) => at <= frame.position.time)
@@ -68,7 +75,8 @@ export async function createViewCamera(): Promise<ViewCamera> {
   const encodedStyle = encode(style)
   const width = findView().clientWidth
   const heights = listParts().map((part) => Math.max(part.offsetHeight, part.scrollHeight))
-  const height = heights.reduce((sum, part) => sum + part, FOOTER_HEIGHT)
+  const isNarrow = width < NARROW_WIDTH
+  const height = heights.reduce((sum, part) => sum + part, isNarrow ? NARROW_FOOTER_HEIGHT : FOOTER_HEIGHT)
   const { theme = 'light' } = document.documentElement.dataset
   const { backgroundColor } = getComputedStyle(document.body)
   const copyPage = (): HTMLElement => {
@@ -79,7 +87,7 @@ export async function createViewCamera(): Promise<ViewCamera> {
       copy.style.cssText += `; position: relative; inset: 0; margin: 0; ${size}`
       page.append(withAncestors(part, copy))
     }
-    page.append(createFooter(), document.getElementById('hatches')?.cloneNode(true) ?? '')
+    page.append(createFooter(isNarrow), document.getElementById('hatches')?.cloneNode(true) ?? '')
     return page
   }
   const take = async (scale: number): Promise<CanvasRenderingContext2D> => {
