@@ -12,6 +12,7 @@ test.each([
   ['the type of an element', <b key="a" />, <i key="a" />],
   ['the key of an element', <b key="a" />, <b key="b" />],
   ['the name of a field', { tone: undefined }, { state: 'down' }],
+  ['the length of an array', [1], [1, undefined]],
   ['a callback', { run: () => 1 }, { run: () => 1 }],
   ['a container that is not plain', new Set([1]), new Set([2])],
 ])('props differ by %s', (_, before, after) => expect(isSameProp(before, after)).toBe(false))

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { DroppedWork } from '../../src/view/system/DroppedWork.tsx'
-import { mixMarkers } from '../../src/view/system/lane-animation.ts'
+import { assignElements, mixMarkers } from '../../src/view/system/lane-animation.ts'
 import { fitPile } from '../../src/view/system/pile-cells.ts'
 import { QueueKey } from '../../src/view/system/Queue.tsx'
 import { fillQueueCells, fitQueueGrid } from '../../src/view/system/queue-cells.ts'
@@ -72,4 +72,11 @@ test.each([1, 25, 100, 5000])('a pile of %i items fits its box', (capacity) => {
   expect(pitch).toBeGreaterThan(4)
   expect(columns * pitch).toBeLessThanOrEqual(140)
   expect(columns * Math.floor(90 / pitch) * itemsPerCell).toBeGreaterThanOrEqual(capacity)
+})
+
+test('a marker keeps its element, and a new one takes over the element of one that has left', () => {
+  const markers = (keys: string) => [...keys].map((key) => ({ key }))
+  const first = assignElements(markers('abc'), new Map())
+  expect(Object.fromEntries(first)).toEqual({ a: 0, b: 1, c: 2 })
+  expect(Object.fromEntries(assignElements(markers('bcde'), first))).toEqual({ b: 1, c: 2, d: 0, e: 3 })
 })

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import { LaneMarkers, type Point } from '../system/LaneMarkers.tsx'
+import { LaneMarkers, type Point, useMarkerElements } from '../system/LaneMarkers.tsx'
 import type { LaneMarker } from '../system/lane-animation.ts'
 import { useReducedMotion } from '../system/use-reduced-motion.ts'
 import { between } from './geometry.ts'
@@ -66,10 +66,13 @@ export function Messages({ messages, now, speed }: MessagesProps) {
     const place = flight.points.join(' ')
     return !taken.has(place) && taken.add(place) ? flight : []
   })
+  const drawn = useMarkerElements(
+    flights.slice(0, MAX_MESSAGES).map((flight) => ({ ...flight, key: flight.marker.key })),
+  )
   return (
     <div className="scene-messages" aria-hidden>
-      {flights.slice(0, MAX_MESSAGES).map(({ marker, points }) => (
-        <LaneMarkers key={marker.key} markers={[marker]} points={points} />
+      {drawn.map(([element, { marker, points }]) => (
+        <LaneMarkers key={element} markers={[marker]} points={points} />
       ))}
     </div>
   )

@@ -1,5 +1,6 @@
 import { sum } from '../../base/math.ts'
 import type { Tone } from '../../machine/part.ts'
+import { memoByValue } from '../memo-by-value.ts'
 import { LaneMarkers, type Point } from '../system/LaneMarkers.tsx'
 import type { LaneMarker } from '../system/lane-animation.ts'
 
@@ -15,26 +16,39 @@ interface RouteProps {
   /** Colours the line. */
   readonly tone?: Tone | undefined
   /** The width of the line in pixels, for a road that shows its share of the traffic. */
-  readonly width?: number
+  readonly width?: number | undefined
   /** Rings each marker with the token that it has taken. */
   readonly hasTokens?: boolean
 }
 
 /** A path through a scene, with the messages that travel along it. */
-export function Route({ hasTokens, look = 'road', markers, points, tone, width }: RouteProps) {
+export const Route = memoByValue(function Route({
+  hasTokens,
+  look = 'road',
+  markers,
+  points,
+  tone,
+  width,
+}: RouteProps) {
   const length = sum(points.slice(1).map(([x, y], from) => Math.hypot(x - points[from]![0], y - points[from]![1])))
   const room = length < SHORT_ROUTE / 2 ? SHORT_STREAM / 2 : length < SHORT_ROUTE ? SHORT_STREAM : Infinity
   const shown = markers.filter(({ duration }, index) => duration || index < room)
   return (
     <div className="scene-route" data-look={look} data-tone={tone} data-tokens={hasTokens || undefined}>
-      <svg width="1" height="1" aria-hidden="true">
-        <polyline points={points.join(' ')} style={{ strokeWidth: width }} />
-        {look === 'return' && <path d={`M${points.at(-1)}m-6 0l9-5v10z`} />}
-      </svg>
+      <Line look={look} points={points} width={width} />
       <LaneMarkers markers={shown} points={points} />
     </div>
   )
-}
+})
+
+const Line = memoByValue(function Line({ look, points, width }: Pick<RouteProps, 'look' | 'points' | 'width'>) {
+  return (
+    <svg width="1" height="1" aria-hidden="true">
+      <polyline points={points.join(' ')} style={{ strokeWidth: width }} />
+      {look === 'return' && <path d={`M${points.at(-1)}m-6 0l9-5v10z`} />}
+    </svg>
+  )
+})
 
 /** The points of a path that leaves a road vertically and curves back to the left. */
 export function turnBack([x, y]: Point, end: Point): readonly Point[] {

@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { memo, useRef } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import { useSize } from '../use-width.ts'
 import './pieces.css'
@@ -16,7 +16,7 @@ const HEIGHT = 16
 const FIGURE = 'm2.5 3a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0m-2.5 10v-2a5 4.5 0 0 1 10 0v2z'
 
 /** People who are waiting, piled up from the bottom. Hidden from screen readers, so show the count as text. */
-export function Crowd({ capacity, count, tone }: CrowdProps) {
+export const Crowd = memo(function Crowd({ capacity, count, tone }: CrowdProps) {
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   const columns = Math.floor(width / WIDTH)
@@ -32,4 +32,4 @@ export function Crowd({ capacity, count, tone }: CrowdProps) {
       </svg>
     </div>
   )
-}
+})

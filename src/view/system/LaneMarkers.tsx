@@ -1,7 +1,14 @@
 import { useContext, useLayoutEffect, useRef } from 'react'
+import { useSameValue } from '../memo-by-value.ts'
 import { PlaybackSpeedContext, runAnimationFrom } from '../motion.ts'
 import { ToneShape } from '../ToneShape.tsx'
-import { type LaneMarker, MAX_ANIMATED_SPEED, STREAM_PERIOD } from './lane-animation.ts'
+import {
+  assignElements,
+  type LaneMarker,
+  MAX_ANIMATED_SPEED,
+  type MarkerElements,
+  STREAM_PERIOD,
+} from './lane-animation.ts'
 import { useReducedMotion } from './use-reduced-motion.ts'
 import './lanes.css'
 
@@ -18,9 +25,20 @@ interface LaneMarkersProps {
 export function LaneMarkers({ markers, points }: LaneMarkersProps) {
   const speed = useContext(PlaybackSpeedContext)
   const isMoving = !useReducedMotion() && speed > 0 && speed <= MAX_ANIMATED_SPEED
-  return markers.map((marker) => (
-    <Marker key={marker.key} marker={marker} points={points} isMoving={isMoving && !marker.isHeld} />
+  const path = useSameValue(points)
+  return useMarkerElements(markers).map(([element, marker]) => (
+    <Marker key={element} marker={marker} points={path} isMoving={isMoving && !marker.isHeld} />
   ))
+}
+
+/** Pairs each marker with the React key of its element, in an order in which no element has to move in the document. */
+export function useMarkerElements<Item extends Pick<LaneMarker, 'key'>>(
+  markers: readonly Item[],
+): readonly (readonly [element: number, marker: Item])[] {
+  const elements = useRef<MarkerElements>(new Map())
+  const assigned = assignElements(markers, elements.current)
+  elements.current = assigned
+  return markers.map((marker) => [assigned.get(marker.key)!, marker] as const).sort(([a], [b]) => a - b)
 }
 
 /**
@@ -39,7 +57,6 @@ function Marker({ isMoving, marker: { at, content, duration, retry, tone }, poin
   const animation = useRef<Animation>(undefined)
   const crossing = duration ?? STREAM_PERIOD
   const margin = duration ? MARGIN_MS : 0
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the points are compared by value
   useLayoutEffect(() => {
     const total = crossing + 2 * margin
     const timing = { duration: total, iterations: duration ? 1 : Infinity }
@@ -49,7 +66,7 @@ function Marker({ isMoving, marker: { at, content, duration, retry, tone }, poin
       animation.current?.finished.catch(() => undefined)
       animation.current?.cancel()
     }
-  }, [points.join(), duration])
+  }, [points, duration, crossing, margin])
   useLayoutEffect(() => {
     if (!animation.current) return
     if (isMoving) runAnimationFrom(animation.current, margin + at * crossing, duration ? Infinity : crossing)
@@ -58,10 +75,11 @@ function Marker({ isMoving, marker: { at, content, duration, retry, tone }, poin
       animation.current.currentTime = margin + at * crossing
     }
   })
-  return (
+  // A step only changes the marker's position, so React can skip its content.
+  return useSameValue(
     <i ref={element} className="sign" data-retry={retry || undefined}>
       {content ?? (tone && <ToneShape tone={tone} />)}
-    </i>
+    </i>,
   )
 }
 
@@ -76,10 +94,19 @@ function toKeyframes(points: readonly Point[], margin: number): Keyframe[] {
   const moving = points.map(([x, y], index) => ({
     // Chromium repaints the page when an animated `translate` property is restyled, but not for `transform`.
     transform: `translate(${x}px, ${y}px)`,
-    opacity: 1,
     offset: margin + ((1 - 2 * margin) * distances[index]!) / (length || 1),
   }))
-  if (margin === 0) return moving
-  const [first, last] = [moving[0], moving.at(-1)].map((frame) => ({ ...frame, opacity: 0 }))
-  return [{ ...first, offset: 0 }, first!, ...moving, last!, { ...last, offset: 1 }]
+  const first = moving[0]!
+  const last = moving.at(-1)!
+  // The browser computes a style for each property of each keyframe, so each names only what changes there.
+  // The first names both, because a clip copies the properties that it lists.
+  const shown = [{ ...first, opacity: 1 }, ...moving.slice(1, -1), { ...last, opacity: 1 }]
+  if (margin === 0) return shown
+  return [
+    { ...first, opacity: 0, offset: 0 },
+    { opacity: 0, offset: first.offset },
+    ...shown,
+    { opacity: 0, offset: last.offset },
+    { ...last, opacity: 0, offset: 1 },
+  ]
 }

@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { memoByValue } from '../memo-by-value.ts'
 import { useSize } from '../use-width.ts'
 import { fitPile } from './pile-cells.ts'
 import './pile.css'
@@ -41,7 +42,7 @@ function crossedSquarePath(size: number): string {
  *     o x x
  *     o o o o
  */
-export function Pile({ capacity, groups, limit, object }: PileProps) {
+export const Pile = memoByValue(function Pile({ capacity, groups, limit, object }: PileProps) {
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   const { columns, itemsPerCell, pitch } = fitPile(capacity, width, height, limit)
@@ -76,4 +77,4 @@ export function Pile({ capacity, groups, limit, object }: PileProps) {
       )}
     </div>
   )
-}
+})

@@ -1,6 +1,7 @@
 import { type ReactNode, useRef } from 'react'
 import { formatNumber } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
+import { memoByValue } from '../memo-by-value.ts'
 import { ToneShape } from '../ToneShape.tsx'
 import { useSize } from '../use-width.ts'
 import { fillQueueCells, fitQueueGrid, MAX_PITCH, type QueuedLook, type QueueGroup } from './queue-cells.ts'
@@ -44,7 +45,15 @@ export function QueueKey({ children, count, look }: QueueKeyProps) {
 const GAP = 2
 
 /** Draws a queue as a box of cells. It fills the size that its parent gives it. */
-export function Queue({ capacity, grips, groups, label, marks = [], object = 'queue', tone }: QueueProps) {
+export const Queue = memoByValue(function Queue({
+  capacity,
+  grips,
+  groups,
+  label,
+  marks = [],
+  object = 'queue',
+  tone,
+}: QueueProps) {
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   const [columns, rows] = fitQueueGrid(capacity, width, height)
@@ -84,4 +93,4 @@ export function Queue({ capacity, grips, groups, label, marks = [], object = 'qu
       </div>
     </div>
   )
-}
+})

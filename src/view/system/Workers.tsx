@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import './pieces.css'
 
 interface WorkersProps {
@@ -13,7 +14,7 @@ interface WorkersProps {
 }
 
 /** Draws a worker pool. Hidden from screen readers, so callers must show the counts as text. */
-export function Workers(props: WorkersProps) {
+export const Workers = memo(function Workers(props: WorkersProps) {
   const { down = false, max = 10, total, wasted = 0, working } = props
   const shown = Math.min(max, total)
   const lookOf = (tile: number) => {
@@ -29,4 +30,4 @@ export function Workers(props: WorkersProps) {
       ))}
     </div>
   )
-}
+})

@@ -19,6 +19,20 @@ export interface LaneMarker {
   readonly content?: ReactNode
 }
 
+/** The number of the element that draws each marker of a lane, by the marker's key. */
+export type MarkerElements = ReadonlyMap<LaneMarker['key'], number>
+
+/**
+ * A marker keeps its element, and a new one takes over that of a marker that has left. The browser restarts an animation
+ * for much less than it needs for a new element with its own keyframes and layer.
+ */
+export function assignElements(markers: readonly Pick<LaneMarker, 'key'>[], before: MarkerElements): MarkerElements {
+  const staying = new Set(markers.map(({ key }) => key))
+  const free = [...before].filter(([key]) => !staying.has(key)).map(([, element]) => element)
+  let unused = Math.max(-1, ...before.values()) + 1
+  return new Map(markers.map(({ key }) => [key, before.get(key) ?? free.pop() ?? unused++]))
+}
+
 /** Wall-clock time after which a stream's markers repeat. */
 export const STREAM_PERIOD: Millis = 2200
 /** Above this playback speed markers would flicker, so lanes show a rate instead. */

@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import { formatCount } from '../../base/units.ts'
 import { usePictureControls } from './controls.ts'
 import { Grip } from './Grip.tsx'
@@ -15,7 +16,7 @@ interface GaugeProps {
 }
 
 /** A bar with a handle, for a setting that has no scale in the picture. Empty if the screen does not offer it. */
-export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
+export const Gauge = memo(function Gauge({ label, level, noun, param, zero }: GaugeProps) {
   const controls = usePictureControls()
   const setting = controls.number(param)
   if (!setting) return null
@@ -45,4 +46,4 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
       )}
     </div>
   )
-}
+})
