@@ -2,7 +2,7 @@ import { memo, type RefObject, useMemo, useRef } from 'react'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Readings, Samples } from '../../worker/protocol.ts'
+import type { Samples } from '../../worker/protocol.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
 import type { ChartRowLayout } from './column-layout.ts'
 import { EndLabels } from './EndLabels.tsx'
@@ -39,8 +39,8 @@ interface ChartRowProps {
   readonly left: number
   readonly width: number
   readonly newest: RefObject<LatestChartData>
-  /** Gauge values that the legend shows instead of those last drawn. */
-  readonly gauges: Readings['levels'] | undefined
+  /** For each series that is a gauge, the value that the legend shows instead of the one last drawn. */
+  readonly gauges: readonly (number | undefined)[] | undefined
   readonly marks: readonly Threshold[]
   /** Extra values that the y-axis must include, such as thresholds. */
   readonly levels: readonly number[]
@@ -72,7 +72,7 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
   const styles = useMemo(() => seriesStyles(chart), [chart])
   const entries = shown.own.map((series): LegendEntry => {
     const index = chart.series.findIndex(({ probe }) => probe === series.probe)
-    const gauge = props.gauges?.[series.probe]
+    const gauge = props.gauges?.[index]
     const value = gauge === undefined ? (values[index] ?? '') : formatChartValue(gauge, factor)
     return { series, style: styles[index] as SeriesStyle, value: hidden.has(series.probe) ? 'off' : orUnknown(value) }
   })

@@ -1,6 +1,6 @@
 import './chart-tools.css'
 import { Ellipsis, Maximize, ZoomIn, ZoomOut } from 'lucide-react'
-import type { ReactNode, RefObject } from 'react'
+import { memo, type ReactNode, type RefObject } from 'react'
 import type { Chart } from '../../contract/chart.ts'
 import { zoomRange } from '../state/session/time-range.ts'
 import { ChartMenu } from './ChartMenu.tsx'
@@ -8,7 +8,9 @@ import type { ChartsProps } from './chart-props.ts'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { useChartExports } from './use-exports.ts'
 
-interface ToolsProps extends ChartsProps {
+interface ToolsProps extends Pick<ChartsProps, 'lab' | 'zoomed' | 'onView'> {
+  /** Read when a tool is used, so that playback does not render the tools again. */
+  readonly latest: RefObject<ChartsProps>
   readonly charts: readonly Chart[]
   readonly figure: RefObject<HTMLElement | null>
   readonly scheduler: RedrawScheduler
@@ -20,22 +22,18 @@ interface ToolsProps extends ChartsProps {
 const ICON = { size: 15, strokeWidth: 1.75 }
 
 /** Zoom buttons and a menu. The menu repeats them at a size suitable for touch, and hides or shows each series. */
-export function ChartTools(props: ToolsProps) {
-  const { lab, view, cursor, position, onView } = props
+export const ChartTools = memo(function ChartTools(props: ToolsProps) {
+  const { lab, latest, onView } = props
   const { status, copyCsv, saveSvg, savePng } = useChartExports(props)
-  const at = cursor ?? position
-  const center = at >= view.from && at <= view.to ? at : (view.from + view.to) / 2
+  const zoom = (factor: number): void => {
+    const { view, cursor, position } = latest.current
+    const at = cursor ?? position
+    const center = at >= view.from && at <= view.to ? at : (view.from + view.to) / 2
+    onView(zoomRange(view, factor, center, lab.sampleInterval))
+  }
   const zooms: readonly Action[] = [
-    {
-      label: 'Zoom in',
-      icon: <ZoomIn {...ICON} />,
-      act: () => onView(zoomRange(view, 1 / 2, center, lab.sampleInterval)),
-    },
-    {
-      label: 'Zoom out',
-      icon: <ZoomOut {...ICON} />,
-      act: () => onView(zoomRange(view, 2, center, lab.sampleInterval)),
-    },
+    { label: 'Zoom in', icon: <ZoomIn {...ICON} />, act: () => zoom(1 / 2) },
+    { label: 'Zoom out', icon: <ZoomOut {...ICON} />, act: () => zoom(2) },
     { label: 'Reset zoom', icon: <Maximize {...ICON} />, act: () => onView(undefined), disabled: !props.zoomed },
   ]
   const exports: readonly Action[] = [
@@ -56,7 +54,7 @@ export function ChartTools(props: ToolsProps) {
       </span>
     </div>
   )
-}
+})
 
 interface Action {
   readonly label: string

@@ -6,8 +6,9 @@ import { formatTimestamp, type Millis, nodeLetter } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import { isTabInactive } from '../../contract/display/layout.ts'
 import type { Machine } from '../../machine/machine.ts'
+import { useSameValue } from '../../view/memo-by-value.ts'
 import { stateAt } from '../state/page/spans.ts'
-import { ChartRow, type LatestChartData } from './ChartRow.tsx'
+import { ChartRow } from './ChartRow.tsx'
 import { ChartTools } from './ChartTools.tsx'
 import { Cursor } from './Cursor.tsx'
 import type { ChartsProps, StateHistory } from './chart-props.ts'
@@ -44,7 +45,9 @@ export default function Charts(props: ChartsProps) {
     () => layoutChartColumn(lab, charts, { width: props.width, height, hasReference, isMainInactive, shown }),
     [lab, charts, props.width, height, hasReference, isMainInactive, shown],
   )
-  const newest = useLatestData({ samples: detail?.samples, beside: beside?.samples, view: props.view })
+  const newest = useLatest({ samples: detail?.samples, beside: beside?.samples, view: props.view })
+  const latest = useLatest(props)
+  const gauges = useSameValue(charts.map((chart) => (cursor === undefined ? gaugesOf(chart, props.gauges) : undefined)))
   const width = Math.max(80, props.width - layout.left - layout.right)
   const marks = useMarks(props, params, charts)
   const marksBeside = useMarks(props, beside?.params ?? params, charts)
@@ -73,7 +76,7 @@ export default function Charts(props: ChartsProps) {
             left={layout.left}
             width={width}
             newest={newest}
-            gauges={cursor === undefined ? props.gauges : undefined}
+            gauges={gauges[i]}
             marks={marks[i] ?? NO_MARKS}
             levels={levels[i] ?? NO_LEVELS}
             at={cursor ?? (playing ? undefined : position)}
@@ -83,13 +86,27 @@ export default function Charts(props: ChartsProps) {
         ))}
       </TimeRangeContext>
       <Pointer {...props} layout={layout} plot={width} />
-      <ChartTools {...props} charts={charts} figure={figure} scheduler={scheduler} hidden={hidden} onToggle={toggle} />
+      <ChartTools
+        lab={lab}
+        zoomed={props.zoomed}
+        onView={props.onView}
+        latest={latest}
+        charts={charts}
+        figure={figure}
+        scheduler={scheduler}
+        hidden={hidden}
+        onToggle={toggle}
+      />
     </figure>
   )
 }
 
-/** Exposes the latest data through a ref, so that new data does not re-render the charts that are off screen. */
-function useLatestData(newest: LatestChartData): RefObject<LatestChartData> {
+/** The current value of each series that is a gauge. */
+const gaugesOf = ({ series }: Chart, levels: ChartsProps['gauges']): readonly (number | undefined)[] =>
+  series.map(({ probe }) => levels?.[probe])
+
+/** Exposes the latest data through a ref, so that new data does not re-render the tools or the charts that are off screen. */
+function useLatest<Value>(newest: Value): RefObject<Value> {
   const ref = useRef(newest)
   useLayoutEffect(() => {
     ref.current = newest
@@ -103,26 +120,27 @@ function useMarks(
   params: ChartsProps['params'],
   charts: readonly Chart[],
 ): readonly (readonly Threshold[])[] {
-  const marks = charts.map((chart) => [
-    ...chartThresholds(chart, lab.params, params),
-    ...goalThresholds(lab, parseGoals(lab, goals), plottedGauges(lab, chart)),
-  ])
-  const text = JSON.stringify(marks)
-  return useMemo(() => JSON.parse(text) as typeof marks, [text])
+  const marks = useMemo(
+    () =>
+      charts.map((chart) => [
+        ...chartThresholds(chart, lab.params, params),
+        ...goalThresholds(lab, parseGoals(lab, goals), plottedGauges(lab, chart)),
+      ]),
+    [lab, goals, params, charts],
+  )
+  return useSameValue(marks)
 }
 
 /** The series that each chart draws. They keep their identity until another series appears. */
 function useShownSeries({ detail, beside, keepsZeros }: ChartsProps, charts: readonly Chart[]): readonly ShownSeries[] {
-  const text = useMemo(
+  const shown = useMemo(
     () =>
-      JSON.stringify(
-        charts.map((chart) =>
-          keepsZeros ? { own: chart.series } : selectSeries(chart, detail?.samples, beside?.samples, beside?.name),
-        ),
+      charts.map((chart) =>
+        keepsZeros ? { own: chart.series } : selectSeries(chart, detail?.samples, beside?.samples, beside?.name),
       ),
     [charts, detail?.samples, beside?.samples, beside?.name, keepsZeros],
   )
-  return useMemo(() => JSON.parse(text) as ShownSeries[], [text])
+  return useSameValue(shown)
 }
 
 type Hidden = Readonly<Record<string, ReadonlySet<string>>>

@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import type { Chart } from '../../contract/chart.ts'
 import { END_LABEL_HEIGHT } from './column-layout.ts'
 import type { LegendEntry } from './Legend.tsx'
@@ -20,13 +21,24 @@ export function EndLabels({ chart, entries, data: { rows, range }, width, height
     return ((range.top - value) / (range.top - range.bottom)) * height - END_LABEL_HEIGHT / 2
   })
   const tops = spreadApart(ends, END_LABEL_HEIGHT, height - END_LABEL_HEIGHT)
-  return entries.map(({ series, style, value }, i) => (
-    <p key={series.probe} className="chart-end" style={{ left: width + 5, top: Math.round(tops[i] ?? 0) }}>
+  return entries.map((entry, i) => (
+    <EndLabel key={entry.series.probe} {...entry} kind={chart.kind} left={width + 5} top={Math.round(tops[i] ?? 0)} />
+  ))
+}
+
+interface EndLabelProps extends LegendEntry, Pick<Chart, 'kind'> {
+  readonly left: number
+  readonly top: number
+}
+
+const EndLabel = memo(function EndLabel({ kind, left, series, style, top, value }: EndLabelProps) {
+  return (
+    <p className="chart-end" style={{ left, top }}>
       <span>{series.label}</span>
-      <LegendSwatch kind={chart.kind} series={series} seriesStyle={style} />
+      <LegendSwatch kind={kind} series={series} seriesStyle={style} />
       <span className="chart-value" translate="no">
         {value}
       </span>
     </p>
-  ))
-}
+  )
+})

@@ -1,5 +1,6 @@
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart, Series } from '../../contract/chart.ts'
+import { memoByValue } from '../../view/memo-by-value.ts'
 import { type ChartRowLayout, legendEntryWidth } from './column-layout.ts'
 import { LegendSwatch } from './LegendMark.tsx'
 import type { SeriesStyle } from './series-style.ts'
@@ -30,7 +31,7 @@ function formatUnit({ title, unit }: Chart): string {
 }
 
 /** A chart's title, unit and series values. */
-export function Legend({ chart, names, entries, other, time, hidden }: LegendProps) {
+export const Legend = memoByValue(function Legend({ chart, names, entries, other, time, hidden }: LegendProps) {
   const only = names === 'title' ? entries[0] : undefined
   return (
     <>
@@ -67,7 +68,7 @@ export function Legend({ chart, names, entries, other, time, hidden }: LegendPro
       )}
     </>
   )
-}
+})
 
 function Entry({ kind, series, style, value }: LegendEntry & Pick<Chart, 'kind'>) {
   return (

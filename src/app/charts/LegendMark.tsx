@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import type { Chart, Series } from '../../contract/chart.ts'
 import { ToneShape } from '../../view/ToneShape.tsx'
 import type { SeriesStyle } from './series-style.ts'
@@ -9,7 +10,11 @@ interface LegendMarkProps {
 }
 
 /** The legend swatch: a status icon for bars, or a line sample for curves. */
-export function LegendSwatch({ kind, series: { tone = 'plain' }, seriesStyle }: LegendMarkProps) {
+export const LegendSwatch = memo(function LegendSwatch({
+  kind,
+  series: { tone = 'plain' },
+  seriesStyle,
+}: LegendMarkProps) {
   if (kind === 'bars' && tone !== 'refused' && tone !== 'plain') return <ToneShape tone={tone} className="chart-mark" />
   return (
     <svg className="chart-mark" width="12" height="12" aria-hidden="true" focusable="false">
@@ -20,7 +25,7 @@ export function LegendSwatch({ kind, series: { tone = 'plain' }, seriesStyle }: 
       )}
     </svg>
   )
-}
+})
 
 function Piece({ seriesStyle: { dash, round, stroke, width } }: { seriesStyle: SeriesStyle }) {
   const pattern = dash === undefined ? {} : { strokeDasharray: dash }

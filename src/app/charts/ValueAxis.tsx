@@ -1,5 +1,6 @@
 import { memo, useRef } from 'react'
 import type { Chart } from '../../contract/chart.ts'
+import { memoByValue } from '../../view/memo-by-value.ts'
 import { type AxisRange, rangeTicks } from './range.ts'
 import type { ChartRowData } from './row-data.ts'
 import { placeThresholdLabels, type ThresholdLabel } from './threshold-labels.ts'
@@ -18,7 +19,7 @@ const valueToY = (value: number, { bottom, top }: AxisRange, height: number): nu
   ((top - value) / (top - bottom)) * height
 
 /** The y-axis: three ticks with horizontal grid lines. */
-export const ValueAxis = memo(function ValueAxis({ range, factor, width, height }: ValueAxisProps) {
+export const ValueAxis = memoByValue(function ValueAxis({ range, factor, width, height }: ValueAxisProps) {
   return (
     <svg className="chart-scale" width={width} height={height} aria-hidden="true" focusable="false">
       {rangeTicks(range).map((value) => {

@@ -2,9 +2,8 @@ import { type RefObject, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { FrameDetail } from '../../worker/protocol.ts'
-import type { TimeRange } from '../state/session/time-range.ts'
 import { downloadBlob } from '../ui/clipboard.ts'
+import type { ChartsProps } from './chart-props.ts'
 import { chartsToCsv } from './csv.ts'
 import { elementToSvg, svgToPng } from './image-export.ts'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
@@ -12,14 +11,13 @@ import type { RedrawScheduler } from './redraw-scheduler.ts'
 interface Exported {
   readonly lab: AnyLab
   readonly charts: readonly Chart[]
-  readonly detail: FrameDetail | undefined
-  readonly view: TimeRange
+  readonly latest: RefObject<Pick<ChartsProps, 'detail' | 'view'>>
   readonly figure: RefObject<HTMLElement | null>
   readonly scheduler: RedrawScheduler
 }
 
 /** Chart export actions, and a status message that reports the last result for 4 s. */
-export function useChartExports({ lab, charts, detail, view, figure, scheduler }: Exported) {
+export function useChartExports({ lab, charts, latest, figure, scheduler }: Exported) {
   const [status, setStatus] = useState('')
   useEffect(() => {
     const timer = setTimeout(() => setStatus(''), 4000)
@@ -41,6 +39,7 @@ export function useChartExports({ lab, charts, detail, view, figure, scheduler }
   return {
     status,
     copyCsv: toHandler(async () => {
+      const { detail, view } = latest.current
       if (!detail) return 'There is no data yet. Play the run first.'
       await navigator.clipboard.writeText(chartsToCsv(lab, charts, detail, view))
       return 'Copied.'
