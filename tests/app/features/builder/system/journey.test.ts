@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { describeComparison } from '../../../../../src/app/features/builder/system/journey/observed-verdict.ts'
 import { type JourneyFacts, planJourney } from '../../../../../src/app/features/builder/system/journey/steps.ts'
 
 const example: JourneyFacts = { finished: [], hasGuesses: false, isObserved: false, isOwn: false }
@@ -21,3 +22,24 @@ test.each<[string, JourneyFacts, string | undefined]>([
   ['an exported fix', { ...traced, finished: ['import', 'fix', 'export'] }, 'review'],
   ['a review', { ...traced, finished: ['import', 'review'] }, undefined],
 ])('the next step for %s', (_, facts, next) => expect(planJourney(facts).next).toBe(next))
+
+describe('the comparison with the traces', () => {
+  const close = { verdict: 'close', observed: {} } as const
+
+  test('suspects chance or load if only the current run differs', () => {
+    const { tone, text } = describeComparison([close, { verdict: 'mismatch', observed: {} }])
+    expect(tone).toBe('caution')
+    expect(text).toMatch(/^The model differs from the traces for 1 of 2 entry operations\. First simulate longer/)
+  })
+
+  test('points to the settings if the import differed too', () => {
+    const { text } = describeComparison([close, { verdict: 'mismatch', observed: { mismatch: 'median' } }])
+    expect(text).toContain('“serviceTime”')
+    expect(text).not.toContain('simulate longer')
+  })
+
+  test('is not fine while an operation has too few requests', () => {
+    expect(describeComparison([close]).tone).toBe('fine')
+    expect(describeComparison([close, { verdict: 'tooFew', observed: {} }]).tone).toBe('idle')
+  })
+})

@@ -1,8 +1,7 @@
 import '../../../sharing/import/import.css'
 import { useEffect } from 'react'
-import { formatCount, formatDuration, formatPercent, type Millis, pluralize } from '../../../../../base/units.ts'
-import { MISMATCH_ADVICE } from '../../../../../contract/system/spec-import.ts'
-import { MAX_DIFFERENCE, MIN_REQUESTS } from '../../../../../system/format/observed-limits.ts'
+import { formatDuration, type Millis } from '../../../../../base/units.ts'
+import { MIN_REQUESTS } from '../../../../../system/format/observed-limits.ts'
 import type { ObservedData } from '../../../../../system/view-data.ts'
 import { ToneShape } from '../../../../../view/ToneShape.tsx'
 import { finishStep, type JourneyStep } from '../../../../state/page/journey.ts'
@@ -12,7 +11,8 @@ import { seek } from '../../../../state/run/playback.ts'
 import { useSession } from '../../../../state/session/session.ts'
 import { Dialog } from '../../../../ui/Dialog.tsx'
 import { useGraphData } from '../graph/use-graph-data.ts'
-import { differs, ObservedTable } from './ObservedTable.tsx'
+import { ObservedTable } from './ObservedTable.tsx'
+import { describeComparison, differs } from './observed-verdict.ts'
 import { stepTexts } from './steps.ts'
 
 const STEP: Millis = 10_000
@@ -75,19 +75,10 @@ export default function CheckDialog({ next, onClose, onNext }: CheckDialogProps)
 }
 
 function Verdict({ rows }: { readonly rows: readonly ObservedData[] }) {
-  const differing = rows.filter(differs).length
-  const close = rows.filter((row) => row.verdict === 'close' && !differs(row)).length
-  const open = rows.filter((row) => row.verdict === 'tooFew' && !differs(row)).length
-  const all = formatCount(rows.length, 'entry operations')
+  const { tone, text } = describeComparison(rows)
   return (
     <p role="status">
-      <ToneShape tone={differing > 0 ? 'caution' : close < rows.length ? 'idle' : 'fine'} />{' '}
-      {differing > 0
-        ? `The model differs from the traces for ${differing} of ${all}. ` + `${MISMATCH_ADVICE} `
-        : close > 0 && `The model is within ${formatPercent(MAX_DIFFERENCE)} of the traces for ${close} of ${all}. `}
-      {open > 0 &&
-        `${formatCount(open, 'operations')} ${pluralize(open, 'has', 'have')} too few requests in this run to be judged.`}
-      {differing + close + open === 0 && 'The run does not have all the figures that were observed.'}
+      <ToneShape tone={tone} /> {text}
     </p>
   )
 }

@@ -2,6 +2,7 @@ import { formatCount, formatPercent, formatQuantity, type Unit } from '../../../
 import { MAX_DIFFERENCE, MIN_REQUESTS } from '../../../../../system/format/observed-limits.ts'
 import type { ObservedData } from '../../../../../system/view-data.ts'
 import { ToneShape } from '../../../../../view/ToneShape.tsx'
+import { differs } from './observed-verdict.ts'
 
 const figures = [
   ['rate', 'Rate', '/s'],
@@ -23,10 +24,6 @@ function formatDifference(ratio: number): string {
   const percent = Math.round(100 * ratio)
   return `${percent > 0 ? '+' : percent < 0 ? '−' : ''}${Math.abs(percent)}%`
 }
-
-/** Whether an operation differs from its traces, in this run or in the one at its import. */
-export const differs = ({ observed, verdict }: ObservedData): boolean =>
-  verdict === 'mismatch' || observed.mismatch !== undefined
 
 interface ObservedTableProps {
   readonly rows: readonly ObservedData[]
