@@ -68,6 +68,8 @@ for (const seed of SEEDS) {
 /** Replaces every text that has a word, as Chrome's translation does, and repeats that as the page changes. */
 function imitateTranslation(): void {
   setInterval(() => {
+    // On a slow machine, the first round comes before the page has a body.
+    if (!document.body) return
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
     const texts: Text[] = []
     while (walker.nextNode()) texts.push(walker.currentNode as Text)
