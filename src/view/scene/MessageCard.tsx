@@ -29,8 +29,7 @@ export function MessageCard(props: MessageCardProps) {
   const { args, content, kind, receiver, sender, status } = reading
   const controls = usePictureControls()
   const text = useRef<HTMLParagraphElement>(null)
-  // A new status removes the button that had the focus.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: see above
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new status removes the button that had the focus
   useEffect(() => text.current?.focus({ preventScroll: true }), [status])
   const drop = controls.action({ act: 'dropMessage', args, label: 'Drop' })
   const delay = controls.action({

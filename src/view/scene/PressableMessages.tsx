@@ -87,8 +87,15 @@ function PausedMessages(props: PressableMessagesProps) {
   const [obstacles, setObstacles] = useState<readonly Area[]>([])
   const [focused, setFocused] = useState<Message['key']>()
   const [opened, setOpened] = useState<Message['key']>()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the scene's other objects change together with its messages
-  useLayoutEffect(() => setObstacles(measureObstacles(toolbar.current!.closest('.scene')!)), [messages])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each render of the scene passes a new `messages`
+  useLayoutEffect(() => {
+    const scene = toolbar.current!.closest('.scene')!
+    const measure = (): void => setObstacles(measureObstacles(scene))
+    measure()
+    // The web font arrives after the first picture, and resizes the labels without a render.
+    document.fonts?.addEventListener('loadingdone', measure)
+    return () => document.fonts?.removeEventListener('loadingdone', measure)
+  }, [messages])
   const buttons = placeButtons(props, obstacles)
   const tabStop = buttons.find(({ message }) => message.key === focused) ?? buttons[0]
   const open = messages.find(({ key }) => key === opened)
