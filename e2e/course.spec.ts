@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
+import { labIds } from '../src/labs/catalog.ts'
 import { button, clockOf, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
@@ -108,7 +109,8 @@ test('"Start here" and the course continue at the first unfinished lesson or tas
   await page.goto('./')
   await expect(link(page, 'Start here')).toHaveAttribute('href', '#/rate-limiting')
   await page.getByRole('link', { name: 'Course', exact: true }).first().click()
-  await expect(page.getByText('1 of 20 labs finished')).toBeVisible()
+  // The course lists the reflection after the catalog's labs.
+  await expect(page.getByText(`1 of ${labIds.length + 1} labs finished`)).toBeVisible()
   await expect(page.getByRole('article').first()).toContainText(/2 of \d+ done/)
   await link(page, 'Continue with task 1.2').click()
   await expect(taskHeading(page, '1.2')).toBeFocused()
