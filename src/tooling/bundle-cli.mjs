@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { build } from 'vite'
 import { licences } from './licences.mjs'
 import { markdown } from './markdown.mjs'
-import { quickJs } from './quickjs.mjs'
+import { quickJs, quickJsFromSite } from './quickjs.mjs'
 import { runTool } from './tool.mjs'
 
 const commandEntries = { worker: 'src/api/worker.ts', sim: 'src/cli/sim.ts' }
@@ -16,7 +16,7 @@ const commandEntries = { worker: 'src/api/worker.ts', sim: 'src/cli/sim.ts' }
  * @param {string} outDir
  */
 export async function bundleSimCommand(outDir) {
-  await bundleChunks(commandEntries, join(outDir, 'api'))
+  await bundleChunks(commandEntries, join(outDir, 'api'), quickJs())
   renameSync(join(outDir, 'api', 'licences.txt'), join(outDir, 'licences.txt'))
   writeSimLauncher(outDir)
 }
@@ -52,9 +52,10 @@ export async function bundleServeCommand(outDir) {
  * Writes the API: `index.js` with its type declarations, its worker, the `setpoint-sim` command, and a chunk for each lab.
  *
  * @param {string} outDir
+ * @param {string} siteDir the built site in the same package, whose QuickJS binary the API shares
  */
-export async function bundleApi(outDir) {
-  await bundleChunks({ index: 'src/api/index.ts', ...commandEntries }, outDir)
+export async function bundleApi(outDir, siteDir) {
+  await bundleChunks({ index: 'src/api/index.ts', ...commandEntries }, outDir, quickJsFromSite(siteDir, outDir))
   const typeFiles = readdirSync('src/api').filter((name) => name.endsWith('types.ts'))
   const sources = ['index.ts', 'error.ts', ...typeFiles].map((name) => `src/api/${name}`)
   const flags = ['--ignoreConfig', '--noResolve', '--noCheck', '--declaration', '--emitDeclarationOnly']
@@ -67,13 +68,14 @@ export async function bundleApi(outDir) {
  *
  * @param {Record<string, string>} input
  * @param {string} outDir
+ * @param {import('vite').Plugin} sandbox provides the QuickJS binary
  */
-async function bundleChunks(input, outDir) {
+async function bundleChunks(input, outDir, sandbox) {
   await build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [markdown(), quickJs(), licences()],
+    plugins: [markdown(), sandbox, licences()],
     ssr: { noExternal: true },
     define: { BUNDLED_WORKER: JSON.stringify('worker.js') },
     build: {

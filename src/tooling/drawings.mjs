@@ -18,7 +18,7 @@ export function drawings(publicDir = 'public') {
 
   /** @param {string} name */
   function hashedAsset(name) {
-    const source = readFileSync(join(folder, `${name}.json`))
+    const source = JSON.stringify(omitRepeatedSvgs(JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8'))))
     const hash = createHash('sha256').update(source).digest('hex').slice(0, 8)
     return { fileName: `assets/${name}-${hash}.json`, source }
   }
@@ -40,4 +40,17 @@ export function drawings(publicDir = 'public') {
       if (dir) cpSync(publicDir, dir, { recursive: true, filter: (path) => relative(folder, path) !== '' })
     },
   }
+}
+
+/**
+ * Keeps one copy of each SVG, because variants and layouts of a diagram often come out the same. A repeat becomes the
+ * index of the first, which `app/diagram/repeated-svg.ts` reverses.
+ *
+ * @param {readonly { svg: string }[]} all
+ */
+function omitRepeatedSvgs(all) {
+  return all.map((drawing, index) => {
+    const first = all.findIndex(({ svg }) => svg === drawing.svg)
+    return first < index ? { ...drawing, svg: first } : drawing
+  })
 }

@@ -19,6 +19,6 @@ if (process.env['npm_package_resolved']) {
   // Imported here because it needs the packages that were just installed.
   const { bundleApi, bundleServeCommand, writeSimLauncher } = await import('./bundle-cli.mjs')
   await bundleServeCommand(OUT_DIR)
-  await bundleApi(`${OUT_DIR}/api`)
+  await bundleApi(`${OUT_DIR}/api`, `${OUT_DIR}/site`)
   writeSimLauncher(OUT_DIR)
 }

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { addMetering } from './metering.mjs'
 
 const SPECIFIER = '@jitl/quickjs-wasmfile-release-sync/wasm'
 const SUFFIX = '.metered.js'
+const SCRIPT_NAME = 'quickjs'
 
 /** SHA-256 of the binary whose memory layout `design/code/engine.ts` was checked against. */
 const REVIEWED_HASH = '105c3bed22d457e43e3d1c3c1c6959fda62a8fe06f0fc8a985303c3a2be72232'
@@ -70,3 +71,34 @@ export const quickJs = () => ({
   load: (id) =>
     id.endsWith(SUFFIX) ? { code: quickJsModule(id.slice(0, -SUFFIX.length)), map: { mappings: '' } } : undefined,
 })
+
+/**
+ * Gives the binary a script of its own in the site, which exports it as `quickJsModule` does.
+ *
+ * @returns {import('vite').Plugin}
+ */
+export const quickJsScript = () => ({
+  name: 'setpoint:quickjs-script',
+  apply: 'build',
+  buildStart() {
+    this.emitFile({ type: 'chunk', id: SPECIFIER, name: SCRIPT_NAME, preserveSignature: 'strict' })
+  },
+})
+
+/**
+ * Makes a bundle import the binary from a built site, instead of including a second copy.
+ *
+ * @param {string} siteDir
+ * @param {string} outDir the folder of all the bundle's chunks
+ * @returns {import('vite').Plugin}
+ */
+export function quickJsFromSite(siteDir, outDir) {
+  const assets = join(siteDir, 'assets')
+  const script = readdirSync(assets).find((name) => name.startsWith(`${SCRIPT_NAME}-`) && name.endsWith('.js'))
+  if (script === undefined) throw new Error(`${assets} has no QuickJS script. Build the site first.`)
+  const paths = { [SPECIFIER]: relative(outDir, join(assets, script)).replaceAll('\\', '/') }
+  return {
+    name: 'setpoint:quickjs-from-site',
+    config: () => ({ build: { rolldownOptions: { external: [SPECIFIER], output: { paths } } } }),
+  }
+}

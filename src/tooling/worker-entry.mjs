@@ -12,6 +12,8 @@ const PRELOAD_HELPER = '\0vite/preload-helper.js'
  * @returns {import('vite').Plugin}
  */
 export function shareWorkerChunks() {
+  /** @type {Set<string>} */
+  const workerChunks = new Set()
   return {
     name: 'setpoint:share-worker-chunks',
     apply: 'build',
@@ -28,13 +30,15 @@ export function shareWorkerChunks() {
           id: posix.join(posix.dirname(id), path),
           preserveSignature: 'strict',
         })
+        workerChunks.add(chunk)
         return { code: code.replace(expression, `import.meta.ROLLUP_FILE_URL_${chunk}`), map: null }
       },
     },
     // WebKit would evaluate an imported entry a second time, and that instance, with no lab loaded, would get the messages.
     generateBundle(_, bundle) {
+      const entries = [...workerChunks].map((chunk) => this.getFileName(chunk))
       for (const file of Object.values(bundle)) {
-        const entry = file.type === 'chunk' && file.imports.find((name) => isWorkerEntry(bundle[name]))
+        const entry = file.type === 'chunk' && file.imports.find((name) => entries.includes(name))
         if (entry) this.error(`${file.fileName} imports ${entry}, which is a worker's entry chunk.`)
       }
     },
@@ -51,6 +55,3 @@ function withoutDocument(helper) {
   if (!start.test(helper)) throw new Error('Vite’s preload helper has changed. Update withoutDocument.')
   return helper.replace(start, "$& if (typeof document === 'undefined') return $1();")
 }
-
-/** @param {import('vite').Rolldown.OutputBundle[string] | undefined} file */
-const isWorkerEntry = (file) => file?.type === 'chunk' && file.isEntry && !file.facadeModuleId?.endsWith('.html')

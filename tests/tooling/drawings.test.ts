@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build, createServer, type InlineConfig } from 'vite'
 import { expect, onTestFinished, test } from 'vitest'
+import { restoreRepeatedSvgs } from '../../src/app/diagram/repeated-svg.ts'
 import { drawings } from '../../src/tooling/drawings.mjs'
 import { listFiles } from '../../src/tooling/fingerprint.mjs'
 
@@ -31,15 +32,23 @@ async function buildProject(drawing: string) {
 }
 
 test('a build has each drawing once, at the URL that the page requests, and the other public files', async () => {
-  const { dist, files, url } = await buildProject('{}')
+  const { dist, files, url } = await buildProject('[]')
   expect(files.filter((file) => file.endsWith('.json'))).toEqual([join(dist, url)])
   expect(files).toContain(join(dist, 'icon.svg'))
 })
 
+test('a build has an SVG once if several drawings share it, and the page restores every drawing', async () => {
+  const all = ['<a/>', '<b/>', '<a/>', '<b/>', '<a/>'].map((svg, key) => ({ key, svg }))
+  const { dist, url } = await buildProject(JSON.stringify(all))
+  const published = readFileSync(join(dist, url), 'utf8')
+  expect(published.match(/<\w\/>/g)).toEqual(['<a/>', '<b/>'])
+  expect(restoreRepeatedSvgs(JSON.parse(published))).toEqual(all)
+})
+
 test('the URL of a drawing changes only when its content does', async () => {
-  const { url } = await buildProject('{}')
-  expect((await buildProject('{}')).url).toBe(url)
-  expect((await buildProject('{"a":"b"}')).url).not.toBe(url)
+  const { url } = await buildProject('[]')
+  expect((await buildProject('[]')).url).toBe(url)
+  expect((await buildProject('[{"svg":"<svg/>"}]')).url).not.toBe(url)
 })
 
 test('the dev server serves a drawing at the URL that the page requests', async () => {

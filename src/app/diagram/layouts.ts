@@ -4,6 +4,7 @@ import type { LineLengths, MermaidSource } from '../../machine/mermaid.ts'
 import { getFirstDrawingUrl } from '../ui/first-picture.ts'
 import { loadDiagramFont, type RenderedSvg, renderSvg } from './draw.ts'
 import { LAYOUTS, type LayoutName } from './drawing-options.ts'
+import { restoreRepeatedSvgs } from './repeated-svg.ts'
 import {
   type DiagramVariant,
   diagramSource,
@@ -52,7 +53,9 @@ function memoize<Args extends string[], T>(load: (...args: Args) => Promise<T>):
   }
 }
 
-const fetchDrawings = memoize(async (url: string): Promise<PrerenderedDrawing[]> => (await fetch(url)).json())
+const fetchDrawings = memoize(async (url: string) =>
+  restoreRepeatedSvgs<PrerenderedDrawing>(await (await fetch(url)).json()),
+)
 const renderInPage = memoize((source: string, layout: LayoutName) => renderSvg(source, 'dagre', layout))
 
 /** Returns the layouts of the smallest up-to-date prerendered drawing that contains all the required transitions. */
