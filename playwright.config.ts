@@ -43,8 +43,8 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     actionTimeout: 30_000,
     launchOptions: executablePath ? { executablePath } : {},
-    // Tracing slows every test. Record on demand with `npx playwright test <file> --trace on`.
-    screenshot: 'only-on-failure',
+    // Tracing slows every test, and so does `screenshot: 'only-on-failure'`, which captures each page as it closes.
+    // A failure leaves the page's accessibility tree. Record more with `npx playwright test <file> --trace on`.
     // Otherwise every browser context would precache the whole site. Tests that need the service worker opt in.
     serviceWorkers: 'block',
   },

@@ -10,7 +10,6 @@ import {
   openTab,
   openTool,
   pausedEventOf,
-  playPast,
   release,
   tabTo,
   waitForLab,
@@ -49,8 +48,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     })
 
     test('a lab and all of its side tabs have no violation', async ({ page }) => {
-      await openLab(page)
-      await playPast(page, 13_000)
+      await openAt(page, '/circuit-breaker', 13_000)
       for (const name of ['Charts', 'Goals', 'Notes', 'Run details', 'Why', 'Log']) {
         await (['Goals', 'Notes', 'Run details'].includes(name) ? openTool : openTab)(page, name)
         await expect(page.getByText('Loading…')).toHaveCount(0)
@@ -78,8 +76,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     })
 
     test('dialogs have no violation', async ({ page }) => {
-      await openLab(page)
-      await playPast(page, 1000, '2')
+      await openAt(page, '/circuit-breaker', 1000)
       for (const name of ['Share', 'Export', 'Help']) {
         await openTool(page, name)
         await expect(page.getByRole('dialog')).toBeVisible()

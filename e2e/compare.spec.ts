@@ -7,7 +7,7 @@ import {
   compareSettings,
   expectAccessible,
   openAt,
-  openLab,
+  playUntil,
 } from './page.ts'
 
 test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
@@ -37,7 +37,7 @@ test('one switch shows the same run without the mechanism, and Start over can be
 
 test('two runs share their traffic and chart scales, and run B can be kept', async ({ page }) => {
   const errors = collectErrors(page)
-  await openLab(page)
+  await openAt(page, '/circuit-breaker?stop=at:7000', 1000)
   await compareSettings(page)
   const second = comparedRun(page, 'B')
   await expect(second.getByText('Same as A')).toBeVisible()
@@ -46,11 +46,11 @@ test('two runs share their traffic and chart scales, and run B can be kept', asy
   await page.keyboard.press('End')
   const chosen = await page.locator('[data-param="failuresToOpen"]').getByRole('slider').inputValue()
   await expect(second.getByText(/Failures to open/)).toBeVisible()
-  await page.getByLabel('Speed').selectOption('10')
+  await playUntil(page, 7000)
+  await button(page, 'Next transition').click()
   const first = comparedRun(page, 'A')
   await expect(first.locator('.caption')).toContainText(/the breaker opened|probing/)
   await expect(second.locator('.caption')).not.toContainText('opened')
-  await button(page, 'Pause').click()
   const scales = (run: string): Promise<readonly string[]> =>
     page
       .getByRole('region', { name: `Results of run ${run}` })

@@ -1,15 +1,14 @@
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, findViolations, openAllSettings, openAt, openTab, openView, playPast } from './page.ts'
+import { collectErrors, findViolations, openAllSettings, openAt, openTab, openView, playUntil } from './page.ts'
 
 test('a bad version is rolled back automatically, and Why lists the failed checks', async ({ page }) => {
   const errors = collectErrors(page)
-  await openAt(page, '/deployment-controller', 44_000)
+  await openAt(page, '/deployment-controller?stop=at:51000', 44_000)
   const system = page.locator('.overview-system')
   await expect(system).toContainText('Version 2 has 5% of the traffic.')
   await expect(system.getByRole('list', { name: 'Latest checks' })).toContainText('2 failed checks, 2 allowed')
 
-  await button(page, 'Play').click()
-  await playPast(page, 50_000)
+  await playUntil(page, 51_000)
   await expect(system.getByRole('heading', { name: 'Rolled back' })).toBeVisible()
   await expect(system).toContainText('Version 2 has 0% of the traffic.')
 

@@ -8,7 +8,7 @@ for (const [kind, { lab, diagram }] of kinds) {
     page.on('request', (request) => loaded.push(request.url()))
     const drawing = declared(lab, diagram, true)
     await page.route(`**/${lab.id}.${diagram.key}-*.json`, (route) => route.abort())
-    await openLab(page, `/${lab.id}`)
+    await openAt(page, `/${lab.id}`, 1000)
     const root = await show(page, diagram)
     const parts = await keysIn(root, 'part')
     for (const [key, ids] of Object.entries(drawing.parts)) {
@@ -27,9 +27,8 @@ for (const [kind, { lab, diagram }] of kinds) {
 test('a diagram is one tab stop with arrow-key navigation, B for breakpoints and Enter for Why', async ({ page }) => {
   const [first] = diagrams
   if (!first) throw new Error('the catalog has no diagram')
-  await openLab(page, `/${first.lab.id}`)
+  await openAt(page, `/${first.lab.id}`, 1000)
   const root = await show(page, first.diagram)
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
   await expect(root.locator('svg [tabindex="0"]')).toHaveCount(1)
   await root.locator('svg [tabindex="0"]').focus()
   const focused = root.locator('svg :focus')
@@ -58,7 +57,7 @@ test('the accessible name of an arrow contains the current parameter value', asy
 test('switching the theme restyles a diagram without re-rendering it', async ({ page }) => {
   const [first] = diagrams
   if (!first) throw new Error('the catalog has no diagram')
-  await openLab(page, `/${first.lab.id}`)
+  await openAt(page, `/${first.lab.id}`, 1000)
   const root = await show(page, first.diagram)
   const shape = root.locator('[data-state] .d-shape').first()
   await root.locator('svg.d-drawing').evaluate((svg) => svg.setAttribute('data-mark', 'same'))

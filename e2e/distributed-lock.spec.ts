@@ -9,7 +9,7 @@ import {
   openTab,
   openTool,
   openView,
-  playPast,
+  playUntil,
 } from './page.ts'
 
 test('a paused holder causes a write conflict, and Why traces it to the pause', async ({ page }) => {
@@ -34,10 +34,11 @@ test('a paused holder causes a write conflict, and Why traces it to the pause', 
 
 test('pressing P pauses the holder, and every view renders', async ({ page }) => {
   const errors = collectErrors(page)
-  await openAt(page, '/distributed-lock?preset=contention', 3000)
+  await openAt(page, '/distributed-lock?preset=contention&stop=at:3500', 3000)
   await page.keyboard.press('p')
-  await button(page, 'Play').click()
+  await playUntil(page, 3500, '1')
   await expect(page.getByText(/is paused for another/).first()).toBeVisible()
+  await button(page, 'Play').click()
   for (const tab of [
     'Overview',
     'Timeline of holders',
@@ -58,8 +59,7 @@ test('pressing P pauses the holder, and every view renders', async ({ page }) =>
 test('the search finds and opens a violation without fencing, and finds none with fencing', async ({ page }) => {
   test.setTimeout(120_000)
   const errors = collectErrors(page)
-  await openLab(page, '/distributed-lock?preset=contention')
-  await playPast(page, 500, '1')
+  await openAt(page, '/distributed-lock?preset=contention', 500)
   await openTool(page, 'Goals')
   const card = page.getByRole('article', { name: 'Find a violation' })
   await card.getByRole('button', { name: 'Search with these settings' }).click()

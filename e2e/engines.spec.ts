@@ -228,6 +228,8 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     await user.press('Play')
     await expect.poll(time).not.toBe('00:03.000')
     await user.press('Pause')
+    // A step can still arrive after Pause, but not once the address has the position.
+    await expect.poll(async () => (await user.evaluate(() => location.hash)).includes(`~${await event()}&`)).toBe(true)
     const before = await event()
     await user.type('.')
     await expect.poll(event).toBe(before + 1)

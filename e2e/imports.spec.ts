@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { button, collectErrors, findViolations, openAllSettings, openAt, openLab, playPast } from './page.ts'
+import { button, collectErrors, findViolations, openAllSettings, openAt } from './page.ts'
 
 async function openImporter(page: Page, name: string): Promise<void> {
   await button(page, 'Tools').click()
@@ -8,8 +8,7 @@ async function openImporter(page: Page, name: string): Promise<void> {
 
 test('a pasted load trace reports its invalid line and is included in the run and its link', async ({ page }) => {
   const errors = collectErrors(page)
-  await openLab(page, '/autoscaling')
-  await playPast(page, 1000, '1')
+  await openAt(page, '/autoscaling', 1000)
   await openImporter(page, 'Import a recorded load')
   const dialog = page.getByRole('dialog', { name: 'Import a recorded load' })
   const begin = dialog.getByRole('button', { name: /^Start a run/ })
@@ -29,8 +28,7 @@ test('a pasted load trace reports its invalid line and is included in the run an
 
 test('unsupported input is rejected without changing any setting', async ({ page }) => {
   const errors = collectErrors(page)
-  await openLab(page, '/autoscaling')
-  await playPast(page, 1000, '1')
+  await openAt(page, '/autoscaling', 1000)
   const before = await page.getByTestId('changed').textContent()
   await openImporter(page, 'Import a HorizontalPodAutoscaler')
   const dialog = page.getByRole('dialog')
@@ -44,8 +42,7 @@ test('unsupported input is rejected without changing any setting', async ({ page
 
 test('probes are imported from a file, and unsupported fields are reported', async ({ page }) => {
   const errors = collectErrors(page)
-  await openLab(page, '/health-checks')
-  await playPast(page, 1000, '1')
+  await openAt(page, '/health-checks', 1000)
   await openImporter(page, 'Import Kubernetes probes')
   const dialog = page.getByRole('dialog')
   const text = 'livenessProbe:\n  httpGet: { path: /live, port: 80 }\n  periodSeconds: 7\n'

@@ -9,6 +9,7 @@ import {
   openLab,
   pausedEventOf,
   playPast,
+  playUntil,
 } from './page.ts'
 
 test('a user watches the breaker trip, rewinds to it, reads why, and shares a link to the same run', async ({
@@ -16,8 +17,8 @@ test('a user watches the breaker trip, rewinds to it, reads why, and shares a li
   browser,
 }) => {
   const errors = collectErrors(page)
-  await openLab(page)
-  await playPast(page, 12_000)
+  await openAt(page, '/circuit-breaker?stop=at:12000', 1000)
+  await playUntil(page, 12_000)
   await expect(page.getByText(/the breaker opened|probing|reopened/).first()).toBeAttached()
 
   await page.getByRole('tab', { name: 'Log' }).click()
@@ -54,8 +55,7 @@ test('a user watches the breaker trip, rewinds to it, reads why, and shares a li
 
 test('a slider change applies immediately and can be undone, redone and reset', async ({ page }) => {
   const errors = collectErrors(page)
-  await openLab(page)
-  await playPast(page, 1000, '1')
+  await openAt(page, '/circuit-breaker', 1000)
   const slider = page.getByRole('slider', { name: 'Arrival rate' })
   await slider.focus()
   for (let i = 0; i < 5; i += 1) await page.keyboard.press('ArrowRight')
@@ -90,8 +90,7 @@ test('an action in the past starts a branch, and the previous branch can be rest
 })
 
 test('a reload restores a paused run at the same event', async ({ page }) => {
-  await openLab(page)
-  await playPast(page, 3000)
+  await openAt(page, '/circuit-breaker/outage', 3000)
   await openAllSettings(page)
   await page.getByRole('button', { name: /^Burst/ }).click()
   await expect(page).toHaveURL(/#\/circuit-breaker\/outage\?s=\d+&plus=[\d.]+:burst&/)

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, expandShare, openLab, openTool, unfoldPlayback, waitForLab } from './page.ts'
+import { button, collectErrors, expandShare, openAt, openLab, openTool, unfoldPlayback, waitForLab } from './page.ts'
 
 test('a partly invalid link applies its valid values and reports the rest', async ({ page }) => {
   const errors = collectErrors(page)
@@ -54,7 +54,7 @@ test('the home page searches, offers symptoms when nothing matches, and opens a 
 })
 
 test('a run is saved as a file and opened from it', async ({ page }) => {
-  await openLab(page, '/circuit-breaker?preset=reference')
+  await openAt(page, '/circuit-breaker?preset=reference', 1000)
   await button(page, 'Share').click()
   const dialog = page.getByRole('dialog', { name: 'Share this run' })
   await expect(dialog.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)

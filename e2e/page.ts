@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import AxeBuilder from '@axe-core/playwright'
 import { type BrowserContext, expect, type Locator, type Page, type TestDetails } from '@playwright/test'
 import { loadLabsWithTools } from '../tests/labs/with-tools.ts'
@@ -162,6 +163,16 @@ export async function playPast(page: Page, time: number, speed = '10'): Promise<
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
 }
 
+/** Plays a paused run up to the breakpoint that its link sets with `stop=at:<time>`, so that it cannot overshoot. */
+export async function playUntil(page: Page, time: number, speed = '10'): Promise<void> {
+  await selectSpeed(page, speed)
+  await button(page, 'Play').click()
+  await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(time)
+  await expect(button(page, 'Play')).toBeVisible()
+}
+
+const AXE_SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
+
 /**
  * Runs every axe rule on the page, or on the elements that match a selector, and describes each violation. Legacy mode
  * needs no second page, and describing only violations halves the cost of a scan.
@@ -171,11 +182,11 @@ export async function findViolations(page: Page, within?: string): Promise<reado
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
   })
-  // Sending axe's source to the page costs as much as a small scan, so a page that has it keeps it.
-  const hasAxe = page.frames().length === 1 && (await page.evaluate(() => 'axe' in window))
-  const axe = new AxeBuilder({ page, ...(hasAxe && { axeSource: ';' }) })
-    .options({ resultTypes: ['violations'] })
-    .setLegacyMode()
+  // AxeBuilder would send its unminified source twice for every scan, which costs more than a small scan.
+  for (const frame of page.frames()) {
+    if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(`${AXE_SOURCE};undefined`)
+  }
+  const axe = new AxeBuilder({ page, axeSource: ';' }).options({ resultTypes: ['violations'] }).setLegacyMode()
   const { violations } = await (within === undefined ? axe : axe.include(within)).analyze()
   return violations.flatMap(({ id, nodes }) =>
     nodes.map(({ target, failureSummary }) => `${id} at ${target}: ${failureSummary}`),

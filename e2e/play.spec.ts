@@ -27,13 +27,12 @@ const MAX_CONTROLS = 50
 /** Finds a slider that lights arrows which stay dark while the lab is left alone. */
 function findReaction(lab: AnyLab) {
   const calm = watchDiagram(lab, openPlay(lab), 0.01, 30)
-  const reactions = lab.dials.toReversed().map((dial) => {
+  for (const dial of lab.dials.toReversed()) {
     const stressed = watchDiagram(lab, openPlay(lab, {}, [2, drag(lab, dial, FAR)]), 2, 7)
-    return { dial, parts: [...stressed.keys()].filter((key) => !calm.has(key) && !key.startsWith('state ')) }
-  })
-  const reaction = reactions.find(({ parts }) => parts.length > 0)
-  if (!reaction) throw new Error(`No slider of ${lab.id} lights a new arrow.`)
-  return reaction
+    const parts = [...stressed.keys()].filter((key) => !calm.has(key) && !key.startsWith('state '))
+    if (parts.length > 0) return { dial, parts }
+  }
+  throw new Error(`No slider of ${lab.id} lights a new arrow.`)
 }
 
 async function dragSlider(page: Page, name: string): Promise<void> {

@@ -1,20 +1,19 @@
 import { expect, type Page, test } from '@playwright/test'
-import { button, collectErrors, openAt, playPast } from './page.ts'
+import { button, collectErrors, openAt, playUntil } from './page.ts'
 
 const node = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}\\b.*, term`) })
 
 test('a leader dragged into a minority loses its quorum, and the majority elects a new one', async ({ page }) => {
   const errors = collectErrors(page)
   // This preset never heals the network.
-  await openAt(page, '/split-brain?preset=bridge', 1000)
+  await openAt(page, '/split-brain?preset=bridge&stop=at:9000', 1000)
   await node(page, 'A').dragTo(page.getByText('Drag here'))
   await expect(page.getByText('1 of 5: no quorum')).toBeVisible()
   await node(page, 'A').press('ArrowDown')
   await page.keyboard.press('ArrowLeft')
   await expect(page.getByText('2 of 5: no quorum')).toBeVisible()
   await expect(node(page, 'B')).toBeFocused()
-  await button(page, 'Play').click()
-  await playPast(page, 8000)
+  await playUntil(page, 9000)
   await expect(node(page, '[A-E] (isolated )?leader')).toHaveAccessibleName(/^[CDE] /)
   expect(errors).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, collectErrors, expectAccessible, openAt, openTool } from './page.ts'
+import { button, collectErrors, expectAccessible, openAt, openTool, playUntil } from './page.ts'
 
 interface Point {
   readonly x: number
@@ -44,7 +44,7 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
   context,
 }) => {
   const errors = collectErrors(page)
-  await openAt(page, '/system/new', 2000)
+  await openAt(page, '/system/new?stop=at:12000', 2000)
   await dropPart(page, 'Service', await centreOf(service(page, 'web')))
   await service(page, 'api').dblclick()
   await typeName(page, 'orders')
@@ -76,8 +76,8 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
 
   await service(page, 'database').click()
   await button(page, /^Slow/).first().click()
-  await button(page, 'Play').click()
-  await expect(service(page, 'database')).toContainText('Cause', { timeout: 60_000 })
+  await playUntil(page, 12_000)
+  await expect(service(page, 'database')).toContainText('Cause')
   await button(page, 'Suggest fixes').click()
   const suggestions = page.getByRole('region', { name: 'Suggested fixes' })
   await expect(suggestions.getByRole('status')).toContainText('Without a change', { timeout: 120_000 })

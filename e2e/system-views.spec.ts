@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { extended } from './page.ts'
+import { clockOf, extended } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -29,6 +29,7 @@ const links = [
 for (const link of links) {
   test(`${link}: the system view fits above the diagram without scrolling`, extended, async ({ page }) => {
     await page.goto(`./#/${link}`)
+    await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBe(Number(link.split('at=')[1]))
     await expect(page.locator('.overview-diagram .d-drawing')).toBeVisible({ timeout: 30_000 })
     await expect(page.locator('.overview-system :is(.system, .view-frame)').first()).toBeVisible()
     const scrolling = await page.locator('.overview-system *').evaluateAll((elements) =>

@@ -93,7 +93,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
 
 test('Back returns to the edited system after starting from scratch', async ({ page }) => {
   const services = graph(page).getByRole('button', { name: /^Service/ })
-  await openLab(page, '/system')
+  await openAt(page, '/system', 1000)
   await addService(page, 'reviews')
   await button(page, 'Back to the whole system').click()
   await startFromScratch(page)

@@ -1,25 +1,23 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAllSettings, openAt, openView, playPast } from './page.ts'
+import { clockOf, collectErrors, openAllSettings, openAt, openView, playUntil } from './page.ts'
 
 test('request coalescing reduces an expiry to one query', async ({ page }) => {
   const errors = collectErrors(page)
-  await openAt(page, '/thundering-herd', 4900)
+  await openAt(page, '/thundering-herd?stop=at:5500', 4900)
   await page.getByRole('combobox', { name: 'Request coalescing' }).selectOption('shared')
-  await button(page, 'Play').click()
-  await playPast(page, 5300, '1')
+  await playUntil(page, 5500, '1')
   await openView(page, 'Query timeline')
   await expect(page.getByText(/^1 query, /)).toBeVisible()
   expect(errors).toEqual([])
 })
 
 test('a database cell names its read, and Why stays pinned to that query during playback', async ({ page }) => {
-  await openAt(page, '/thundering-herd', 5500)
+  await openAt(page, '/thundering-herd?stop=at:6000', 5500)
   const cells = page.getByRole('listbox', { name: 'Queries' })
   await cells.locator('[data-look="fine"]').click()
   await expect(cells.getByRole('option')).toHaveAccessibleName(/^Read [\d,]+ queried 500 ms ago$/)
   await expect(page.getByText('Showing the occurrence at')).toContainText('00:05.00')
-  await button(page, 'Play').click()
-  await playPast(page, 5600, '1')
+  await playUntil(page, 6000, '1')
   await expect(page.getByText('Showing the occurrence at')).toContainText('00:05.00')
 })
 
