@@ -99,6 +99,8 @@ test('an inactive view changes the setting that it needs, and says so', async ({
   await openView(page, 'Leader election')
   await expect(page.getByText(/^This view set /).first()).toBeVisible()
   await expect(page.locator('[data-param="leaseDuration"]')).toBeVisible()
+  const results = (await page.getByRole('tabpanel', { name: 'Charts' }).boundingBox())!
+  expect((await page.locator('.notice').first().boundingBox())!.y).toBeGreaterThanOrEqual(results.y + results.height)
   await expect(page.locator('.inactive-notice')).toHaveCount(0)
 })
 

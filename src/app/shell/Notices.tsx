@@ -1,12 +1,20 @@
 import { TriangleAlert, X } from 'lucide-react'
+import { createPortal } from 'react-dom'
+import { setNoticeDock, useNoticeDock } from '../state/page/notice-dock.ts'
 import { dismissNotice, useSession } from '../state/session/session.ts'
 import { ActionButtons } from '../ui/ActionButtons.tsx'
 import type { NoticeAction } from '../ui/recovery.ts'
 
-/** Dismissible notifications. */
+/** A place in a page's layout where notices cover nothing. */
+export function NoticeDock() {
+  return <div ref={setNoticeDock} className="notice-dock" />
+}
+
+/** Dismissible notifications. They float above a page that has no `NoticeDock`. */
 export function Notices() {
   const notices = useSession((state) => state.notices)
-  return (
+  const dock = useNoticeDock((state) => state.dock)
+  const list = (
     <div className="notices" role="status" aria-live="polite">
       {notices.map(({ id, title, lines, actions }) => (
         <div key={id} className="notice">
@@ -25,6 +33,7 @@ export function Notices() {
       ))}
     </div>
   )
+  return dock ? createPortal(list, dock) : list
 }
 
 const withDismiss = (id: number, { label, run }: NoticeAction): NoticeAction => ({

@@ -23,7 +23,7 @@ export function PlayColumns({ lab, stacked }: { readonly lab: AnyLab; readonly s
       {lab.play?.off && <OffNotice lab={lab} />}
     </Stage>
   )
-  const right = <ResultsColumn lab={lab} />
+  const right = <ResultsColumn lab={lab} stacked={stacked} />
   const columns = stacked ? (
     <div className="column-stack">
       <div>

@@ -14,6 +14,7 @@ import { usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
+import { NoticeDock } from '../Notices.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
 const ServiceTable = lazyComponent('The services', () =>
@@ -22,7 +23,7 @@ const ServiceTable = lazyComponent('The services', () =>
 const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
 /** The right column, with the Charts, Why and Log tabs. Run details has a tab while it is open or an invariant is violated. */
-export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
+export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
   const tab = usePreferences(selectResultsTab)
   const comparing = useComparison((state) => state.on)
   const Results = isSystem(lab) ? SystemResults : PlayResults
@@ -50,6 +51,7 @@ export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
       </div>
+      {!stacked && <NoticeDock />}
     </section>
   )
 }
