@@ -97,6 +97,21 @@ test('nothing is cut off in small windows, and the run can be paused', async ({ 
   }
 })
 
+test('at 200% zoom, the picture is whole beside the controls in Play, a lesson and a task', async ({ page }) => {
+  await page.setViewportSize({ width: 683, height: 384 })
+  // Push or pull has the tallest picture.
+  for (const address of ['push-or-pull/play?at=1000', 'circuit-breaker?lesson=1', 'rate-limiting?task=2.3']) {
+    await page.goto('about:blank')
+    await page.goto(`./#/${address}`)
+    const picture = page.locator('#main :is(.overview-system, .step-pictures)')
+    await expect(picture, address).toBeInViewport({ ratio: 0.99 })
+    const { x, width } = (await picture.boundingBox())!
+    for (const bar of await page.locator('.workbench-footer, .task-check').all())
+      expect((await bar.boundingBox())!.x, address).toBeGreaterThanOrEqual(x + width)
+    expect(await overflow(page), address).toBe(0)
+  }
+})
+
 test('every page fits small windows', async ({ page }) => {
   for (const address of ['./#/', './#/course', './#/glossary', './#/about', './#/no-such-lab']) {
     await page.goto(address)

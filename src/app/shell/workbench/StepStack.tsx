@@ -69,7 +69,9 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
               onSelect={(key) => setDiagramStep(key === 'diagram' ? step.key : undefined)}
             />
           )}
-          <div id="view">{figure === 'picture' ? picture : diagram}</div>
+          <div id="view" data-follows-state>
+            {figure === 'picture' ? picture : diagram}
+          </div>
         </PinnedFigure>
         {text}
       </div>

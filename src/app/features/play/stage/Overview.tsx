@@ -64,8 +64,9 @@ export function Overview({ lab, tab, natural, brief = false, maps, caption }: Ov
   const diagramSlack = Math.max(0, height - pictureHeight - needed.min)
   const marginBottom = lab.play?.sendOne && !natural ? Math.min(TRACKED_LABEL_HEIGHT, diagramSlack) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
+  const heights = { '--diagram-height': `${needed.min}px`, '--system-height': `${pictureHeight}px` }
   return (
-    <div ref={root} className="overview" style={{ '--diagram-height': `${needed.min}px` } as React.CSSProperties}>
+    <div ref={root} className="overview" style={heights as React.CSSProperties}>
       {hasSystemView && (
         <div
           className="overview-system"
