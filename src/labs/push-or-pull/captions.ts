@@ -44,10 +44,18 @@ const defineCondition = (
     (fleet: Fleet) => `${describeFleet(fleet)} ${explain(fleet.way)}`,
   )
 
-const delivering = defineCondition('delivering', 'fine', 'idle', (way) =>
-  way === 'pull'
-    ? 'Each agent learns of a change at its next poll.'
-    : 'A change reaches them after the network latency.',
+/** The rate explains why the figures keep moving in a healthy run. */
+const delivering = defineCaption(
+  'delivering',
+  ({ right, agents }) => (right === agents ? 'fine' : 'idle'),
+  (fleet: Fleet & Numbers<'changeRate'>) => {
+    const delivery = fleet.way === 'pull' ? 'each agent at its next poll' : 'them after the network latency'
+    const change =
+      fleet.changeRate > 0
+        ? `That count changes about ${formatCount(fleet.changeRate, 'times')} a minute, and a change`
+        : 'A change'
+    return `${describeFleet(fleet)} ${change} reaches ${delivery}.`
+  },
 )
 
 const controllerDown = defineCondition(
@@ -105,7 +113,7 @@ export function caption({ latest, now, params: values, world }: FleetRunState): 
   const hasDrift = drifted.includes(1)
   const delay = way === 'pull' ? values.pullEvery + 2 * values.latency : 0
   const isUnderway = now <= world.changeArrivesAt + delay && !hasDrift
-  if (outOfSync === 0 || isUnderway) return delivering(fleet, change)
+  if (outOfSync === 0 || isUnderway) return delivering({ ...fleet, changeRate: values.changes }, change)
   const cause = hasDrift ? latest(push.workerDies) : latest(...losses[strategy]!, controller.unheard)
   const reconciles = way === 'pull' || (way === 'watch' && values.resyncEvery > 0)
   const retries = way === 'ack' && world.unacked.some((bits) => bits !== 0)

@@ -35,7 +35,12 @@ export const sweepMaps: readonly SweepMap<typeof params>[] = [
       { key: 'lucky', label: 'unsafe, no loss observed', tone: 'caution', goals: unharmed },
       { key: 'lost', label: 'lost or conflicting writes', tone: 'failed', goals: [] },
     ],
-    laws: [{ label: 'safe: quorum sum > 5, election ≥ 3', x: (votes) => (votes > 2.5 ? 5.5 - votes : 5.5) }],
+    laws: [
+      {
+        label: 'safe beyond this line: every election quorum shares a node with every other election or write quorum',
+        x: (votes) => (votes > 2.5 ? 5.5 - votes : 5.5),
+      },
+    ],
   },
 ]
 

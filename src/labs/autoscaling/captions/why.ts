@@ -1,4 +1,11 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+  formatTimestamp,
+} from '../../../base/units.ts'
 import { hasKind, type Inquiry } from '../../../contract/caption.ts'
 import type { DecisionEvidence } from '../../../contract/lab.ts'
 import type { RunState } from '../../../contract/run-state.ts'
@@ -21,6 +28,26 @@ function describeLoad({ offered, ready, warming }: Service, perInstance: number)
   return serving === 0
     ? `${load}, and no instance is serving`
     : `${load}, and ${formatCount(serving, 'instances')} can serve ${formatQuantity(serving * perInstance, '/s')}`
+}
+
+const POLICY_RULES: Readonly<Record<Exclude<ScalingInquiry['params']['policy'], 'thresholds'>, string>> = {
+  matrix: 'The matrix scales only when CPU, memory and request rate together match one of its rows.',
+  steps: 'Step scaling acts only after an alarm has been breached for enough periods in a row.',
+  tracking: 'Target tracking acts only after CPU has stayed away from the target for enough periods in a row.',
+  hpa: 'The HPA scales by the ratio of the metric to its target, within its tolerance, stabilization windows and limits.',
+  predictive: 'The predictive policy sets the count from its forecast of the load.',
+  scheduled: 'The schedule sets the count by the time of day.',
+}
+
+/** Gives the rule behind an evaluation that changed nothing. The caption already has its reading and outcome. */
+function describeRule({ outcome }: DecisionRecord, settings: ScalingInquiry['params']): string {
+  const { lower, policy, upper } = settings
+  if (policy !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
+    return 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
+  if (policy !== 'hpa' && outcome === 'bounded')
+    return 'The count stays within its limits, whatever the policy recommends.'
+  if (policy !== 'thresholds') return POLICY_RULES[policy]
+  return `The autoscaler scales up above ${formatPercent(upper)} CPU utilization, and down below ${formatPercent(lower)}.`
 }
 
 /** Tells how the load compares with the capacity, and what the autoscaler made of its reading. */
@@ -59,6 +86,7 @@ export function account(inquiry: ScalingInquiry): string | undefined {
     return `${load}, ${effect}. ${delay}`
   }
   if (!record) return `${load}. The first evaluation comes after ${formatDuration(settings.evaluatePeriod)}.`
+  if (hasKind(caption, 'holding')) return `${load}. ${describeRule(record, settings)}`
   const delay = record.desired > record.current ? ` A new instance takes ${startup} to start.` : ''
   const surge = record.desired < record.current ? inquiry.findEvent(({ type }) => type === 'surge') : undefined
   const surgeEnd = surge?.event.type === 'surge' ? surge.time + surge.event.lasts : Infinity
