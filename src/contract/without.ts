@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import type { Interception } from './interception.ts'
 import type { Params, ParamValues, Values } from './param.ts'
 
 /** A total over the whole run, by which the runs with and without the mechanism are compared. */
@@ -40,6 +41,10 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly isOff?: (params: Values<P>, world: World) => boolean
   /** What to try while the mechanism has gained nothing, as a sentence. Empty if the user is already trying it. */
   readonly hint: (params: Values<P>) => string
+  /** Why the mechanism is off although its own setting is on, as a sentence. Otherwise empty. */
+  readonly offReason?: (params: Values<P>) => string
+  /** Formats the settings that the figures' texts quote, each as `{name}`. */
+  readonly terms?: (params: Values<P>) => Readonly<Record<string, string>>
   /** What the mechanism is for, most important first. The first that differs decides whether it helps. */
   readonly gains: Readonly<Record<string, Figure<P, World>>>
   /** What the mechanism can cost, most important first. */
@@ -54,9 +59,13 @@ export interface RunOutcome {
   /** The mechanism's name under the run's current settings. */
   readonly name: string
   readonly isOff: boolean
+  /** What to try or, if the mechanism is off, why. It can be empty. */
   readonly hint: string
+  readonly terms?: Readonly<Record<string, string>>
   /** The values of the lab's gains and prices, by key. */
   readonly figures: Readonly<Record<string, number>>
+  /** For each drop or delay so far, whether its message was in flight. A run does not always send the other's messages. */
+  readonly intercepted?: readonly boolean[]
 }
 
 type Declared<P extends Params, World> = Omit<Without<P, World>, 'label' | 'name' | 'set' | 'hint'> & {
@@ -85,15 +94,19 @@ export function defineWithout<P extends Params, World>({
 
 /** Reads the outcome of a run at its current position. */
 export function readOutcome<P extends Params, World>(
-  { name, set, hint, isOff, gains, prices }: Without<P, World>,
+  { name, set, hint, isOff, offReason, terms, gains, prices }: Without<P, World>,
   { world, params, now }: { readonly world: World; readonly params: Values<P>; readonly now: Millis },
+  interceptions?: readonly Interception[],
 ): RunOutcome {
   const figures: Record<string, number> = {}
   for (const [key, { read }] of Object.entries({ ...gains, ...prices })) figures[key] = read(world, params, now)
+  const off = isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value)
   return {
     name: name(params),
-    hint: hint(params),
-    isOff: isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value),
+    hint: off ? (offReason?.(params) ?? '') : hint(params),
+    isOff: off,
+    ...(terms && { terms: terms(params) }),
     figures,
+    ...(interceptions && { intercepted: interceptions.map(({ message }) => message !== undefined) }),
   }
 }

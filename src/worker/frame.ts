@@ -54,6 +54,7 @@ export function buildFrame(
   const isShown: ScopeFilter = ({ scope }) => scope === undefined || (request.scopes?.includes(scope) ?? true)
   const hasScopes = Object.values<Scoped>(lab.probes).some(({ scope }) => scope !== undefined)
   const probes = hasScopes ? shownProbes(lab, isShown) : undefined
+  const without = lab.play?.without
   const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
   return {
     id: request.id,
@@ -69,7 +70,7 @@ export function buildFrame(
     latest: latest(running),
     caption: readCaption(lab, simulation),
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
-    ...(lab.play?.without ? { outcome: readOutcome(lab.play.without, simulation as never) } : {}),
+    ...(without ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world)) } : {}),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

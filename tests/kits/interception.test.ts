@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { describeWithout } from '../../src/contract/display/without-text.ts'
 import type { MessageReading } from '../../src/contract/interception.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
@@ -14,6 +15,7 @@ import { splitBrain } from '../../src/labs/split-brain/lab.ts'
 import { readRaftMessage } from '../../src/labs/split-brain/model/interception.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { withoutMechanism } from '../../src/scenario/without.ts'
 import { Session } from '../../src/worker/session.ts'
 import { type AnyRun, startRun } from '../contract/running.ts'
 
@@ -53,8 +55,9 @@ function listInFlight({ reader }: Subject, { now, world }: AnyRun) {
 }
 
 /** Steps until a message of the subject's kind is in flight, after `nth` others with the same address. */
-function findMessage(subject: Subject, set: ParamValues = {}, nth = 0) {
+function findMessage(subject: Subject, set: ParamValues = {}, nth = 0, from = 0) {
   const run = startRun(subject.lab, play(subject.lab, [], set))
+  if (from > 0) run.advance({ time: from, event: Infinity })
   const isWanted = ({ args, kind }: MessageReading): boolean => kind === subject.kind && args['nth'] === nth
   while (run.now < 30_000) {
     run.advance({ time: run.next, event: Infinity })
@@ -163,4 +166,40 @@ test('Why names the dropped heartbeat that let a lease expire', () => {
   expect(session.handle({ id: 0, kind: 'why' }).why!.account![0]).toBe(
     `You dropped ${reading.sender}’s heartbeat to the lock service.`,
   )
+})
+
+describe.each([
+  ['dropMessage', 'dropped', {}],
+  ['delayMessage', 'delayed', { by: 500 }],
+])('%s in the run without the mechanism', (name, verb, args) => {
+  function compare(subject: Subject, set: ParamValues, from = 0) {
+    const { lab } = subject
+    const { act, at } = findMessage(subject, set, 0, from)
+    const own = play(lab, [act(name, args)], set)
+    const [first, second] = [own, withoutMechanism(own, lab)].map((scenario) => {
+      const session = new Session([lab], () => 0)
+      session.handle({ id: 0, kind: 'open', scenario, position: { time: at, event: Infinity } })
+      return session.handle({ id: 0, kind: 'inspect', log: true })
+    })
+    const logs = [first, second].map((frame) => frame!.log!.map(({ text }) => text).find((text) => text.includes(verb)))
+    return { logs, sentence: describeWithout(lab, first!.outcome!, second!.outcome!).text }
+  }
+
+  test.each([
+    { ...lock, set: { fencing: 'maxSeen' } },
+    { ...raft, set: {} },
+  ])('hits the same $kind in both runs', ({ set, ...subject }) => {
+    const { logs, sentence } = compare(subject, set)
+    expect(logs[0]).toMatch(`You ${verb} `)
+    expect(logs[1]).toBe(logs[0])
+    expect(sentence).not.toContain('The faults differ')
+  })
+
+  // Direct mail never forwards a rumor. Registering a token delays the grant, and so every heartbeat after it.
+  test.each([rumor, lock])('misses a $kind that only one run sends, and the sentence says so', (subject) => {
+    const { logs, sentence } = compare(subject, {}, 1500)
+    expect(logs[0]).toMatch(`You ${verb} `)
+    expect(logs[1]).toBe(`Nothing was ${verb}, because the chosen message was not in flight in this run.`)
+    expect(sentence).toMatch(/ The faults differ: you dropped or delayed a message that only one run had in flight\.$/)
+  })
 })

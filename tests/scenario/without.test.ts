@@ -121,6 +121,25 @@ describe('the figures', () => {
     expect((await compare(id, {}, [{ at: 7450, ...act }], time)).text).toMatch(sentence)
   })
 
+  test.each<readonly [string, ParamValues, RegExp]>([
+    [
+      'rate-limiting',
+      { background: 20, focus: 'slidingLog', window: 2000 },
+      /at most 12 calls in any 2 s instead of 4\d/,
+    ],
+    [
+      'circuit-breaker',
+      { backend: 'down', trip: 'rate', windowCalls: 100, minimumCalls: 100 },
+      /has counted 100 calls\.$/,
+    ],
+    ['distributed-lock', { service: 'quorum' }, /without fencing\. Redlock issues no fencing tokens\.$/],
+    ['distributed-lock', { guard: 'service', pauseRate: 0.1 }, /The pre-write check stops a stale write/],
+    ['backpressure', { overflow: 'codel', slowdown: 6.5 }, /the p99 latency is 1\.\d s instead of 1\d/],
+    ['gossip', { rumors: false, watch: 'phi', loss: 0.54 }, /a running node was declared dead \d+ times/],
+  ])('of %s are explained with %o', async (id, set, sentence) => {
+    expect((await compare(id, set, [], 18_000)).text).toMatch(sentence)
+  })
+
   test('add up the oversold tickets of all sales', async () => {
     const first = await compare('without-consensus', { rate: 30 }, [], 14_999)
     const next = await compare('without-consensus', { rate: 30 }, [], 15_001)

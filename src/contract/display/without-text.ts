@@ -20,7 +20,7 @@ interface Difference {
 export interface WithoutAccount {
   /** `same`: no difference yet. `costs`: a price and no gain. `off`: the user's own run has the mechanism off too. */
   readonly kind: 'same' | 'helps' | 'worse' | 'costs' | 'off'
-  /** Plain text, short enough for two lines. */
+  /** Plain text, short enough for two lines unless it adds that the faults differ. */
   readonly text: string
   /** The keys of the figures that the text reports, in its order. */
   readonly figures: readonly string[]
@@ -85,6 +85,29 @@ function findDeciding(gain: Difference, prices: readonly Difference[], previous?
   return (gain.isBetter && prices.find(outweighs)) || gain
 }
 
+function compareFigures(
+  lab: AnyLab,
+  withIt: RunOutcome,
+  withoutIt: RunOutcome,
+  previous?: WithoutAccount,
+): WithoutAccount {
+  const without = lab.play?.without as Without | undefined
+  if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
+  const { name, hint } = withIt
+  if (withIt.isOff)
+    return { kind: 'off', text: `Your settings leave both runs without ${name}. ${hint}`.trim(), figures: [] }
+  const gains = listDifferences(without.gains, withIt, withoutIt, previous?.figures ?? [])
+  const prices = listDifferences(without.prices, withIt, withoutIt, previous?.figures ?? [])
+  if (gains[0]) return weigh(name, findDeciding(gains[0], prices, previous), [...gains, ...prices])
+  const price = prices[0]
+  if (!price) return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
+  if (price.isBetter) return weigh(name, price, prices)
+  const text = `With ${name}, ${describeDifference(price, false)}. There is no clear gain yet. ${hint}`.trim()
+  return { kind: 'costs', text, figures: [price.key] }
+}
+
+const UNEQUAL_FAULTS = 'The faults differ: you dropped or delayed a message that only one run had in flight.'
+
 /**
  * Gives the mechanism's gain and price, from the outcomes of the runs with and without it at the same instant. During
  * playback, pass the `previous` account, which keeps a difference near its margin from coming and going.
@@ -95,16 +118,8 @@ export function describeWithout(
   withoutIt: RunOutcome,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  const without = lab.play?.without as Without | undefined
-  if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
-  const { name, hint } = withIt
-  if (withIt.isOff) return { kind: 'off', text: `Your settings leave both runs without ${name}.`, figures: [] }
-  const gains = listDifferences(without.gains, withIt, withoutIt, previous?.figures ?? [])
-  const prices = listDifferences(without.prices, withIt, withoutIt, previous?.figures ?? [])
-  if (gains[0]) return weigh(name, findDeciding(gains[0], prices, previous), [...gains, ...prices])
-  const price = prices[0]
-  if (!price) return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
-  if (price.isBetter) return weigh(name, price, prices)
-  const text = `With ${name}, ${describeDifference(price, false)}. There is no clear gain yet. ${hint}`.trim()
-  return { kind: 'costs', text, figures: [price.key] }
+  const account = compareFigures(lab, withIt, withoutIt, previous)
+  const text = account.text.replace(/\{(\w+)\}/g, (mark, term: string) => withIt.terms?.[term] ?? mark)
+  const missedOneRun = withIt.intercepted?.some((hit, index) => hit !== (withoutIt.intercepted?.[index] ?? hit))
+  return { ...account, text: missedOneRun ? `${text} ${UNEQUAL_FAULTS}` : text }
 }

@@ -27,5 +27,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
   },
   prices: {
     sent: { text: 'the producers sent {n} {item|items}', read: probes.sent.read, isBenefit: true, margin: 20 },
+    // CoDel drops items to keep this low, so its losses alone would be half of the comparison.
+    latency: { text: 'the p99 latency is {n}', read: probes.p99.read, unit: 'ms', margin: 1000, isNoisy: true },
   },
 })

@@ -1,7 +1,21 @@
+import { formatCount } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
+import { minCallsToTrip } from '../../engines/circuit-breaker/policy.ts'
+import { breakerConfigOf } from './model/config.ts'
 import type { BreakerWorld } from './model/world.ts'
 import { overdue } from './overdue.ts'
-import type { params } from './params/index.ts'
+import type { BreakerParams, params } from './params/index.ts'
+
+/** A user waits about this many seconds for the breaker to react to a fault. */
+const EXPECTED_REACTION = 10
+
+/** Suggests a fault or, during one, names a minimum that the calls are slow to reach, such as a library's default of 100. */
+function hint(values: BreakerParams): string {
+  if (values.backend === 'up' && values.connectionErrors === 0) return 'Take the backend down.'
+  const needed = minCallsToTrip(breakerConfigOf(values))
+  const isSlow = needed > Math.max(1, values.arrivalRate * EXPECTED_REACTION)
+  return isSlow ? `The breaker cannot open until it has counted ${formatCount(needed, 'calls')}.` : ''
+}
 
 /** The same calls with the breaker disabled. */
 export const without = defineWithout<typeof params, BreakerWorld>({
@@ -10,7 +24,7 @@ export const without = defineWithout<typeof params, BreakerWorld>({
   act: 'disable',
   omittedActs: ['reset', 'force', 'disable'],
   isOff: (_, { audit }) => audit.state === 'disabled',
-  hint: ({ backend }) => (backend === 'up' ? 'Take the backend down.' : ''),
+  hint,
   gains: {
     timedOut: {
       text: '{n} {caller|callers} waited for a timeout',

@@ -1,7 +1,16 @@
 import { defineWithout } from '../../contract/without.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockWorld } from './model/world.ts'
-import type { params } from './params/index.ts'
+import type { LockParams, params } from './params/index.ts'
+
+function hint({ guard, pauseRate, service }: LockParams): string {
+  if (service !== 'election' && guard !== 'none')
+    return 'The pre-write check stops a stale write, unless the client pauses just after it.'
+  if (pauseRate > 0) return ''
+  return service === 'election'
+    ? 'Pause the leader for longer than its lease.'
+    : 'Pause the holder for longer than its TTL.'
+}
 
 /** The same clients with a storage that accepts every write. */
 export const without = defineWithout<typeof params, LockWorld>({
@@ -9,7 +18,8 @@ export const without = defineWithout<typeof params, LockWorld>({
   set: { fencing: 'none' },
   keepsDesign: true,
   isOff: (values) => values.fencing === 'none' || !hasTokens(values),
-  hint: 'Pause the holder for longer than its TTL.',
+  offReason: (values) => (hasTokens(values) ? '' : 'Redlock issues no fencing tokens.'),
+  hint,
   gains: {
     stale: { text: 'the storage accepted {n} stale {write|writes}', read: ({ totals }) => totals.conflicts },
   },

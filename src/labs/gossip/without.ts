@@ -39,7 +39,7 @@ export const without = defineWithout<typeof params, GossipWorld>({
   },
   prices: {
     falseDeaths: {
-      text: '{n} running {node was|nodes were} declared dead',
+      text: 'a running node was declared dead {n} {time|times}',
       read: ({ stats }, { rumors }) => (rumors ? 0 : stats.falseDeaths),
     },
     messages: {

@@ -6,7 +6,7 @@ import type { params } from './params/index.ts'
 export const without = defineWithout<typeof params, HealthWorld>({
   name: 'health checks',
   set: { readyReads: 'none', liveReads: 'none', startupProbe: false, rotationBy: 'readiness', outliers: false },
-  hint: 'Hang a process.',
+  hint: ({ hungShare }) => (hungShare === 0 ? 'Hang a process.' : ''),
   gains: {
     succeeded: {
       text: '{n} {request was|requests were} served',

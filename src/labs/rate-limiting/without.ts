@@ -1,3 +1,4 @@
+import { formatDuration } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { limiterIndex } from './model/lanes.ts'
 import type { LimiterWorld } from './model/world.ts'
@@ -29,14 +30,15 @@ export const without = defineWithout<typeof params, LimiterWorld>({
   set: { limiting: false },
   omittedActs: ['setTokens', 'forget'],
   hint: 'Send a burst.',
+  terms: ({ window }) => ({ window: formatDuration(window) }),
   gains: {
     peak: {
-      text: 'the backend received at most {n} {call|calls} per window',
+      text: 'the backend received at most {n} {call|calls} in any {window}',
       read: (world, values) => (isOnlyKey(values) ? countPeakCalls(world, values) : NaN),
       margin: PEAK_MARGIN,
     },
     peakOfKey: {
-      text: 'the backend received at most {n} {call|calls} per window for the key that is shown',
+      text: 'the backend received at most {n} {call|calls} in any {window} for the key that is shown',
       read: (world, values) => (isOnlyKey(values) ? NaN : countPeakCalls(world, values)),
       margin: PEAK_MARGIN,
     },

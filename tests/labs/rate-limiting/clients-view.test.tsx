@@ -27,6 +27,6 @@ test('without the limiter, the backend is not over a limit', () => {
   const run = play(begin({ focus: 'tokenBucket', pattern: 'none', background: 0, limiting: false }, [burst]), 1500)
   const system = readSystem(run.world, run.params, run.now)
   const markup = renderToStaticMarkup(<Backend system={system} allowed={100} otherPeak={0} isShort={false} />)
-  expect(markup).toContain('with limiter')
+  expect(markup).toContain('limit (off)')
   expect(markup).not.toContain('over limit')
 })

@@ -42,7 +42,7 @@ export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
       state={isOver ? ['failed', isKnown ? 'overloaded' : 'over limit'] : undefined}
       note={
         <>
-          <i className="limiter-limit" /> {isKnown ? 'can handle' : isLimiting ? 'limit' : 'with limiter'}{' '}
+          <i className="limiter-limit" /> {isKnown ? 'can handle' : isLimiting ? 'limit' : 'limit (off)'}{' '}
           <span>
             {formatNumber(most)} in {formatDuration(window)}
           </span>
