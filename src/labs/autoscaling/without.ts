@@ -9,7 +9,10 @@ export const without = defineWithout<typeof params, ScalingWorld>({
   set: ({ startInstances }) => ({ minInstances: startInstances, maxInstances: startInstances }),
   omittedActs: ['setByHand'],
   isOff: ({ minInstances, maxInstances }) => minInstances >= maxInstances,
-  hint: ({ capacity, rate, startInstances }) => (rate <= startInstances * capacity ? 'Raise the request rate.' : ''),
+  hint: ({ beneath, capacity, policy, rate, startInstances }) => {
+    const followsLoad = policy !== 'scheduled' || beneath
+    return followsLoad && rate <= startInstances * capacity ? 'Raise the request rate.' : ''
+  },
   gains: {
     slow: {
       text: '{n} {request was|requests were} slow, queued or failed',

@@ -177,6 +177,8 @@ export function explainEvaluation(last: Evaluation): string {
 /** Says, as a clause, what an evaluation that recommended no change had read. */
 export function describeSteadyState(last: Evaluation): string {
   if (last.measure === 'nothing') return 'no metric is available'
+  if (last.measure === 'plan') return `the schedule asks for ${formatMetricValue('plan', last.measured)}`
+  if (last.measure === 'load') return `the load at its last evaluation was ${formatMetricValue('load', last.measured)}`
   const text = `its last reading was ${describeMetric(last.measure, last.measured)}`
   if (last.why === 'between' && last.measure === 'cpu' && last.policy === 'thresholds')
     return `it last measured ${formatMetricValue('cpu', last.measured)} CPU utilization, which crosses neither threshold`
