@@ -47,7 +47,7 @@ function describeRule({ outcome }: DecisionRecord, settings: ScalingInquiry['par
   if (policy !== 'hpa' && outcome === 'bounded')
     return 'The count stays within its limits, whatever the policy recommends.'
   if (policy !== 'thresholds') return POLICY_RULES[policy]
-  return `The autoscaler scales up above ${formatPercent(upper)} CPU utilization, and down below ${formatPercent(lower)}.`
+  return `The CPU thresholds are ${formatPercent(upper)} for scaling up and ${formatPercent(lower)} for scaling down.`
 }
 
 /** Tells how the load compares with the capacity, and what the autoscaler made of its reading. */
