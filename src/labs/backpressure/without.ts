@@ -20,7 +20,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
   hint: ({ consumerState }) => (consumerState === 'up' ? 'Stop the consumers.' : ''),
   gains: {
     lost: {
-      text: '{n} {item was|items were} lost or stuck',
+      text: '{n} {item was|items were} lost or overdue',
       read: (world, values, now) => probes.lost.read(world, values, now) + overdue.count(world, values, now),
       isNoisy: true,
     },
