@@ -37,7 +37,7 @@ export const sweepMaps: readonly SweepMap<typeof params>[] = [
     ],
     laws: [
       {
-        label: 'safe beyond this line: every election quorum shares a node with every other election or write quorum',
+        label: 'safe above this line: every election quorum shares a node with every other election or write quorum',
         x: (votes) => (votes > 2.5 ? 5.5 - votes : 5.5),
       },
     ],
