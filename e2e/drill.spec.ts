@@ -34,7 +34,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
   }
   await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto(`./#/drill?seed=${seed}&level=1`)
-  await expect(page.getByText(exercise.alert.text)).toBeVisible({ timeout: 120_000 })
+  await page.getByText(exercise.alert.text).waitFor({ timeout: 120_000 })
   await node(page, 'Clients').waitFor()
   expect(drillId(decodeDrill(page.url().split('d=')[1]!).exercise!)).toBe(drillId(exercise))
   expect(await page.locator('main').innerHTML()).not.toMatch(/\bcause\b|victim|waiting for|injected|× slower/i)

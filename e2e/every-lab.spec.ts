@@ -125,7 +125,7 @@ function waitForStableDiagram(page: Page): Promise<void> {
 async function checkGeometry(page: Page, view: string, size: Size): Promise<void> {
   await page.setViewportSize({ width: size[0], height: size[1] })
   const svg = page.locator('#view .d-drawing')
-  await expect(svg).toBeVisible({ timeout: 60_000 })
+  await svg.waitFor({ timeout: 60_000 })
   await waitForStableDiagram(page)
   expect.soft(await findDiagramDefects(svg, size === PHONE), `${view} at ${size.join('x')}`).toEqual([])
 }

@@ -20,7 +20,7 @@ for (const [screen, size] of screens) {
       await page.goto('./#/circuit-breaker/outage')
       await waitForLab(page)
       await speedUp()
-      await expect(takeOver).toBeVisible({ timeout: 30_000 })
+      await takeOver.waitFor({ timeout: 30_000 })
       expect(await clockOf(page)).toBe(39_721)
       await expect(page.getByText('It closed 2.7 s after the backend came back.')).toBeVisible()
 
@@ -30,7 +30,7 @@ for (const [screen, size] of screens) {
         await expect.poll(() => clockOf(page)).toBeLessThan(39_000)
         await expect(page.getByText('Watch the switch when the backend goes down.')).toBeVisible()
         await speedUp()
-        await expect(again).toBeVisible({ timeout: 30_000 })
+        await again.waitFor({ timeout: 30_000 })
         await page.keyboard.press('Enter')
       } else await takeOver.click()
       await expect(fault).toBeFocused()
@@ -55,7 +55,7 @@ test('a scenario does not pause once it has been seen or changed', async ({ page
   await page.goto('./#/rate-limiting/token-bucket')
   await waitForLab(page)
   await selectSpeed(page, '5')
-  await expect(page.getByRole('button', { name: 'Try it yourself' })).toBeVisible({ timeout: 30_000 })
+  await page.getByRole('button', { name: 'Try it yourself' }).waitFor({ timeout: 30_000 })
   await page.reload()
   await page.goto('./#/')
   await page.goto('./#/rate-limiting/token-bucket')
@@ -73,7 +73,7 @@ test('after the user takes control, a notice names the action that continues the
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
-  await expect(page.getByText(/To continue the scenario, press .*backend/)).toBeVisible({ timeout: 30_000 })
+  await page.getByText(/To continue the scenario, press .*backend/).waitFor({ timeout: 30_000 })
 })
 
 test('changing a setting before the pause point keeps the scenario’s fault', async ({ page }) => {

@@ -50,7 +50,7 @@ export async function showView(page: Page, lab: Lab, key: string): Promise<void>
 export async function show(page: Page, diagram: Diagram): Promise<Locator> {
   await showView(page, diagrams.find((entry) => entry.diagram === diagram)!.lab, diagram.key)
   const root = page.locator(`[data-diagram="${diagram.key}"]`)
-  await expect(root.locator('svg.d-drawing')).toBeVisible({ timeout: 20_000 })
+  await root.locator('svg.d-drawing').waitFor({ timeout: 20_000 })
   return root
 }
 

@@ -113,7 +113,7 @@ test('traces of 25 services lead through every step to an applied fix', extended
   await page.getByLabel('Run length').fill('20 s')
   await page.getByLabel('Run length').press('Enter')
   await button(page, /^Start \d+ runs/).click()
-  await expect(dialog.getByText(/Without a fault/)).toBeVisible({ timeout: 120_000 })
+  await dialog.getByText(/Without a fault/).waitFor({ timeout: 120_000 })
   await dialog
     .getByRole('button', { name: /^Suggest fixes/ })
     .first()

@@ -30,7 +30,7 @@ for (const link of links) {
   test(`${link}: the system view fits above the diagram without scrolling`, extended, async ({ page }) => {
     await page.goto(`./#/${link}`)
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBe(Number(link.split('at=')[1]))
-    await expect(page.locator('.overview-diagram .d-drawing')).toBeVisible({ timeout: 30_000 })
+    await page.locator('.overview-diagram .d-drawing').waitFor({ timeout: 30_000 })
     await expect(page.locator('.overview-system :is(.system, .view-frame)').first()).toBeVisible()
     const scrolling = await page.locator('.overview-system *').evaluateAll((elements) =>
       elements
