@@ -119,11 +119,10 @@ export class GoalTracker {
 export function watchGoals(lab: AnyLab, run: AnyRun, goals: readonly Goal[]): () => readonly Measurement[] {
   const watches = goals.map((goal) => new GoalTracker(goal))
   const lasting = watches.filter(({ goal }) => goal.for)
-  run.observer = {
-    sampled(time) {
-      for (const watch of lasting) watch.sample(time, readVerdictValue(lab, run, watch.goal, time))
-    },
+  function sampled(time: Millis): void {
+    for (const watch of lasting) watch.sample(time, readVerdictValue(lab, run, watch.goal, time))
   }
+  run.observer = lasting.length > 0 ? { sampled } : undefined
   return () => watches.map((watch) => measureGoal(lab, run, watch))
 }
 

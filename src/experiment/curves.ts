@@ -6,7 +6,7 @@ import { toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Settling, Sweep } from '../scenario/sweep/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
-import { type AnyRun, readProbe, startRun } from './condition.ts'
+import { type AnyRun, startRun } from './condition.ts'
 import { advanceResumably, type Resumable } from './resumable.ts'
 import { createRunState } from './run-state.ts'
 
@@ -73,15 +73,20 @@ function watchSettling(
   }
 }
 
-/** Advances a run from `startSweepRun` to `sweep.drawn` and samples its probes. The curves of a run that settles end there. */
+/**
+ * Advances a run from `startSweepRun` to `sweep.drawn` and samples its probes. The curves of a run that settles end
+ * there. `lab` is the result of `labOf` for the scenario.
+ */
 export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, sweep: Sweep, budget?: Budget) {
   const { drawn = 0, points = POINTS, sampled: probes = [sweep.probes[0] ?? ''], settling, sharedUntil } = sweep
   const samples: (readonly number[])[] = []
   const phases: Phase[] = []
   const nextTime = (): Millis => (samples.length * drawn) / points
+  const readers = probes.map((probe) => lab.probes[probe]?.read)
   function* sample(): Resumable<void> {
     yield* advanceResumably(run, nextTime(), budget)
-    samples.push(probes.map((probe) => readProbe(lab, run, probe)))
+    const { now, params, world } = run
+    samples.push(readers.map((read) => read?.(world, params as never, now) ?? NaN))
   }
 
   if (sharedUntil !== undefined && sharedUntil >= 0 && sharedUntil < drawn) {
@@ -102,6 +107,6 @@ export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, swee
     const diagnosis = sweep.isDiagnosed && asSystem(lab)?.diagnostics.diagnose(createRunState(lab, run))
     if (diagnosis) addDiagnosis(phases, diagnosis, run.now, drawn / points)
   }
-  const curves = probes.map((_, column) => Float64Array.from(samples, (values) => values[column]!))
+  const curves = probes.map((_, column) => new Float64Array(samples.map((values) => values[column]!)))
   return { curves, phases, isSettled: samples.length <= points }
 }

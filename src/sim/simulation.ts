@@ -270,6 +270,7 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   }
 
   #sampleBefore(due: Millis): void {
+    if (this.#samples.next < due && this.observer?.sampled === undefined) this.#samples.rewind(due)
     while (this.#samples.next < due) {
       this.observer?.sampled?.(this.#samples.next)
       this.#samples.pass()
