@@ -34,11 +34,7 @@ const rules: readonly Rule[] = [
     name: 'only the worker client creates workers',
     files: sourceCode,
     but: /^src\/worker\/client\.ts$/,
-    offences: (source) =>
-      found(source, (report) => ({
-        NewExpression: ({ callee }) =>
-          callee.type === 'Identifier' && /Worker$/.test(callee.name) && report('new Worker'),
-      })),
+    offences: (source) => (/Worker\b/.test(source.text) ? found(source, newWorkers) : []),
     planted: { path: 'src/app/start.ts', text: 'export const worker = new Worker("x")' },
   },
   {
@@ -52,7 +48,7 @@ const rules: readonly Rule[] = [
     name: 'simulation code avoids the ** operator, whose rounding differs between browsers',
     files: sourceCode,
     but: /^src\/(app|cli|tooling)\/|^src\/labs\/[^/]+\/View\.tsx$/,
-    offences: (source) => found(source, powers),
+    offences: (source) => (/(?<!\/)\*\*/.test(source.text) ? found(source, powers) : []),
     planted: { path: 'src/sim/exact.ts', text: 'let a = 2\na **= 3\nexport const b = a ** 2' },
   },
   {
@@ -64,7 +60,7 @@ const rules: readonly Rule[] = [
   {
     name: 'types use import statements, because the layer check misses inline import types',
     files: code,
-    offences: (source) => found(source, (report) => ({ TSImportType: () => report('import(...) as a type') })),
+    offences: (source) => (/\bimport\s*\(/.test(source.text) ? found(source, importTypes) : []),
     planted: { path: 'src/contract/lab.ts', text: "export type Model = import('../sim/model.ts').Model" },
   },
   {
@@ -156,6 +152,16 @@ function found(source: Source, visitor: (report: (offence: string) => void) => V
   return offences
 }
 
+function newWorkers(report: (offence: string) => void): VisitorObject {
+  return {
+    NewExpression: ({ callee }) => callee.type === 'Identifier' && /Worker$/.test(callee.name) && report('new Worker'),
+  }
+}
+
+function importTypes(report: (offence: string) => void): VisitorObject {
+  return { TSImportType: () => report('import(...) as a type') }
+}
+
 function literalSpreads(report: (offence: string) => void): VisitorObject {
   const check = ({ argument }: { readonly argument: { readonly type: string } }): void => {
     if (argument.type === 'ObjectExpression') report('...{ }')
@@ -205,6 +211,7 @@ const runtimeModules = [
 
 function runtimeImports(source: Source): readonly string[] {
   const target = `/${typesOnly[source.path.split('/')[1] ?? '']}/`
+  if (!source.text.includes(target)) return []
   return programOf(source).body.flatMap((node) => {
     if (node.type !== 'ImportDeclaration' || node.importKind === 'type') return []
     const values = node.specifiers.filter((part) => part.type !== 'ImportSpecifier' || part.importKind !== 'type')

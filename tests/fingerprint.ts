@@ -18,8 +18,8 @@ export interface Fingerprint {
   readonly behaviour: string
 }
 
-/** Runs a scenario up to a position. */
-export function fingerprint(lab: AnyLab, scenario: Scenario, position: Position): Fingerprint {
+/** Runs a scenario up to a position. Returns its hashes, and the run so that it can continue. */
+export function fingerprint(lab: AnyLab, scenario: Scenario, position: Position) {
   const activeLab = labOf(lab, scenario.params)
   const run = new Simulation({ ...simulationSetup(lab, scenario), every: lab.sampleInterval * SAMPLE_STRIDE })
   const partTimes = new Map<number, Digest>()
@@ -43,5 +43,6 @@ export function fingerprint(lab: AnyLab, scenario: Scenario, position: Position)
   const timesOf = (key: string): string | undefined =>
     partTimes.get(activeLab.partRegistry.names.indexOf(key))?.toString()
   behaviour.record(Object.fromEntries(listDigestKeys(activeLab, 'parts').map((key) => [key, timesOf(key)])))
-  return { digest: runDigest(lab, run), behaviour: behaviour.toString() }
+  const hashes: Fingerprint = { digest: runDigest(lab, run), behaviour: behaviour.toString() }
+  return { hashes, run }
 }

@@ -8,10 +8,9 @@ import type { CodingTask } from '../src/course/model/coding-task.ts'
 import { codeScenario } from '../src/course/model/task-run.ts'
 import { loadLabs, loadSystemLab } from '../src/labs/catalog.ts'
 import { loadCodingTask } from '../src/labs/task-catalog.ts'
-import { simulationSetup, toInterventions } from '../src/scenario/run.ts'
 import { presetScenario, type Scenario, type SharedScenario, withDesign } from '../src/scenario/scenario.ts'
 import { encodeLink, encodeShortLink, readLink } from '../src/scenario/sharing/codec.ts'
-import { Simulation } from '../src/sim/simulation.ts'
+import { startRun } from './contract/running.ts'
 import { toyLab } from './contract/toy-lab.ts'
 import { describeStale, isRegenerating, readDerivedFile } from './derived-files.ts'
 import { type Fingerprint, fingerprint } from './fingerprint.ts'
@@ -27,37 +26,46 @@ const labs: readonly AnyLab[] = [toyLab, ...catalog, await loadSystemLab()]
 /** How many seconds of a coding task's playback are recorded. */
 const CODE_SECONDS = 40
 
-/** A scenario, positioned at its last event by a time. */
-function sharedAt(lab: AnyLab, scenario: Scenario, time: number): SharedScenario {
-  const simulation = new Simulation(simulationSetup(lab, scenario))
-  simulation.plan(toInterventions(lab, scenario))
-  simulation.advance({ time, event: Infinity })
-  return { scenario, position: simulation.position, breakpoints: [] }
+/** A recorded scenario, and the time at which its record ends. */
+interface Subject {
+  readonly name: string
+  readonly lab: AnyLab
+  readonly scenario: Scenario
+  readonly time: number
 }
 
-const shared = (lab: AnyLab, { key, shows }: Preset<Params>, design = ''): SharedScenario =>
-  sharedAt(lab, withDesign(lab, presetScenario(lab, key), design), shows.by)
+/** Links to a subject's last event, which takes a run to find. */
+function computeLink({ lab, scenario, time }: Subject): string {
+  const run = startRun(lab, scenario)
+  run.advance({ time, event: Infinity })
+  return encodeLink({ scenario, position: run.position, breakpoints: [] })
+}
+
+const presetRun = (lab: AnyLab, { key, shows }: Preset<Params>, design = '') => ({
+  lab,
+  scenario: withDesign(lab, presetScenario(lab, key), design),
+  time: shows.by,
+})
 
 const codingTasks = await Promise.all(labs.map(({ id }) => loadCodingTask(id)))
 await loadSandboxFor(labs, codingTasks)
 
 /** The solution of a coding task under the task's traffic. */
-const solutionRun = (lab: AnyLab, { scenario, reference, speed = 1 }: CodingTask): SharedScenario =>
-  sharedAt(lab, codeScenario(lab, scenario, reference), CODE_SECONDS * 1000 * speed)
+const solutionRun = (lab: AnyLab, { scenario, reference, speed = 1 }: CodingTask) => ({
+  lab,
+  scenario: codeScenario(lab, scenario, reference),
+  time: CODE_SECONDS * 1000 * speed,
+})
 
-/** A preset's link takes a run to compute, so it is computed only on request. */
-const presets = labs.flatMap((lab, at) => [
+const presets: readonly Subject[] = labs.flatMap((lab, at) => [
   ...(lab.presets as readonly Preset<Params>[]).map((preset) => ({
     name: `${lab.id}/${preset.key}`,
-    computeLink: () => encodeLink(shared(lab, preset)),
+    ...presetRun(lab, preset),
   })),
-  ...[codingTasks[at] ?? []].flat().map((task) => ({
-    name: `${lab.id}/your-code`,
-    computeLink: () => encodeLink(solutionRun(lab, task)),
-  })),
+  ...[codingTasks[at] ?? []].flat().map((task) => ({ name: `${lab.id}/your-code`, ...solutionRun(lab, task) })),
   ...(lab.designSlot?.all() ?? []).map(({ tasks }, index) => ({
     name: `${lab.id}/your-design${index === 0 ? '' : `-${index + 1}`}`,
-    computeLink: () => encodeLink(shared(lab, lab.presets[0]!, tasks.at(-1)!.solution)),
+    ...presetRun(lab, lab.presets[0]!, tasks.at(-1)!.solution),
   })),
 ])
 
@@ -67,7 +75,7 @@ function openLink(link: string): SharedScenario {
   return read.shared
 }
 
-function fingerprintOf(link: string): Fingerprint {
+function fingerprintOf(link: string) {
   const { scenario, position } = openLink(link)
   return fingerprint(labs.find(({ id }) => id === scenario.lab) as AnyLab, scenario, position!)
 }
@@ -112,28 +120,32 @@ function record(name: string, link: string): Golden[string] {
   checkShortLinks(name, link)
   const known = recorded[name]?.link
   const kept = known !== undefined && listChanges(known, link).length === 0 ? known : link
-  return { link: kept, ...fingerprintOf(kept) }
+  return { link: kept, ...fingerprintOf(kept).hashes }
 }
 
 /** The golden entries after any requested update. */
 const golden: Golden = isRegenerating()
   ? Object.fromEntries(
-      presets.map(({ name, computeLink }) => {
+      presets.map((subject) => {
+        const { name } = subject
         const kept = isRegenerating(labIdOf(name)) ? undefined : recorded[name]
-        return [name, kept ?? record(name, computeLink())]
+        return [name, kept ?? record(name, computeLink(subject))]
       }),
     )
   : recorded
 if (isRegenerating()) writeFileSync(FILE, `${JSON.stringify(golden, undefined, 2)}\n`)
 
-test.each(presets)('the recorded link of $name opens the current preset', ({ name, computeLink }) => {
-  const known = golden[name]?.link
-  expect(known ? listChanges(known, computeLink()) : ['it has no record'], staleMessage(name)).toEqual([])
-})
-
-test.each(Object.entries(golden))('%s reproduces its recorded behaviour and digest', (name, { link, ...known }) => {
+test.each(presets)('the recorded link of $name opens the current preset, with its behaviour and digest', (subject) => {
+  const { name, scenario, time } = subject
+  expect(golden[name], staleMessage(name)).toBeDefined()
+  const { link, ...known } = golden[name]!
   expect(readLink(link, labs), staleMessage(name)).toMatchObject({ kind: 'lab', errors: [] })
-  expect(fingerprintOf(link), staleMessage(name)).toEqual(known)
+  const { hashes, run } = fingerprintOf(link)
+  // If the scenarios are the same, the recorded run is also the preset's, and finds the preset's last event.
+  run.advance({ time, event: Infinity })
+  const current = encodeLink({ scenario, position: { time, event: run.number }, breakpoints: [] })
+  expect(listChanges(link, current), staleMessage(name)).toEqual([])
+  expect(hashes, staleMessage(name)).toEqual(known)
 })
 
 test('a link that was recorded before a parameter existed still matches, unless the preset sets that parameter', () => {
@@ -144,8 +156,9 @@ test('a link that was recorded before a parameter existed still matches, unless 
   expect(listChanges(without('breaks'), link)).toEqual(['breaks was 0.1, and is now 0'])
 })
 
-test.each(presets)('the short link of $name opens what its long one opens', ({ name, computeLink }) => {
-  const link = golden[name]?.link ?? computeLink()
+test.each(presets)('the short link of $name opens what its long one opens', (subject) => {
+  const { name } = subject
+  const link = golden[name]?.link ?? computeLink(subject)
   const read = readLink(link, labs)
   if (read.kind !== 'lab') throw new Error(`${link} is not legal`)
   const short = encodeShortLink(read.shared, labs.find(({ id }) => id === read.shared.scenario.lab)!)

@@ -25,16 +25,21 @@ const CALENDAR_FILES = /(iso-time|virtual-date)\.ts$/
 /** Most names occur in many files, so those that passed are not checked again. */
 const accepted = new Set<string>()
 
+function listAdvice(name: string): readonly string[] {
+  if (accepted.has(name)) return []
+  if (/^(MOST|LEAST|LONGEST)(_|$)/.test(name)) return [`replace ${name} with MAX or MIN`]
+  const words = name.replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ').toLowerCase()
+  const retired = replacements.filter(([word]) => word.test(words))
+  if (retired.length === 0) accepted.add(name)
+  return retired.map(([, term]) => `replace ${name} with ${term}`)
+}
+
 function retiredNames(path: string, text: string) {
+  // Parsing is slow, and only serves to tell identifiers from the words of comments and strings.
+  if (!text.match(/\w+/g)?.some((word) => listAdvice(word).length > 0)) return []
   const names = new Set<string>()
-  new Visitor({ Identifier: ({ name }) => accepted.has(name) || names.add(name) }).visit(parseSync(path, text).program)
-  return [...names].flatMap((name) => {
-    if (/^(MOST|LEAST|LONGEST)(_|$)/.test(name)) return [`${path}: replace ${name} with MAX or MIN`]
-    const words = name.replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ').toLowerCase()
-    const retired = replacements.filter(([word]) => word.test(words))
-    if (retired.length === 0) accepted.add(name)
-    return retired.map(([, term]) => `${path}: replace ${name} with ${term}`)
-  })
+  new Visitor({ Identifier: ({ name }) => names.add(name) }).visit(parseSync(path, text).program)
+  return [...names].flatMap(listAdvice).map((advice) => `${path}: ${advice}`)
 }
 
 test('the source has no retired identifiers', () => {

@@ -38,6 +38,16 @@ function* listProbeRuns(lab: AnyLab, isComplete: () => boolean): Generator<reado
   }
 }
 
+/** Counts the seeds under which the default settings pass, until half of all seeds have failed. */
+function countIdlePasses(lab: AnyLab, challenge: Challenge<never>): number {
+  let passes = 0
+  for (const [tried, seed] of challenge.seeds.entries()) {
+    if ((tried - passes) * 2 >= challenge.seeds.length) break
+    if (runChallenge(lab, challenge, {}, seed).passed) passes += 1
+  }
+  return passes
+}
+
 export const behaviourRules: readonly ContractRule[] = [
   {
     name: 'invariants hold after every event of every preset',
@@ -110,9 +120,8 @@ export const behaviourRules: readonly ContractRule[] = [
     name: 'challenges fail with default settings and pass with their solution under every seed',
     *violations({ lab }) {
       for (const challenge of lab.challenges as readonly Challenge<never>[]) {
-        const idle = challenge.seeds.filter((seed) => runChallenge(lab, challenge, {}, seed).passed)
-        if (idle.length * 2 > challenge.seeds.length)
-          yield `${challenge.key} is solved by doing nothing under ${idle.length} seeds`
+        const idle = countIdlePasses(lab, challenge)
+        if (idle * 2 > challenge.seeds.length) yield `${challenge.key} is solved by doing nothing under ${idle} seeds`
         for (const seed of challenge.seeds) {
           const { passed, goals } = runChallenge(lab, challenge, challenge.solution, seed)
           const values = goals.map(({ probe, value }) => `${probe} ${value}`).join(', ')

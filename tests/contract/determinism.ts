@@ -80,17 +80,15 @@ export const determinismRules: readonly ContractRule[] = [
     name: 'seeking gives the same state as replaying',
     *violations({ lab }) {
       for (const { name, scenario } of sampleScenarios(lab).slice(0, 3)) {
-        const reference = startRun(lab, scenario)
-        reference.advance(SEEK_LIMIT)
-        const eventNumbers = randomIntegers(SEEKS, reference.number)
+        const timeline = new Timeline(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+        timeline.seek(SEEK_LIMIT)
+        const eventNumbers = randomIntegers(SEEKS, timeline.simulation.number)
         const digests = new Map<number, string>()
         const run = startRun(lab, scenario)
         for (const event of [...eventNumbers].sort((a, b) => a - b)) {
           run.advance({ time: Infinity, event })
           digests.set(event, run.stateHash())
         }
-        const timeline = new Timeline(simulationSetup(lab, scenario), toInterventions(lab, scenario))
-        timeline.seek(SEEK_LIMIT)
         for (const event of eventNumbers) {
           timeline.seek({ time: Infinity, event })
           if (timeline.simulation.stateHash() !== digests.get(event)) yield `${name} differs at event ${event}`

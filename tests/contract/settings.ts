@@ -109,10 +109,15 @@ interface Continuation {
 
 /**
  * Continues from a position, optionally with a changed setting, until the machine leaves its state or time runs out. A
- * limit of 0 only checks the invariants after the change.
+ * limit of 0 only checks the invariants after the change. `run` is any run of the sample's scenario, and is overwritten.
  */
-function continueRun(lab: AnyLab, sample: StateSample, set: ParamValues | undefined, timeLimit: Millis): Continuation {
-  const run = new Simulation(simulationSetup(lab, sample.scenario))
+function continueRun(
+  lab: AnyLab,
+  sample: StateSample,
+  set: ParamValues | undefined,
+  timeLimit: Millis,
+  run: AnyRun = startRun(lab, sample.scenario),
+): Continuation {
   const { acts, position } = sample.at
   const pastActs = Array.from({ length: acts }, (): Intervention<ParamValues, unknown> => ({ at: 0 }))
   const out = findExitParts(lab, sample)
@@ -196,7 +201,7 @@ function changesOf(lab: AnyLab): readonly (readonly [StateSample, string, ParamV
     ),
   )
   if (all.length <= CHANGES) return all
-  return randomIntegers(CHANGES, all.length - 1).map((index) => all[index] as (typeof all)[number])
+  return [...new Set(randomIntegers(CHANGES, all.length - 1))].map((index) => all[index] as (typeof all)[number])
 }
 
 export const settingChangeRules: readonly ContractRule[] = [
@@ -204,15 +209,19 @@ export const settingChangeRules: readonly ContractRule[] = [
     name: 'any setting may change in any state of any machine, and no machine gets stuck',
     *violations({ lab }) {
       const baselineDwellTimes = new Map<StateSample, Millis>()
+      // Creating a run of a large model costs more than the events after a change.
+      const runs = new Map<Scenario, AnyRun>()
       for (const [sample, name, value] of changesOf(lab)) {
         const { at, machine, scenario, state } = sample
         const what = `${name} ${at.params[name]} → ${value} in ${machine}.${state}, ${at.position.time} ms, seed ${scenario.seed}`
+        const run = runs.get(scenario) ?? startRun(lab, scenario)
+        runs.set(scenario, run)
         if (!baselineDwellTimes.has(sample))
-          baselineDwellTimes.set(sample, continueRun(lab, sample, undefined, EXIT_TIMEOUT).dwellTime)
+          baselineDwellTimes.set(sample, continueRun(lab, sample, undefined, EXIT_TIMEOUT, run).dwellTime)
         const dwellTime = baselineDwellTimes.get(sample) as Millis
         const timeLimit = dwellTime < Infinity ? EXIT_TIMEOUT : 0
         try {
-          const changed = continueRun(lab, sample, { [name]: value }, timeLimit)
+          const changed = continueRun(lab, sample, { [name]: value }, timeLimit, run)
           if (changed.broken !== undefined) yield `${what}: the invariant ${changed.broken} is violated`
           const remains =
             changed.dwellTime === Infinity && changed.run.now - at.position.time >= STUCK_FACTOR * dwellTime

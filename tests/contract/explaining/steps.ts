@@ -46,7 +46,9 @@ export function* listSteps(lab: AnyLab, scenario: Scenario, until: number, seen 
   if (wanted.length === 0) return
   const session = new Session([lab], () => 0)
   session.handle({ id: 0, kind: 'open', scenario })
-  for (const { diagram, event } of wanted.sort((a, b) => a.event - b.event)) {
+  // One step tells all the arrows that its event takes in a diagram.
+  const steps = new Map(wanted.map((each) => [`${each.event} ${each.diagram.key} ${each.diagram.compact}`, each]))
+  for (const { diagram, event } of [...steps.values()].sort((a, b) => a.event - b.event)) {
     session.handle({ id: 0, kind: 'go', to: { time: Infinity, event }, jump: true, budget: Infinity })
     const { step, params, highlight } = session.handle({ id: 0, kind: 'step', diagram })
     if (step) yield { step, diagram, params, isShared: highlight[diagram.key]?.population !== undefined }

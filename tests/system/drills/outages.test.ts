@@ -21,7 +21,7 @@ import { compile } from '../run.ts'
 import { blindEdits } from './attempts.ts'
 import { isLoudestVictim } from './loudest.ts'
 
-async function plant(name: string, level: DrillLevel = 1) {
+async function searchOutage(name: string, level: DrillLevel) {
   const search = { lab: system, controls: new Controls(Infinity), dice: new Dice(1, name) }
   const { done, value } = await plantOutages(
     search,
@@ -30,6 +30,15 @@ async function plant(name: string, level: DrillLevel = 1) {
   ).next()
   if (done) throw new Error(value)
   return value
+}
+
+const outages = new Map<string, ReturnType<typeof searchOutage>>()
+
+/** Several tests use the same outage, which is searched for once. */
+function plant(name: string, level: DrillLevel = 1) {
+  const key = `${name} ${level}`
+  if (!outages.has(key)) outages.set(key, searchOutage(name, level))
+  return outages.get(key)!
 }
 
 /** The debrief of a system's first fault, if the weakness is at `scope`. */
