@@ -108,6 +108,9 @@ const slow = [
   'tests/theory/*.test.ts',
 ]
 
+/** Its tight loops run up to four times slower after other tests have made the engines' call sites megamorphic. */
+const theoryRows = 'tests/theory/rows.test.ts'
+
 /** The slow tests that need a document, and so a process each. */
 const slowIsolated = [
   'tests/app/diagram/prerendered.test.ts',
@@ -176,6 +179,7 @@ export default defineConfig({
         test: {
           name: 'slow',
           include: [...slow, labContracts],
+          exclude: [theoryRows],
           isolate: false,
           provide: { isSlowTier: true },
           // The longest search for fixes takes about 20 s, and several times that on a slow, busy machine.
@@ -184,6 +188,8 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'slow-isolated', include: slowIsolated } },
+      // Projects start in alphabetical order, so this long file leaves no core idle at the end.
+      { extends: true, test: { name: 'formulas', include: [theoryRows], testTimeout: 180_000, ...native } },
     ],
     maxWorkers: '100%',
     setupFiles: ['tests/setup.ts'],

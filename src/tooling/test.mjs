@@ -104,7 +104,8 @@ async function coreSuite() {
  * @param {readonly string[]} options passed to both Vitest and Playwright, such as `--shard=1/3`
  */
 async function extendedSuite(options) {
-  const units = await step('slow unit tests', () => unitTests('vitest', ['--project=slow*', ...options]))
+  const projects = ['--project=formulas', '--project=slow*']
+  const units = await step('slow unit tests', () => unitTests('vitest', [...projects, ...options]))
   const built = await buildIfStale()
   if (built.failed > 0) return [units, built]
   return [units, await step('extended browser tests', () => browserTests('extended', options))]
