@@ -127,6 +127,16 @@ const native = {
   execArgv: ['--import', './src/tooling/source-hook.mjs'],
 }
 
+/**
+ * For processes that run many models briefly, where V8's optimising compiler takes a third of the CPU time. With less
+ * inlining, it saves more than the slower code costs.
+ */
+const nativeShared = {
+  ...native,
+  isolate: false,
+  execArgv: [...native.execArgv, '--max-inlined-bytecode-size-cumulative=300'],
+}
+
 export default defineConfig({
   // Relative, so that the built site works from any folder of any file host.
   base: './',
@@ -170,8 +180,7 @@ export default defineConfig({
           name: 'pure',
           include: ['tests/**/*.test.ts'],
           exclude: [...withGlobals, ...slow, ...slowIsolated],
-          isolate: false,
-          ...native,
+          ...nativeShared,
         },
       },
       {
@@ -180,11 +189,10 @@ export default defineConfig({
           name: 'slow',
           include: [...slow, labContracts],
           exclude: [theoryRows],
-          isolate: false,
           provide: { isSlowTier: true },
           // The longest search for fixes takes about 20 s, and several times that on a slow, busy machine.
           testTimeout: 180_000,
-          ...native,
+          ...nativeShared,
         },
       },
       { extends: true, test: { name: 'slow-isolated', include: slowIsolated } },
