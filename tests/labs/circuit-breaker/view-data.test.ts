@@ -46,3 +46,11 @@ test('no failure is drawn once the backend has recovered', () => {
   const { traffic } = viewData(play(18_000, overload.params, overload.acts, overload.seed))
   expect(traffic).toMatchObject({ timedOut: 0, failed: 0, fallback: 0 })
 })
+
+test('a closed breaker with enough failures names the minimum that it waits for', () => {
+  const run = play(5000, { ...quiet, connectionErrors: 1, trip: 'rate', windowCalls: 100, minimumCalls: 100 })
+  expect(viewData(run)).toMatchObject({
+    state: 'closed',
+    waits: expect.stringMatching(/^\d+ failed, needs 100 calls$/),
+  })
+})

@@ -103,11 +103,13 @@ function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerS
 }
 
 function counting({ breaker, config, history }: BreakerWorld, now: Millis): BreakerStatus {
-  const { failures, limit } = measureTripProgress(breaker, config, now)
+  const { calls, failures, limit, missing } = measureTripProgress(breaker, config, now)
+  const awaitsMinimum = missing > 0 && failures > 0 && failures >= limit
+  const condition = awaitsMinimum ? `needs ${formatCount(calls + missing, 'calls')}` : `opens at ${formatNumber(limit)}`
   const max = config.trip === 'rate' || config.window === 'time' ? MAX : Math.min(MAX, config.windowCalls)
   return {
     failures,
-    waits: `${formatNumber(failures)} failed, opens at ${formatNumber(limit)}`,
+    waits: `${formatNumber(failures)} failed, ${condition}`,
     results: recentResultSlots(history, max, false)
       .filter((_, i) => i < history.total - history.from)
       .map((index) => (((history.flags[index] as number) & FAILED) === 0 ? ('fine' as const) : ('failed' as const)))
