@@ -12,8 +12,14 @@ import { type CaptureStatus, useCapture } from './use-capture.ts'
 
 const toSeconds = (time: Millis): number => convertUnit(Math.floor(time), 1 / 1000)
 
-/** Saves a clip or an image of the visible view. `frame` is where the run is paused. */
-export function CaptureControls({ frame: { scenario, position, end } }: { readonly frame: Frame }) {
+interface CaptureControlsProps {
+  /** Where the run is paused. */
+  readonly frame: Frame
+  readonly disabled: boolean
+}
+
+/** Saves a clip or an image of the visible view. */
+export function CaptureControls({ frame: { scenario, position, end }, disabled }: CaptureControlsProps) {
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
@@ -37,7 +43,7 @@ export function CaptureControls({ frame: { scenario, position, end } }: { readon
       min={0}
       max={toSeconds(limit)}
       required
-      disabled={isRecording}
+      disabled={disabled || isRecording}
       defaultValue={toSeconds(range[key])}
       onValue={(seconds) => setRange({ ...range, [key]: convertUnit(seconds, 1000) })}
     />
@@ -55,7 +61,7 @@ export function CaptureControls({ frame: { scenario, position, end } }: { readon
             {field('To', 'to')}
           </div>
         </div>
-        <button type="submit" className="button" disabled={!plan}>
+        <button type="submit" className="button" disabled={disabled || !plan}>
           {!isRecording && <Film size={16} strokeWidth={1.75} aria-hidden />}
           {isRecording ? 'Cancel' : 'Save clip'}
         </button>
@@ -66,7 +72,7 @@ export function CaptureControls({ frame: { scenario, position, end } }: { readon
           <h3>Image</h3>
           <p>A PNG of this view and its caption, as they are now.</p>
         </div>
-        <button type="button" className="button" disabled={isRecording} onClick={() => void saveImage()}>
+        <button type="button" className="button" disabled={disabled || isRecording} onClick={() => void saveImage()}>
           <ImageDown size={16} strokeWidth={1.75} aria-hidden />
           Save image
         </button>

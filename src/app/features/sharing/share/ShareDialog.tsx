@@ -32,6 +32,8 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
     setFileError(error)
   }
   const link = currentRunUrl(withPosition, sentence)
+  // Controls that appeared only once the run has paused would move Copy from under the pointer.
+  const latest = frame ?? useSession.getState().frame
   useEffect(() => {
     void pauseAndWait().then(setFrame)
   }, [])
@@ -42,7 +44,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
         <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
         <LinkField link={link} />
       </WhileIdle>
-      {frame && <CaptureControls frame={frame} />}
+      {latest && <CaptureControls key={frame ? 'paused' : 'pausing'} frame={latest} disabled={!frame} />}
       <WhileIdle>
         <details className="share-more" open={isExpanded || link === undefined}>
           <summary>Files, embeds, sequences and the digest</summary>
