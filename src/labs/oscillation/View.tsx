@@ -7,6 +7,7 @@ import type { LoopParams } from './params.ts'
 import { Controller } from './view/Controller.tsx'
 import type { RunPlotData } from './view/data.ts'
 import { DelayGrip, Instances } from './view/Instances.tsx'
+import { startPlotAt } from './view/plot-range.ts'
 import './view/view.css'
 
 const legend = [
@@ -24,14 +25,16 @@ const legend = [
 /** Shows the current run, with the manual controls beside it or the stability map below it. */
 export default function View({ compact, compared, data, map, onAct, params, view }: LabViewProps) {
   const { blind, delay, rule } = params as LoopParams
-  const run = data as RunPlotData
+  const own = data as RunPlotData
+  const other = compared as RunPlotData | undefined
   // Beside a run with a controller, this one only shows what happens if nobody acts.
-  const hand = rule === 'hand' && compared === undefined
+  const hand = rule === 'hand' && other === undefined
+  const run = rule === 'hand' && other ? startPlotAt(own, other.from) : own
   const late = delay > 0 ? `${formatDuration(delay)} late` : 'immediately'
   const required = formatNumber(run.needed.at(-1) ?? NaN)
   const hasMap = view === 'map' && !hand
   if (hasMap && compact) return map('map')
-  const drawing = { run, other: compared as RunPlotData | undefined, delay }
+  const drawing = { run, other, delay }
   return (
     <div className="loop-view" data-map={hasMap}>
       <div className="loop-figure">
