@@ -15,7 +15,7 @@ const wasted = { label: 'Wasted work at C', probe: 'forNobody', note: 'in the la
 const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
   compare: heading,
   pictureHeight: 175,
-  diagram: 'use',
+  diagram: 'call',
   ...screen,
 })
 
@@ -301,7 +301,12 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'without a deadline check', set: { begins: 'anything' } },
-      screen: compare('With your check', { pictureHeight: 195, metrics: [wasted, succeeded], chart: 'work' }),
+      screen: compare('With your check', {
+        pictureHeight: 195,
+        diagram: false,
+        metrics: [wasted, succeeded],
+        chart: 'work',
+      }),
       controls: ['begins'],
       turn: {
         goal: 'In the picture, choose a [deadline check](rules) with which C wastes less than 30% of its work at 30 s.',
@@ -343,7 +348,6 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 90_000 },
       baseline: { ...unboundedQueue, title: 'without load shedding' },
       screen: compare('With load shedding', {
-        diagram: 'call',
         pictureHeight: 170,
         metrics: [succeeded, rejected, wasted],
         chart: 'work',
