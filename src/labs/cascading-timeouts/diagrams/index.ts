@@ -31,6 +31,7 @@ export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
     chooser: 'watched',
     highlight: callHighlight,
     describeMove: describeCall,
+    reserves: ['cancelled'],
     omits: (values) => [
       ...(selectedServiceIndex(values) === values.depth - 1 ? ['asks', 'retries', 'fails'] : []),
       ...(resolveCallSettings(values).cancels ? [] : ['cancelled']),
