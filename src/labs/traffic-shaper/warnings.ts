@@ -12,7 +12,7 @@ export const warnings: readonly Warning<typeof params>[] = [
     acts: [],
     failure: { probe: 'callP50', atLeast: 100, for: 1000 },
     until: 10_000,
-    message: 'Calls wait in the modem behind the uploads.',
+    message: 'Voice packets wait in the modem behind the uploads.',
     example: { scheduler: 'fqCodel', modem: true },
     fix: { shapedTo: 0.9 },
   },
