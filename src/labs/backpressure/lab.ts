@@ -44,12 +44,18 @@ const lab = defineLab({
     mainSettings: ({ reaction }) =>
       reaction === 'credit' ? ['reaction', 'capacity', 'prefetch'] : ['reaction', 'capacity', 'high', 'low'],
     exercise: ['machine', 'flow', 'outbound'],
-    overviewDiagram: ({ overflow, reaction }) =>
-      overflow === 'codel' ? 'codel' : reaction === 'credit' ? 'credit' : 'machine',
+    overviewDiagram: ({ limiter, overflow, reaction }) => {
+      if (limiter !== 'none') return 'credit'
+      if (overflow === 'codel') return 'codel'
+      return reaction === 'credit' ? 'credit' : 'machine'
+    },
     isScene: true,
     systemHeight: 204,
     inactive: {
-      credit: { when: ({ reaction }) => reaction !== 'credit', set: { reaction: 'credit' } },
+      credit: {
+        when: ({ limiter, reaction }) => reaction !== 'credit' && limiter === 'none',
+        set: { reaction: 'credit' },
+      },
       pipeline: { when: ({ system }) => system === 'queue', set: { system: 'outbound' } },
       codel: { when: ({ overflow }) => overflow !== 'codel', set: { overflow: 'codel' } },
       outbound: { when: ({ system }) => system !== 'outbound', set: { system: 'outbound' } },

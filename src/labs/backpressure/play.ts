@@ -5,7 +5,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, PressureWorld> = {
   buttons: [['burst']],
-  charts: ['depth', 'depthByLaw', 'items'],
+  charts: ['depth', 'depthByLaw', 'limit', 'items'],
   metrics: ['p99', 'lost'],
   off: ({ overflow, reaction }) =>
     reaction === 'ignore' && overflow !== 'block' && overflow !== 'codel'

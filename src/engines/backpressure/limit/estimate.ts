@@ -1,6 +1,12 @@
 import type { Millis } from '../../../base/units.ts'
 import type { LimitConfig } from './config.ts'
 
+/**
+ * The rule that a completed call fell under. `underused` means that less than half the limit was in use, `baseline` that
+ * Vegas took the latency as its new baseline, and `unmeasured` that the call had no latency.
+ */
+export type LimitDecision = 'dropped' | 'unmeasured' | 'baseline' | 'underused' | 'uncongested' | 'steady' | 'congested'
+
 /** State of an adaptive concurrency limit. */
 export interface LimitEstimate {
   /** The limit before truncation to an integer. */
@@ -14,6 +20,8 @@ export interface LimitEstimate {
   longRtt: Millis
   longSum: Millis
   longCount: number
+  /** What was last compared with a threshold. `vegas`: the estimated queue. `gradient2`: latency ÷ long-term average. */
+  congestion: number
 }
 
 /** Creates the initial estimate. `draw` is uniform in [0, 1). */
@@ -25,6 +33,7 @@ export const createEstimate = (config: LimitConfig, draw: number): LimitEstimate
   longRtt: 0,
   longSum: 0,
   longCount: 0,
+  congestion: 0,
 })
 
 const jitterFrom = (draw: number): number => 0.5 + draw / 2
@@ -34,7 +43,8 @@ const clamp = (config: LimitConfig, limit: number): number =>
 
 /**
  * Updates the limit from a completed call. A latency of 0 is not a latency sample, but can still report a drop.
- * `inFlight` is the concurrency when the call started, including itself. `draw` is uniform in [0, 1).
+ * `inFlight` is the concurrency when the call started, including itself. `draw` is uniform in [0, 1). Returns undefined
+ * if the limit is not adaptive.
  */
 export function updateLimit(
   estimate: LimitEstimate,
@@ -43,10 +53,10 @@ export function updateLimit(
   inFlight: number,
   dropped: boolean,
   draw: number,
-): void {
-  if (config.limiter === 'aimd') updateAimd(estimate, config, latency, inFlight, dropped)
-  else if (config.limiter === 'vegas') updateVegas(estimate, config, latency, inFlight, dropped, draw)
-  else if (config.limiter === 'gradient2') updateGradient2(estimate, config, latency, inFlight, dropped)
+): LimitDecision | undefined {
+  if (config.limiter === 'aimd') return updateAimd(estimate, config, latency, inFlight, dropped)
+  if (config.limiter === 'vegas') return updateVegas(estimate, config, latency, inFlight, dropped, draw)
+  return config.limiter === 'gradient2' ? updateGradient2(estimate, config, latency, inFlight, dropped) : undefined
 }
 
 /** Backs off on a drop or latency > timeout. Otherwise adds 1 if at least half the limit is in use. */
@@ -56,10 +66,15 @@ function updateAimd(
   latency: Millis,
   inFlight: number,
   dropped: boolean,
-): void {
+): LimitDecision {
   const { limit } = estimate
-  if (dropped || latency > config.timeout) estimate.limit = clamp(config, Math.trunc(limit * config.backoff))
-  else estimate.limit = clamp(config, inFlight * 2 >= limit ? limit + 1 : limit)
+  if (dropped || latency > config.timeout) {
+    estimate.limit = clamp(config, Math.trunc(limit * config.backoff))
+    return dropped ? 'dropped' : 'congested'
+  }
+  const isUsed = inFlight * 2 >= limit
+  estimate.limit = clamp(config, isUsed ? limit + 1 : limit)
+  return isUsed ? 'uncongested' : 'underused'
 }
 
 /**
@@ -74,18 +89,33 @@ function updateVegas(
   inFlight: number,
   dropped: boolean,
   draw: number,
-): void {
+): LimitDecision {
   const measured = latency > 0
-  if (!(measured || dropped)) return
-  if (measured && (config.dropsCount || !dropped) && updateBaseline(estimate, config, latency, draw)) return
+  if (!(measured || dropped)) return 'unmeasured'
+  if (measured && (config.dropsCount || !dropped) && updateBaseline(estimate, config, latency, draw)) return 'baseline'
   const { limit, rttNoLoad } = estimate
   const step = floorLog10(Math.trunc(limit))
+  if (dropped) {
+    smoothLimit(estimate, config, limit - step)
+    return 'dropped'
+  }
+  if (inFlight * 2 < limit) return 'underused'
   const queue = Math.ceil(limit * (1 - rttNoLoad / latency))
-  if (dropped) smoothLimit(estimate, config, limit - step)
-  else if (inFlight * 2 < limit) return
-  else if (queue <= step) smoothLimit(estimate, config, limit + 6 * step)
-  else if (queue < 3 * step) smoothLimit(estimate, config, limit + step)
-  else if (queue > 6 * step) smoothLimit(estimate, config, limit - step)
+  estimate.congestion = queue
+  const { alpha, beta } = vegasThresholds(limit)
+  if (queue < alpha) {
+    smoothLimit(estimate, config, limit + (queue <= step ? beta : step))
+    return 'uncongested'
+  }
+  if (queue <= beta) return 'steady'
+  smoothLimit(estimate, config, limit - step)
+  return 'congested'
+}
+
+/** Returns the range of estimated queue sizes within which Vegas keeps its limit. */
+export function vegasThresholds(limit: number): { readonly alpha: number; readonly beta: number } {
+  const step = floorLog10(Math.trunc(limit))
+  return { alpha: 3 * step, beta: 6 * step }
 }
 
 function updateBaseline(estimate: LimitEstimate, config: LimitConfig, latency: Millis, draw: number): boolean {
@@ -126,15 +156,18 @@ function updateGradient2(
   latency: Millis,
   inFlight: number,
   dropped: boolean,
-): void {
-  if ((dropped && !config.dropsCount) || !(latency > 0)) return
+): LimitDecision {
+  if (dropped && !config.dropsCount) return 'dropped'
+  if (!(latency > 0)) return 'unmeasured'
   average(estimate, config, latency)
   const { longRtt, limit } = estimate
   if (longRtt / latency > 2) estimate.longRtt = longRtt * DECAY
-  if (inFlight < limit / 2) return
+  if (inFlight < limit / 2) return 'underused'
+  estimate.congestion = latency / longRtt
   const gradient = Math.max(0.5, Math.min(1, (config.tolerance * longRtt) / latency))
   const target = limit * gradient + config.headroom
   estimate.limit = clamp(config, limit * (1 - config.smoothing) + target * config.smoothing)
+  return gradient < 1 ? 'congested' : 'uncongested'
 }
 
 function average(estimate: LimitEstimate, config: LimitConfig, latency: Millis): void {

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { LimitConfig } from './config.ts'
-import { createEstimate, type LimitEstimate, updateLimit } from './estimate.ts'
+import { createEstimate, type LimitDecision, type LimitEstimate, updateLimit } from './estimate.ts'
 
 /** Outcome reported to the limiter. `dropped` means timed out or rejected downstream. */
 export type LimiterOutcome = 'success' | 'dropped' | 'ignored'
@@ -45,7 +45,7 @@ export function acquirePermit(limiter: ConcurrencyLimiter, config: LimitConfig):
 
 /**
  * Completes a call and updates the limit. `inFlightAtStart` comes from `acquirePermit`. Only `vegas` uses `draw`,
- * uniform in [0, 1).
+ * uniform in [0, 1). Returns the rule that an adaptive limit applied.
  */
 export function releasePermit(
   limiter: ConcurrencyLimiter,
@@ -54,9 +54,9 @@ export function releasePermit(
   outcome: LimiterOutcome,
   latency: Millis,
   draw: number,
-): void {
+): LimitDecision | undefined {
   limiter.inFlight -= 1
   limiter.ended += 1
-  if (outcome !== 'ignored')
-    updateLimit(limiter.estimate, config, latency, inFlightAtStart, outcome === 'dropped', draw)
+  if (outcome === 'ignored') return undefined
+  return updateLimit(limiter.estimate, config, latency, inFlightAtStart, outcome === 'dropped', draw)
 }

@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatNumber, formatQuantity } from '../..
 import { hasKind, type Inquiry } from '../../../contract/caption.ts'
 import type { DecisionEvidence } from '../../../contract/lab.ts'
 import type { RunState } from '../../../contract/run-state.ts'
+import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { compareWithWatermark } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -38,9 +39,12 @@ function describeBalance({ caption, findEvent, now, params: values, world }: Pre
     return 'Earlier, items arrived faster than they were served'
   const network =
     values.system === 'outbound' ? ` over a network that carries ${formatQuantity(values.networkRate, '/s')}` : ''
+  const limit = currentLimit(world.limiter, world.limit)
+  const limited =
+    limit < values.consumers ? `, but the concurrency limit lets only ${formatNumber(limit)} of them work at once` : ''
   return (
     `At full rate the producers send ${formatQuantity(Number(fullRate), '/s')}, ` +
-    `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}${network}`
+    `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}${network}${limited}`
   )
 }
 

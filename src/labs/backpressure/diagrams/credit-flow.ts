@@ -1,8 +1,10 @@
 import { defineFlow } from '../../../machine/flow.ts'
+import type { PressureParams } from '../params/index.ts'
+import { limitEdges, limitNodes } from './limit-branches.ts'
 
-/** Credit-based flow control, in which the producers do not follow the watermarks. */
+/** The mechanisms that count outstanding items instead of the queue's depth. Each has a branch, shown while it runs. */
 export const creditFlow = defineFlow({
-  title: 'Credit-based flow control',
+  title: 'Credit and concurrency limits',
   direction: 'LR',
   subject: 'Item',
   nodes: {
@@ -22,6 +24,7 @@ export const creditFlow = defineFlow({
       tone: 'fine',
       endsStep: true,
     },
+    ...limitNodes,
   },
   each: { quiet: true, numbers: ['item'] },
   edges: {
@@ -52,5 +55,15 @@ export const creditFlow = defineFlow({
       label: 'grant credit',
       description: 'Enough items are finished, so the consumer requests more.',
     },
+    ...limitEdges,
   },
 })
+
+/** Lists the edges of the mechanisms that do not run. If none does, credit is drawn. */
+export function listOtherBranches({
+  limiter,
+  reaction,
+}: Pick<PressureParams, 'limiter' | 'reaction'>): readonly string[] {
+  const showsCredit = reaction === 'credit' || limiter === 'none'
+  return creditFlow.partKeys.filter((part) => (part in limitEdges ? !part.startsWith(limiter) : !showsCredit))
+}

@@ -2,6 +2,7 @@ import { formatDuration, formatNumber, formatQuantity } from '../../../base/unit
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { type BufferChain, bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
+import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
 import {
   fillingThreshold,
   pressureThreshold,
@@ -14,15 +15,23 @@ import { effectiveCapacity, isCompliant, queueConfigOf } from '../model/config.t
 import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
+import { listOtherBranches } from './credit-flow.ts'
+import { describeLimitMove } from './limit-moves.ts'
 import { describeQueueMove } from './moves.ts'
 
 const machineHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.state], since: queue.since })
 
 const codelHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.codel.state] })
 
-function creditHighlight({ producers, queue }: PressureWorld, params: PressureParams): Highlight {
-  const isWaiting = producers.some(({ demand }, index) => demand < 1 && isCompliant(params, index))
-  return { current: isWaiting ? ['waiting'] : [], notes: { queue: `${formatNumber(queue.fifo.size)} queued` } }
+function creditHighlight({ limit, limiter, producers, queue }: PressureWorld, params: PressureParams): Highlight {
+  const usesCredit = params.reaction === 'credit'
+  const isWaiting = usesCredit && producers.some(({ demand }, index) => demand < 1 && isCompliant(params, index))
+  const notes: Record<string, string> = {}
+  if (usesCredit || limit.limiter === 'none') notes['queue'] = `${formatNumber(queue.fifo.size)} queued`
+  const max = formatNumber(currentLimit(limiter, limit))
+  if (limit.limiter === 'fixed') notes['admitted'] = `${formatNumber(limiter.inFlight)} of ${max}`
+  else if (limit.limiter !== 'none') notes['finished'] = `limit: ${max}`
+  return { current: isWaiting ? ['waiting'] : [], notes }
 }
 
 const producerNodes = ['first', 'second', 'third'] as const
@@ -168,5 +177,11 @@ export const diagrams: readonly Diagram<typeof params, PressureWorld>[] = [
   { key: 'codel', tab: 'CoDel states', highlight: codelHighlight, labels: codelLabels },
   { key: 'outbound', tab: 'Multi-level backpressure', highlight: outboundHighlight, omits: rejectionOmits },
   { key: 'inbound', tab: 'Receiving-side buffers', highlight: inboundHighlight, omits: rejectionOmits },
-  { key: 'credit', tab: 'Credit flow', highlight: creditHighlight },
+  {
+    key: 'credit',
+    tab: 'Credit and concurrency',
+    highlight: creditHighlight,
+    unselected: listOtherBranches,
+    describeMove: describeLimitMove,
+  },
 ]

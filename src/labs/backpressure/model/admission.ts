@@ -7,6 +7,7 @@ import { accumulateAverages } from './averages.ts'
 import { leaveBuffers } from './buffer-chain.ts'
 import { dispatchToConsumers, recordDrops, unblockAdmitted } from './consumers.ts'
 import { ACCEPTED, BLOCKED, REJECTED, REPLACED_OLDEST, recordArrival } from './history.ts'
+import { recordWaitForPermit } from './limit.ts'
 import { offerToQueue, reconfigureQueue } from './operations.ts'
 import { recordLoss } from './rejections.ts'
 import { listLatestTransitions, recordTransitions } from './transitions.ts'
@@ -45,6 +46,7 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
     const delay = ackDelay(queue, config, currentSignal(world))
     if (delay > 0) flows.sources.heldUntil[index] = ctx.now + delay
     dispatchToConsumers(world, ctx)
+    recordWaitForPermit(world, ctx, item)
   } else if (answer === 'rejected') rejectItem(world, ctx, item, index)
   else block(world, ctx, item, index)
 }

@@ -1,5 +1,4 @@
 import { areClientsBlocked, bufferedCount, totalBuffered } from '../../../engines/backpressure/chain/chain.ts'
-import { acquirePermit, currentLimit, releasePermit } from '../../../engines/backpressure/limit/limiter.ts'
 import { finish } from '../../../engines/backpressure/operations.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
 import { add } from '../../../kits/flows/counter.ts'
@@ -12,6 +11,7 @@ import { accumulateAverages } from './averages.ts'
 import { enterBuffers, leaveBuffers } from './buffer-chain.ts'
 import { totalSlowdown } from './config.ts'
 import type { WorkItem } from './events.ts'
+import { isLimitReached, returnPermit, takePermit } from './limit.ts'
 import { takeFromQueue } from './operations.ts'
 import { recordLoss, spendCredit } from './rejections.ts'
 import { listLatestTransitions, recordTransitions } from './transitions.ts'
@@ -21,9 +21,9 @@ const { credit, flow } = partRegistry.parts
 
 /** Whether a consumer may take an item now. */
 function canTake(world: PressureWorld, { params }: PressureContext): boolean {
-  const { busy, chain, chainConfig, limiter, limit, queue } = world
+  const { busy, chain, chainConfig, queue } = world
   if (queue.fifo.size === 0 || params.consumerState === 'stopped' || busy >= params.consumers) return false
-  if (limiter.inFlight >= currentLimit(limiter, limit)) return false
+  if (isLimitReached(world)) return false
   return !(params.system === 'outbound' && params.obeys && areClientsBlocked(chain, chainConfig))
 }
 
@@ -33,7 +33,7 @@ export function dispatchToConsumers(world: PressureWorld, ctx: PressureContext):
 }
 
 function takeOne(world: PressureWorld, ctx: PressureContext): void {
-  const { audit, limiter, limit, queue } = world
+  const { audit, queue } = world
   const { now } = ctx
   accumulateAverages(world.averages, queue.fifo.size, now)
   const item = takeFromQueue(world, ctx)
@@ -52,7 +52,7 @@ function takeOne(world: PressureWorld, ctx: PressureContext): void {
   accumulateBusyTime(world, now)
   world.busy += 1
   audit.inService += 1
-  const entered = acquirePermit(limiter, limit)
+  const entered = takePermit(world, ctx, item)
   ctx.after(drawProcessingTime(world, ctx), {
     type: 'finish',
     item,
@@ -122,16 +122,14 @@ function writeOutbound(world: PressureWorld, ctx: PressureContext, work: WorkIte
 
 /** Frees the consumer. `served` is false if the item was rejected downstream. */
 function end(world: PressureWorld, ctx: PressureContext, work: WorkItem, served: boolean): void {
-  const { item, since, taken, inFlightAtStart } = work
-  const { limiter, limit } = world
-  const { now, params, random } = ctx
+  const { item, since } = work
+  const { now } = ctx
   accumulateBusyTime(world, now)
   world.busy -= 1
   world.audit.inService -= 1
   world.audit.ended += 1
   finish(world.queue)
-  const draw = params.limiter === 'vegas' ? random.limits.uniform() : 0
-  releasePermit(limiter, limit, inFlightAtStart, served ? 'success' : 'dropped', now - taken, draw)
+  returnPermit(world, ctx, work, served)
   if (!served) return
   recordLatency(world.latencies, now, now - since)
   add(world.flows.delivered, producerOf(world, item), 1, now)
