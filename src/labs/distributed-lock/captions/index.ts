@@ -112,8 +112,11 @@ function describeHarm(run: LockRunState): Caption | undefined {
 function describeExpiry(run: LockRunState): Caption | undefined {
   const expired = findRecent<'client'>(run, CAPTION_DURATION, life.expires)
   if (!expired) return undefined
-  const wroteAt = run.last(storage.harmless)
-  const wroteSafely = run.params.resources === 1 && wroteAt > expired.time && !(run.last(life.acquires) > expired.time)
+  const write = run.latest<'client'>(storage.harmless)
+  const wroteLate = write !== undefined && write.time > expired.time && write.values.client === expired.values.client
+  // The event that ends a lease also grants the lock to a queued client.
+  const wasTakenOver = run.last(life.acquires) >= expired.time
+  const wroteSafely = run.params.resources === 1 && wroteLate && !wasTakenOver
   return expiry({ ...expired.values, wroteSafely }, expired)
 }
 

@@ -46,7 +46,10 @@ type TrafficProps = LockPartProps & { readonly speed: number; readonly isPaused:
 export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
   const storage = system.clientCount + layout.servers.length
   const locate = (node: number, peer: number): Point | undefined => {
-    if (node >= system.clientCount) return layout.servers[node - system.clientCount] ?? layout.gate
+    if (node >= system.clientCount) {
+      const [x, y] = layout.servers[node - system.clientCount] ?? layout.gate
+      return [x, peer >= system.clientCount && (node === storage || peer === storage) ? y - layout.bypass : y]
+    }
     const at = layout.clients[system.clients.findIndex(({ number }) => number === node + 1)]
     return at && peer === storage ? [at[0] + layout.labelWidth, at[1]] : at
   }
