@@ -6,7 +6,7 @@ import { probes } from './probes.ts'
 
 /** The same producers when nothing slows them down, and a full queue rejects their items. */
 export const without = defineWithout<typeof params, PressureWorld>({
-  name: 'backpressure',
+  name: ({ limiter }) => (limiter === 'none' ? 'backpressure' : 'backpressure and the limit'),
   set: ({ overflow }) => ({
     reaction: 'ignore',
     overflow: overflow === 'dropOldest' ? overflow : 'reject',

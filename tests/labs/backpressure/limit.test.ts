@@ -3,6 +3,8 @@ import { formatStepTitle } from '../../../src/contract/step.ts'
 import { listOtherBranches } from '../../../src/labs/backpressure/diagrams/credit-flow.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
+import { Session } from '../../../src/worker/session.ts'
+import { loadExplainer } from '../../../src/worker/why-loader.ts'
 import { findFalseComparisons } from '../../contract/explaining/comparisons.ts'
 import { listSteps } from '../../contract/explaining/steps.ts'
 
@@ -43,8 +45,22 @@ test.each([
     if (limiter === 'fixed') continue
     const [, , before, after] = step.numbers as number[]
     const [outcome] = step.states
-    if (outcome === 'Raise limit') expect(line).toMatch(after! > before! ? /rose from/ : /stays at its maximum/)
-    if (outcome === 'Lower limit') expect(line).toMatch(after! < before! ? /fell from/ : /stays at its minimum/)
+    if (outcome === 'Raise limit') expect(line).toMatch(after! > before! ? /rose from/ : /already at its maximum/)
+    if (outcome === 'Lower limit') expect(line).toMatch(after! < before! ? /fell from/ : /already at its minimum/)
     if (outcome === 'Keep limit') expect(after).toBe(before)
   }
+})
+
+test('Why, the picture and the Without switch name a limit that causes the losses', async () => {
+  await loadExplainer()
+  const opening = presetScenario(backpressure, 'play')
+  const params = { ...opening.params, limiter: 'fixed', initialLimit: 8, consumers: 32, serviceTime: 400, offered: 70 }
+  const session = new Session([backpressure as never], () => 0)
+  session.handle({ id: 0, kind: 'open', scenario: { ...opening, params }, position: { time: 3000, event: Infinity } })
+  const { why, view } = session.handle({ id: 0, kind: 'why', view: backpressure.views![0]!.key })
+  expect(why?.account?.join(' ')).toContain(
+    'can serve 80/s, but the concurrency limit lets only 8 of them work at once',
+  )
+  expect(view).toMatchObject({ data: { serviceRate: 20 } })
+  expect(backpressure.play!.without!.label(params as never)).toBe('Without backpressure and the limit')
 })

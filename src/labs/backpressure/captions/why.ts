@@ -35,13 +35,13 @@ function describeBalance({ caption, findEvent, now, params: values, world }: Pre
       `A burst of ${formatCount(burst.event.items, 'items')} arrived at once, ` +
       `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}`
     )
-  if (fullRate <= serviceRate && values.system === 'queue' && world.queue.fifo.size >= effectiveCapacity(values) - 1)
-    return 'Earlier, items arrived faster than they were served'
-  const network =
-    values.system === 'outbound' ? ` over a network that carries ${formatQuantity(values.networkRate, '/s')}` : ''
   const limit = currentLimit(world.limiter, world.limit)
   const limited =
     limit < values.consumers ? `, but the concurrency limit lets only ${formatNumber(limit)} of them work at once` : ''
+  const isFull = values.system === 'queue' && world.queue.fifo.size >= effectiveCapacity(values) - 1
+  if (fullRate <= serviceRate && isFull && !limited) return 'Earlier, items arrived faster than they were served'
+  const network =
+    values.system === 'outbound' ? ` over a network that carries ${formatQuantity(values.networkRate, '/s')}` : ''
   return (
     `At full rate the producers send ${formatQuantity(Number(fullRate), '/s')}, ` +
     `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}${network}${limited}`

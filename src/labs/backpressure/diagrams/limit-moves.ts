@@ -1,27 +1,29 @@
-import { formatApart, formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatApart, formatDuration, formatNumber } from '../../../base/units.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { vegasThresholds } from '../../../engines/backpressure/limit/estimate.ts'
 import type { PressureWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { creditFlow } from './credit-flow.ts'
 
 type LimitMove = Move<typeof params, PressureWorld>
 
 /** Gradient2's limit moves by fractions, and its whole part is enforced. */
 const formatLimit = (limit: number): string => formatNumber(Math.floor(limit * 100) / 100)
 
-function describeChange({ values: { after = 0, before = 0 }, world: { limit } }: LimitMove): string {
+function describeChange({ key, values: { after = 0, before = 0 }, world: { limit } }: LimitMove): string {
   const from = formatLimit(before)
   const to = formatLimit(after)
   if (from !== to) return `The limit ${after > before ? 'rose' : 'fell'} from ${from} to ${to}.`
-  if (after === limit.maxLimit) return `The limit stays at its maximum of ${to}.`
-  return `The limit stays at ${after === limit.minLimit ? 'its minimum of ' : ''}${to}.`
+  if (creditFlow.edges[key as keyof typeof creditFlow.edges].to === 'keep') return `The limit stays at ${to}.`
+  if (after === limit.maxLimit) return `The limit is already at its maximum of ${to}.`
+  return after === limit.minLimit ? `The limit is already at its minimum of ${to}.` : `The limit stays at ${to}.`
 }
 
 function describeSample({ key, values, world: { limit } }: LimitMove): string | undefined {
   const { before = 0, congestion = 0, inFlight = 0, latency = 0 } = values
   const { alpha, beta } = vegasThresholds(before)
-  const use = `It started with ${formatCount(inFlight, 'items')} in service, including itself`
-  const queue = `Its latency implies a queue of ${formatNumber(congestion)}`
+  const use = `It started with ${formatNumber(inFlight)} in service`
+  const queue = `Its latency gives a queue estimate of ${formatNumber(congestion)}`
   const ratio = `Its latency was ${formatApart(congestion, limit.tolerance, '')} times the long-term average`
   switch (key) {
     case 'aimdDropped':
@@ -32,11 +34,11 @@ function describeSample({ key, values, world: { limit } }: LimitMove): string | 
     case 'aimdLate':
       return `It took ${formatApart(latency, limit.timeout, 'ms')}, longer than the timeout of ${formatDuration(limit.timeout)}`
     case 'aimdGrows':
-      return `${use}, which is at least half the limit`
+      return `${use}, at least half the limit`
     case 'aimdUnderused':
     case 'vegasUnderused':
     case 'gradient2Underused':
-      return `${use}, which is under half the limit`
+      return `${use}, under half the limit`
     case 'vegasRebases':
       return `Its latency of ${formatDuration(latency)} is the new baseline`
     case 'vegasGrows':

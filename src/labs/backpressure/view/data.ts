@@ -124,7 +124,8 @@ export function pauseFlow({ events, rate }: QueueViewData['flows']['taken'], now
 
 function readConsumerLoad(world: PressureWorld, params: PressureParams, now: Millis) {
   const { consumerState, reaction, slowdown } = params
-  const serviceRate = serviceRateOf(params)
+  const usableShare = Math.min(1, currentLimit(world.limiter, world.limit) / params.consumers)
+  const serviceRate = serviceRateOf(params) * usableShare
   const utilization = probes.utilisation.read(world, params, now)
   const possible = Math.min(1, totalBaseRate(params) / serviceRate)
   const isShort = reaction === 'credit' && consumerState === 'up' && slowdown === 1 && now > 1000
