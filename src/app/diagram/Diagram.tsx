@@ -28,9 +28,9 @@ function DiagramOfLab(props: DiagramProps) {
   const summary = useRef<HTMLParagraphElement>(null)
   const { layout, heights } = useDiagramLayout(props, container)
   const [mounted, target] = useDrawing(props, layout, frame, summary)
-  useScrollToActiveState(mounted, props.subscribe)
   const tip = useId()
   const definition = getDiagramDefinition(lab, diagram)
+  useScrollToActiveState(mounted, definition, props.subscribe)
   useEffect(() => {
     target?.element.setAttribute('aria-describedby', tip)
     return () => target?.element.removeAttribute('aria-describedby')
