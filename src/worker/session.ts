@@ -57,7 +57,7 @@ const REPEAT_REACH: Millis = 60_000
 const findingCause: CommandProgress = { what: 'Looking for the setting that makes this run too large' }
 
 const findingTransition = (share: number): CommandProgress => ({ what: 'Looking for a transition', share })
-const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share })
+const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share, isExplaining: true })
 const replayingRequests = (share: number): CommandProgress => ({ what: 'Replaying requests', share })
 
 /** A resumable command that yields its progress whenever its time slice ends. */

@@ -26,11 +26,14 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
   const source = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
   const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, source)
   const why = useSession((state) => state.why)
+  const isOutdated = useSession(
+    ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
+  )
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (
       <>
-        {why?.subject && (
+        {why?.subject && !isOutdated && (
           <>
             <Sentence subject={why.subject} part={why.part} />
             <Account why={why} />
@@ -60,7 +63,8 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
 function useExplanationRefresh(): void {
   const playing = useSession((state) => state.playing)
   const question = useSession(({ frame, pinned }) => {
-    if (!frame) return undefined
+    // A question would interrupt an unfinished step, and be about the caption on the way there.
+    if (!frame || (frame.underway && !frame.underway.isExplaining)) return undefined
     const { caption, position, step } = frame
     return [pinned, playing ? caption.kind : [position.event, position.time, step?.part]].join()
   })
