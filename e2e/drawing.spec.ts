@@ -39,6 +39,20 @@ test('task 1.1 is solved by dragging alone', async ({ page }) => {
   expect(errors).toEqual([])
 })
 
+test('in Play, a task’s faults are not the user’s, and the next task’s run leaves the editor', async ({ page }) => {
+  await page.goto(TASK)
+  await button(page, 'Show reference').click()
+  await button(page, 'Check').click()
+  await expect(page.locator('.task-verdict')).toContainText('This answer passes')
+  await button(page, 'Open in Play').click()
+  await expect(page.getByRole('tabpanel', { name: 'Your design' })).toBeVisible()
+  await button(page, 'Why?').click()
+  await expect(page.getByTestId('account')).toContainText('The scenario triggered')
+  await page.goto('./#/circuit-breaker?challenge=outage')
+  await button(page, 'Open in Play').click()
+  await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible()
+})
+
 test('an arrow is added, deleted and restored with the keyboard', async ({ page }) => {
   await page.goto(TASK)
   await waitForDrawing(page)

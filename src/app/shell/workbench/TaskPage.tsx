@@ -15,8 +15,10 @@ import { STACKED_LAYOUT_QUERY, showSideTool, usePanels } from '../../state/page/
 import { setPageShortcuts } from '../../state/page/shortcuts.ts'
 import { getHashQuery } from '../../state/routing/navigation.ts'
 import { nextTransition, pauseAndWait, previousTransition, togglePlayback } from '../../state/run/playback.ts'
+import { useLesson } from '../../state/session/lesson.ts'
 import { getLoadedLab } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
+import { selectView } from '../../state/storage/preferences.ts'
 import { useProgress } from '../../state/storage/progress.ts'
 import { useMediaQuery } from '../../ui/use-media.ts'
 import { LabBar, openInPlayItem } from './LabBar.tsx'
@@ -57,9 +59,13 @@ interface TaskScreenProps {
   readonly checks: boolean
 }
 
-async function openInPlay(task: CourseTask): Promise<void> {
+async function openInPlay(lab: AnyLab, task: CourseTask): Promise<void> {
   // A run that has only just been opened has no position yet.
   await pauseAndWait()
+  const { design, frame } = useSession.getState()
+  // Play may have been left on the editor of another task's design.
+  if (design === '') selectView(lab.id, '')
+  useLesson.setState({ formerActs: frame?.scenario.acts })
   const link = createRunLink(useSession.getState())
   if (task.kind === 'challenge') {
     usePanels.setState({ challenge: task.challenge.key })
@@ -99,7 +105,7 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
         lab={lab}
         compact={stacked}
         place={item}
-        buttons={running ? [openInPlayItem(lab, () => void openInPlay(task))] : []}
+        buttons={running ? [openInPlayItem(lab, () => void openInPlay(lab, task))] : []}
         tools={tools}
         onShare={() => setSharing(true)}
       />

@@ -36,7 +36,7 @@ export interface ActiveStep {
 interface LessonState {
   /** Undefined when the run did not start from a lesson step. */
   readonly active: ActiveStep | undefined
-  /** The acts of the step that was left last. Its run can continue in Play, where they are still not the user's. */
+  /** The acts of the step or task that was left last. Its run can continue in Play, where they are still not the user's. */
   readonly formerActs?: Scenario['acts'] | undefined
   /** The target of the marked term that the user points at. */
   readonly pointed?: string | undefined
