@@ -265,3 +265,11 @@ services: { edge: { workers: 6, guessed: { workers: 6 }, calls: { app: { timeout
   expect(listNumbered(stdout)).toEqual([])
   expect(stdout).toMatch(/## Checklist.*- edge → app times out only after 1 min\./s)
 })
+
+test('a call that is stated to have no timeout is on the checklist if its harm depends on a guess', async () => {
+  const text = `traffic: { to: web, rate: 3 }
+services: { web: { calls: { app: { timeout: 1s, guessed: { optional: false } } } }, app: { calls: [db] }, db: {} }`
+  const { stdout } = await sim(await toLink({ system: text }), '--review')
+  expect(listNumbered(stdout)).toEqual([])
+  expect(stdout).toMatch(/## Checklist.*- app → db has no timeout\./s)
+})

@@ -141,7 +141,11 @@ export async function reviewSystem(
     if (isMoot(risk)) others.push(risk)
     else risks.push(risk)
   }
-  const moot = others.map(({ weakness }) => weakness)
+  // A missing or long timeout that the files state is worth a line, even if no harm from it is certain.
+  const statedTimeouts = [
+    ...others.map(({ weakness }) => weakness),
+    ...doubtful.filter(({ isAssumed, shownBy }) => shownBy === 'hang' && !isAssumed),
+  ]
   const untested = weaknesses.filter(
     (weakness) =>
       weakness.prevalence !== 'inherent' && [...risks, ...others].every((risk) => risk.weakness !== weakness),
@@ -159,7 +163,7 @@ export async function reviewSystem(
     risks,
     others: others.slice(0, MAX_RISKS - risks.length),
     omitted: candidates.filter((weakness) => untested.includes(weakness) && !doubtful.includes(weakness)),
-    checklist: weaknesses.filter((weakness) => weakness.section === 'checklist' || moot.includes(weakness)),
+    checklist: weaknesses.filter((weakness) => weakness.section === 'checklist' || statedTimeouts.includes(weakness)),
     questions: rules.listQuestions(open),
     mismatches: lab.mismatches,
   }
