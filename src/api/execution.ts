@@ -50,6 +50,8 @@ export class Execution {
   /** Runs work to its end. `fraction` returns how much of the current run is done. */
   async drive<Result>(work: Resumable<Result>, fraction?: () => number): Promise<Result> {
     for (let step = work.next(false); ; step = work.next(this.isOverdue())) {
+      // Work that ends within its first slice never pauses.
+      this.#options.signal?.throwIfAborted()
       if (fraction && !step.done) this.#report(fraction())
       if (performance.now() >= this.#sliceEnd) await this.pause()
       if (step.done) return step.value
