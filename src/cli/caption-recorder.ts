@@ -2,7 +2,7 @@ import type { RunRequest } from '../api/request.ts'
 import type { Millis } from '../base/units.ts'
 import { type Caption, isCalm } from '../contract/caption.ts'
 import type { AnyRun } from '../experiment/condition.ts'
-import { readCaption } from '../worker/caption.ts'
+import { readCaption } from '../explain/caption.ts'
 
 /** A time without a new act, during which the caption kept its kind and tone. */
 export interface Span {

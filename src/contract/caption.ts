@@ -1,6 +1,4 @@
-import type { Millis } from '../base/units.ts'
-import type { Params } from './param.ts'
-import type { Occurrence, RunState } from './run-state.ts'
+import type { Occurrence } from './run-state.ts'
 
 /** The number of characters that fit in the caption bar. */
 export const MAX_CAPTION_LENGTH = 220
@@ -23,30 +21,37 @@ export interface Caption {
   readonly tone: CaptionTone
   readonly figures?: Figures
   /** The event that it reports or, for a lasting condition, the latest one that shows it. Why explains this event. */
-  readonly event?: Occurrence | undefined
+  readonly event?: Occurrence<never> | undefined
   /** It may contain one `**bold**` span. */
   readonly text: string
   /** The text without its note on guessed values, for a page that has a notice of its own. */
   readonly unqualified?: string
 }
 
+/** Makes the captions of one kind. */
+export interface CaptionKind<Given extends Figures> {
+  (figures: Given, event?: Occurrence<never>): Caption
+  readonly kind: string
+}
+
 /**
- * Declares a kind of caption, and returns the function that makes one. `write` sees only the figures. It describes a
- * lasting condition in the present tense, and an event in the past tense, which stays true.
+ * Declares a kind of caption. `write` sees only the figures. It describes a lasting condition in the present tense, and an
+ * event in the past tense, which stays true.
  */
-export const defineCaption =
-  <Given extends Figures>(
-    kind: string,
-    tone: CaptionTone | ((figures: Given) => CaptionTone),
-    write: (figures: Given) => string,
-  ) =>
-  (figures: Given, event?: Occurrence): Caption => ({
+export function defineCaption<Given extends Figures>(
+  kind: string,
+  tone: CaptionTone | ((figures: Given) => CaptionTone),
+  write: (figures: Given) => string,
+): CaptionKind<Given> {
+  const create = (figures: Given, event?: Occurrence<never>): Caption => ({
     kind,
     tone: typeof tone === 'function' ? tone(figures) : tone,
     figures,
     event,
     text: write(figures),
   })
+  return Object.assign(create, { kind })
+}
 
 /** Whether a caption reports no trouble. */
 export const isCalm = ({ tone }: Pick<Caption, 'tone'>): boolean => tone === 'fine' || tone === 'idle'
@@ -68,20 +73,3 @@ export function joinCaptions(first: Caption, second: Caption | undefined): Capti
 /** Whether a caption is of this kind, or joins it with another. */
 export const hasKind = (caption: Caption | undefined, kind: string): boolean =>
   caption?.kind?.split('+').includes(kind) === true
-
-/** What Why asks a lab to account for: a caption, a step or an arrow. The run is just after the event, if there is one. */
-export interface Inquiry<P extends Params, World, Event> extends RunState<P, World> {
-  /** Set if the user asked about the caption. */
-  readonly caption: Caption | undefined
-  /** Undefined only for a caption without an event. */
-  readonly occurrence: Occurrence | undefined
-  /** Returns the latest recent occurrence of these parts that `accepts`, up to and including the event. */
-  readonly findEarlier: <Name extends string = string>(
-    parts: number | readonly number[],
-    accepts?: (occurrence: Occurrence<Name>) => boolean,
-  ) => Occurrence<Name> | undefined
-  /** Returns the latest recent event of the model that `accepts`, for a cause that records no part. */
-  readonly findEvent: (
-    accepts: (event: Event) => boolean,
-  ) => { readonly time: Millis; readonly event: Event } | undefined
-}

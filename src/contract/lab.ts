@@ -1,7 +1,8 @@
 import type { Millis } from '../base/units.ts'
 import type { Drawable, PartRegistry } from '../machine/part.ts'
 import type { Model } from '../sim/model.ts'
-import type { Caption, Inquiry } from './caption.ts'
+import type { DecisionEvidence, Explanation } from './account.ts'
+import type { Caption } from './caption.ts'
 import type { Challenge } from './challenge.ts'
 import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
@@ -137,16 +138,6 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly inactive?: Readonly<Record<string, InactiveRule<P>>>
 }
 
-/** The inputs to a decision, shown as a row of badges in the Why panel. */
-export interface DecisionEvidence {
-  readonly title: string
-  readonly items: readonly {
-    readonly label: string
-    readonly tone: 'fine' | 'failed' | 'caution' | 'idle'
-    readonly event: number
-  }[]
-}
-
 /** A correctness property that is checked after every event. */
 export interface Invariant<P extends Params, World> {
   readonly key: string
@@ -231,15 +222,8 @@ export interface Lab<
   readonly sampleInterval: Millis
   /** Chooses what to say about this instant. Each kind must last long enough to be read. */
   readonly caption: (run: RunState<P, World>) => Caption
-  /**
-   * Returns up to three sentences from the cause to the result, with the deciding values. Why puts the user's actions
-   * before them. Without an account, it uses the arrow's reason.
-   */
-  readonly account?: (inquiry: Inquiry<P, World, Event>) => string | undefined
-  /** Returns the data that caused the diagram transition `part`, such as recent failures, for the Why panel. */
-  readonly evidence?: (part: number, run: RunState<P, World>) => DecisionEvidence | undefined
-  /** Returns label and value pairs for the Why panel that summarise the run since the transition `part` fired. */
-  readonly followUpStats?: (part: number, run: RunState<P, World>) => readonly (readonly [string, string])[]
+  /** What Why says about the lab's captions and events. For any other, it gives the arrow's reason. */
+  readonly explanations?: readonly Explanation<NoInfer<P>, NoInfer<World>, NoInfer<Event>>[]
   readonly presets: readonly Preset<P>[]
   readonly invariants: readonly Invariant<P, World>[]
   readonly warnings?: readonly Warning<P>[]

@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import type { Part } from '../machine/part.ts'
 import type { Params, Values } from './param.ts'
 
 /** Numbers by name. */
@@ -10,15 +11,20 @@ export interface Occurrence<Name extends string = string> {
   readonly event: number
   readonly time: Millis
   readonly values: Numbers<Name>
+  /** The same values in their declared order, with the flag that selects `flaggedMessage`. */
+  readonly recorded: readonly number[]
   /** Set by `asStandIn`. */
   readonly isStandIn?: true
 }
+
+/** An occurrence of one of these parts. Its `values` have the names that all of them declare. */
+export type OccurrenceOf<Parts extends number> = Parts extends Part<infer Name> ? Occurrence<Name> : Occurrence
 
 /**
  * Marks the latest related occurrence as the event of a caption whose own event records no part. It dates the account, and
  * Why leaves out its guard and its causes, which would explain something else.
  */
-export const asStandIn = (related: Occurrence | undefined): Occurrence | undefined =>
+export const asStandIn = (related: Occurrence<never> | undefined): Occurrence<never> | undefined =>
   related && { ...related, isStandIn: true }
 
 /** Read-only access to a run at one position, for captions and explanations. */
@@ -31,17 +37,19 @@ export interface RunState<P extends Params, World> {
   /** Returns when a part last occurred, or NaN if it never has. */
   readonly last: (part: number) => Millis
   /** Returns the latest occurrence of any of these parts, if one has occurred. */
-  readonly latest: <Name extends string = string>(...parts: readonly number[]) => Occurrence<Name> | undefined
+  readonly latest: <Parts extends readonly number[]>(...parts: Parts) => OccurrenceOf<Parts[number]> | undefined
   /** Returns the values recorded at the part's last occurrence, by name. */
-  readonly numbers: (part: number) => Readonly<Record<string, number>>
+  readonly numbers: <Given extends number>(part: Given) => OccurrenceOf<Given>['values']
+  /** Returns the sentence that an occurrence's part declares as its reason, filled with the recorded values. */
+  readonly tell: (occurrence: Occurrence<never>) => string
 }
 
 /** Returns the latest occurrence of any of these parts, if it is less than `within` old. */
-export function findRecent<Name extends string = string>(
+export function findRecent<Parts extends readonly number[]>(
   run: Pick<RunState<Params, unknown>, 'latest' | 'now'>,
   within: Millis,
-  ...parts: readonly number[]
-): Occurrence<Name> | undefined {
-  const latest = run.latest<Name>(...parts)
+  ...parts: Parts
+): OccurrenceOf<Parts[number]> | undefined {
+  const latest = run.latest<Parts>(...parts)
   return latest && run.now - latest.time < within ? latest : undefined
 }

@@ -1,5 +1,6 @@
-import { valuesByName } from '../contract/display/text.ts'
+import { formatReason, valuesByName } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { RunState } from '../contract/run-state.ts'
 import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 
@@ -17,12 +18,13 @@ export function createRunState(
     now: simulation.now,
     count: (part) => tally.counts[part] ?? 0,
     last: (part) => tally.lastTime[part] ?? NaN,
-    numbers,
+    numbers: numbers as never,
+    tell: ({ part, recorded }) => formatReason(lab, part, recorded, simulation.params as ParamValues),
     latest(...parts) {
       const part = parts.reduce((newest, each) => (eventOf(each) > eventOf(newest) ? each : newest), -1)
-      return part < 0
-        ? undefined
-        : { part, event: eventOf(part), time: tally.lastTime[part]!, values: numbers(part) as never }
+      if (part < 0) return undefined
+      const recorded = [...tally.numbers.subarray(part * VALUES_PER_PART, (part + 1) * VALUES_PER_PART)]
+      return { part, event: eventOf(part), time: tally.lastTime[part]!, values: numbers(part), recorded } as never
     },
   }
 }

@@ -1,4 +1,4 @@
-import { type Drawable, type PartText, type Tone, withPartDefaults } from './part.ts'
+import { type Drawable, type PartText, type Tone, type ValueNames, type WithNumbers, withPartDefaults } from './part.ts'
 
 /** The role of a flowchart node, which determines its shape. `question` is a decision, and `cell` is a data store. */
 export type NodeShape = 'start' | 'question' | 'step' | 'end' | 'cell'
@@ -51,9 +51,14 @@ export interface Flow<N extends string = string, E extends string = string> exte
 }
 
 /** Builds a flow. Unknown nodes and groups are type errors, and a node without edges throws. */
-export function defineFlow<const N extends string, const E extends string, const G extends string = never>(
-  declaration: FlowDeclaration<N, E, G>,
-): Flow<N, E> {
+export function defineFlow<
+  const N extends string,
+  const E extends string,
+  const G extends string = never,
+  const Own = unknown,
+  const Shared = unknown,
+>(declaration: FlowDeclaration<N, E, G> & WithNumbers<'edges', Own, Shared>): Flow<N, E> & ValueNames<Own, Shared>
+export function defineFlow<N extends string, E extends string>(declaration: FlowDeclaration<N, E>): Flow<N, E> {
   const edges = withPartDefaults(declaration.edges, declaration.each)
   const partNames = Object.keys(edges) as E[]
   const touched = new Set(partNames.flatMap((key) => [edges[key].from, edges[key].to]))

@@ -1,4 +1,4 @@
-import { type Drawable, type PartText, type Tone, withPartDefaults } from './part.ts'
+import { type Drawable, type PartText, type Tone, type ValueNames, type WithNumbers, withPartDefaults } from './part.ts'
 
 /** A state nested in a composite state. */
 export interface InnerState {
@@ -72,7 +72,15 @@ const sources = <N extends string>(edge: Edge<N>): readonly N[] =>
   typeof edge.from === 'string' ? [edge.from] : (edge.from as readonly N[])
 
 /** Builds a machine. Throws on unknown states and on composite states without a valid initial state. */
-export function defineMachine<const S extends Readonly<Record<string, OuterState>>, const E extends string>(
+export function defineMachine<
+  const S extends Readonly<Record<string, OuterState>>,
+  const E extends string,
+  const Own = unknown,
+  const Shared = unknown,
+>(
+  declaration: MachineDeclaration<S, E> & WithNumbers<'edges', Own, Shared>,
+): Machine<StateName<S>, E> & ValueNames<Own, Shared>
+export function defineMachine<S extends Readonly<Record<string, OuterState>>, E extends string>(
   declaration: MachineDeclaration<S, E>,
 ): Machine<StateName<S>, E> {
   type Name = StateName<S>

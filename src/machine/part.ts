@@ -28,8 +28,21 @@ export const withPartDefaults = <P extends Readonly<Record<string, PartText>>>(
   each: Partial<PartText> = {},
 ): P => Object.fromEntries(Object.entries(parts).map(([key, part]) => [key, { ...each, ...part }])) as P
 
-/** A part's index in the lab's registry. Pass it to `ctx.recordPart`. */
-export type Part = number & { readonly __part: true }
+/** A part's index in the lab's registry, typed with the names of its values. Pass it to `ctx.recordPart`. */
+export type Part<Name extends string = string> = number & { readonly __part: Name }
+
+/** Infers each part's `numbers` from a diagram's declaration, under its field `Field`. */
+export type WithNumbers<Field extends string, Own, Shared> = {
+  readonly [Name in Field]: { readonly [Key in keyof Own]: { readonly numbers?: Own[Key] } }
+} & { readonly each?: { readonly numbers?: Shared } }
+
+type WithoutUnit<Declared> = Declared extends `${infer Name}:${string}` ? Name : Declared & string
+type NamesIn<Numbers, Otherwise> = Numbers extends readonly (infer Declared)[] ? WithoutUnit<Declared> : Otherwise
+
+/** The names of each part's values. It exists only as a type. */
+export interface ValueNames<Own, Shared> {
+  readonly valueNames?: { readonly [Key in keyof Own]: NamesIn<Own[Key], NamesIn<Shared, never>> }
+}
 
 /** The fields common to machines, flows and sequences. */
 export interface Drawable {
@@ -40,8 +53,14 @@ export interface Drawable {
   partText(key: string): PartText
 }
 
+type NamesOfPart<D, Key> = D extends { readonly valueNames?: infer Names }
+  ? Key extends keyof Names
+    ? Names[Key] & string
+    : string
+  : string
+
 type PartsOf<D> = D extends { readonly partNames: readonly (infer K extends string)[] }
-  ? Readonly<Record<K, Part>>
+  ? { readonly [Key in K]: Part<NamesOfPart<D, Key>> }
   : never
 
 /** Indexes all parts of a lab. For example, the model records `parts.machine.opens`. */

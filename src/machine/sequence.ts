@@ -1,4 +1,4 @@
-import { type Drawable, type PartText, withPartDefaults } from './part.ts'
+import { type Drawable, type PartText, type ValueNames, type WithNumbers, withPartDefaults } from './part.ts'
 
 /** A message between two participants, or from one to itself. */
 export interface SequenceMessage<P extends string> extends PartText {
@@ -41,7 +41,15 @@ export const messagesOf = <M extends string>(pieces: readonly SequenceStatement<
   pieces.flatMap((piece) => (typeof piece === 'string' ? [piece] : piece.branches.flatMap((b) => messagesOf(b.pieces))))
 
 /** Builds a sequence. Throws unless every message appears exactly once in `order`. */
-export function defineSequence<const P extends string, const M extends string>(
+export function defineSequence<
+  const P extends string,
+  const M extends string,
+  const Own = unknown,
+  const Shared = unknown,
+>(
+  declaration: SequenceDeclaration<P, M> & WithNumbers<'messages', Own, Shared>,
+): Sequence<P, M> & ValueNames<Own, Shared>
+export function defineSequence<P extends string, M extends string>(
   declaration: SequenceDeclaration<P, M>,
 ): Sequence<P, M> {
   const messages = withPartDefaults(declaration.messages, declaration.each)

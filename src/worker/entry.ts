@@ -9,7 +9,7 @@ import type { TraceEvidence } from '../system/import/trace-evidence.ts'
 import type { DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
-import { loadExplainer } from './why-loader.ts'
+import { loadExplainer } from '../explain/why-loader.ts'
 
 /** A message to the worker: a session request, a job, the ID of a lab to preload, or an import to read or check. */
 export type WorkerMessage =

@@ -7,7 +7,7 @@ import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Timeline } from '../sim/timeline.ts'
-import { readCaption } from './caption.ts'
+import { readCaption } from '../explain/caption.ts'
 import type {
   ChartWindow,
   CommandProgress,

@@ -3,7 +3,7 @@ import { isCalm } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { readCaption } from './caption.ts'
+import { readCaption } from '../explain/caption.ts'
 import type { HarmSpan } from './protocol.ts'
 
 /** How much of Play's time passes between two readings of the caption. */

@@ -1,9 +1,9 @@
 import { formatTimestamp, type Millis } from '../base/units.ts'
 import { type Caption, isCalm } from '../contract/caption.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import { readCaption } from './caption.ts'
-import type { ControlUses } from './counterfactual.ts'
-import { askAbout, BACKGROUND_REACH, type Inspected, investigate } from './investigation.ts'
+import { readCaption } from '../explain/caption.ts'
+import type { ControlUses } from '../explain/counterfactual.ts'
+import { askAbout, BACKGROUND_REACH, type Inspected, investigate } from '../explain/investigation.ts'
 import type { HarmSpan } from './protocol.ts'
 
 /** Periods of harm that are fewer seconds of playback apart form one episode. */

@@ -14,7 +14,7 @@ import { HarmHistory } from './harm-history.ts'
 import { SampleHistory } from './history.ts'
 import { anyFails, type Check } from './invariant-checks.ts'
 import type { FlowPath, FrameDetail, HarmSpan, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
-import { isUnlogged } from './unlogged.ts'
+import { isUnlogged } from '../explain/unlogged.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
 const MAX_LINES = 20_000

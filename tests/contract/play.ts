@@ -4,7 +4,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { TrackedStop } from '../../src/contract/play.ts'
 import { topLevelState } from '../../src/machine/machine.ts'
-import { readCaption } from '../../src/worker/caption.ts'
+import { readCaption } from '../../src/explain/caption.ts'
 import {
   changeOf,
   drag,

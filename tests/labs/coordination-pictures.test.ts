@@ -10,7 +10,7 @@ import type { ClusterViewData } from '../../src/labs/split-brain/view/data.ts'
 import { arrangeCluster } from '../../src/labs/split-brain/view/layout.ts'
 import { traced } from '../../src/labs/without-consensus/model/world.ts'
 import type { ShopsViewData } from '../../src/labs/without-consensus/view/data.ts'
-import { readCaption } from '../../src/worker/caption.ts'
+import { readCaption } from '../../src/explain/caption.ts'
 import { openPlay, playUntil } from '../contract/play-session.ts'
 
 /** Opens Play with acts at 1 s. Returns the function that plays to a second and reads the picture and the caption. */

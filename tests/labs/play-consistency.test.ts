@@ -10,7 +10,7 @@ import type { LockSystem } from '../../src/labs/distributed-lock/view/data/syste
 import type { ShaperViewData } from '../../src/labs/traffic-shaper/view/data.ts'
 import { encodeResults } from '../../src/labs/without-consensus/view/result-grid.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
-import { readCaption } from '../../src/worker/caption.ts'
+import { readCaption } from '../../src/explain/caption.ts'
 import type { Command } from '../../src/worker/protocol.ts'
 import { Session } from '../../src/worker/session.ts'
 import { openPlay, playParams, playUntil } from '../contract/play-session.ts'

@@ -1,6 +1,6 @@
 import { formatStepTitle } from '../../../src/contract/step.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
-import { loadExplainer } from '../../../src/worker/why-loader.ts'
+import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import type { CaptionFacts } from '../captions/figures.ts'
 import { findViolations } from '../rule.ts'
 import { captionRules } from './captions.ts'

@@ -5,7 +5,7 @@ import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
 import type { GatewayWorld } from '../../../src/labs/api-gateway/model/world.ts'
 import type { GatewayParams } from '../../../src/labs/api-gateway/params/index.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
-import { readCaption } from '../../../src/worker/caption.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
 
 type Settings = Partial<GatewayParams>

@@ -4,7 +4,7 @@ import { listOtherBranches } from '../../../src/labs/backpressure/diagrams/credi
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'
-import { loadExplainer } from '../../../src/worker/why-loader.ts'
+import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import { findFalseComparisons } from '../../contract/explaining/comparisons.ts'
 import { listSteps } from '../../contract/explaining/steps.ts'
 

@@ -4,7 +4,7 @@ import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { codingTask } from '../../../src/labs/split-brain/course/coding.ts'
 import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
-import { readCaption } from '../../../src/worker/caption.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { answers } from '../../tasks/code/answers/split-brain.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 

@@ -5,7 +5,7 @@ import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
 import { readClusterView } from '../../../src/labs/split-brain/view/data.ts'
-import { readCaption } from '../../../src/worker/caption.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { runnerOf } from '../runner.ts'
 
 const { play, taken } = runnerOf(lab, model)

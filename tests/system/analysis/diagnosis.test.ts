@@ -4,7 +4,7 @@ import { MAX_CAPTION_LENGTH } from '../../../src/contract/caption.ts'
 import { example } from '../../../src/system/examples/example.ts'
 import { system } from '../../../src/system/lab.ts'
 import type { GraphData } from '../../../src/system/view-data.ts'
-import { readCaption } from '../../../src/worker/caption.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { type Run, start } from '../run.ts'
 import { why } from './explained.ts'
 

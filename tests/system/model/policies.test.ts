@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readCaption } from '../../../src/worker/caption.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { start } from '../run.ts'
 import { constant, pair } from '../small-systems.ts'
 

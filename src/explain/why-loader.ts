@@ -1,7 +1,7 @@
 import { LateBinding } from '../base/lazy.ts'
-import type * as Why from './explain.ts'
+import type * as Why from './why.ts'
 
 export const explainer = new LateBinding<typeof Why>('The script that explains a run')
 
 /** Loads the code behind Why. It must have finished before a session gets a `why` command. */
-export const loadExplainer = async (): Promise<void> => explainer.provide(await import('./explain.ts'))
+export const loadExplainer = async (): Promise<void> => explainer.provide(await import('./why.ts'))

@@ -5,7 +5,7 @@ import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
 import type { PartText, Tone } from '../machine/part.ts'
 import type { ActHistory } from './counterfactual.ts'
 import type { Journal, JournalEntry } from './journal.ts'
-import type { CausalChainEntry } from './protocol.ts'
+import type { CausalChainEntry } from '../worker/protocol.ts'
 import { isUnlogged } from './unlogged.ts'
 
 /** Causal chains longer than this have their repeated entries collapsed. */

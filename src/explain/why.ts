@@ -20,8 +20,8 @@ import {
   QUESTION_REACH,
   type Question,
 } from './investigation.ts'
-import { type Consequence, omitRepeats, recallHarm } from './past-harm.ts'
-import type { HarmSpan, WhyExplanation } from './protocol.ts'
+import { type Consequence, omitRepeats, recallHarm } from '../worker/past-harm.ts'
+import type { HarmSpan, WhyExplanation } from '../worker/protocol.ts'
 import { tellMove } from './step.ts'
 
 export { askAbout }

@@ -1,0 +1,130 @@
+import type { Millis } from '../base/units.ts'
+import { type Caption, type CaptionKind, type CaptionTone, type Figures, hasKind } from './caption.ts'
+import type { Params, ParamValue, Values } from './param.ts'
+import { findRecent, type Occurrence, type OccurrenceOf, type RunState } from './run-state.ts'
+
+/** Something that a replay can remove: every use of an act, or a setting, which is then held at a harmless value. */
+export type Blame<P extends Params = Params> =
+  | { readonly act: string }
+  | { readonly setting: keyof P & string; readonly harmless: ParamValue }
+
+/** A sentence that names a cause. Why tells it only if a replay without all that it blames loses most of the effect. */
+export interface Cause<P extends Params = Params> {
+  /** Empty only for a reason that the model recorded and that no act or setting removes. It is then told untested. */
+  readonly blames: readonly Blame<P>[]
+  readonly text: string
+}
+
+/** What Why says after the user's actions. Each text is one short sentence that can be read without the others. */
+export interface Account<P extends Params = Params> {
+  /** The likeliest first. The first that passes the replay is told. */
+  readonly causes?: readonly (Cause<P> | undefined)[] | undefined
+  /** The rule that fired, with the values that applied. It names no fault. Defaults to the arrow's reason. */
+  readonly rule?: string | undefined
+  /** How things stand when the user asks, if that has changed since the event. */
+  readonly present?: string | undefined
+}
+
+/** What Why asks a lab to account for: a caption, a step or an arrow. The run is just after the event, if there is one. */
+export interface Inquiry<P extends Params, World, Event> extends RunState<P, World> {
+  /** The run when the user asks. A lasting condition is explained from this. */
+  readonly present: RunState<P, World>
+  /** Set if the user asked about the caption. */
+  readonly caption: Caption | undefined
+  /** Undefined only for a caption without an event. */
+  readonly occurrence: Occurrence<never> | undefined
+  /** Returns the settings that applied to an earlier occurrence. */
+  readonly paramsAt: (earlier: Pick<Occurrence, 'event'>) => Values<P>
+  /** Returns the latest recent occurrence of these parts that `accepts`, up to and including the event. */
+  readonly findEarlier: <const Parts extends readonly number[]>(
+    parts: Parts,
+    accepts?: (occurrence: OccurrenceOf<Parts[number]>) => boolean,
+  ) => OccurrenceOf<Parts[number]> | undefined
+  /** Returns the latest recent event of the model that `accepts`, for a cause that records no part. */
+  readonly findEvent: (
+    accepts: (event: Event) => boolean,
+  ) => { readonly time: Millis; readonly event: Event } | undefined
+}
+
+/** The inputs to a decision, shown as a row of badges in the Why panel. */
+export interface DecisionEvidence {
+  readonly title: string
+  readonly items: readonly {
+    readonly label: string
+    readonly tone: 'fine' | 'failed' | 'caution' | 'idle'
+    readonly event: number
+  }[]
+}
+
+/** Labels and values that summarise the run since an event, for the Why panel. */
+export type FollowUpStats = readonly (readonly [label: string, value: string])[]
+
+/** What Why says about one kind of caption, or about the occurrences of some parts. */
+export interface Explanation<P extends Params, World, Event, Taken = Occurrence> {
+  readonly kind?: string
+  readonly parts?: readonly number[]
+  account?(inquiry: Inquiry<P, World, Event>): Account<P> | undefined
+  /** `run` is just after the event. */
+  evidence?(occurrence: Taken, run: RunState<P, World>): DecisionEvidence | undefined
+  /** `run` is the present. */
+  followUpStats?(occurrence: Taken, run: RunState<P, World>): FollowUpStats
+}
+
+/** All that a lab says about an event, beyond the values, guard and reason that its part declares. */
+interface EventDeclaration<P extends Params, World, Event, Taken extends Occurrence<never>>
+  extends Pick<Explanation<P, World, Event, Taken>, 'evidence' | 'followUpStats'> {
+  /** The caption that reports it. Its sentence defaults to the part's reason. */
+  readonly caption?: {
+    readonly kind: string
+    readonly tone: CaptionTone
+    readonly write?: (values: Taken['values']) => string
+  }
+  readonly account?: (occurrence: Taken, inquiry: Inquiry<P, World, Event>) => Account<P> | undefined
+}
+
+export interface ExplainedEvent<P extends Params, World, Event> extends Explanation<P, World, Event> {
+  /** Returns the caption of its latest occurrence, if that is less than `within` old. */
+  findCaption(run: RunState<P, World>, within: Millis): Caption | undefined
+}
+
+/** The builders of a lab's `explanations`, typed with its parameters, world and events. */
+export interface Explainers<P extends Params, World, Event> {
+  /** Declares what is said about the occurrences of these parts. */
+  readonly defineEvent: <const Parts extends readonly number[]>(
+    parts: Parts,
+    declaration: EventDeclaration<P, World, Event, OccurrenceOf<Parts[number]>>,
+  ) => ExplainedEvent<P, World, Event>
+  /** Declares the account of a kind of caption. If it returns undefined, that of the caption's event is used. */
+  readonly explainCaption: <Given extends Figures>(
+    kind: CaptionKind<Given>,
+    account: (figures: Given, inquiry: Inquiry<P, World, Event>) => Account<P> | undefined,
+  ) => Explanation<P, World, Event>
+}
+
+export const createExplainers = <P extends Params, World, Event>(): Explainers<P, World, Event> => ({
+  defineEvent: (parts, { account, caption, ...details }) => ({
+    ...(details as Explanation<P, World, Event>),
+    parts,
+    ...(account && { account: (inquiry) => account(inquiry.occurrence as never, inquiry) }),
+    findCaption(run, within) {
+      const event: Occurrence | undefined = findRecent<readonly number[]>(run, within, ...parts)
+      if (!event || !caption) return undefined
+      const text = caption.write?.(event.values as never) ?? run.tell(event)
+      return { kind: caption.kind, tone: caption.tone, figures: event.values, event, text }
+    },
+  }),
+  explainCaption: ({ kind }, account) => ({
+    kind,
+    account: (inquiry) => account(inquiry.caption?.figures as never, inquiry),
+  }),
+})
+
+/** Lists the explanations that apply: those of the caption's kind, and then those of the part, each in declared order. */
+export const selectExplanations = <Each extends Pick<Explanation<Params, unknown, unknown>, 'kind' | 'parts'>>(
+  all: readonly Each[],
+  caption: Caption | undefined,
+  part: number | undefined,
+): readonly Each[] => [
+  ...all.filter(({ kind }) => kind !== undefined && hasKind(caption, kind)),
+  ...all.filter(({ parts }) => part !== undefined && parts?.includes(part)),
+]
