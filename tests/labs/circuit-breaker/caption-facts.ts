@@ -28,8 +28,14 @@ export const facts: CaptionFacts = {
     forcedAt: (run) => run.last('machine.forces'),
     rejectedSince: (run) => run.times('flow.whenForced', run.last('machine.forces')),
     waitLeft: (run) => openUntil(worldOf(run).breaker, worldOf(run).config) - run.now,
-    badProbes: (run, { badProbes, rule }) =>
-      ['failedProbes', 'slowProbes'].includes(rule!) ? within(badProbes, 1, run.number('machine.reopens', 'seen')) : 0,
+    badResults(run, { badResults, rule }) {
+      if (['failedProbes', 'slowProbes'].includes(rule!))
+        return within(badResults, 1, run.number('machine.reopens', 'seen'))
+      if (['timeout', 'ignoredProbe'].includes(rule!)) return 0
+      return rule === 'slow' ? run.number('machine.opensSlow', 'slow') : run.number('machine.opens', 'failures')
+    },
+    // The timeout may have changed since, but the probe has not reached its own.
+    probeTimeout: (_, { probeAge, probeTimeout }) => within(probeTimeout, probeAge!, Infinity),
     probesDone: (run, { isByRate }) => {
       const { probesEnded, probesFailed } = worldOf(run).breaker
       return within(probesEnded - (isByRate ? 0 : probesFailed), 0, sinceHalfOpen(run, ['flow.probeEnds', 'flow.ends']))

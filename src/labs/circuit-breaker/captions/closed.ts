@@ -27,7 +27,7 @@ const LOSS_DURATION: Millis = 3000
 
 const ALLOWS = 'The breaker is **closed** and allows every call'
 
-const closed = defineCaption(
+export const closed = defineCaption(
   'closed',
   'fine',
   ({ counts }: { readonly counts: 'failures' | 'successes' | 'nothing' }) =>
@@ -70,12 +70,18 @@ function describeProgress({
 }
 
 /** The count moves with every result, so one kind covers every failure that the breaker tolerates. */
-const tolerating = defineCaption('tolerating', 'caution', (progress: Progress) => {
+export const tolerating = defineCaption('tolerating', 'caution', (progress: Progress) => {
   if (progress.isNear) return describeProgress(progress)
   return progress.bad > 0
     ? `${ALLOWS}, since failures are below its threshold. A call failed a moment ago.`
     : `${ALLOWS}. A recent failure is not in its current count.`
 })
+
+export const unanswered = defineCaption(
+  'unanswered',
+  'caution',
+  () => 'The backend is **down**, but no call has timed out yet, so the closed breaker still allows every call.',
+)
 
 const overflowing = defineCaption(
   'overflowing',
@@ -142,18 +148,12 @@ function measureProgress({ now, world: { breaker, config, history } }: BreakerRu
 }
 
 function describeClosing(run: BreakerRunState): Caption | undefined {
-  const event = findRecent<'stayed' | 'successes' | 'seen'>(
-    run,
-    CAPTION_DURATION,
-    machine.closes,
-    machine.presumes,
-    machine.resets,
-  )
+  const event = findRecent(run, CAPTION_DURATION, machine.closes, machine.presumes, machine.resets)
   if (!event) return undefined
   if (event.part === machine.resets) return reset({ closedAt: event.time }, event)
-  if (event.part === machine.presumes) return presumed({ ...event.values, closedAt: event.time }, event)
+  if (event.part === machine.presumes) return presumed({ ...run.numbers(machine.presumes), closedAt: event.time }, event)
   const { recovery } = run.world.milestones
-  return recovered({ ...event.values, recovery: recovery === NEVER ? undefined : recovery }, event)
+  return recovered({ ...run.numbers(machine.closes), recovery: recovery === NEVER ? undefined : recovery }, event)
 }
 
 /** Describes what a closed breaker counts, or why it has just closed. */
@@ -168,6 +168,8 @@ export function closedCaption(run: BreakerRunState): Caption {
       progress,
       latest(machine.tolerates, flow.fails, flow.uncounted, flow.probeFails, flow.probeWeighs, flow.probeUncounted),
     )
+  const isSilent = run.params.backend === 'down' && run.params.downKind === 'silent'
+  if (isSilent && world.audit.inFlight > 0) return unanswered({}, latest(flow.whenClosed))
   const hasResults = world.requests.served.succeeded + world.totals.failed > 0
   const counts = progress.bad > 0 ? 'failures' : progress.among === 0 && hasResults ? 'nothing' : 'successes'
   const calm = closed({ counts }, latest(machine.succeeds))

@@ -21,7 +21,7 @@ const forced = defineCaption(
     `${formatCount(rejectedSince, 'calls')} since${fallback ? ', using the fallback' : ''}.`,
 )
 
-const overloadCycle = defineCaption(
+export const overloadCycle = defineCaption(
   'overloadCycle',
   'failed',
   ({ backendRate, arrivalRate, state }: Numbers<'backendRate' | 'arrivalRate'> & { readonly state: string }) =>
@@ -37,7 +37,7 @@ const backendTexts = {
   up: ', so every call goes straight to the backend.',
 } as const
 
-const unprotected = defineCaption(
+export const unprotected = defineCaption(
   'unprotected',
   ({ backend }) => (backend === 'up' ? 'idle' : backend === 'down' || backend === 'overloaded' ? 'failed' : 'caution'),
   ({ backend, retries }: Readonly<{ backend: keyof typeof backendTexts; retries: boolean }>) =>

@@ -8,7 +8,7 @@ import {
 } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
-import { type BreakerConfig, minCallsToTrip, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
+import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { openUntil } from '../../../engines/circuit-breaker/statistics.ts'
 import { nextTimerAt } from '../../../engines/circuit-breaker/timer.ts'
@@ -24,44 +24,42 @@ type BreakerRunState = RunState<typeof params, BreakerWorld>
 
 const { flow, machine } = partRegistry.parts
 
-export const openings: readonly number[] = [machine.opens, machine.opensSlow, machine.reopens, machine.givesUp]
-
-/** The rule that opened the breaker, with the values of its transition. `badProbes` failed or were slow. */
-type Opening = Numbers<'failures' | 'slow' | 'seen' | 'limit' | 'stayed' | 'badProbes'> &
+/** The rule that opened the breaker, with the values of its transition. `badResults` failed or were slow. */
+type Opening = Numbers<'badResults'> &
+  Partial<Numbers<'seen' | 'limit' | 'stayed'>> &
   Readonly<{
     rule: BreakerConfig['trip'] | 'slow' | 'failedProbes' | 'slowProbes' | 'ignoredProbe' | 'timeout'
-    isByRate: boolean
     /** True if more calls failed than the threshold, because the breaker waited for its minimum number of calls. */
-    hasWaited: boolean
+    hasWaited?: boolean
   }>
 
 type Open = Readonly<{ waitLeft: Millis; fallback: boolean; isTimed: boolean; earlyDecision: string | undefined }>
 
 type Probing = Numbers<'probesDone' | 'probesNeeded' | 'probesOut'> &
-  Readonly<{ hasPermit: boolean; decidesAt: Millis | undefined; thenOpens: boolean }>
+  Readonly<{ isByRate: boolean; hasPermit: boolean; decidesAt: Millis | undefined; thenOpens: boolean }>
 
-function describeCause({ badProbes, failures, isByRate, limit, rule, seen, slow, stayed }: Opening): string {
+function describeCause({ badResults, limit = 0, rule, seen = 0, stayed = 0 }: Opening): string {
+  const bad = formatNumber(badResults)
   switch (rule) {
     case 'total':
-      return `${formatNumber(failures)} of ${formatCount(seen, 'calls')} failed since it last closed`
+      return `${bad} of ${formatCount(seen, 'calls')} failed since it last closed`
     case 'consecutive':
-      return `${formatCount(failures, 'calls')} failed in a row`
+      return `${formatCount(badResults, 'calls')} failed in a row`
     case 'slow':
-      return `${formatNumber(slow)} of the last ${formatCount(seen, 'calls')} ${pluralize(slow, 'was', 'were')} slow`
+      return `${bad} of the last ${formatCount(seen, 'calls')} ${pluralize(badResults, 'was', 'were')} slow`
     case 'timeout':
       return `Half-open timed out after ${formatDuration(stayed)}`
     case 'ignoredProbe':
       return 'A probe ended with an ignored error'
     case 'failedProbes':
     case 'slowProbes': {
-      const result = rule === 'failedProbes' ? 'failed' : `${isByRate && badProbes > 1 ? 'were' : 'was'} slow`
-      return isByRate
-        ? `${formatNumber(badProbes)} of ${formatCount(seen, 'probes')} ${result}, ` +
-            `reaching the threshold of ${formatNumber(limit)}`
+      const result = rule === 'failedProbes' ? 'failed' : `${limit > 1 && badResults > 1 ? 'were' : 'was'} slow`
+      return limit > 1
+        ? `${bad} of ${formatCount(seen, 'probes')} ${result}, reaching the threshold of ${formatNumber(limit)}`
         : `A probe ${result}`
     }
     default:
-      return `${formatNumber(failures)} of the last ${formatCount(seen, 'calls')} failed`
+      return `${bad} of the last ${formatCount(seen, 'calls')} failed`
   }
 }
 
@@ -81,7 +79,7 @@ function describeProbing({
   probesNeeded,
   probesOut,
   thenOpens,
-}: Probing & Opening): string {
+}: Probing): string {
   const progress = isByRate
     ? `${formatCount(probesNeeded, 'results')} ${pluralize(probesDone, 'is', 'are')} in`
     : `${formatCount(probesNeeded, 'probes')} ${pluralize(probesDone, 'has', 'have')} succeeded`
@@ -100,7 +98,7 @@ const tripped = defineCaption(
   'tripped',
   ({ isProbing }) => (isProbing ? 'caution' : 'failed'),
   (figures: Opening & ((Open & { readonly isProbing: false }) | (Probing & { readonly isProbing: true }))) => {
-    const { hasWaited, limit, rule, seen } = figures
+    const { hasWaited, limit = 0, rule, seen = 0 } = figures
     const verb = ['timeout', 'ignoredProbe', 'failedProbes', 'slowProbes'].includes(rule) ? 'reopened' : 'opened'
     const cause = describeCause(figures)
     if (figures.isProbing)
@@ -112,51 +110,51 @@ const tripped = defineCaption(
   },
 )
 
-const probeHangs = defineCaption(
+export const probeHangs = defineCaption(
   'probeHangs',
   'failed',
-  ({ probeAge, callTimeout, isUp }: Numbers<'probeAge' | 'callTimeout'> & { readonly isUp: boolean }) =>
+  ({ probeAge, probeTimeout, isUp }: Numbers<'probeAge' | 'probeTimeout'> & { readonly isUp: boolean }) =>
     `A probe has **hung** for ${formatDuration(Math.floor(probeAge / 1000) * 1000)} and holds its permit, ` +
     'so the half-open breaker ' +
-    `rejects every call${isUp ? ' although the backend is up' : ''}. The call timeout is ${formatDuration(callTimeout)}.`,
+    `rejects every call${isUp ? ' although the backend is up' : ''}. Its timeout is ${formatDuration(probeTimeout)}.`,
 )
 
-function readOpening(
-  { breaker, config, history }: BreakerWorld,
-  { event, part, values }: Occurrence<'failures' | 'slow' | 'seen' | 'limit' | 'stayed'>,
-): Opening {
-  const common = { ...values, badProbes: 0, isByRate: config.halfOpenPolicy === 'rate', hasWaited: false }
-  if (part === machine.opens)
-    return {
-      ...common,
-      rule: config.trip,
-      hasWaited: config.trip === 'count' && values.failures > values.limit && values.seen === minCallsToTrip(config),
-    }
-  if (part !== machine.reopens) return { ...common, rule: part === machine.opensSlow ? 'slow' : 'timeout' }
-  const probes = recentResultSlots(history, values.seen + breaker.probesEnded, true)
+function readOpening({ numbers, world }: BreakerRunState, { event, part }: Occurrence<never>): Opening {
+  const { breaker, history, milestones } = world
+  if (part === machine.givesUp) return { ...numbers(machine.givesUp), rule: 'timeout', badResults: 0 }
+  if (part === machine.opensSlow)
+    return { ...numbers(machine.opensSlow), rule: 'slow', badResults: numbers(machine.opensSlow).slow }
+  if (part === machine.opens) {
+    const { failures, limit, needed, seen } = numbers(machine.opens)
+    const hasWaited = milestones.openedBy === 'count' && failures > limit && seen === needed
+    return { limit, seen, rule: milestones.openedBy, badResults: failures, hasWaited }
+  }
+  const { limit, seen } = numbers(machine.reopens)
+  const probes = recentResultSlots(history, seen + breaker.probesEnded, true)
     .filter((slot) => history.event[slot]! <= event)
-    .slice(0, values.seen)
+    .slice(0, seen)
   const count = (flag: number): number => probes.filter((slot) => (history.flags[slot]! & flag) !== 0).length
   const failed = count(FAILED)
   const slow = count(SLOW)
-  if (failed + slow === 0) return { ...common, rule: 'ignoredProbe' }
-  return failed >= values.limit || slow === 0
-    ? { ...common, rule: 'failedProbes', badProbes: failed }
-    : { ...common, rule: 'slowProbes', badProbes: slow }
+  if (failed + slow === 0) return { rule: 'ignoredProbe', badResults: 0 }
+  return failed >= limit || slow === 0
+    ? { limit, seen, rule: 'failedProbes', badResults: failed }
+    : { limit, seen, rule: 'slowProbes', badResults: slow }
 }
 
-/** Returns how long the oldest probe of this half-open period has been in flight. */
-function measureProbeAge({ audit, requests: { calls } }: BreakerWorld, now: Millis): Millis {
+/** Returns the row of the oldest probe of this half-open period that is still in flight. */
+export function findOldestProbe({ audit, requests: { calls } }: BreakerWorld): number | undefined {
   const isOut = (row: number): boolean =>
     calls.probe[row] === 1 && calls.term[row] === audit.term && (calls.held[row]! & HELD_BY_CALLER) !== 0
-  return calls.sentAt.reduce((age, sentAt, row) => (isOut(row) ? Math.max(age, now - sentAt) : age), 0)
+  return [...calls.sentAt.keys()].filter(isOut).sort((a, b) => calls.sentAt[a]! - calls.sentAt[b]!)[0]
 }
 
 /** Says why the breaker opened, and when it probes or what its probes have found. */
-export function trippedCaption({ latest, now, params: values, world }: BreakerRunState): Caption {
+export function trippedCaption(run: BreakerRunState): Caption {
+  const { latest, now, params: values, world } = run
   const { audit, breaker, config } = world
-  const event = latest(...openings)!
-  const opening = readOpening(world, event)
+  const event = latest(machine.opens, machine.opensSlow, machine.reopens, machine.givesUp)!
+  const opening = readOpening(run, event)
   if (audit.state === 'open') {
     const earlyDecision = event.part === machine.reopens ? explainEarlyDecision(config) : undefined
     const wait = {
@@ -167,15 +165,18 @@ export function trippedCaption({ latest, now, params: values, world }: BreakerRu
     return tripped({ ...opening, ...wait, earlyDecision, isProbing: false }, event)
   }
   const hasPermit = hasFreePermit(breaker, config)
-  const probeAge = hasPermit ? 0 : measureProbeAge(world, now)
-  if (probeAge > overdueAge(values.serviceTime))
+  const probe = hasPermit ? undefined : findOldestProbe(world)
+  const { deadline, sentAt } = world.requests.calls
+  if (probe !== undefined && now - sentAt[probe]! > overdueAge(values.serviceTime))
     return probeHangs(
-      { probeAge, callTimeout: values.callTimeout, isUp: values.backend === 'up' },
+      { probeAge: now - sentAt[probe]!, probeTimeout: deadline[probe]! - sentAt[probe]!, isUp: values.backend === 'up' },
       latest(machine.probe, flow.firstProbe, flow.permitted),
     )
+  const isByRate = config.halfOpenPolicy === 'rate'
   const probing = {
-    probesDone: breaker.probesEnded - (opening.isByRate ? 0 : breaker.probesFailed),
-    probesNeeded: opening.isByRate ? requiredProbeCount(config) : config.probesToClose,
+    isByRate,
+    probesDone: breaker.probesEnded - (isByRate ? 0 : breaker.probesFailed),
+    probesNeeded: isByRate ? requiredProbeCount(config) : config.probesToClose,
     // Without a lock, racing threads send more probes than the breaker has counted.
     probesOut: audit.probesInFlight,
     decidesAt: config.halfOpenLongest > 0 ? nextTimerAt(breaker, config) : undefined,

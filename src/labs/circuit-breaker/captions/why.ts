@@ -1,202 +1,186 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
-import type { DecisionEvidence } from '../../../contract/lab.ts'
-import type { RunState } from '../../../contract/run-state.ts'
+import { formatCount, formatDuration, formatNumber, formatTimestamp } from '../../../base/units.ts'
+import { createExplainers, type DecisionEvidence, type FollowUpStats, type Inquiry } from '../../../contract/account.ts'
+import type { Occurrence, RunState } from '../../../contract/run-state.ts'
+import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
 import { openUntil } from '../../../engines/circuit-breaker/statistics.ts'
-import { CLIENT_ERROR, CONNECTION_ERROR, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import { CLIENT_ERROR, CONNECTION_ERROR, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { BreakerEvent } from '../model/events.ts'
 import { FAILED, recentResultSlots, SLOW } from '../model/history.ts'
-import type { BreakerWorld } from '../model/world.ts'
-import type { params } from '../params/index.ts'
-import { openings } from './tripped.ts'
+import { DOWN, findObstacle, LATE, QUEUED, rankObstacles, SLOWED } from '../model/obstacles.ts'
+import { type BreakerWorld, RECENT_CALLS } from '../model/world.ts'
+import { type BreakerParams, params } from '../params/index.ts'
+import { closed, tolerating, unanswered } from './closed.ts'
+import { overloadCycle, unprotected } from './index.ts'
+import { findOldestProbe, probeHangs } from './tripped.ts'
 
 type BreakerRunState = RunState<typeof params, BreakerWorld>
 type BreakerInquiry = Inquiry<typeof params, BreakerWorld, BreakerEvent>
 
 const { flow, machine, threads } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, BreakerWorld, BreakerEvent>()
 
-/** Says what delays calls at the backend, as the start of a sentence. */
-function describeDelay({ params: values, world }: BreakerInquiry): string | undefined {
-  if (values.backend === 'down') return 'The backend was down'
-  if (values.backend === 'slow') return `The backend was ${formatNumber(values.slowFactor)} times slower than usual`
-  const queued = world.requests.services.waiting[0]!
-  if (queued > 0)
-    return (
-      `Calls arrived faster than the backend’s ${formatCount(values.workers, 'workers')} ` +
-      `could serve them and its queue grew to ${formatNumber(queued)}`
-    )
-  return values.lostAnswers > 0
-    ? `The network lost ${formatQuantity(values.lostAnswers, 'share')} of the responses`
-    : undefined
+const atBackend = (clause: string): Reason<typeof params> => ({
+  clause,
+  blames: [{ setting: 'backend', harmless: 'up' }],
+  ended: 'The backend has since recovered.',
+})
+
+const injected = (setting: keyof BreakerParams, clause: string): Reason<typeof params> => ({
+  clause,
+  blames: [{ setting, harmless: 0 }, { act: 'call' }, { act: 'badCall' }],
+})
+
+const listReasons = (values: BreakerParams): Readonly<Record<number, Reason<typeof params>>> => ({
+  [DOWN]: atBackend('the backend was down'),
+  [SLOWED]: atBackend('the backend was slower than usual'),
+  [QUEUED]: {
+    clause: 'more of them arrived than the backend could serve',
+    blames: [
+      { setting: 'arrivalRate', harmless: Math.min(values.arrivalRate, (500 * values.workers) / values.serviceTime) },
+      { act: 'burst' },
+    ],
+  },
+  [LATE]: {
+    clause: 'the backend needed longer than the call timeout',
+    blames: [{ setting: 'callTimeout', harmless: params.callTimeout.max }],
+  },
+  [CONNECTION_ERROR]: injected('connectionErrors', 'they could not connect to the backend'),
+  [TIMEOUT]: injected('lostAnswers', 'their responses were lost'),
+  [SERVER_ERROR]: injected('serverErrors', 'the backend returned 5xx errors'),
+  [CLIENT_ERROR]: injected('clientErrors', 'the backend returned 4xx errors'),
+})
+
+function blame(effect: string, obstacles: readonly number[], { params: values, present }: BreakerInquiry) {
+  const reasons = listReasons(values)
+  return blameReasons(
+    effect,
+    obstacles.map((obstacle) => reasons[obstacle]),
+    present.params,
+  )
 }
 
-/** Says why the latest failed call failed. */
-function explainFailure(inquiry: BreakerInquiry): string {
-  const { findEarlier, findEvent, params: values } = inquiry
-  const findEnding = (call: number | undefined) =>
-    findEvent(
-      (event) =>
-        (event.type === 'answer' || event.type === 'timeout' || event.type === 'worked') && event.call === call,
-    )?.event
-  const outcomeOf = (call: number | undefined): number | undefined => {
-    const ending = findEnding(call)
-    return ending?.type === 'timeout' ? TIMEOUT : ending && 'outcome' in ending ? ending.outcome : undefined
-  }
-  const ended = [flow.fails, flow.probeFails, flow.probeWeighs, flow.lateBad, flow.uncounted, flow.probeUncounted]
-  const failure = findEarlier(ended, ({ time }) => time <= inquiry.world.failedAt)
-  switch (outcomeOf(failure?.values['call'])) {
-    case CONNECTION_ERROR:
-      return values.backend === 'down'
-        ? 'The backend was down, so it refused connections.'
-        : 'Calls failed to connect to the backend.'
-    case REFUSED:
-      return `${describeDelay(inquiry) ?? 'The backend’s queue was full'}, so it rejected further calls.`
-    case SERVER_ERROR:
-      return 'The backend responded with 5xx errors.'
-    case CLIENT_ERROR:
-      return 'The backend responded with 4xx errors.'
-    case TIMEOUT:
-      return (
-        `${describeDelay(inquiry) ?? 'Responses did not arrive in time'}, ` +
-        `so calls timed out after ${formatDuration(values.callTimeout)}.`
-      )
-    default:
-      return `${describeDelay(inquiry) ?? 'Calls to the backend failed'}.`
-  }
+function describeChange({ present, world }: BreakerInquiry): string | undefined {
+  const { state } = present.world.audit
+  return state === world.audit.state ? undefined : `The breaker is now ${breakerMachine.states[state]!.label.toLowerCase()}.`
 }
 
-const explainSlowness = (inquiry: BreakerInquiry): string =>
-  `${describeDelay(inquiry) ?? 'The backend responded slowly'}, ` +
-  `so calls exceeded the slow call limit of ${formatDuration(inquiry.world.config.slowAfter)}.`
-
-/** Tells what made calls fail, and how the breaker's thresholds turned that into its state. */
-export function account(inquiry: BreakerInquiry): string | undefined {
-  const { caption, now, occurrence, params: values, world } = inquiry
-  const { failures = 0, limit = 0, seen = 0, slow = 0, stayed = 0 } = occurrence?.values ?? {}
-  const { backend, bad, isProbing, isSlow, lacking, tripCount } = caption?.figures ?? {}
-  const wait = `${formatDuration(world.breaker.wait)}${isProbing ? '. That time has passed, so it now lets probes through' : ''}`
-  if (hasKind(caption, 'probeHangs'))
-    return (
-      `${describeDelay(inquiry) ?? 'The backend did not respond'} when the breaker sent its probe, so no response has come. ` +
-      (`The probe keeps its permit until the call timeout of ${formatDuration(values.callTimeout)}, ` +
-        'and the breaker cannot close without its result.')
-    )
-  if (hasKind(caption, 'unprotected'))
-    return (
-      `${backend === 'up' ? '' : `${explainFailure(inquiry)} `}The breaker is disabled, ` +
-      'so it ignores results and sends every call.'
-    )
-  if (hasKind(caption, 'tolerating')) {
-    const cause = isSlow ? explainSlowness(inquiry) : explainFailure(inquiry)
-    if (bad === 0) return `${cause} Those failures are not in the breaker’s count, so it stays closed.`
-    const rest = lacking
-      ? `it needs ${formatCount(Number(lacking), 'more results')} before it may open`
-      : `it opens at ${tripCount}`
-    return `${cause} The breaker counts ${formatCount(Number(bad), isSlow ? 'slow calls' : 'failures')}, and ${rest}.`
-  }
-  switch (occurrence?.part) {
-    case machine.opens:
-      return (
-        `${explainFailure(inquiry)} With ${formatCount(failures, 'failures')} in ${formatCount(seen, 'calls')}, ` +
-        `the breaker reached its threshold of ${formatNumber(limit)} and opened for ${wait}.`
-      )
-    case machine.opensSlow:
-      return (
-        `${explainSlowness(inquiry)} With ${formatCount(slow, 'slow calls')} out of ${formatNumber(seen)}, ` +
-        `the breaker reached its threshold of ${formatNumber(limit)} and opened for ${wait}.`
-      )
-    case machine.reopens:
-      return (
-        `${world.failedAt >= now - values.callTimeout ? explainFailure(inquiry) : explainSlowness(inquiry)} ` +
-        `The same happened to ${formatCount(failures, 'probes')} after the recovery timeout, ` +
-        `so the breaker reopened for ${wait}.`
-      )
-    case machine.closes:
-      return (
-        'The open breaker kept calls away from the backend, and then let probes through. ' +
-        'Enough of them succeeded, so it closed.'
-      )
-    case machine.givesUp:
-      return `Too few probes finished within ${formatDuration(stayed)}, so the breaker reopened for ${wait}.`
-    case threads.overflows:
-      return (
-        `Each call spends ${formatDuration(values.sectionTime)} in the critical section, ` +
-        'so calls arrive faster than they can pass it, and its queue is full.'
-      )
-    case undefined:
-      return 'No call has finished yet, so the breaker has nothing to count.'
-    default:
-      return undefined
-  }
+/** Blames what the results behind a transition met, and says if the breaker or the backend has changed since. */
+function explainTransition(effect: string, results: number, inquiry: BreakerInquiry) {
+  const { causes, present: recovery } = blame(effect, rankObstacles(inquiry.world, results), inquiry)
+  return { causes, present: describeChange(inquiry) ?? recovery }
 }
 
 /** Maximum number of badges in the Why panel. */
 const MAX = 20
 
-/** Returns a call's badge tone. A call that is both failed and slow is shown according to the rule that tripped. */
-function toneOf(flags: number, bySlow: boolean): DecisionEvidence['items'][number]['tone'] {
-  const failed = (flags & FAILED) !== 0
-  const slow = (flags & SLOW) !== 0
-  if (failed && !(bySlow && slow)) return 'failed'
-  return slow ? 'caution' : 'fine'
+/** Lists the latest results. One that both failed and was slow is shown according to the rule that tripped. */
+const listResults = ({ history }: BreakerWorld, max: number, probes = false, bySlow = false): DecisionEvidence['items'] =>
+  recentResultSlots(history, Math.min(max, MAX), probes)
+    .reverse()
+    .map((slot) => {
+      const isSlow = (history.flags[slot]! & SLOW) !== 0
+      const hasFailed = (history.flags[slot]! & FAILED) !== 0 && !(bySlow && isSlow)
+      const tone = hasFailed ? 'failed' : isSlow ? 'caution' : 'fine'
+      return { label: String(history.call[slot]), tone, event: history.event[slot]! }
+    })
+
+const listProbes = ({ values }: Occurrence<'seen'>, { world }: BreakerRunState): DecisionEvidence => ({
+  title: 'The probe results behind this transition.',
+  items: listResults(world, values.seen, true),
+})
+
+function summarizeOpen({ event }: Occurrence<never>, { world }: BreakerRunState): FollowUpStats {
+  const { audit, breaker, config, milestones } = world
+  if (audit.state !== 'open') return []
+  const hasReopened = milestones.opened > event
+  return [
+    ...(hasReopened ? [['Reopened at', formatTimestamp(breaker.since)] as const] : []),
+    [`Calls rejected${hasReopened ? ' since reopening' : ''}`, formatNumber(audit.rejected - milestones.rejectedBefore)],
+    ['Recovery timeout expires at', formatTimestamp(openUntil(breaker, config))],
+  ]
 }
 
-function badges(world: BreakerWorld, max: number, probes: boolean, bySlow = false): DecisionEvidence['items'] {
-  const { history } = world
-  const slots = recentResultSlots(history, max < MAX ? max : MAX, probes)
-  return slots.reverse().map((index) => ({
-    label: String(history.call[index]),
-    tone: toneOf(history.flags[index] as number, bySlow),
-    event: history.event[index] as number,
-  }))
-}
-
-/** Returns the call results that a transition was based on. */
-export function evidence(part: number, state: BreakerRunState): DecisionEvidence | undefined {
-  const { config } = state.world
-  switch (part) {
-    case machine.opens:
-    case machine.opensSlow: {
-      const max = config.usesWindow && config.window === 'calls' ? config.windowCalls : MAX
-      const items = badges(state.world, max, false, part === machine.opensSlow)
+export const explanations = [
+  explainCaption(closed, (_, { present: { world } }) => ({
+    rule: 'A closed breaker allows every call, and counts its result only when it ends.',
+    present: world.audit.inFlight > 0 ? `It is waiting for ${formatCount(world.audit.inFlight, 'results')}.` : undefined,
+  })),
+  explainCaption(unanswered, (_, inquiry) => ({
+    ...blame('Calls got no response', [DOWN], inquiry),
+    rule: `The breaker learns of such a failure only when the call times out, after ${formatDuration(inquiry.params.callTimeout)}.`,
+  })),
+  explainCaption(tolerating, ({ among, bad, isSlow, lacking, tripCount }, inquiry) => {
+    const rest = lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : `opens at ${tripCount}`
+    const obstacles = rankObstacles(inquiry.present.world, bad > 0 ? among : RECENT_CALLS)
+    return {
+      ...blame(isSlow ? 'Calls were slow' : 'Calls failed', obstacles, inquiry),
+      rule: `The breaker counts ${formatCount(bad, isSlow ? 'slow calls' : 'failures')}, and ${rest}.`,
+    }
+  }),
+  explainCaption(unprotected, ({ backend }, inquiry) => {
+    const obstacles = backend === 'down' ? [DOWN] : rankObstacles(inquiry.present.world, RECENT_CALLS)
+    return {
+      ...(backend !== 'up' && blame('Calls failed', obstacles, inquiry)),
+      rule: 'The breaker is disabled, so it ignores results and sends every call.',
+    }
+  }),
+  explainCaption(overloadCycle, (_, inquiry) => ({
+    ...blame('Calls queued', [QUEUED], { ...inquiry, params: inquiry.present.params }),
+    rule: 'An open breaker lets the backend’s queue drain, but a closed one passes on the full load.',
+  })),
+  explainCaption(probeHangs, (_, inquiry) => {
+    const { world } = inquiry.present
+    return {
+      ...blame('Calls got no response', [findObstacle(world, findOldestProbe(world)!, TIMEOUT)], inquiry),
+      rule: 'A probe keeps its permit until it ends, and the breaker cannot close without its result.',
+    }
+  }),
+  defineEvent([machine.opens, machine.opensSlow], {
+    account: ({ part, values }, inquiry) =>
+      explainTransition(part === machine.opens ? 'Calls failed' : 'Calls were slow', values.seen, inquiry),
+    evidence({ part }, { world }) {
+      const { usesWindow, window, windowCalls } = world.config
+      const items = listResults(world, usesWindow && window === 'calls' ? windowCalls : MAX, false, part !== machine.opens)
       return { title: `The last ${items.length} completed calls when the threshold was checked.`, items }
-    }
-    case machine.reopens:
-    case machine.closes: {
-      const seen = state.numbers(part)['seen'] ?? 0
-      return { title: 'The probe results behind this transition.', items: badges(state.world, seen, true) }
-    }
-    case machine.counts:
-    case machine.tolerates:
-    case machine.succeeds:
-      return { title: 'The most recently completed calls.', items: badges(state.world, 8, false) }
-    default:
-      return undefined
-  }
-}
-
-/** Lists what has happened since a transition, for the Why panel. */
-export function followUpStats(part: number, state: BreakerRunState): readonly (readonly [string, string])[] {
-  const { world, now } = state
-  const { audit, breaker, config, milestones, requests } = world
-  if (openings.includes(part) && audit.state === 'open') {
-    const check = openUntil(breaker, config)
-    const again = openings.find((other) => state.count(other) > 0 && state.last(other) > state.last(part))
-    return [
-      ...(again === undefined ? [] : [['Reopened at', formatTimestamp(breaker.since)] as const]),
-      [
-        again === undefined ? 'Calls rejected' : 'Calls rejected since reopening',
-        formatNumber(audit.rejected - milestones.rejectedBefore),
+    },
+    followUpStats: summarizeOpen,
+  }),
+  defineEvent([machine.reopens], {
+    account: ({ values: { failures, seen, wait } }, inquiry) => ({
+      ...explainTransition('Calls went on failing', seen, inquiry),
+      rule: `After ${formatCount(failures, 'failed or slow probes')}, the breaker reopened for ${formatDuration(wait)}.`,
+    }),
+    evidence: listProbes,
+    followUpStats: summarizeOpen,
+  }),
+  defineEvent([machine.givesUp], { followUpStats: summarizeOpen }),
+  defineEvent([machine.closes], {
+    account: (_, inquiry) => ({ present: describeChange(inquiry) }),
+    evidence: listProbes,
+    followUpStats: (_, { now, world }) =>
+      world.audit.state === 'closed'
+        ? [
+            ['Closed for', formatDuration(Math.round(now - world.breaker.since))],
+            ['Total successful calls', formatNumber(world.requests.served.succeeded)],
+          ]
+        : [],
+  }),
+  defineEvent([machine.counts, machine.tolerates, machine.succeeds], {
+    evidence: (_, { world }) => ({ title: 'The most recently completed calls.', items: listResults(world, 8) }),
+  }),
+  defineEvent([flow.fails], {
+    followUpStats: (_, { world }) => [['Current consecutive failures', formatNumber(world.history.consecutiveFailures)]],
+  }),
+  defineEvent([threads.overflows], {
+    account: (_, { params: { sectionTime } }) => ({
+      causes: [
+        {
+          blames: [{ setting: 'sectionTime', harmless: 0 }],
+          text: `Calls queued because each spent ${formatDuration(sectionTime)} in the critical section.`,
+        },
       ],
-      ['Recovery timeout expires at', formatTimestamp(check)],
-    ]
-  }
-  if (part === machine.closes && audit.state === 'closed') {
-    return [
-      ['Closed for', formatDuration(Math.round(now - breaker.since))],
-      ['Total successful calls', formatNumber(requests.served.succeeded)],
-    ]
-  }
-  return part === flow.fails ? [['Current consecutive failures', formatNumber(world.history.consecutiveFailures)]] : []
-}
+    }),
+  }),
+]

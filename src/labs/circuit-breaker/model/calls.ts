@@ -21,6 +21,7 @@ import {
   recordFailureTimeWrite,
   recordInstantSection,
 } from './critical-section.ts'
+import { DOWN, QUEUED, recordObstacle, SLOWED } from './obstacles.ts'
 import { reportResult } from './results.ts'
 import { trackAdmission, trackResult } from './tracked-call.ts'
 import { type BreakerContext, type BreakerWorld, FALLBACK, REJECTED_BY_BREAKER, RETRIED, SENT } from './world.ts'
@@ -47,13 +48,18 @@ export const requestKit: RequestKit<BreakerWorld, BreakerContext> = new RequestK
   networkDelay: (_, outcome) => (outcome === CONNECTION_ERROR || outcome === REFUSED ? REJECTION_LATENCY : 0),
   admit({ audit, requests }, row, { params }) {
     if (requests.calls.outcome[row] === CONNECTION_ERROR || audit.inFlight > MAX_CONNECTIONS) return CONNECTION_ERROR
+    if (params.backend !== 'up') requests.calls.met[row] = params.backend === 'down' ? DOWN : SLOWED
     return params.backend === 'down' ? outageOutcome(params.downKind) : ADMITTED
   },
   workers: (_, { params }) => (params.backend === 'down' ? 0 : params.workers),
   queueCapacity: (_, { params }) => params.queueRoom,
-  onQueue: (world, row, ctx) => trackCall(world, row, ctx, 'queue', 'waited for a worker'),
+  onQueue(world, row, ctx) {
+    world.requests.calls.met[row] ||= QUEUED
+    trackCall(world, row, ctx, 'queue', 'waited for a worker')
+  },
   startWork(world, row, ctx) {
     trackCall(world, row, ctx, 'backend', 'reached a worker')
+    if (ctx.params.backend === 'slow') world.requests.calls.met[row] = SLOWED
     return world.requests.calls.work[row]! * (ctx.params.backend === 'slow' ? ctx.params.slowFactor : 1)
   },
   onWorkDone(world, row, ctx) {
@@ -95,6 +101,8 @@ function send(world: BreakerWorld, ctx: BreakerContext, attempt: number, fault: 
   const row = requestKit.call(world, USER, attempt, ctx)
   ctx.recordPart(flow.asks, calls.number[row])
   calls.outcome[row] = fault
+  calls.fault[row] = fault
+  calls.met[row] = OK
   calls.work[row] = work
   if (ctx.params.sectionTime === 0) {
     recordInstantSection(world, ctx, calls.number[row]!, ADMIT_CALL)
@@ -152,6 +160,7 @@ function completeCall(world: BreakerWorld, ctx: BreakerContext, row: number, out
   recordActivity(world.passing, outcome, ctx.now)
   if (outcome !== OK) attributeFailure(world, ctx, row, outcome)
   else if (ctx.params.backend === 'slow' && world.milestones.backend > 0) ctx.because(world.milestones.backend)
+  recordObstacle(world, row, outcome)
   if (ctx.params.sectionTime > 0) {
     requestKit.retainRow(world, row)
     enterSection(world, ctx, row, RECORD_RESULT)
@@ -201,7 +210,8 @@ export function finishCriticalSection(world: BreakerWorld, job: number, call: nu
 export function failBackendCalls(world: BreakerWorld, ctx: BreakerContext): void {
   const { calls } = world.requests
   for (let row = 0; row < calls.generation.length; row += 1) {
-    if ((calls.held[row]! & HELD_BY_SERVICE) !== 0)
-      requestKit.respond(world, row, outageOutcome(ctx.params.downKind), ctx)
+    if ((calls.held[row]! & HELD_BY_SERVICE) === 0) continue
+    calls.met[row] = DOWN
+    requestKit.respond(world, row, outageOutcome(ctx.params.downKind), ctx)
   }
 }

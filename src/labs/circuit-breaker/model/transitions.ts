@@ -106,6 +106,7 @@ function handleOpened(world: BreakerWorld, slowRule: boolean, ctx: BreakerContex
 function markOpen(world: BreakerWorld, ctx: BreakerContext): void {
   world.milestones.opened = ctx.number
   world.milestones.openedAt = ctx.now
+  world.milestones.openedBy = world.config.trip
   world.milestones.recovery = NEVER
   world.milestones.rejectedBefore = world.audit.rejected
   trackState(world, 'open')

@@ -12,6 +12,9 @@ import type { BreakerEvent, BreakerRandomStream } from './events.ts'
 import { createResultHistory, type ResultHistory } from './history.ts'
 import { createThreadPool, type ThreadPool } from './threads.ts'
 
+/** How many of the latest calls keep their obstacle. */
+export const RECENT_CALLS = 32
+
 /** Timestamp of an event that has not occurred. */
 export const NEVER: Millis = -1
 
@@ -39,6 +42,9 @@ const columns = {
   probe: new Uint8Array(),
   /** Latency seen by the client. */
   took: new Float64Array(),
+  /** The fault that was injected into the call, and the obstacle that it met at the backend. */
+  fault: new Uint8Array(),
+  met: new Uint8Array(),
 }
 
 /** Cumulative counters. */
@@ -92,6 +98,8 @@ export interface BreakerMilestones {
   opened: number
   halfOpened: number
   openedAt: Millis
+  /** The trip rule that applied then. */
+  openedBy: BreakerConfig['trip']
   /** The rejected-call count when the breaker opened. */
   rejectedBefore: number
   /** When the last outage or slowdown ended. */
@@ -124,6 +132,8 @@ export interface BreakerWorld extends HasDesignSlot {
   readonly totals: BreakerTotals
   /** When a call last failed, or NaN if none has. */
   failedAt: Millis
+  /** A ring of why the latest calls failed or were slow. */
+  readonly obstacles: Uint8Array
   readonly audit: BreakerAudit
   readonly milestones: BreakerMilestones
 }
@@ -164,6 +174,7 @@ const createMilestones = (): BreakerMilestones => ({
   opened: 0,
   halfOpened: 0,
   openedAt: NEVER,
+  openedBy: 'count',
   rejectedBefore: 0,
   outageEndedAt: NEVER,
   returnedAt: NEVER,
@@ -188,6 +199,7 @@ export function createWorld(params: BreakerParams, now: Millis): BreakerWorld {
     tracking: createTracking(),
     totals: createTotals(),
     failedAt: NaN,
+    obstacles: new Uint8Array(RECENT_CALLS),
     audit: createAudit(!params.lock),
     milestones: createMilestones(),
   }
