@@ -106,7 +106,7 @@ export function describeRandomLoss(run: LimiterRunState): Caption | undefined {
   )
 }
 
-const noCalls = defineCaption('noCalls', 'idle', ({ since }: Numbers<'since'>) =>
+export const noCalls = defineCaption('noCalls', 'idle', ({ since }: Numbers<'since'>) =>
   since > 0
     ? `**No call** has arrived since ${formatEventTime(since)}.`
     : '**No call** has arrived yet, so every limiter has its full quota.',

@@ -38,16 +38,16 @@ const SET_TOKENS_CAPTION_DURATION: Millis = 15_000
 
 type Limiter = { readonly limiter: LaneKey }
 
-const outage = defineCaption(
+export const outage = defineCaption(
   'outage',
   'failed',
   ({ failsOpen }: { readonly failsOpen: boolean }) =>
     `The shared server is **down**. Gateways fail ${failsOpen ? 'open and allow' : 'closed and reject'} every call.`,
 )
 
-const unlimited = defineCaption('unlimited', 'idle', () => 'There is **no limit**, so every call reaches the backend.')
+export const unlimited = defineCaption('unlimited', 'idle', () => 'There is **no limit**, so every call reaches the backend.')
 
-const overloaded = defineCaption(
+export const overloaded = defineCaption(
   'overloaded',
   'failed',
   ({ limiter }: { readonly limiter: LaneKey | undefined; readonly peak: number }) =>
@@ -55,39 +55,32 @@ const overloaded = defineCaption(
     `${limiter ? `${nameInSentence(limiter)} allows too many` : 'there is no limit'}.`,
 )
 
-type Excess = Numbers<'resetAt' | 'gateways' | 'skew'>
+type Excess = Numbers<'resetAt' | 'gateways'>
 
-/** Why a limiter can exceed its limit. */
+/** The limiters whose design lets them exceed their limit. For the shared count, Why tests the possible causes. */
 const excessReasons = {
-  boundary: ({ resetAt }: Excess) => `the counter reset at ${formatEventTime(resetAt)}`,
-  estimate: () => 'it assumes that the previous window’s calls were evenly spread',
-  clockSetBack: () => 'a window reset twice because the clock was set back',
-  bug: () => 'this naive implementation has a deliberate bug',
-  local: ({ gateways }: Excess) => `each of ${formatNumber(gateways)} gateways counts independently`,
-  skew: ({ skew }: Excess) => `a gateway’s clock is off by ${formatDuration(Math.abs(skew))}, so entries expire early`,
-  race: () => 'gateways read the count before others had updated it',
-  sameEntry: () => 'calls with the same timestamp share one entry',
-  delays: () => 'gateway timestamps reach the server with varying delays',
-  interruption: () => 'the server was down or the settings changed',
+  boundary: ({ resetAt }: Excess) => `: the counter reset at ${formatEventTime(resetAt)}`,
+  estimate: () => ': it assumes that the previous window’s calls were evenly spread',
+  bug: () => ': this naive implementation has a deliberate bug',
+  local: ({ gateways }: Excess) => `: each of ${formatNumber(gateways)} gateways counts independently`,
+  unknown: () => '',
 } as const
 
-export type Violation = Limiter &
+type Violation = Limiter &
   Excess &
   Numbers<'peak' | 'peakAt' | 'nominal' | 'window' | 'cost'> & { readonly cause: keyof typeof excessReasons }
 
-export const explainExcess = (figures: Violation): string => excessReasons[figures.cause](figures)
-
-const violation = defineCaption('violation', 'failed', (figures: Violation) => {
-  const { cost, limiter, nominal, peak, peakAt, window } = figures
+export const violation = defineCaption('violation', 'failed', (figures: Violation) => {
+  const { cause, cost, limiter, nominal, peak, peakAt, window } = figures
   const units = `**${formatNumber(peak)}**`
   return (
     `${capitalize(nameInSentence(limiter))} allowed ${cost === 1 ? `${units} calls` : `a total cost of ${units}`} in the ` +
-    (`${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
-      `exceeding its limit of ${formatNumber(nominal)}: ${explainExcess(figures)}.`)
+    `${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
+    `exceeding its limit of ${formatNumber(nominal)}${excessReasons[cause](figures)}.`
   )
 })
 
-const badTtl = defineCaption(
+export const badTtl = defineCaption(
   'badTtl',
   'failed',
   ({ window, throws }: Numbers<'window' | 'throws'>) =>
@@ -95,7 +88,7 @@ const badTtl = defineCaption(
     `so the naive code **failed** ${formatCount(throws, 'times')}.`,
 )
 
-const gcraBacklog = defineCaption(
+export const gcraBacklog = defineCaption(
   'gcraBacklog',
   'caution',
   ({ until }: Numbers<'until'>) =>
@@ -103,7 +96,7 @@ const gcraBacklog = defineCaption(
     'as real implementations do. Buckets keep their level instead.',
 )
 
-const tooLarge = defineCaption(
+export const tooLarge = defineCaption(
   'tooLarge',
   'failed',
   ({ cost, largest, limiter }: Limiter & Numbers<'cost' | 'largest'>) =>
@@ -123,7 +116,7 @@ const waiting = defineCaption(
 const describeBalance = ({ balance, setAt }: Numbers<'balance' | 'setAt'>): string =>
   `The bucket held ${formatQuantity(balance, 'tokens')} at ${formatEventTime(setAt)}.`
 
-const balanceSet = defineCaption(
+export const balanceSet = defineCaption(
   'balanceSet',
   'idle',
   (figures: Numbers<'balance' | 'setAt'>) => `${describeBalance(figures)} **No call** has arrived since.`,
@@ -192,12 +185,12 @@ function describeViolation(run: LimiterRunState): Caption | undefined {
     factor = times
   }
   if (worst < 0) return undefined
-  const { cost, gateways, skew, window } = settings
+  const { cost, gateways, window } = settings
   const limiter = lanes[worst]!.key
   const resetAt = limiter === 'fixedWindow' ? nextWindowBoundary(peakAt[worst]! - window, world.rules.at(-1)!) : 0
   const measured = { peak: peak[worst]!, peakAt: peakAt[worst]!, nominal: nominalLimit(settings, worst), resetAt }
   return violation(
-    { ...measured, limiter, cause: findExcessCause(settings, limiter), cost, gateways, skew, window },
+    { ...measured, limiter, cause: findExcessCause(settings, limiter), cost, gateways, window },
     findDecision(run, 'allows'),
   )
 }
@@ -205,14 +198,8 @@ function describeViolation(run: LimiterRunState): Caption | undefined {
 function findExcessCause(settings: LimiterParams, limiter: LaneKey): Violation['cause'] {
   if (limiter === 'fixedWindow') return 'boundary'
   if (limiter === 'slidingCounter') return 'estimate'
-  if (limiter === 'gates') return 'clockSetBack'
-  if (limiter !== 'distributed' && limiter !== 'referenceShared') return 'bug'
-  const isNaive = limiter === 'referenceShared'
-  if (!isNaive && isLocalCounting(settings.order)) return 'local'
-  if (settings.skew !== 0 && (isNaive || settings.clock === 'gateway')) return 'skew'
-  if (!isNaive && settings.order === 'readThenAdd') return 'race'
-  if (isNaive || settings.member === 'reading') return 'sameEntry'
-  return settings.clock === 'gateway' ? 'delays' : 'interruption'
+  if (limiterIndex[limiter] >= FIRST_NAIVE_LIMITER) return 'bug'
+  return limiter === 'distributed' && isLocalCounting(settings.order) ? 'local' : 'unknown'
 }
 
 /** The naive distributed limiter throws on every call when its TTL is not a whole number of seconds. */
@@ -245,11 +232,12 @@ function describeLargeCost(run: LimiterRunState): Caption | undefined {
   return tooLarge({ cost: settings.cost, largest: max(lane), limiter: lanes[lane]!.key }, findDecision(run, 'rejects'))
 }
 
-function describeWaiting({ latest, params: settings, world }: LimiterRunState): Caption | undefined {
+function describeWaiting(run: LimiterRunState): Caption | undefined {
+  const { latest, params: settings, world } = run
   if (world.waiting === 0 || !(settings.showTokenBucket || settings.focus === 'tokenBucket')) return undefined
   return waiting(
     { waiting: world.waiting, longestWait: settings.longestWait },
-    latest(bucket.waits) ?? latest(partRegistry.parts.gates.asks),
+    latest(bucket.waits) ?? findDecision(run, 'allows'),
   )
 }
 
@@ -257,7 +245,7 @@ function describeWaiting({ latest, params: settings, world }: LimiterRunState): 
 function describeSetBalance({ latest, now, numbers, params: { cost }, world }: LimiterRunState): Caption | undefined {
   const { at: setAt, tokens: balance } = world.manualTokens
   if (setAt < 0 || now - setAt > SET_TOKENS_CAPTION_DURATION) return undefined
-  const call = latest<'left'>(bucket.takes)
+  const call = latest(bucket.takes)
   if (!call || call.time <= setAt) return balanceSet({ balance, setAt })
   const { elapsed } = numbers(bucket.reads)
   return elapsed === call.time - setAt

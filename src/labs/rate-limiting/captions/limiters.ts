@@ -1,5 +1,4 @@
-import type { Occurrence, RunState } from '../../../contract/run-state.ts'
-import { selectedBranch } from '../diagrams/algorithm-flow.ts'
+import { asStandIn, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { FIRST_NAIVE_LIMITER, type LaneKey, type LimiterLane, lanes, limiterIndex } from '../model/lanes.ts'
 import type { LimiterWorld } from '../model/world.ts'
@@ -37,21 +36,18 @@ export function listCaptionLimiters(settings: LimiterParams): readonly number[] 
   return compared.indexOf(focus) >= MAX_LISTED ? [focus] : compared.slice(0, MAX_LISTED)
 }
 
-/** The arrows by which the selected limiter allows and rejects a call. */
-export function listDecisions(settings: LimiterParams): Readonly<Record<'allows' | 'rejects', readonly number[]>> {
-  if (settings.focus === 'tokenBucket')
-    return { allows: [bucket.enough, bucket.waits], rejects: [bucket.lacks, bucket.tooLong] }
-  if (settings.focus === 'gates')
-    return {
-      allows: [gates.allows],
-      rejects: [gates.denies, gates.userDenies, gates.addressDenies, gates.globalDenies],
-    }
-  const branch = selectedBranch(settings)
-  return { allows: [algorithm[`${branch}Allows`]!], rejects: [algorithm[`${branch}Rejects`]!] }
+/** The arrows by which a limiter allows or rejects a call. The distributed one changes branch in an outage. */
+export function listDecisions(limiter: LimiterParams['focus'], kind: 'allows' | 'rejects'): readonly number[] {
+  if (limiter === 'tokenBucket') return kind === 'allows' ? [bucket.enough, bucket.waits] : [bucket.lacks, bucket.tooLong]
+  if (limiter === 'gates')
+    return kind === 'allows' ? [gates.allows] : [gates.denies, gates.userDenies, gates.addressDenies, gates.globalDenies]
+  const branches = limiter === 'distributed' ? ['distributed', 'local', 'outage'] : [limiter]
+  return branches.map((branch) => algorithm[`${branch}${kind === 'allows' ? 'Allows' : 'Rejects'}`]!)
 }
 
-/** Returns the selected limiter's latest decision of one kind. If it has recorded none, that is the latest call. */
+/** Returns the selected limiter's latest decision of one kind. If it has recorded none, the latest call stands in. */
 export const findDecision = (
-  { latest, params: settings }: LimiterRunState,
+  { latest, params: { focus, limiting } }: LimiterRunState,
   kind: 'allows' | 'rejects',
-): Occurrence | undefined => latest(...listDecisions(settings)[kind]) ?? latest(gates.asks)
+): Occurrence<never> | undefined =>
+  (limiting ? latest(...listDecisions(focus, kind)) : undefined) ?? asStandIn(latest(gates.asks))

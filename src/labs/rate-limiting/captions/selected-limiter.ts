@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import { selectedBranch } from '../diagrams/algorithm-flow.ts'
+import { partRegistry } from '../diagrams/parts.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'
 import type { LimiterParams } from '../params/index.ts'
@@ -65,9 +66,11 @@ const allowing = defineCaption(
   'fine',
   ({ rule }: Selected) => `${reasons[rule][0]}, so every call is **allowed**.`,
 )
-const rejecting = defineCaption('rejecting', 'caution', ({ rule }: Selected) => reasons[rule][1])
-const usedUp = defineCaption('usedUp', 'caution', () => 'The quota is **used up**, so a call would be rejected now.')
-const queueing = defineCaption(
+const rejecting = defineCaption('rejecting', 'caution', ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
+  inOutage ? 'The gateways **failed closed** and rejected calls while the shared server was down.' : reasons[rule][1],
+)
+export const usedUp = defineCaption('usedUp', 'caution', () => 'The quota is **used up**, so a call would be rejected now.')
+export const queueing = defineCaption(
   'queueing',
   'caution',
   () => 'Calls **wait** in the queue, which releases them at a constant rate.',
@@ -78,7 +81,10 @@ export function describeSelected(run: LimiterRunState): Caption {
   const { now, params: settings, world } = run
   const rule = selectedBranch(settings) === 'local' ? 'local' : settings.focus
   const lane = limiterIndex[settings.focus]
-  if (now - world.rejectedAt[lane]! < NOTICE_DURATION) return rejecting({ rule }, findDecision(run, 'rejects'))
+  if (now - world.rejectedAt[lane]! < NOTICE_DURATION) {
+    const rejection = findDecision(run, 'rejects')
+    return rejecting({ rule, inOutage: rejection?.part === partRegistry.parts.algorithm['outageRejects'] }, rejection)
+  }
   const event = findDecision(run, 'allows')
   if (getQuotaStatus(world, settings, lane, now).wait > NOTICE_DURATION) return usedUp({}, event)
   return settings.focus === 'leakyQueue' && levelNow(world, lane, now) > 0

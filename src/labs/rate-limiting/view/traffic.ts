@@ -30,7 +30,7 @@ export interface Sender {
 }
 
 /** Returns the calls per second that the charted limiter sustains for one key, or NaN if it has several such limits. */
-function sustainedRate({ cost, focus, limit, refill, tierLimits, userRate, window }: LimiterParams): number {
+export function sustainedRate({ cost, focus, limit, refill, tierLimits, userRate, window }: LimiterParams): number {
   if (focus === 'hybrid' || focus === 'gates')
     return focus === 'gates' && tierLimits === 'standard' ? userRate / cost : NaN
   const isBucket = focus === 'tokenBucket' || focus === 'leakyQueue' || focus === 'leakyMeter' || focus === 'gcra'
