@@ -9,7 +9,7 @@ test('a slow consumer triggers backpressure, and Why traces it to the slowdown',
 
   await openTab(page, 'Log')
   await page
-    .getByRole('button', { name: /Backpressure on at depth/ })
+    .getByRole('button', { name: /Backpressure started at depth/ })
     .first()
     .click()
   await expect(page.locator('.caption')).toContainText(/Backpressure (started|switches on and off)/)

@@ -74,7 +74,7 @@ export const queueMachine = defineMachine({
       reason: 'The depth rose to {depth}, and backpressure starts at {first}',
       numbers: ['depth', 'first', 'mark'],
       rule: 'depth {depth} ≥ {first} (watermark {mark})',
-      message: 'Backpressure on at depth {depth} (watermark {mark})',
+      message: 'Backpressure started at depth {depth} (watermark {mark})',
       tone: 'caution',
     },
     slows: {
@@ -96,7 +96,7 @@ export const queueMachine = defineMachine({
       reason: 'The depth reached {depth}, and the queue’s limit is {first}',
       numbers: ['depth', 'first', 'capacity'],
       rule: 'depth {depth} ≥ {first}, capacity {capacity}',
-      message: 'Queue full at depth {depth}',
+      message: 'The queue became full at depth {depth}',
       tone: 'refused',
     },
     drops: {
@@ -107,7 +107,7 @@ export const queueMachine = defineMachine({
       reason: 'An item arrived at the limit of {depth}, so one is lost',
       numbers: ['depth', 'item', 'lost'],
       rule: 'depth {depth}: {lost} lost so far',
-      message: 'Queue full at depth {depth}: an item was lost',
+      message: 'The queue was full at depth {depth}, so an item was lost',
       tone: 'failed',
     },
     dropsMore: {
@@ -140,7 +140,7 @@ export const queueMachine = defineMachine({
       reason: 'The depth fell to {depth}, below the limit of {first}',
       numbers: ['depth', 'first'],
       rule: 'depth {depth} < {first}',
-      message: 'Queue no longer full at depth {depth}',
+      message: 'The queue had room again at depth {depth}',
       tone: 'caution',
     },
     relaxes: {
@@ -151,7 +151,7 @@ export const queueMachine = defineMachine({
       reason: 'The depth fell to {depth}, and backpressure ends at {last}',
       numbers: ['depth', 'last', 'mark'],
       rule: 'depth {depth} ≤ {last} (watermark {mark})',
-      message: 'Backpressure off at depth {depth} (watermark {mark})',
+      message: 'Backpressure ended at depth {depth} (watermark {mark})',
       tone: 'fine',
     },
   },

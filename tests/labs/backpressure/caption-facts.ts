@@ -32,7 +32,6 @@ export const facts: CaptionFacts = {
     sendRate: (run) => worldOf(run).flows.sources.rate.reduce((sum, rate) => sum + rate, 0),
     fullRate: (run) => totalBaseRate(run.params as never),
     serviceRate: (run) => serviceRateOf(run.params as never),
-    codelTarget: (run) => run.setting('target'),
     startedAt: (run) => run.last('machine.presses'),
     bufferFill: (run, { layer }) => run.probe(`${layer}Fill`),
     osItems: (run) => run.probe('osFill') * run.setting('bufferSize'),

@@ -12,7 +12,6 @@ import { type Caption, defineCaption, joinCaptions } from '../../../contract/cap
 import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
-import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
 import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { topLevelState } from '../../../machine/machine.ts'
@@ -20,18 +19,20 @@ import { partRegistry } from '../diagrams/parts.ts'
 import {
   effectiveCapacity,
   isCompliant,
-  limitConfigOf,
   serviceRateOf,
   totalBaseRate,
   totalSlowdown,
 } from '../model/config.ts'
+import { keepsConsumersIdle } from '../model/limit.ts'
 import { rateAt } from '../model/producers.ts'
-import { type PressureWorld, totalLost } from '../model/world.ts'
+import { type FullReason, type PressureWorld, totalLost } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
 type PressureRunState = RunState<typeof params, PressureWorld>
 
 const { codel, flow, inbound, machine, outbound } = partRegistry.parts
+
+const losses = [flow.loses, flow.givesUp, flow.tooLate, inbound.loses, inbound.tooMany, inbound.overloaded, outbound.tooMany, outbound.overloaded]
 
 /** A shorter wait changes with every item, too quickly to be read. */
 const NOTABLE_WAIT: Millis = 1000
@@ -69,13 +70,13 @@ const overload = defineCaption(
   },
 )
 
-const unbounded = defineCaption(
+export const unbounded = defineCaption(
   'unbounded',
   'caution',
   (queue: Queue) => `The queue is **unbounded**: ${describeWait(queue)}.`,
 )
 
-const outOfMemory = defineCaption(
+export const outOfMemory = defineCaption(
   'outOfMemory',
   'failed',
   (queue: Queue) => `The queue ran **out of memory**, which would crash a real process: ${describeWait(queue)}.`,
@@ -84,8 +85,8 @@ const outOfMemory = defineCaption(
 const dropping = defineCaption(
   'dropping',
   'failed',
-  (figures: Queue & Numbers<'codelTarget'>) =>
-    `Queue delay stayed above ${formatDuration(figures.codelTarget)}, so CoDel **dropped** items at the head. ` +
+  (figures: Queue) =>
+    'Queue delay stayed above its target, so CoDel **dropped** items at the head. ' +
     `${capitalize(describeWait(figures))}; ${formatNumber(figures.lost)} lost so far.`,
 )
 
@@ -95,7 +96,7 @@ const bottlenecks = {
   none: '',
 } as const
 
-const accepting = defineCaption(
+export const accepting = defineCaption(
   'accepting',
   ({ capacity, depth, oldestWait }) => (depth * 2 > capacity || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
   ({
@@ -110,7 +111,7 @@ const accepting = defineCaption(
     (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
 )
 
-const justLost = defineCaption('justLost', 'caution', () => 'Items were just lost.')
+export const justLost = defineCaption('justLost', 'caution', () => 'Items were just lost.')
 
 const notReading = defineCaption(
   'notReading',
@@ -127,7 +128,7 @@ const ignored = defineCaption(
     `${queued(depth)} and **nothing slows** the producers${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
 )
 
-const onCredit = defineCaption(
+export const onCredit = defineCaption(
   'onCredit',
   'caution',
   ({ depth }: Queue) => `${queued(depth)}. Producers send only while they have **credit**.`,
@@ -154,12 +155,20 @@ const blocking = defineCaption(
     `and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
 )
 
+const fullReasons: Readonly<Record<FullReason, string>> = {
+  limit: 'the concurrency limit kept consumers idle',
+  shrunk: 'its limit was lowered',
+  unchecked: 'a producer ignored backpressure',
+  credit: 'the producers had credit for more than it holds',
+  unaware: 'the producers did not slow down in time',
+  tooFast: 'the producers slowed down too little',
+}
+
 const full = defineCaption(
   'full',
   'failed',
-  ({ isFull, lost, obeys }: Queue & Readonly<{ isFull: boolean; obeys: boolean }>) =>
-    `The queue ${isFull ? 'is' : 'became'} **full** because ` +
-    `${obeys ? 'the producers did not slow down in time' : 'nothing slows the producers'}` +
+  ({ isFull, lost, reason }: Queue & Readonly<{ isFull: boolean; reason: FullReason }>) =>
+    `The queue ${isFull ? 'is' : 'became'} **full** because ${fullReasons[reason]}` +
     `${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
 )
 
@@ -180,7 +189,7 @@ function describeUpstreamEffect({ isOutbound, layer, obeys, osItems }: Buffer): 
   }[layer]
 }
 
-const buffer = defineCaption(
+export const buffer = defineCaption(
   'buffer',
   'caution',
   (figures: Buffer) =>
@@ -221,14 +230,16 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
   const overflow = findRecent(run, LOSS_DURATION, flow.loses, flow.waitsOutside)
   if (state === 'rejecting' || overflow) {
     const event = overflow ?? latest(machine.fillsUp)
-    if (values.overflow === 'block') return blocking({ depth: fifo.size, outside: world.queue.blocked.size }, event)
-    return full({ ...queue, isFull: state === 'rejecting', obeys: values.reaction !== 'ignore' }, event)
+    const blocks = overflow ? overflow.part === flow.waitsOutside : values.overflow === 'block'
+    if (blocks) return blocking({ depth: fifo.size, outside: world.queue.blocked.size }, event)
+    return full({ ...queue, isFull: state === 'rejecting', reason: world.episode.fullBecause }, event)
   }
-  const drop = values.overflow === 'codel' ? findRecent(run, LOSS_DURATION, codel.begins, codel.drops) : undefined
-  if (drop) return dropping({ ...queue, codelTarget: values.target }, drop)
-  const isCycling = isOverloaded && values.system === 'queue' && now - last(machine.relaxes) < CYCLE_DURATION
+  const drop = findRecent(run, LOSS_DURATION, codel.begins, codel.drops)
+  if (drop) return dropping(queue, drop)
+  const canCycle = isOverloaded && values.system === 'queue' && values.consumerState !== 'stopped'
+  const isCycling = canCycle && now - last(machine.relaxes) < CYCLE_DURATION
   if (state === 'pressuring' || isCycling) return describePressure(run, queue, isCycling)
-  const notice = () => justLost({}, latest(flow.loses, flow.givesUp, flow.tooLate, inbound.loses) ?? arrival)
+  const notice = () => justLost({}, latest(...losses))
   const heldBack = world.senders.pending.reduce((sum, pending) => sum + pending, 0)
   const figures = { ...queue, capacity: values.capacity, heldBack, bottleneck: findBottleneck(run) }
   return describeBuffers(run) ?? withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice)
@@ -239,7 +250,7 @@ function describePressure(
   queue: Queue,
   isCycling: boolean,
 ): Caption {
-  const event = latest<'mark'>(machine.presses)
+  const event = latest(machine.presses)
   if (values.system === 'inbound')
     return notReading({ mark: event?.values.mark ?? 0, startedAt: world.episode.startedAt }, event)
   if (values.reaction === 'ignore') return ignored(queue, event)
@@ -256,8 +267,7 @@ function describePressure(
 
 /** Names what limits throughput while the queue is still accepting. */
 function findBottleneck({ params: values, world }: PressureRunState): keyof typeof bottlenecks {
-  const limit = currentLimit(world.limiter, limitConfigOf(values))
-  if (world.queue.fifo.size > 0 && limit < values.consumers && world.busy >= limit) return 'limit'
+  if (keepsConsumersIdle(world, values)) return 'limit'
   const isSpent =
     values.reaction === 'credit' &&
     world.producers.some(({ demand }, index) => demand < 1 && isCompliant(values, index))

@@ -1,145 +1,144 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
-import type { DecisionEvidence } from '../../../contract/lab.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
+import { createExplainers, type FollowUpStats, type Inquiry } from '../../../contract/account.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
+import { pressureThreshold, rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
+import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { compareWithWatermark } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { effectiveCapacity, serviceRateOf, totalBaseRate } from '../model/config.ts'
+import { effectiveCapacity, totalBaseRate, totalSlowdown } from '../model/config.ts'
 import type { PressureEvent } from '../model/events.ts'
 import { ACCEPTED, BLOCKED, recentIndices } from '../model/history.ts'
+import { keepsConsumersIdle } from '../model/limit.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { accepting, buffer, justLost, onCredit, outOfMemory, unbounded } from './index.ts'
 
 type PressureRunState = RunState<typeof params, PressureWorld>
 type PressureInquiry = Inquiry<typeof params, PressureWorld, PressureEvent>
 
 const { codel, flow, machine } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, PressureWorld, PressureEvent>()
 
-/** Sets the supply of items against their consumption, as the start of a sentence. */
-function describeBalance({ caption, findEvent, now, params: values, world }: PressureInquiry): string {
-  const who = values.consumers === 1 ? 'the consumer' : 'the consumers'
-  if (hasKind(caption, 'stopped') || values.consumerState === 'stopped')
-    return `No item leaves the queue while ${who} ${values.consumers === 1 ? 'is' : 'are'} stopped`
-  // An overload may have begun after the event, so its rates are the caption's.
-  const { fullRate = totalBaseRate(values), serviceRate = serviceRateOf(values) } = caption?.figures ?? {}
-  const burst = findEvent(({ type }) => type === 'burst')
-  if (
-    fullRate <= serviceRate &&
-    burst?.event.type === 'burst' &&
-    (burst.time >= world.episode.startedAt || burst.time === now) &&
-    world.queue.fifo.size > 1
-  )
-    return (
-      `A burst of ${formatCount(burst.event.items, 'items')} arrived at once, ` +
-      `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}`
-    )
-  const limit = currentLimit(world.limiter, world.limit)
-  const limited =
-    limit < values.consumers ? `, but the concurrency limit lets only ${formatNumber(limit)} of them work at once` : ''
-  const isFull = values.system === 'queue' && world.queue.fifo.size >= effectiveCapacity(values) - 1
-  if (fullRate <= serviceRate && isFull && !limited) return 'Earlier, items arrived faster than they were served'
-  const network =
-    values.system === 'outbound' ? ` over a network that carries ${formatQuantity(values.networkRate, '/s')}` : ''
-  return (
-    `At full rate the producers send ${formatQuantity(Number(fullRate), '/s')}, ` +
-    `and ${who} can serve ${formatQuantity(Number(serviceRate), '/s')}${network}${limited}`
-  )
+const perSecond = (rate: number): string => formatQuantity(rate, '/s')
+
+/** Lists each stage that passes on fewer items than the producers offer. */
+function listBottlenecks({ params: values, world }: PressureRunState): readonly Reason<typeof params>[] {
+  const who = pluralize(values.consumers, 'consumer', 'consumers')
+  const offered = totalBaseRate(values) * (world.peak ? values.peakFactor : 1)
+  const usual = (1000 * values.consumers) / values.serviceTime
+  const running = { setting: 'consumerState', harmless: 'up' } as const
+  const ended = `The ${who} ${pluralize(values.consumers, 'has', 'have')} since recovered.`
+  const reasons: readonly (Reason<typeof params> | false)[] = [
+    values.consumerState === 'stopped' && { clause: `the ${who} had stopped`, blames: [running], ended },
+    keepsConsumersIdle(world, values) && {
+      clause: `the concurrency limit let only ${currentLimit(world.limiter, world.limit)} of the ${values.consumers} ${who} work`,
+      blames: [{ setting: 'limiter', harmless: 'none' }],
+    },
+    values.system === 'outbound' && offered > values.networkRate && {
+      clause: `the network carried only ${perSecond(values.networkRate)}`,
+      blames: [{ setting: 'networkRate', harmless: 2 * offered }],
+    },
+    totalSlowdown(values) > 1 && offered >= usual / totalSlowdown(values) && {
+      clause: `the slowed ${who} could serve only ${perSecond(usual / totalSlowdown(values))}`,
+      blames: [running, { setting: 'slowdown', harmless: 1 }],
+      ended,
+    },
+    offered >= usual && {
+      clause: `the producers offered ${perSecond(offered)}, and the ${who} can serve ${perSecond(usual)}`,
+      blames: [
+        { setting: 'offered', harmless: Math.min(values.offered, usual / 2) },
+        { setting: 'disobedient', harmless: 0 },
+        { setting: 'loadShape', harmless: 'steady' },
+      ],
+    },
+  ]
+  return reasons.filter((reason) => reason !== false)
 }
 
-function describeReaction({ params: { feedbackDelay, prefetch, reaction } }: PressureInquiry): string {
-  if (reaction === 'ignore') return 'The producers ignore backpressure'
-  return reaction === 'credit'
-    ? `Each producer may have ${formatCount(prefetch, 'items')} outstanding, and then waits for credit`
-    : `The signal takes ${formatDuration(feedbackDelay)} to reach the producers and slow them`
+/** Blames the bottlenecks behind a caption or, if they have gone, those of its event. */
+function blameBacklog(inquiry: PressureInquiry) {
+  const { caption, findEvent, present } = inquiry
+  const lasting = caption ? listBottlenecks(present) : []
+  const burst = findEvent(({ type }) => type === 'burst') && { clause: 'a burst arrived at once', blames: [{ act: 'burst' }] }
+  return blameReasons('Items piled up', [...(lasting.length > 0 ? lasting : listBottlenecks(inquiry)), burst], present.params)
 }
 
-/** Tells why the queue grew, and what its watermark, its limit or CoDel did about it. */
-export function account(inquiry: PressureInquiry): string | undefined {
-  const { caption, occurrence, params: values } = inquiry
-  const { depth = 0 } = occurrence?.values ?? {}
-  const balance = describeBalance(inquiry)
-  if (hasKind(caption, 'unbounded') || hasKind(caption, 'outOfMemory'))
-    return `${balance}. The queue has no limit, so it keeps every item that has not been served.`
-  if (hasKind(caption, 'buffer'))
-    return (
-      `${balance}. Items collect in front of the slowest stage, ` +
-      'and each buffer that passes its high watermark signals the stage before it.'
-    )
-  switch (occurrence?.part) {
-    case machine.presses:
-      return (
-        `${balance}. The queue grew to ${formatCount(depth, 'items')}, ` +
-        `${compareWithWatermark(occurrence.values, values)}. ${describeReaction(inquiry)}.`
-      )
-    case machine.fillsUp:
-    case machine.drops:
-    case machine.dropsMore:
-    case flow.loses:
-    case flow.waitsOutside: {
-      const effect =
-        values.overflow === 'block'
-          ? 'block their producers'
-          : values.overflow === 'dropOldest'
-            ? 'displace the oldest'
-            : 'are rejected'
-      return (
-        `${balance}. ${describeReaction(inquiry)}, so the queue reached its limit ` +
-        `of ${formatNumber(effectiveCapacity(values))} and new items ${effect}.`
-      )
-    }
-    case codel.begins:
-    case codel.drops:
-    case flow.tooLate:
-      return (
-        `${balance}. Items waited for ${formatDuration(values.target)} or more throughout an interval ` +
-        `of ${formatDuration(values.interval)}, so CoDel drops the oldest to shorten the queue.`
-      )
-    case flow.givesUp:
-      return `${balance}. A blocked producer reached its timeout and discarded its item.`
-    default:
-      return (
-        caption &&
-        `${balance}.` +
-          `${hasKind(caption, 'accepting') ? ' The queue is under its high watermark, so it sends no backpressure signal.' : ''}`
-      )
-  }
-}
+const explainCredit = (inquiry: PressureInquiry) => ({
+  ...blameBacklog(inquiry),
+  rule: `Each producer may have ${formatCount(inquiry.present.params.prefetch, 'items')} outstanding, and then waits for credit.`,
+})
+
+const explainUnbounded = (_: unknown, inquiry: PressureInquiry) => ({
+  ...blameBacklog(inquiry),
+  rule: 'The queue has no limit, so it keeps every item that has not been served.',
+})
+
+const overflowEffects = { block: 'block their producers', dropOldest: 'displace the oldest', reject: 'are rejected', codel: 'are rejected' }
 
 /** Maximum number of items shown as evidence. */
 const MAX = 20
 
-const evidenceParts = new Set<number>([machine.presses, machine.fillsUp, machine.drops, machine.blocks, flow.loses])
+const summarizeEpisode = (_: unknown, { world, params: values }: PressureRunState): FollowUpStats => [
+  ['Peak depth since', `${formatNumber(world.episode.peakDepth)} of ${formatNumber(effectiveCapacity(values))}`],
+  ['Items sent since', formatNumber(total(world.flows.offered) - world.episode.sentBefore)],
+  ['Items lost since', formatNumber(totalLost(world.totals) - world.episode.lostBefore)],
+  ['Sent in one feedback delay', formatNumber((values.offered * values.feedbackDelay) / 1000)],
+]
 
-/** Lists the most recent arrivals for the Why panel. */
-export function evidence(part: number, { world: { recent } }: PressureRunState): DecisionEvidence | undefined {
-  if (!evidenceParts.has(part)) return undefined
-  const items = recentIndices(recent, MAX).map((at) => {
-    const answer = recent.answer[at] as number
+export const explanations = [
+  explainCaption(justLost, (_, inquiry) => blameBacklog(inquiry)),
+  explainCaption(unbounded, explainUnbounded),
+  explainCaption(outOfMemory, explainUnbounded),
+  explainCaption(onCredit, (_, inquiry) => explainCredit(inquiry)),
+  explainCaption(buffer, (_, inquiry) => ({
+    ...blameBacklog(inquiry),
+    rule: 'Each buffer that passes its high watermark signals the stage before it.',
+  })),
+  explainCaption(accepting, ({ depth }, inquiry) => {
+    if (inquiry.present.params.reaction === 'credit') return explainCredit(inquiry)
+    const threshold = formatNumber(pressureThreshold(inquiry.present.world.config))
     return {
-      label: `P${(recent.producer[at] as number) + 1}`,
-      tone: answer === ACCEPTED ? 'fine' : answer === BLOCKED ? 'caution' : 'failed',
-      event: recent.event[at] as number,
-    } as const
-  })
-  return {
-    title: `The last ${formatCount(items.length, 'items')}, labelled by producer and marked as accepted, blocked or lost.`,
-    items,
-  }
-}
-
-/** Summarises what has happened since backpressure started. */
-export function followUpStats(
-  part: number,
-  { world, params }: PressureRunState,
-): readonly (readonly [string, string])[] {
-  const { episode, totals } = world
-  if (part !== machine.presses && part !== machine.fillsUp) return []
-  return [
-    ['Peak depth since', `${formatNumber(episode.peakDepth)} of ${formatNumber(effectiveCapacity(params))}`],
-    ['Items sent since', formatNumber(total(world.flows.offered) - episode.sentBefore)],
-    ['Items lost since', formatNumber(totalLost(totals) - episode.lostBefore)],
-    ['Sent in one feedback delay', formatQuantity((params.offered * params.feedbackDelay) / 1000, '')],
-  ]
-}
+      causes: blameReasons('Items piled up', listBottlenecks(inquiry.present), inquiry.present.params).causes,
+      rule: `Backpressure starts only at a depth of ${threshold}, and the depth is ${formatNumber(depth)}.`,
+    }
+  }),
+  defineEvent([machine.presses], {
+    account: ({ values }, inquiry) => ({
+      ...blameBacklog(inquiry),
+      rule: `Backpressure started at a depth of ${formatNumber(values.depth)}, ${compareWithWatermark(values, inquiry.params)}.`,
+    }),
+  }),
+  defineEvent([machine.fillsUp, machine.drops, machine.dropsMore, flow.loses, flow.waitsOutside], {
+    account(_, inquiry) {
+      const { config, episode } = inquiry.world
+      const limit = formatNumber(rejectThreshold(config))
+      return {
+        ...blameBacklog(inquiry),
+        rule:
+          episode.fullBecause === 'shrunk'
+            ? `The limit was lowered to ${limit}, and the queue already held at least that many items.`
+            : `The queue reached its limit of ${limit}, at which new items ${overflowEffects[config.overflow]}.`,
+      }
+    },
+  }),
+  defineEvent([codel.begins, codel.drops], {
+    account: (_, inquiry) => ({
+      ...blameBacklog(inquiry),
+      rule: `Items waited at least ${formatDuration(inquiry.params.target)} for a whole interval of ${formatDuration(inquiry.params.interval)}, so CoDel dropped the oldest.`,
+    }),
+  }),
+  defineEvent([flow.tooLate, flow.givesUp], { account: (_, inquiry) => blameBacklog(inquiry) }),
+  defineEvent([machine.presses, machine.fillsUp], { followUpStats: summarizeEpisode }),
+  defineEvent([machine.presses, machine.fillsUp, machine.drops, machine.blocks, flow.loses], {
+    evidence(_, { world: { recent } }) {
+      const items = recentIndices(recent, MAX).map((at) => {
+        const tone = recent.answer[at] === ACCEPTED ? 'fine' : recent.answer[at] === BLOCKED ? 'caution' : 'failed'
+        return { label: `P${recent.producer[at]! + 1}`, tone, event: recent.event[at]! } as const
+      })
+      const title = `The last ${formatCount(items.length, 'items')}, labelled by producer and marked as accepted, blocked or lost.`
+      return { title, items }
+    },
+  }),
+]

@@ -6,7 +6,7 @@ import type { PressureWorld } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
 
 /** Sets a depth against the watermark that started or ended backpressure: "above the high watermark of 10". */
-export function compareWithWatermark({ depth = 0, mark = 0 }: Numbers, values: PressureParams): string {
+export function compareWithWatermark({ depth, mark }: Numbers<'depth' | 'mark'>, values: PressureParams): string {
   const { high, rule } = queueConfigOf(values)
   const name = rule !== 'bands' && mark === high ? 'high' : 'low'
   const side = depth === mark ? 'which is' : depth > mark ? 'above' : 'below'
@@ -16,7 +16,7 @@ export function compareWithWatermark({ depth = 0, mark = 0 }: Numbers, values: P
 /** Tells the start and the end of backpressure by the watermarks that the user sets. */
 export function describeQueueMove({ key, params: settings, values }: Move<typeof params, PressureWorld>): MoveDetails {
   const { depth = 0, mark = 0 } = values
-  const comparison = `${formatNumber(depth)}, ${compareWithWatermark(values, settings)}`
+  const comparison = `${formatNumber(depth)}, ${compareWithWatermark({ depth, mark }, settings)}`
   // A queue that is smaller than its watermark uses its limit instead, which the arrow's own reason gives.
   if (key === 'presses' && depth >= mark) return { reason: `The depth rose to ${comparison}, so backpressure starts.` }
   if (key !== 'relaxes' || depth > mark) return {}

@@ -1,17 +1,20 @@
 import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import { abandon, ackDelay } from '../../../engines/backpressure/operations.ts'
+import { rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { recordStop } from '../../../kits/tracking.ts'
+import { topLevelState } from '../../../machine/machine.ts'
 import { currentSignal } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { accumulateAverages } from './averages.ts'
 import { leaveBuffers } from './buffer-chain.ts'
+import { isCompliant } from './config.ts'
 import { dispatchToConsumers, recordDrops, unblockAdmitted } from './consumers.ts'
 import { ACCEPTED, BLOCKED, REJECTED, REPLACED_OLDEST, recordArrival } from './history.ts'
-import { recordWaitForPermit } from './limit.ts'
+import { keepsConsumersIdle, recordWaitForPermit } from './limit.ts'
 import { offerToQueue, reconfigureQueue } from './operations.ts'
 import { recordLoss } from './rejections.ts'
 import { listLatestTransitions, recordTransitions } from './transitions.ts'
-import { type PressureContext, type PressureWorld, producerOf, totalLost } from './world.ts'
+import { type FullReason, type PressureContext, type PressureWorld, producerOf, totalLost } from './world.ts'
 
 const { flow } = partRegistry.parts
 
@@ -24,6 +27,7 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
   accumulateAverages(world.averages, depth, ctx.now)
   ctx.recordPart(flow.checks, item, depth)
   const answer = offerToQueue(world, ctx, item)
+  if (queue.fifo.size >= rejectThreshold(config)) world.episode.fullBecause = findFullReason(world, ctx, index)
   const evicted = queue.dropped.count > 0
   const level = answer === 'accepted' && !evicted ? (before === 'green' ? flow.green : flow.yellow) : flow.red
   ctx.recordPart(level, item, depth)
@@ -49,6 +53,13 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
     recordWaitForPermit(world, ctx, item)
   } else if (answer === 'rejected') rejectItem(world, ctx, item, index)
   else block(world, ctx, item, index)
+}
+
+function findFullReason(world: PressureWorld, { params }: PressureContext, index: number): FullReason {
+  if (keepsConsumersIdle(world, params)) return 'limit'
+  if (params.system === 'inbound' || params.reaction === 'ignore' || !isCompliant(params, index)) return 'unchecked'
+  if (params.reaction === 'credit') return 'credit'
+  return world.producers[index]!.signal === 'green' ? 'unaware' : 'tooFast'
 }
 
 /** Accounts for items evicted by the drop-oldest policy. */
@@ -101,6 +112,8 @@ export function drainInbound(world: PressureWorld, ctx: PressureContext): void {
 /** Applies changed queue settings and accounts for the resulting drops and admissions. */
 export function applyQueueConfig(world: PressureWorld, ctx: PressureContext): void {
   accumulateAverages(world.averages, world.queue.fifo.size, ctx.now)
+  if (topLevelState(world.queue.state) !== 'rejecting' && world.queue.fifo.size >= rejectThreshold(world.config))
+    world.episode.fullBecause = 'shrunk'
   reconfigureQueue(world, ctx)
   recordTransitions(world, ctx, world.newest)
   recordDrops(world, ctx)

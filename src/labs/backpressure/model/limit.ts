@@ -3,6 +3,7 @@ import type { LimitDecision } from '../../../engines/backpressure/limit/estimate
 import { acquirePermit, currentLimit, releasePermit } from '../../../engines/backpressure/limit/limiter.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import type { PressureParams } from '../params/index.ts'
 import type { WorkItem } from './events.ts'
 import type { PressureContext, PressureWorld } from './world.ts'
 
@@ -45,6 +46,10 @@ const paths: Partial<Record<LimitKind, Partial<Record<LimitDecision, Path>>>> = 
 
 export const isLimitReached = ({ limit, limiter }: PressureWorld): boolean =>
   limiter.inFlight >= currentLimit(limiter, limit)
+
+/** Whether items wait although a consumer is free, because the concurrency limit is reached. */
+export const keepsConsumersIdle = (world: PressureWorld, { consumers, consumerState }: PressureParams): boolean =>
+  consumerState !== 'stopped' && world.queue.fifo.size > 0 && world.busy < consumers && isLimitReached(world)
 
 /** Takes a permit for an item that enters service, and returns the number of items in service. */
 export function takePermit({ limit, limiter }: PressureWorld, ctx: PressureContext, item: number): number {

@@ -57,6 +57,12 @@ export interface AuditCounts {
   watermarkViolations: number
 }
 
+/**
+ * `limit` is a concurrency limit that kept consumers idle, and `shrunk` a lowered capacity. The others say why the
+ * producer still sent: nothing slows it, it had credit, the signal had not reached it, or it slowed down too little.
+ */
+export type FullReason = 'limit' | 'shrunk' | 'unchecked' | 'credit' | 'unaware' | 'tooFast'
+
 /** Details of the latest backpressure episode, for captions and the Why panel. */
 export interface PressureEpisode {
   /** Number of the last event that raised the load or slowed the consumers. */
@@ -66,6 +72,8 @@ export interface PressureEpisode {
   peakDepth: number
   lostBefore: number
   sentBefore: number
+  /** Why the queue last reached its limit. */
+  fullBecause: FullReason
 }
 
 /** Counters that are incremented to invalidate pending events of each kind. */
@@ -160,7 +168,7 @@ export function createWorld(params: PressureParams, now: Millis, draw: number): 
     totals: totals(),
     lostAt: NaN,
     audit: { offered: 0, accepted: 0, blocked: 0, inService: 0, ended: 0, watermarkViolations: 0 },
-    episode: { cause: 0, startedAt: 0, peakDepth: 0, lostBefore: 0, sentBefore: 0 },
+    episode: { cause: 0, startedAt: 0, peakDepth: 0, lostBefore: 0, sentBefore: 0, fullBecause: 'unchecked' },
     generations: { announced: 0, window: 0, credit: 0, period: 0, swing: 0 },
     busy: 0,
     peak: false,
