@@ -46,7 +46,7 @@ test('a chain that rejects most requests does not look healthy', async () => {
 test('a gateway whose requests are all slow says so, and Why names the backends', async () => {
   const { askWhy, caption, strip } = await open('api-gateway', 'play?acts=3000:arrivalRate=44&at=8000')
   expect([caption.tone, ...strip]).toEqual(['failed', 'slow'])
-  expect(askWhy().text).toMatch(/^You raised “Arrival rate”.*the backends can serve only 40 per second/)
+  expect(askWhy().text).toMatch(/^You raised “Arrival rate”.*the backends could serve only 40\/s/)
 })
 
 test('the Why of two leaders includes the partition', async () => {

@@ -46,7 +46,7 @@ export const backendMachine = defineMachine({
       to: 'onTrial',
       label: 'timeout',
       description: 'The recovery timeout expired. The next request routed to this backend is a probe.',
-      message: 'Backend {backend} is being probed',
+      message: 'The gateway began to probe backend {backend}',
       tone: 'caution',
     },
     recovers: {
@@ -54,7 +54,7 @@ export const backendMachine = defineMachine({
       to: 'used',
       label: 'probes succeed',
       description: 'Enough probes succeeded, or the health check type was changed.',
-      message: 'Backend {backend} is available again',
+      message: 'Backend {backend} became available again',
       tone: 'fine',
     },
     failsTrial: {
@@ -82,7 +82,7 @@ export const backendMachine = defineMachine({
       label: 'too few left',
       description:
         'The percentage of available backends is below the panic threshold, so all backends receive traffic.',
-      message: 'Panic mode: ejected backend {backend} receives traffic',
+      message: 'Panic mode began, and sent traffic to the ejected backend {backend}',
       tone: 'suspect',
     },
     calms: {

@@ -4,14 +4,15 @@ import {
   formatNumber,
   formatPercent,
   formatQuantity,
+  type Millis,
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, RunState } from '../../../contract/run-state.ts'
+import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { canEject } from '../../../engines/health/outlier.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GatewayStage } from '../model/request.ts'
-import { countInLastSecond, type GatewayWorld, pooledBackends } from '../model/world.ts'
+import { countInLastSecond, type GatewayWorld, type Obstacle, pooledBackends } from '../model/world.ts'
 import { params } from '../params/index.ts'
 import { countCrashedBackends, countUnconnectedBackends, trafficShares } from '../probes.ts'
 
@@ -21,20 +22,22 @@ export type GatewayRunState = RunState<typeof params, GatewayWorld>
 
 const { backend: backendParts, gates, tries } = partRegistry.parts
 
-export const faults = {
+const faults = {
   fails: 'fails fast with 500',
   silent: 'is unresponsive',
   refuses: 'refuses connections',
   slow: 'is slow',
 }
 
-export const ejectionCauses = {
+const ejectionCauses: Readonly<Record<Obstacle, string>> = {
   overload: 'overload',
-  full: 'full queues',
-  timeout: 'timeouts',
-  refused: 'connection errors',
-  reset: 'crashes',
-  error: 'server errors',
+  flaky: 'connection errors',
+  refuses: 'connection errors',
+  crash: 'crashes',
+  fails: 'server errors',
+  silent: 'timeouts',
+  slow: 'slow responses',
+  late: 'timeouts',
 }
 
 const panic = defineCaption('panic', 'fine', () => 'Panic mode: ejected backends also receive traffic.')
@@ -67,7 +70,7 @@ type Ejections = Numbers<'ejected' | 'backends'> & { readonly checks: string }
 const ejections = defineCaption(
   'ejections',
   'fine',
-  ({ backends, cause, checks, ejected }: Ejections & { readonly cause: keyof typeof ejectionCauses }) =>
+  ({ backends, cause, checks, ejected }: Ejections & { readonly cause: Obstacle }) =>
     `${checks} have ejected ${ejected} of ${formatCount(backends, 'backends')} because of ${ejectionCauses[cause]}.`,
 )
 
@@ -119,7 +122,7 @@ const failedAttempts = defineCaption('failedAttempts', 'fine', ({ stage }: { rea
   stage === 'balancer' ? 'No backend was available.' : 'Attempts failed or timed out.',
 )
 
-const limit = defineCaption(
+export const limit = defineCaption(
   'limit',
   'fine',
   ({ isCode, stage }: { readonly stage: GatewayStage; readonly isCode: boolean }) =>
@@ -137,14 +140,18 @@ const gatewayOverload = defineCaption(
       : 'The gateway was overloaded at the token check.',
 )
 
-const newTokens = defineCaption('newTokens', 'fine', ({ isEarly }: { readonly isEarly: boolean }) =>
+export const newTokens = defineCaption('newTokens', 'fine', ({ isEarly }: { readonly isEarly: boolean }) =>
   isEarly ? 'New tokens were not valid yet.' : 'New tokens were signed with an unknown key.',
 )
 
 export const countQueuedAttempts = ({ requests }: GatewayWorld): number =>
   requests.services.waiting.reduce((sum, waiting) => sum + waiting)
 
-function describeFaultyBackend({ latest, params: values, world }: GatewayRunState): Caption | undefined {
+/** An attempt that failed longer ago does not show a present fault. */
+const FAILURE_NOTICE: Millis = 3000
+
+function describeFaultyBackend(run: GatewayRunState): Caption | undefined {
+  const { params: values, world } = run
   const { backends, code, health, watched } = world
   const { condition, state } = backends[watched]!
   if (condition === 'healthy' || state !== 'used') return undefined
@@ -157,7 +164,7 @@ function describeFaultyBackend({ latest, params: values, world }: GatewayRunStat
     looksIdle: condition === 'fails' && !isCapped && values.balance !== 'roundRobin' && values.balance !== 'random',
     isCapped,
   }
-  return faulty(figures, latest(tries.fails, tries.timesOut))
+  return faulty(figures, findRecent(run, FAILURE_NOTICE, tries.fails, tries.timesOut))
 }
 
 /** Describes the most significant backend problem, if there is one. `stage` is where requests are failing. */
@@ -175,14 +182,14 @@ export function describeBackends(run: GatewayRunState, stage?: GatewayStage): Ca
     return poison({ leftNone: stage === 'balancer' }, latest(tries.crashes, tries.spreads))
   const fault = describeFaultyBackend(run)
   if (fault) return fault
-  const cause = out.find(({ lastFailure }) => flaky === 0 || lastFailure !== 'refused')?.lastFailure
+  const cause = out.find(({ lastFailure }) => flaky === 0 || lastFailure !== 'flaky')?.lastFailure
   if (cause) return ejections({ ...pool, cause }, latest(backendParts.barred))
   const idleBackends = values.longLived && out.length === 0 ? countUnconnectedBackends(world) : 0
   if (idleBackends > 0) return unconnected({ backends, idleBackends, maxConnectionAge, users })
   const queued = countQueuedAttempts(world)
   if (stage !== 'balancer' && queued > values.workers * backends) return backlog({ queued })
   const isRetrying = countInLastSecond(world, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0
-  return flaky > 0 ? refusals({ ...pool, flaky, isRetrying }, latest(tries.fails)) : undefined
+  return flaky > 0 ? refusals({ ...pool, flaky, isRetrying }, findRecent(run, FAILURE_NOTICE, tries.fails)) : undefined
 }
 
 /** Reports the requests that rate limits rejected without harm to legitimate users. */

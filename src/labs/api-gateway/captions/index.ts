@@ -1,11 +1,10 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import { type Caption, defineCaption, joinCaptions, MAX_CAPTION_LENGTH } from '../../../contract/caption.ts'
-import type { DecisionEvidence } from '../../../contract/lab.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { noRetryLabels } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { GatewayRequest, GatewayStage } from '../model/request.ts'
+import type { GatewayStage } from '../model/request.ts'
 import {
   countInLastSecond,
   type GatewayEvent,
@@ -18,7 +17,7 @@ import { describeBackends, describeFlood, describeStage, type GatewayRunState } 
 
 const { tries } = partRegistry.parts
 
-const idle = defineCaption(
+export const idle = defineCaption(
   'idle',
   'idle',
   ({ pending }: Numbers<'pending'>) =>
@@ -28,7 +27,7 @@ const idle = defineCaption(
 
 const served = defineCaption('served', 'fine', () => '**Every legitimate request** in the last second succeeded.')
 
-const slow = defineCaption(
+export const slow = defineCaption(
   'slow',
   ({ completed, recentlySlow }) => (recentlySlow >= completed / 2 ? 'failed' : 'caution'),
   ({ completed, recentlySlow }: Numbers<'completed' | 'recentlySlow'>) =>
@@ -101,29 +100,6 @@ export function caption(run: GatewayRunState): Caption {
   }
   const detail = backends ?? describeFlood(run)
   return joinCaptions(served({}, detail?.event ?? latest(tries.succeeds)), detail)
-}
-
-/** Returns recent requests that took a flowchart edge, or recent failed requests for a state transition. */
-export function evidence(part: number, { world }: GatewayRunState): DecisionEvidence {
-  const inFlow = part < partRegistry.parts.backend.barred
-  const found = inFlow
-    ? Object.values(world.recent)
-        .flat()
-        .filter(({ edges }) => edges & (1 << part))
-    : world.recent.failed
-  const item = ({ number: request, status, steps, event }: GatewayRequest) => {
-    const tokens = steps.find(({ result }) => result === 'over')?.numbers[0]
-    return { label: `${request}: ${tokens ?? status}`, tone: status === 200 ? 'fine' : 'failed', event } as const
-  }
-  return {
-    title: inFlow
-      ? 'Recent requests on this path, with their status or remaining tokens.'
-      : 'Recent requests that returned 5xx.',
-    items: found
-      .toSorted((a, b) => a.event - b.event)
-      .slice(-3)
-      .map(item),
-  }
 }
 
 const eventDescriptions: Partial<Record<GatewayEvent['type'], string>> = {

@@ -5,7 +5,7 @@ import { createPartRegistry } from '../../../machine/part.ts'
 import { defineSequence } from '../../../machine/sequence.ts'
 import { backendBreakerMachine } from './breaker.ts'
 
-const each = { numbers: ['request'], quiet: true }
+const each = { numbers: ['request'], quiet: true } as const
 const over = {
   to: 'limited',
   label: 'address, user, global limit',
@@ -143,7 +143,7 @@ const crash = {
   from: 'try',
   to: 'again',
   numbers: ['request', 'backend'],
-  message: 'Request {request} crashes backend {backend}',
+  message: 'Request {request} crashed backend {backend}',
   quiet: false,
   tone: 'failed',
 } as const

@@ -57,6 +57,8 @@ const entries = {
   fails: SERVER_ERROR,
   silent: TIMEOUT,
   refuses: CONNECTION_ERROR,
+  flaky: CONNECTION_ERROR,
+  crash: CONNECTION_ERROR,
 } as const
 const limitEdges = {
   before: [gates.beforeSkipped, gates.beforeAsked, gates.beforePassed, gates.beforeRefused],
@@ -76,9 +78,11 @@ export const requestKit: RequestKit<GatewayWorld, GatewayContext> = new RequestK
     for (let sent = 0; sent < params.pageLoad; sent += 1) receiveRequest(world, user, ctx)
   },
   networkDelay: (_ctx, outcome = OK) => (outcome === OK ? 0 : outcome === SERVER_ERROR ? 2 : 1),
-  admit({ backends, requests }, row, { now, params, random }) {
+  admit({ backends, open, requests }, row, { now, params, random }) {
     const { condition, crashedUntil } = backends[requests.calls.service[row]!]!
-    return random.faults.bernoulli(params.flaky) || now < crashedUntil ? CONNECTION_ERROR : entries[condition]
+    const met = random.faults.bernoulli(params.flaky) ? 'flaky' : now < crashedUntil ? 'crash' : condition
+    open[requests.calls.caller[row]!]!.met = met
+    return entries[met]
   },
   workers: (_service, { params }) => params.workers,
   queueCapacity: () => QUEUE,
@@ -294,8 +298,9 @@ function handleAttemptEnd(
   if (request.path) request.backendState = world.backends[peer.index]!.state
   if (failure) {
     const backend = world.backends[peer.index]!
-    const isBacklogged = backend.condition === 'healthy' && world.requests.services.waiting[peer.index]! > 0
-    backend.lastFailure = isBacklogged && (failure === 'timeout' || failure === 'full') ? 'overload' : failure
+    const delay = failure === 'full' || world.requests.services.waiting[peer.index]! > 0 ? 'overload' : 'late'
+    backend.lastFailure = failure === 'reset' ? 'crash' : request.met === 'healthy' ? delay : request.met
+    backend.failedAt = now
     ctx.because(backend.changedBy)
     recordEdge(request, failure === 'timeout' ? tries.timesOut : tries.fails, ctx)
     retryOrGiveUp(world, row, failure, ctx)

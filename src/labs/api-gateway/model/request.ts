@@ -81,6 +81,8 @@ export function createRequest(
     steps: [] as TraceStep[],
     /** The backends tried, in order. */
     tried: [] as number[],
+    /** What its latest attempt met at the backend. `flaky` is a random connection error. */
+    met: 'healthy' as GatewayParams['backend1'] | 'flaky' | 'crash',
     /** Bit mask of the flowchart edges that the request took. */
     edges: 0,
     /** Only for a request sent by hand: its diagram parts, each with the number of steps up to it. */

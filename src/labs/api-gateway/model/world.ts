@@ -4,7 +4,6 @@ import { createPeers } from '../../../engines/balance.ts'
 import { createLimitChain } from '../../../engines/gateway/limits.ts'
 import { backendMachine } from '../../../engines/gateway/machine.ts'
 import { createPassiveHealth } from '../../../engines/gateway/passive-health.ts'
-import type { AttemptFailure } from '../../../engines/gateway/retry.ts'
 import { createRetryBudget, type RetryBudgetPolicy, retryBudgetPolicies } from '../../../engines/retry-budget.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
@@ -82,6 +81,9 @@ function firstWatched(params: GatewayParams): number {
   return faulty < 0 ? Math.min(2, params.backends - 1) : faulty
 }
 
+/** Why an attempt failed. A healthy backend with a queue is an `overload`, and one without is only `late`. */
+export type Obstacle = Exclude<GatewayRequest['met'], 'healthy'> | 'overload' | 'late'
+
 /** Creates an available backend. `changedBy` is the event that last changed its condition. */
 export const createBackend = (condition: GatewayParams['backend1']) => ({
   condition,
@@ -90,8 +92,9 @@ export const createBackend = (condition: GatewayParams['backend1']) => ({
   since: 0,
   crashedUntil: 0,
   changedBy: 0,
-  /** Why its latest attempt failed. `overload` is a timeout or a rejection by a healthy backend with a queue. */
-  lastFailure: 'error' as AttemptFailure | 'overload',
+  /** Why and when an attempt last failed there. */
+  lastFailure: 'fails' as Obstacle,
+  failedAt: NaN,
 })
 
 /** Creates an idle gateway. In the request kit, each request is a parent call and each attempt is a child call. */

@@ -1,0 +1,115 @@
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { createExplainers, type DecisionEvidence, type Inquiry } from '../../../contract/account.ts'
+import { blameReasons, type Reason } from '../../../kits/reasons.ts'
+import { describeLastAttempt, describeThreshold, findRequest } from '../diagrams/moves.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import type { GatewayRequest } from '../model/request.ts'
+import { type GatewayEvent, type GatewayWorld, SLOW_THRESHOLD } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+import { limit, newTokens } from './causes.ts'
+import { idle, slow } from './index.ts'
+import { listFloods, listPoolReasons } from './reasons.ts'
+
+type GatewayInquiry = Inquiry<typeof params, GatewayWorld, GatewayEvent>
+
+const { backend, breaker, gates, tries, users } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, GatewayWorld, GatewayEvent>()
+
+const blame = (effect: string, reasons: readonly Reason<typeof params>[], { present }: GatewayInquiry) =>
+  blameReasons(effect, reasons, present.params)
+
+const sharing = { address: 'for each address', user: 'for each user', global: 'for all clients together' }
+
+/** States the limit that applied at a stage. A learner's class has none. */
+function describeLimit({ limitChains: { after, before } }: GatewayWorld, stage: string | undefined) {
+  const found = [...before.limits, ...after.limits].find(({ name }) => name === stage)
+  return (
+    found &&
+    `The ${found.name} limit allowed ${formatNumber(found.rate)} per second ${sharing[found.name]}, ` +
+      `with a burst of ${formatNumber(found.burst)}.`
+  )
+}
+
+function toEvidence(title: string, requests: readonly GatewayRequest[]): DecisionEvidence {
+  const latest = requests.toSorted((a, b) => a.event - b.event).slice(-3)
+  const items = latest.map(({ number: request, status, steps, event }) => {
+    const tokens = steps.find(({ result }) => result === 'over')?.numbers[0]
+    return { label: `${request}: ${tokens ?? status}`, tone: status === 200 ? 'fine' : 'failed', event } as const
+  })
+  return { title, items }
+}
+
+export const explanations = [
+  explainCaption(idle, () => ({ rule: 'A request counts only once the gateway has responded to it.' })),
+  explainCaption(slow, (_, inquiry) => ({
+    ...blame('Requests were slow', listPoolReasons(inquiry.present), inquiry),
+    rule: `A request counts as slow above ${formatDuration(SLOW_THRESHOLD)}, including its queueing and retries.`,
+  })),
+  explainCaption(limit, ({ stage }, inquiry) => ({
+    ...blame('The bucket ran empty', listFloods(inquiry, stage !== 'user'), inquiry),
+    rule: describeLimit(inquiry.world, stage),
+  })),
+  explainCaption(newTokens, ({ isEarly }, inquiry) => {
+    const { issuerAhead, keysEvery, skew } = inquiry.params
+    const reason: Reason<typeof params> = isEarly
+      ? {
+          clause: `the issuer’s clock was ${formatDuration(issuerAhead)} ahead`,
+          blames: [{ setting: 'issuerAhead', harmless: 0 }],
+        }
+      : { clause: 'the issuer had changed its signing key', blames: [{ act: 'newKey' }] }
+    return {
+      ...blame('New tokens got 401', [reason], inquiry),
+      rule: isEarly
+        ? `The gateway accepted a token only up to ${formatDuration(skew)} before it became valid.`
+        : `The gateway fetches keys only every ${formatDuration(keysEvery)}.`,
+    }
+  }),
+  defineEvent([gates.beforeRefused, gates.afterRefused], {
+    account({ values }, inquiry) {
+      const request = findRequest(inquiry.world, values.request)
+      const stage = request?.steps.find(({ result }) => result === 'over')?.gate
+      const isShared = stage !== 'user' || request?.sender !== 'user'
+      return { ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry), rule: describeLimit(inquiry.world, stage) }
+    },
+  }),
+  defineEvent([gates.overloaded], {
+    account({ values }, inquiry) {
+      const isCrowded = findRequest(inquiry.world, values.request)?.steps.at(-1)?.result === 'crowded'
+      return {
+        ...blame('Requests piled up', isCrowded ? listPoolReasons(inquiry) : listFloods(inquiry, true), inquiry),
+        rule: isCrowded
+          ? `The gateway held its maximum of ${formatCount(inquiry.params.maxRequests, 'requests')}, and rejected further ones with 503.`
+          : `Signature checks of ${formatDuration(inquiry.params.verifyCost)} each had queued for too long, so the gateway rejected requests with 503.`,
+      }
+    },
+  }),
+  defineEvent([tries.fails, tries.timesOut, tries.givesUp, tries.noBudget, tries.nobody], {
+    account({ values }, inquiry) {
+      const request = findRequest(inquiry.world, values.request)
+      return {
+        ...blame('Attempts failed', listPoolReasons(inquiry), inquiry),
+        rule: request && `For request ${formatNumber(request.number)}, ${describeLastAttempt(request)}.`,
+      }
+    },
+  }),
+  defineEvent([backend.barred, breaker.barred], {
+    account: ({ values }, inquiry) => ({
+      ...blame('Attempts failed', listPoolReasons(inquiry, values.backend), inquiry),
+      rule: `Backend ${values.backend} was ejected after ${describeThreshold(inquiry.params)}.`,
+    }),
+  }),
+  defineEvent([backend.failsTrial, breaker.failsTrial, backend.panics], {
+    account: ({ values }, inquiry) => blame('Attempts failed', listPoolReasons(inquiry, values.backend), inquiry),
+  }),
+  defineEvent([users.slows], { account: (_, inquiry) => blame('Requests were slow', listPoolReasons(inquiry), inquiry) }),
+  defineEvent([...Object.values(gates), ...Object.values(tries)], {
+    evidence: ({ part }, { world }) =>
+      toEvidence(
+        'Recent requests on this path, with their status or remaining tokens.',
+        Object.values(world.recent).flatMap((requests) => requests.filter(({ edges }) => edges & (1 << part))),
+      ),
+  }),
+  defineEvent([...Object.values(backend), ...Object.values(breaker), ...Object.values(users)], {
+    evidence: (_, { world }) => toEvidence('Recent requests that returned 5xx.', world.recent.failed),
+  }),
+]
