@@ -48,24 +48,24 @@ const noRefresher = defineCaption(
   ({ waiting }: Numbers<'waiting'>) => `Your code lets **no reader refresh**, and ${describeWaiting(waiting)}.`,
 )
 
-const down = defineCaption(
+export const down = defineCaption(
   'down',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   ({ isFailing }: { readonly isFailing: boolean }) =>
     `The database is **down**, ${isFailing ? 'so cache misses fail' : 'but readers still get cached values'}.`,
 )
 
-const crashed = defineCaption(
+export const crashed = defineCaption(
   'crashed',
   'failed',
-  ({ lockLeft, waiting }: Numbers<'lockLeft' | 'waiting'>) =>
-    `The refresher **crashed**, but its lock is held for another ${formatRoundedDuration(lockLeft)}; ` +
+  ({ hasDied, lockLeft, waiting }: Numbers<'lockLeft' | 'waiting'> & { readonly hasDied: boolean }) =>
+    `The ${hasDied ? 'refresher **crashed**' : 'refresh **failed**'}, but its lock is held for another ${formatRoundedDuration(lockLeft)}; ` +
     `${describeWaiting(waiting)}.`,
 )
 
-const manyEntries = defineCaption('load', judgeLoad, (load: Load) => describeLoad(load) + describeSlowReads(load))
+export const manyEntries = defineCaption('load', judgeLoad, (load: Load) => describeLoad(load) + describeSlowReads(load))
 
-const stampede = defineCaption(
+export const stampede = defineCaption(
   'stampede',
   ({ cores, running }) => (running > cores ? 'failed' : 'caution'),
   (figures: Load & Numbers<'copies'> & { readonly isPerServer: boolean }) =>
@@ -91,7 +91,7 @@ const refill = defineCaption(
     describeSlowReads(figures),
 )
 
-const hits = defineCaption(
+export const hits = defineCaption(
   'hits',
   judgeLoad,
   (figures: Load & { readonly refreshesEarly: boolean; readonly isTtlLong: boolean }) => {
@@ -108,7 +108,7 @@ const hits = defineCaption(
   },
 )
 
-const failedReads = defineCaption(
+export const failedReads = defineCaption(
   'failedReads',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   ({ failed }: Numbers<'failed'> & { readonly isFailing: boolean }) => `${formatCount(failed, 'reads')} failed so far.`,
@@ -121,8 +121,9 @@ export function caption(run: HerdRunState): Caption {
   if (fault) return fault
   const summary = describeCache(run)
   if (!isRecentFailure(run.now - failedAt)) return summary
-  // A stampede's readers time out without taking an edge, and its duplicates are the cause.
-  const event = summary.kind === 'stampede' ? summary.event : (run.latest(read.givesUp, read.fails) ?? summary.event)
+  // A reader that runs its own query times out without taking an edge.
+  const failure = run.latest(read.givesUp, read.fails)
+  const event = failure?.time === failedAt && summary.event?.part !== refresh.repeats ? failure : summary.event
   return joinCaptions(summary, failedReads({ failed: reads.failed, isFailing: failing }, event))
 }
 
@@ -141,13 +142,13 @@ function describeFault({ latest, now, world }: HerdRunState): Caption | undefine
     return down({ isFailing: failing }, failing ? latest(read.fails, read.givesUp) : latest(read.hits, read.getsOld))
   const lockLeft = world.audit.until[0]! - now
   return isSingle && state === 'absent' && cache.running[0] === 0 && lockLeft > 0
-    ? crashed({ lockLeft, waiting }, latest(read.fails))
+    ? crashed({ lockLeft, waiting, hasDied: world.refreshFailure === 'died' }, latest(read.fails))
     : undefined
 }
 
 /** Returns the latest duplicate query, until its stampede has been over for a while or a refresh has needed none. */
 function findStampede({ latest, now, world }: HerdRunState): Occurrence<'copies'> | undefined {
-  const duplicate = latest<'copies'>(refresh.repeats)
+  const duplicate = latest(refresh.repeats)
   if (!duplicate) return undefined
   const { filledAt, from } = world.trace.herd
   const isCurrent =

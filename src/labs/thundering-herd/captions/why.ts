@@ -1,117 +1,114 @@
-import { formatCount, formatDuration, formatEventTime, formatNumber } from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { createExplainers, type Inquiry } from '../../../contract/account.ts'
+import { findRecent, type RunState } from '../../../contract/run-state.ts'
+import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { coreSpeed } from '../model/reads.ts'
 import type { HerdEvent, HerdWorld } from '../model/world.ts'
-import type { params } from '../params.ts'
-import { formatQueries } from './index.ts'
+import { params } from '../params.ts'
+import { crashed, down, failedReads, formatQueries, hits, manyEntries, stampede } from './index.ts'
 
+type HerdRunState = RunState<typeof params, HerdWorld>
 type HerdInquiry = Inquiry<typeof params, HerdWorld, HerdEvent>
+type HerdReason = Reason<typeof params>
 
 const { entry, read, refresh } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, HerdWorld, HerdEvent>()
 
-const formatQueryTime = ({ rules }: HerdWorld): string => formatDuration(rules.recomputeTime / coreSpeed(rules))
+const queryTime = ({ rules }: HerdWorld): number => rules.recomputeTime / coreSpeed(rules)
 
-/** Says why the latest refresh began. */
-function describeTrigger({ latest, world: { trace } }: HerdInquiry): string {
-  const { from, state } = trace.history.findLast((each) => each.from <= trace.herd.from) ?? trace.history[0]!
-  if (state === 'fresh') return `The key became due for an early refresh at ${formatEventTime(trace.herd.from)}.`
-  const isDeleted = latest(entry.drops, entry.dropsStale)?.time === from
-  return `The key ${isDeleted ? 'was deleted' : 'expired'} at ${formatEventTime(from)}.`
+const refreshFailures: Readonly<Record<HerdWorld['refreshFailure'], HerdReason>> = {
+  down: { clause: 'the database was down', blames: [{ setting: 'database', harmless: 'up' }], ended: 'The database has since recovered.' },
+  died: { clause: 'a refresher crashed', blames: [{ act: 'kill' }, { setting: 'crashShare', harmless: 0 }] },
+  error: { clause: 'queries failed', blames: [{ act: 'killAll' }, { setting: 'errorShare', harmless: 0 }] },
 }
 
-function describeMissingLock({ world: { rules } }: HerdInquiry): string {
+/** Blames a recently failed refresh, and what brought readers during the latest one. */
+function blame(effect: string, run: HerdRunState, { present }: HerdInquiry) {
+  const { crowdAt, refreshFailure, rules, trace } = run.world
+  // At this many clients, a read arrives during one query in ten.
+  const few = Math.max(1, Math.floor(rules.readEvery / queryTime(run.world) / 10))
+  const reasons: readonly (HerdReason | false | undefined)[] = [
+    findRecent(run, rules.lockTtl + rules.patience, read.fails) && refreshFailures[refreshFailure],
+    crowdAt >= trace.herd.from && { clause: 'every client read the key at once', blames: [{ act: 'stampede' }, { act: 'crowd' }] },
+    {
+      clause: `reads arrived at ${formatQuantity(rules.arrivalRate, '/s')} during a query of ${formatDuration(queryTime(run.world))}`,
+      blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
+    },
+  ]
+  return blameReasons(effect, reasons, present.params)
+}
+
+/** Says why no lock stopped the reader of this event. */
+function describePermit({ findEarlier, now, world: { rules } }: HerdInquiry): string {
+  if (findEarlier([read.queries, read.bypasses], ({ time }) => time === now)?.part === read.bypasses) return 'After their lock wait timeout'
   if (rules.scope === 'none') return 'Without request coalescing'
   if (rules.guards !== 'all' && rules.scope !== 'lease') return `With a lock only for ${rules.guards} entries`
-  if (rules.scope === 'process') return 'With coalescing only within each server'
-  return rules.followerPatience > 0 && rules.followerPatience < rules.lockTtl
-    ? `With a lock wait timeout of ${formatDuration(rules.followerPatience)}`
-    : `With a lock that expires after ${formatDuration(rules.lockTtl)}`
+  return rules.scope === 'process' ? 'With coalescing only within each server' : 'With no lock held for the running query'
 }
 
-function explainStampede(inquiry: HerdInquiry, copies: number): string {
-  const { rules } = inquiry.world
-  const slowdown = rules.databaseKind === 'shared' ? 'slow each other down on' : 'queue for'
-  const cost = copies > rules.cores ? `, and these ${slowdown} the database’s ${formatCount(rules.cores, 'cores')}` : ''
-  return (
-    `${describeTrigger(inquiry)} Recomputing it takes ${formatQueryTime(inquiry.world)} on an idle database, and ` +
-    `meanwhile reads keep arriving at ${formatNumber(rules.arrivalRate)} per second. ${describeMissingLock(inquiry)}, ` +
-    `${formatNumber(copies)} readers each started the same query${cost}.`
-  )
-}
-
-function explainLoss({ now, occurrence, world }: HerdInquiry): string {
-  const { cache, rules, watched } = world
-  const result =
-    occurrence!.part === entry.ages
-      ? `Readers get the stale value for up to ${formatDuration(rules.grace)} while it is refreshed.`
-      : `Readers have no value until a query finishes, which takes ${formatQueryTime(world)} on an idle database.`
-  if (occurrence!.part === entry.drops || occurrence!.part === entry.dropsStale)
-    return `A write or purge deleted the key, so even its stale value is gone. ${result}`
-  const refreshing =
-    cache.running[watched]! > 0
-      ? ', before its refresh had finished'
-      : rules.early === 'never'
-        ? ', and early refresh is off'
-        : ', with no early refresh running'
-  return (
-    `The value expired ${formatDuration(Math.round(now - cache.storedAt[watched]!))} after it was ` +
-    `stored${refreshing}. ${result}`
-  )
-}
-
-function explainFailure({ caption, occurrence, world: { rules } }: HerdInquiry): string | undefined {
-  if (rules.database === 'down')
-    return 'The database is down, so every query fails. The cache has no value that it may serve instead, so the read fails too.'
-  if (hasKind(caption, 'crashed'))
-    return (
-      'The reader that held the lock ended without storing a value or releasing the lock. ' +
-      `No other reader may query until its lock TTL of ${formatDuration(rules.lockTtl)} runs out.`
-    )
-  if (occurrence!.part !== read.givesUp) return undefined
-  return (
-    'The cache had no usable value, and another reader held the lock. ' +
-    `This reader failed after ${formatDuration(Math.round(occurrence!.values['waited']!))} without a result from that refresh.`
-  )
-}
-
-function explainLoad({ caption, world }: HerdInquiry): string {
-  const { cache, queries, rules } = world
-  const entries = cache.state.length
-  const subject = entries > 1 ? `Each of the ${formatNumber(entries)} cache entries` : 'The key'
-  return (
-    `${subject} needs a query to refresh it, ` +
-    `which takes ${formatQueryTime(world)} on a core of its own. ` +
-    `With this one, the database had ${formatQueries(queries.used)} for ${formatCount(rules.cores, 'cores')}.` +
-    (hasKind(caption, 'failedReads') ? ` A read fails once it has waited ${formatDuration(rules.patience)}.` : '')
-  )
-}
-
-/** Tells why queries were duplicated, the key was lost, or a read failed. */
-export function account(inquiry: HerdInquiry): string | undefined {
-  const { caption, occurrence, world } = inquiry
-  if (hasKind(caption, 'down') && !caption!.figures!['isFailing'])
-    return 'The database is down, so the value cannot be refreshed. Reads succeed only while the cached value may be served.'
-  switch (occurrence?.part) {
-    case undefined:
-      return 'The cache starts with a fresh value, and no read has needed the database yet.'
-    case refresh.repeats:
-      return explainStampede(inquiry, occurrence.values['copies']!)
-    case entry.expires:
-    case entry.ages:
-    case entry.graceEnds:
-    case entry.drops:
-    case entry.dropsStale:
-      return explainLoss(inquiry)
-    case read.fails:
-    case read.givesUp:
-      return explainFailure(inquiry)
-    case read.storesOutdated:
-      return (
-        `A query read version ${occurrence.values['stored']}, and a write changed the data before it finished. ` +
-        `No lease stopped it from storing that result, which stays cached for up to ${formatDuration(world.rules.ttl)}.`
-      )
-    default:
-      return caption && occurrence?.part === read.queries ? explainLoad(inquiry) : undefined
+function explainDuplicates(copies: number, inquiry: HerdInquiry) {
+  const { causes, present } = blame('Many readers needed a refresh', inquiry, inquiry)
+  const { scope } = inquiry.present.world.rules
+  const change = `Request coalescing is now “${params.scope.options[scope].label}”.`
+  return {
+    causes,
+    rule: `${describePermit(inquiry)}, ${formatNumber(copies)} readers each started the same query.`,
+    present: scope === inquiry.world.rules.scope ? present : change,
   }
 }
+
+const describeRefill = ({ present: { world } }: HerdInquiry): string | undefined =>
+  world.trace.history.at(-1)!.state === 'fresh' ? 'A query has since refilled the key.' : undefined
+
+export const explanations = [
+  explainCaption(stampede, ({ copies }, inquiry) => explainDuplicates(copies, inquiry)),
+  explainCaption(down, (_, { present }) => ({
+    ...blameReasons('No refresh could succeed', [refreshFailures.down], present.params),
+    rule: 'A read succeeds only while the cache has a value that it may serve.',
+  })),
+  explainCaption(crashed, (_, { present }) => ({
+    ...blameReasons('The lock was not released', [refreshFailures[present.world.refreshFailure]], present.params),
+    rule: 'No other reader may query until the lock’s TTL runs out.',
+  })),
+  explainCaption(failedReads, (_, inquiry) => {
+    const { failedAt, timeout } = inquiry.present.world
+    return {
+      ...blame('Reads failed', inquiry.present, inquiry),
+      rule:
+        timeout.at === failedAt
+          ? `A read timed out after ${formatDuration(timeout.after)} without a value.`
+          : 'A read failed when neither a query nor the cache had a value for it.',
+    }
+  }),
+  defineEvent([refresh.repeats], { account: ({ values }, inquiry) => explainDuplicates(values.copies, inquiry) }),
+  defineEvent([entry.expires, entry.ages, entry.graceEnds], {
+    account({ part }, inquiry) {
+      const { cache, watched } = inquiry.world
+      const age = formatDuration(Math.round(inquiry.now - cache.storedAt[watched]!))
+      const refreshing = cache.running[watched]! > 0 ? 'before its refresh had finished' : 'with no refresh running'
+      return {
+        rule: `The value ${part === entry.ages ? 'went stale' : 'expired'} ${age} after it was stored, ${refreshing}.`,
+        present: describeRefill(inquiry),
+      }
+    },
+  }),
+  defineEvent([entry.drops, entry.dropsStale], { account: (_, inquiry) => ({ present: describeRefill(inquiry) }) }),
+  defineEvent([read.fails, read.givesUp], { account: (_, inquiry) => blame('Reads failed', inquiry, inquiry) }),
+  defineEvent([read.storesOutdated], {
+    account: ({ values }) => ({
+      causes: [{ blames: [{ act: 'write' }], text: 'A write changed the data while a query was running.' }],
+      rule: `No lease stopped that query from storing version ${values.stored}, although the database had version ${values.current}.`,
+    }),
+  }),
+  defineEvent([read.queries], {
+    account: (_, { caption, world }) =>
+      caption && {
+        rule:
+          `A query takes ${formatDuration(queryTime(world))} on a core of its own, and the database ` +
+          `had ${formatQueries(world.queries.used)} for ${formatCount(world.rules.cores, 'cores')}.`,
+      },
+  }),
+  explainCaption(hits, (_, { occurrence }) => (occurrence ? undefined : { rule: 'The cache starts with a fresh value.' })),
+  explainCaption(manyEntries, (_, { occurrence }) => (occurrence ? undefined : { rule: 'The cache starts with fresh values.' })),
+]

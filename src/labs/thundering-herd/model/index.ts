@@ -44,6 +44,7 @@ function invalidateLeases(
 function timeOut(world: HerdWorld, ctx: HerdContext): void {
   const { first } = world.waiting
   const due = () => (first[0] === NONE ? Infinity : world.readers.since[first[0]!]! + world.rules.patience)
+  if (due() <= ctx.now) world.timeout = { at: ctx.now, after: world.rules.patience }
   while (due() <= ctx.now) failRead(world, first[0]!, ctx)
   setAlarm(world.alarms.timeout, 0, due(), { type: 'timeout' }, ctx)
 }
@@ -99,6 +100,7 @@ export const model: Model<HerdParams, HerdWorld, HerdEvent, (typeof streams)[num
       startCacheRead(world, key, attempt, ctx)
     },
     crowd(world, { arrived, spread }, ctx) {
+      world.crowdAt = ctx.now
       startCacheRead(world, ctx.random.routing.below(world.rules.keys), 1, ctx)
       const left = world.rules.clients - arrived - 1
       if (left <= 0) return

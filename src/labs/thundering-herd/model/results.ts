@@ -31,6 +31,7 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
   const lock = queries.lock[row]!
   const reader = queries.reader[row]!
   const succeeded = result === 'value'
+  if (!succeeded) world.refreshFailure = result === 'error' && rules.database === 'down' ? 'down' : result
   const stored = succeeded && storeResult(world, row, ctx)
   const respond = (to: number): void =>
     succeeded ? serveRead(world, to, queries.version[row]!, queries.since[row]!, ctx) : serveStaleOrFail(world, to, ctx)

@@ -108,6 +108,12 @@ export function createWorld(values: HerdParams) {
     failing: false,
     /** When a read last failed, or NaN if none has. */
     failedAt: NaN,
+    /** When a read last timed out, and the timeout that applied. */
+    timeout: { at: NaN, after: 0 },
+    /** Why a refresh last failed. */
+    refreshFailure: 'error' as 'down' | 'died' | 'error',
+    /** When the latest read of a flash crowd arrived, or NaN. */
+    crowdAt: NaN,
     /** When a slow read last ended, or NaN if none has. */
     slowAt: NaN,
     /** First query number and peak concurrency since the database was last idle. */
