@@ -2,7 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { caption, describeEvent } from './captions/index.ts'
-import { account } from './captions/why.ts'
+import { explanations } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
@@ -62,7 +62,7 @@ const lab = defineLab({
   dials: ['uploads', 'lostOnWay'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
-  account,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

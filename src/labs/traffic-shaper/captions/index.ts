@@ -11,6 +11,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperEvent } from '../model/index.ts'
 import {
   CALLS,
+  connections,
   drainSpeed,
   FULL_PACKET_BYTES,
   getClassifierField,
@@ -56,7 +57,7 @@ const describeThroughput = ({ served }: Numbers<'served'>): string =>
 const describeWait = ({ callP99 }: Numbers<'callP99'>): string =>
   Number.isNaN(callP99) ? 'did not arrive' : `waited up to ${formatDuration(callP99)}`
 
-const bursting = defineCaption(
+export const bursting = defineCaption(
   'bursting',
   'caution',
   (figures: Numbers<'served' | 'shapedRate'>) =>
@@ -67,7 +68,7 @@ const bursting = defineCaption(
 /** `guaranteed` is set if HTB's guarantees exceed its root rate, and `burst` if a burst explains the backlog. */
 type ModemCause = Numbers<'shapedRate'> & Partial<Numbers<'guaranteed' | 'burst'>> & { readonly isHtb: boolean }
 
-const modemBacklog = defineCaption('modemBacklog', judgeByCalls, (figures: Calls & ModemCause & Numbers<'inModem'>) => {
+export const modemBacklog = defineCaption('modemBacklog', judgeByCalls, (figures: Calls & ModemCause & Numbers<'inModem'>) => {
   const { burst, guaranteed, inModem, isHtb, shapedRate } = figures
   const holds = `The modem holds **${formatDuration(inModem)}** of packets.`
   if (guaranteed !== undefined) return `${holds} The guarantees add up to ${formatNumber(guaranteed)} Mbit/s.`
@@ -78,35 +79,35 @@ const modemBacklog = defineCaption('modemBacklog', judgeByCalls, (figures: Calls
   )
 })
 
-const sharedQueue = defineCaption(
+export const sharedQueue = defineCaption(
   'sharedQueue',
   judgeByCalls,
   ({ backlog }: Calls & Numbers<'backlog'>) =>
     `The queue holds **${formatDuration(backlog)}** of packets. Every voice packet waits behind them.`,
 )
 
-const rateLimited = defineCaption(
+export const rateLimited = defineCaption(
   'rateLimited',
   judgeByCalls,
   (figures: Calls & Numbers<'served' | 'overLimit'>) =>
     `${describeThroughput(figures)}. The rate limit has dropped ${formatCount(figures.overLimit, 'packets')}.`,
 )
 
-const windowLimited = defineCaption(
+export const windowLimited = defineCaption(
   'windowLimited',
   judgeByCalls,
   (figures: Calls & Numbers<'served'>) =>
     `${describeThroughput(figures)}. Each upload fills its **3 MB socket buffer** in one round trip, so the link is not full.`,
 )
 
-const starved = defineCaption(
+export const starved = defineCaption(
   'starved',
   judgeByCalls,
   ({ starvedClass }: Calls & { readonly starvedClass: string }) =>
     `The “${starvedClass}” class is **starved**: it gets far less than its fair share of the link.`,
 )
 
-const degraded = defineCaption(
+export const degraded = defineCaption(
   'degraded',
   judgeByCalls,
   (figures: Calls & Numbers<'callP99' | 'quality'> & { readonly isByLoss: boolean }) => {
@@ -117,20 +118,20 @@ const degraded = defineCaption(
   },
 )
 
-const video = defineCaption('video', 'caution', (figures: Numbers<'filmP99'> & { readonly isShort: boolean }) =>
+export const video = defineCaption('video', 'caution', (figures: Numbers<'filmP99'> & { readonly isShort: boolean }) =>
   figures.isShort
     ? 'The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.'
     : `The **video is delayed**: its packets waited up to ${formatDuration(figures.filmP99)} for their turn.`,
 )
 
-const pageLoaded = defineCaption(
+export const pageLoaded = defineCaption(
   'pageLoaded',
   'fine',
   (figures: Numbers<'pageTime' | 'callP99'>) =>
     `The last page took **${formatDuration(figures.pageTime)}**. Voice packets ${describeWait(figures)}.`,
 )
 
-const flowing = defineCaption(
+export const flowing = defineCaption(
   'flowing',
   'fine',
   (figures: Numbers<'served' | 'callP99' | 'shapedRate'> & Readonly<Record<'isShaped' | 'isAtLimit', boolean>>) => {
@@ -178,6 +179,12 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
   return isAtMaximum && maxRate < drainSpeed(values) && routerDelay(world, values) < values.roundTrip / 10
 }
 
+/** Whether a type's uploads all began within the second over which throughput is measured. */
+function isStarting({ transfers }: ShaperWorld, type: number, now: Millis): boolean {
+  const uploads = transfers.filter((each, index) => each?.remaining === Infinity && connections[index]!.type === type)
+  return uploads.length > 0 && uploads.every((each) => now - each!.began < 1000)
+}
+
 /** Describes the link, and how the scheduler treats traffic that competes with the calls. */
 export function caption(run: ShaperRunState): Caption {
   const link = describeQueues(run) ?? describeTraffic(run)
@@ -219,18 +226,15 @@ function describeTraffic(run: ShaperRunState): Caption {
   const sent = latest(packet.chosen)
   const capacity = drainSpeed(values)
   const type = throughputByType(world, values, now, capacity).findIndex(
-    ({ fair, gets }) => now >= 1000 && fair > 1 && gets < fair / 20,
+    ({ fair, gets }, each) => now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now),
   )
   if (type >= 0) return starved({ areCallsGood, starvedClass: trafficNames[type]! }, sent)
   const isByLoss = callP99 < 50 && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
-  if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_NOTICE, quality.recovers))) {
-    const drop =
-      values.lostOnWay > 0 ? latest(packet.lost) : latest(packet.full, packet.late, packet.modemFull, packet.overLimit)
+  if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_NOTICE, quality.recovers)))
     return degraded(
       { areCallsGood, callP99, quality: world.calls.quality, isByLoss },
-      (isByLoss ? drop : undefined) ?? sent,
+      isByLoss ? latest(packet[world.voiceDrop]) : sent,
     )
-  }
   const isShort = getVideoShortfall(world, now) > 0
   const lag = getVideoLag(world, now)
   if (isShort || lag > 0) return video({ isShort, filmP99: percentile(world.waits[VIDEO]!, 0.99, now, 1000) }, sent)

@@ -1,117 +1,101 @@
-import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { createExplainers } from '../../../contract/account.ts'
+import { findRecent, type RunState } from '../../../contract/run-state.ts'
 import { GOOD_MOS, RECOVERED_DELAY } from '../../../engines/call-quality.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
+import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperEvent } from '../model/index.ts'
-import {
-  CALLS,
-  drainSpeed,
-  getClassifierField,
-  linkSpeed,
-  MBIT,
-  rootRate,
-  type ShaperWorld,
-  trafficNames,
-  VIDEO,
-} from '../model/world.ts'
-import { params } from '../params.ts'
-import { drainTime, modemDelay, throughputByType } from '../probes.ts'
+import { drainSpeed, getClassifierField, linkSpeed, MBIT, MISLABELLED, type ShaperWorld, trafficNames, UPLOADS, VIDEO } from '../model/world.ts'
+import { params, type ShaperParams } from '../params.ts'
+import { bursting, degraded, flowing, modemBacklog, pageLoaded, rateLimited, sharedQueue, starved, video, windowLimited } from './index.ts'
 
-type ShaperInquiry = Inquiry<typeof params, ShaperWorld, ShaperEvent>
+type ShaperRunState = RunState<typeof params, ShaperWorld>
 
 const { calls: quality, packet } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, ShaperWorld, ShaperEvent>()
+
+/** Packets that were offered this long ago can still be queued. */
+const BACKLOG_SPAN: Millis = 5000
 
 const formatSpeed = (bytesPerMillisecond: number): string => formatQuantity(bytesPerMillisecond / MBIT, 'Mbit/s')
 
-/** Says who competes for the link. */
-function describeDemand({ now, params: values, world }: ShaperInquiry): string {
-  const capacity = formatSpeed(drainSpeed(values))
-  const uploads = values.uploads + values.uploadsB
-  const greedy = [
-    uploads > 0 && formatCount(uploads, 'uploads'),
-    values.mislabelled === 'uploads' && 'two uploads marked as voice',
+const lossy: Reason<typeof params> = {
+  clause: 'the network lost packets after the router',
+  blames: [{ setting: 'lostOnWay', harmless: 0 }],
+  ended: 'The packet loss has since stopped.',
+}
+
+/** Blames the losses and the competing senders of the last seconds. A type of traffic is not blamed for its own harm. */
+function blame(effect: string, run: ShaperRunState, present: ShaperParams, victim?: number) {
+  const competes = (type: number): boolean => type !== victim && rateOf(run.world.flows.offered, type, BACKLOG_SPAN, run.now) > 0
+  const reasons: readonly (Reason<typeof params> | false | undefined)[] = [
+    competes(MISLABELLED) && {
+      clause: 'a sender marked its bulk traffic as voice',
+      blames: [{ setting: 'mislabelled', harmless: 'none' }],
+      ended: 'The mislabelled sender has since stopped.',
+    },
+    competes(UPLOADS) && {
+      clause: 'uploads kept raising their rate until the link was full',
+      blames: [{ setting: 'uploads', harmless: 0 }, { setting: 'uploadsB', harmless: 0 }],
+      ended: 'The uploads have since stopped.',
+    },
+    run.params.halfSpeed && { clause: 'the link ran at half speed', blames: [{ setting: 'halfSpeed', harmless: false }] },
+    findRecent(run, 1000, packet.lost) && lossy,
+    competes(VIDEO) && { clause: 'video took its share of the link', blames: [{ setting: 'films', harmless: 0 }] },
   ]
-  if (greedy.some(Boolean))
-    return (
-      `The router can send ${capacity}, and TCP keeps raising the rate of ` +
-      `${greedy.filter(Boolean).join(' and ')} until packets are dropped.`
-    )
-  const offered = trafficNames.reduce((sum, _, type) => sum + rateOf(world.flows.offered, type, 1000, now), 0)
-  return `The senders offer ${formatSpeed(offered)}, and the router can send ${capacity}.`
+  return blameReasons(effect, reasons, present)
 }
 
-/** Says where packets wait, and which share a queue with the calls. */
-function describeQueueing({ caption, params: values, world }: ShaperInquiry): string {
-  if (hasKind(caption, 'modemBacklog') || (!caption && world.modem.size > 0))
-    return (
-      `The router hands packets on faster than the ${formatSpeed(linkSpeed(values))} link carries them, so ` +
-      `${formatDuration(modemDelay(world, values))} of them wait in the modem, where voice has no priority.`
-    )
+/** States how the scheduler shares the link. */
+function describeScheduler(values: ShaperParams): string {
   const field = getClassifierField(values)
-  const backlog = formatDuration(Math.round(drainTime(world, values)))
-  if (field === undefined) return `FIFO keeps all traffic in one queue, which takes ${backlog} to drain.`
+  if (field === undefined) return `FIFO keeps all traffic in one queue, which drains at ${formatSpeed(drainSpeed(values))}.`
   const scheduler = `“${params.scheduler.options[values.scheduler].label}”`
-  if (field === 'mark' && values.mislabelled !== 'none')
-    return `${scheduler} trusts the marks, so the mislabelled packets share the voice queue and its place in the schedule.`
-  const queues = { mark: 'traffic type', household: 'household', connection: 'connection' }[field]
-  if (values.scheduler === 'priority')
-    return `${scheduler} sends from a ${queues}’s queue only while all higher ones are empty.`
-  const sharing = values.scheduler === 'htb' ? 'by guarantees and ceilings' : 'by turns, whatever each one needs'
-  return `${scheduler} keeps a queue for each ${queues}, and shares the link ${sharing}.`
+  const queues = { mark: 'marked traffic type', household: 'household', connection: 'connection' }[field]
+  if (values.scheduler === 'priority') return `${scheduler} sends from the queue of a ${queues} only while all higher ones are empty.`
+  const sharing = values.scheduler === 'htb' ? 'by guarantees and ceilings' : 'by turns'
+  return `${scheduler} keeps a queue for each ${queues}, and shares ${formatSpeed(drainSpeed(values))} ${sharing}.`
 }
 
-function describeCalls({ caption, now, world: { calls, flows } }: ShaperInquiry): string {
-  if (Number.isNaN(calls.quality)) return ''
-  const score = (caption?.figures?.['quality'] as number | undefined) ?? calls.quality
-  const isLate = calls.state !== 'good' && score >= GOOD_MOS && calls.wait > RECOVERED_DELAY
-  const dropped = rateOf(flows.dropped, CALLS, 1000, now)
-  const lost = dropped / (dropped + rateOf(flows.delivered, CALLS, 1000, now))
-  const waited = Number.isNaN(calls.wait) ? 'were not sent' : `waited up to ${formatDuration(calls.wait)}`
-  return (
-    `In the last second, voice packets ${waited}${lost > 0 ? ` and ${formatPercent(lost)} were lost` : ''}. ` +
-    (isLate
-      ? `Calls count as degraded until that wait is back within ${formatDuration(RECOVERED_DELAY)}.`
-      : `Call quality is ${formatNumber(score)}, and a good call needs ${GOOD_MOS}.`)
-  )
-}
+const explainSharing = (effect: string, present: ShaperRunState, victim?: number) => ({
+  ...blame(effect, present, present.params, victim),
+  rule: describeScheduler(present.params),
+})
 
-function describeShare({ now, params: values, world }: ShaperInquiry, type: number): string {
-  const { fair, gets } = throughputByType(world, values, now, drainSpeed(values))[type]!
-  const wanted =
-    type === VIDEO
-      ? `sends ${formatSpeed(rateOf(world.flows.offered, type, 1000, now))}`
-      : `has a fair share of ${formatQuantity(fair, 'Mbit/s')}`
-  return `The “${trafficNames[type]}” class ${wanted}, and ${formatQuantity(gets, 'Mbit/s')} arrive.`
-}
-
-/** Tells how the senders, the scheduler and the network led to delay or loss. */
-export function account(inquiry: ShaperInquiry): string | undefined {
-  const { caption, occurrence, params: values } = inquiry
-  if (!caption && occurrence?.part !== quality.suffers) return undefined
-  if (hasKind(caption, 'bursting'))
-    return (
-      'The bucket filled with tokens while the link was idle. Packets spend them at link speed, ' +
-      `and then get only the refill rate of ${formatQuantity(rootRate(values), 'Mbit/s')}.`
-    )
-  if (hasKind(caption, 'windowLimited'))
-    return (
-      'A sender may have only one socket buffer of data unacknowledged, ' +
-      `and an acknowledgement takes ${formatDuration(values.roundTrip)}.`
-    )
-  if (hasKind(caption, 'rateLimited'))
-    return (
-      `${describeDemand(inquiry)} A packet needs tokens from its type’s bucket. Without them, ` +
-      'a policer drops it and a shaper queues it.'
-    )
-  const starved = trafficNames.indexOf(caption?.figures?.['starvedClass'] as string)
-  const victim = hasKind(caption, 'video') ? VIDEO : starved
-  const result = victim >= 0 ? describeShare(inquiry, victim) : describeCalls(inquiry)
-  const lossy =
-    `The network loses ${formatQuantity(values.lostOnWay, 'share')} of packets after the router, ` +
-    'which no scheduler can prevent.'
-  if (occurrence?.part === packet.lost) return `${lossy} ${result}`
-  return [victim >= 0 && values.lostOnWay > 0 ? lossy : '', describeDemand(inquiry), describeQueueing(inquiry), result]
-    .filter(Boolean)
-    .join(' ')
-}
+export const explanations = [
+  explainCaption(bursting, ({ shapedRate }) => ({
+    rule: `Packets spend the bucket’s saved tokens at link speed, and then get only its refill rate of ${formatQuantity(shapedRate, 'Mbit/s')}.`,
+  })),
+  explainCaption(windowLimited, (_, { present }) => ({
+    rule: `A sender may have only one socket buffer unacknowledged, and an acknowledgement takes ${formatDuration(present.params.roundTrip)}.`,
+  })),
+  explainCaption(rateLimited, () => ({
+    rule: 'A policer drops a packet that finds no tokens in its type’s bucket, and a shaper queues it.',
+  })),
+  explainCaption(modemBacklog, (_, { present }) => ({
+    ...blame('Packets piled up', present, present.params),
+    rule: `The modem queues, in order of arrival, whatever exceeds the link’s ${formatSpeed(linkSpeed(present.params))}.`,
+  })),
+  explainCaption(sharedQueue, (_, { present }) => explainSharing('Packets piled up', present)),
+  explainCaption(starved, ({ starvedClass }, { present }) => explainSharing('The class fell behind', present, trafficNames.indexOf(starvedClass))),
+  explainCaption(video, (_, { present }) => explainSharing('The video fell behind', present, VIDEO)),
+  explainCaption(degraded, ({ callP99, quality: score }, { occurrence, present }) => {
+    if (occurrence?.part === packet.lost)
+      return {
+        ...blameReasons('Calls suffered', [lossy], present.params),
+        rule: `Call quality is ${formatNumber(score)}, and a good call needs ${GOOD_MOS}.`,
+      }
+    const account = explainSharing('Calls suffered', present)
+    const isRecovering = score >= GOOD_MOS && callP99 > RECOVERED_DELAY && account.present !== undefined
+    return isRecovering ? { ...account, rule: `Calls count as degraded until their delay is within ${formatDuration(RECOVERED_DELAY)}.` } : account
+  }),
+  explainCaption(flowing, (_, { present }) => ({ rule: describeScheduler(present.params) })),
+  explainCaption(pageLoaded, (_, { present }) => ({ rule: describeScheduler(present.params) })),
+  defineEvent([quality.suffers], {
+    account(_, inquiry) {
+      const { causes, present } = blame('Calls suffered', inquiry, inquiry.present.params)
+      return { causes, present: inquiry.present.world.calls.state === 'good' ? 'The calls have since recovered.' : present }
+    },
+  }),
+]

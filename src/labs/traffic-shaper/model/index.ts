@@ -86,6 +86,7 @@ const contextOf = (world: ShaperWorld, ctx: ShaperContext): RouterContext => ({
   },
   onDrop(packet, reason) {
     world.packets[reason] += 1
+    if (getTrafficType(packet) === CALLS) world.voiceDrop = reason
     recordOverflow(world, reason, packet.id, ctx)
     recordActivity(world.drops, DROP_SITES[reason], ctx.now)
     add(world.flows.dropped, getTrafficType(packet), packet.bytes, ctx.now)

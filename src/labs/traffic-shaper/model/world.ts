@@ -186,6 +186,8 @@ export const createWorld = (values: ShaperParams) => ({
   }[],
   packets: { sent: 0, delivered: 0, reordered: 0, overLimit: 0, full: 0, late: 0, modemFull: 0, lost: 0 },
   drops: createActivityLog(),
+  /** Why a voice packet was last dropped. */
+  voiceDrop: 'lost' as keyof typeof DROP_SITES,
   lastDelivered: [] as number[],
   waits: [createLatencies(4096), createLatencies()],
   pageTimes: createLatencies(),
