@@ -1,3 +1,4 @@
+import { selectExplanations } from '../../../src/contract/account.ts'
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
@@ -115,7 +116,10 @@ describe('causes', () => {
     const run = begin({ connectionErrors: 0 }, outage)
     run.observer = { onPart: (part) => part === circuitBreaker.partRegistry.parts.machine.opens && run.stop() }
     run.advance({ time: 20_000, event: Infinity })
-    const evidence = circuitBreaker.evidence?.(circuitBreaker.partRegistry.parts.machine.opens, runState(run))
+    const { opens } = circuitBreaker.partRegistry.parts.machine
+    const state = runState(run)
+    const [explanation] = selectExplanations(circuitBreaker.explanations!, undefined, opens)
+    const evidence = explanation!.evidence!(state.latest(opens)!, state)
     expect(evidence?.items).toHaveLength(10)
     expect(evidence?.items.filter(({ tone }) => tone === 'failed')).toHaveLength(5)
     expect(evidence?.items.at(-1)).toMatchObject({ tone: 'failed', event: run.number })

@@ -1,3 +1,4 @@
+import { selectExplanations } from '../../../src/contract/account.ts'
 import { expect, test } from 'vitest'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
@@ -127,7 +128,9 @@ test('a clock rollback drains only the naive bucket', () => {
 test('the evidence for a rejection lists recent calls with the bucket’s decisions', () => {
   const run = play(begin({ pattern: 'none', background: 0 }, [{ at: 1000, do: 'burst', with: { calls: 12 } }]), 1000)
   const part = rateLimiting.partRegistry.parts.bucket.refuses
-  const evidence = rateLimiting.evidence?.(part, createRunState(rateLimiting as never, run as never) as never)
+  const state = createRunState(rateLimiting as never, run as never)
+  const explanation = selectExplanations(rateLimiting.explanations!, undefined, part).find((each) => each.evidence)
+  const evidence = explanation!.evidence!(state.latest(part)!, state as never)
   expect(evidence?.items.map(({ tone }) => tone).join(' ')).toBe(`${'fine '.repeat(10)}failed failed`)
   expect(new Set(evidence?.items.map(({ event }) => event))).toEqual(new Set([1]))
 })

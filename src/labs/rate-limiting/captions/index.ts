@@ -8,14 +8,13 @@ import {
   type Millis,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers } from '../../../contract/run-state.ts'
+import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { isWholeSeconds, type LimiterConfigs } from '../model/config.ts'
 import { FIRST_NAIVE_LIMITER, type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
 import { limiterLevel } from '../model/levels.ts'
 import { isLocalCounting } from '../params/distributed.ts'
-import type { LimiterParams } from '../params/index.ts'
 import { showsOnlySelected } from '../params/limits.ts'
 import { nextWindowBoundary } from '../view/curve.ts'
 import { visibleLimiters } from '../view/data.ts'
@@ -57,18 +56,21 @@ export const overloaded = defineCaption(
 
 type Excess = Numbers<'resetAt' | 'gateways'>
 
-/** The limiters whose design lets them exceed their limit. For the shared count, Why tests the possible causes. */
-const excessReasons = {
-  boundary: ({ resetAt }: Excess) => `: the counter reset at ${formatEventTime(resetAt)}`,
-  estimate: () => ': it assumes that the previous window’s calls were evenly spread',
-  bug: () => ': this naive implementation has a deliberate bug',
-  local: ({ gateways }: Excess) => `: each of ${formatNumber(gateways)} gateways counts independently`,
-  unknown: () => '',
+/** Why a limiter can exceed its limit. */
+export const excessReasons = {
+  boundary: ({ resetAt }: Excess) => `the counter reset at ${formatEventTime(resetAt)}`,
+  estimate: () => 'it assumes that the previous window’s calls were evenly spread',
+  bug: () => 'this naive implementation has a deliberate bug',
+  local: ({ gateways }: Excess) => `each of ${formatNumber(gateways)} gateways counts independently`,
+  race: () => 'gateways read the count before others had updated it',
+  sameEntry: () => 'calls with the same timestamp shared one entry',
+  clocks: () => 'entries expired early by the gateways’ own clocks',
+  outage: () => 'gateways failed open while the shared server was down',
 } as const
 
 type Violation = Limiter &
   Excess &
-  Numbers<'peak' | 'peakAt' | 'nominal' | 'window' | 'cost'> & { readonly cause: keyof typeof excessReasons }
+  Numbers<'peak' | 'peakAt' | 'nominal' | 'window' | 'cost'> & { readonly cause: keyof typeof excessReasons | undefined }
 
 export const violation = defineCaption('violation', 'failed', (figures: Violation) => {
   const { cause, cost, limiter, nominal, peak, peakAt, window } = figures
@@ -76,7 +78,7 @@ export const violation = defineCaption('violation', 'failed', (figures: Violatio
   return (
     `${capitalize(nameInSentence(limiter))} allowed ${cost === 1 ? `${units} calls` : `a total cost of ${units}`} in the ` +
     `${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
-    `exceeding its limit of ${formatNumber(nominal)}${excessReasons[cause](figures)}.`
+    `exceeding its limit of ${formatNumber(nominal)}${cause ? `: ${excessReasons[cause](figures)}` : ''}.`
   )
 })
 
@@ -189,17 +191,31 @@ function describeViolation(run: LimiterRunState): Caption | undefined {
   const limiter = lanes[worst]!.key
   const resetAt = limiter === 'fixedWindow' ? nextWindowBoundary(peakAt[worst]! - window, world.rules.at(-1)!) : 0
   const measured = { peak: peak[worst]!, peakAt: peakAt[worst]!, nominal: nominalLimit(settings, worst), resetAt }
+  const allowed = findDecision(run, 'allows')
   return violation(
-    { ...measured, limiter, cause: findExcessCause(settings, limiter), cost, gateways, window },
-    findDecision(run, 'allows'),
+    { ...measured, limiter, cause: findExcessCause(run, limiter), cost, gateways, window },
+    limiter === settings.focus ? allowed : asStandIn(allowed),
   )
 }
 
-function findExcessCause(settings: LimiterParams, limiter: LaneKey): Violation['cause'] {
+/** Lists each way in which the shared count could miss a call since the statistics began. These settings restart them. */
+export const listHazards = ({ params: { clock, member, order }, world: { stats } }: LimiterRunState) =>
+  [
+    stats.hasFailedOpen && ('outage' as const),
+    order === 'readThenAdd' && ('race' as const),
+    member === 'reading' && ('sameEntry' as const),
+    clock === 'gateway' && ('clocks' as const),
+  ].filter((hazard) => hazard !== false)
+
+/** Names the cause of an excess only if there is no other. Why tests several by replay. */
+function findExcessCause(run: LimiterRunState, limiter: LaneKey): Violation['cause'] {
   if (limiter === 'fixedWindow') return 'boundary'
   if (limiter === 'slidingCounter') return 'estimate'
   if (limiterIndex[limiter] >= FIRST_NAIVE_LIMITER) return 'bug'
-  return limiter === 'distributed' && isLocalCounting(settings.order) ? 'local' : 'unknown'
+  if (limiter !== 'distributed') return undefined
+  if (isLocalCounting(run.params.order)) return 'local'
+  const hazards = listHazards(run)
+  return hazards.length === 1 ? hazards[0] : undefined
 }
 
 /** The naive distributed limiter throws on every call when its TTL is not a whole number of seconds. */

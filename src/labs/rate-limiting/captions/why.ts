@@ -12,7 +12,7 @@ import type { LimiterParams, params } from '../params/index.ts'
 import { sustainedRate } from '../view/traffic.ts'
 import { noCalls } from './comparison.ts'
 import { bucketEvidence, countBucketDecisions, countTierDecisions, listCalls, tierEvidence } from './evidence.ts'
-import { badTtl, balanceSet, gcraBacklog, outage, overloaded, tooLarge, unlimited, violation } from './index.ts'
+import { badTtl, balanceSet, excessReasons, gcraBacklog, listHazards, outage, overloaded, tooLarge, unlimited, violation } from './index.ts'
 import { type LimiterRunState, nameInSentence } from './limiters.ts'
 import { queueing, usedUp } from './selected-limiter.ts'
 
@@ -67,6 +67,13 @@ const listArrows = (end: string) => branchKeys.filter((key) => key !== 'outage')
 const describeWait = ({ values: { wait = 0 } }: Occurrence): string =>
   wait > 0 && wait < Infinity ? ` for another ${formatDuration(wait)}` : ''
 
+const remedies = {
+  outage: { setting: 'server', harmless: 'up' },
+  race: { setting: 'order', harmless: 'atomic' },
+  sameEntry: { setting: 'member', harmless: 'unique' },
+  clocks: { setting: 'clock', harmless: 'server' },
+} as const
+
 export const explanations = [
   explainCaption(outage, ({ failsOpen }) => ({
     rule: `A gateway that cannot read the shared count is set to fail ${failsOpen ? 'open' : 'closed'}.`,
@@ -78,26 +85,13 @@ export const explanations = [
     causes: blameLoad(present),
     rule: `The backend can handle ${formatCount(present.params.backendLimit, 'calls')} in one window, and it received ${formatNumber(peak)}.`,
   })),
-  explainCaption(violation, ({ cause, limiter, nominal }, { params: { clock, member, order, skew }, present }) => ({
+  explainCaption(violation, ({ cause, limiter, nominal }, { present }) => ({
     ...blameReasons<typeof params>(
       'Calls went uncounted',
-      cause === 'unknown' && limiter === 'distributed'
-        ? [
-            order === 'readThenAdd' && {
-              clause: 'gateways read the count before others had updated it',
-              blames: [{ setting: 'order', harmless: 'atomic' }],
-            },
-            member === 'reading' && {
-              clause: 'equal timestamps shared one entry',
-              blames: [{ setting: 'member', harmless: 'unique' }],
-            },
-            clock === 'gateway' && {
-              clause: `entries expired early by ${skew === 0 ? 'the gateways’ timestamps' : 'a gateway’s skewed clock'}`,
-              blames: [{ setting: 'clock', harmless: 'server' }],
-            },
-            { clause: 'the shared server was down', blames: [{ setting: 'server', harmless: 'up' }] },
-          ]
-        : [],
+      (limiter === 'distributed' && cause !== 'local' ? listHazards(present) : []).map((hazard) => ({
+        clause: excessReasons[hazard](),
+        blames: [remedies[hazard]],
+      })),
       present.params,
     ),
     rule: `${capitalize(nameInSentence(limiter))} allowed each call that its own count put within the limit of ${formatNumber(nominal)}.`,

@@ -82,8 +82,10 @@ export function handleFirstRoundTrip(world: LimiterWorld, event: RoundTripEvent,
   const config = configOf(world, pending.lane)
   const { cost, server } = ctx.params
   pending.second = 'none'
-  if (server === 'away') applyFailurePolicy(config, decision)
-  else {
+  if (server === 'away') {
+    applyFailurePolicy(config, decision)
+    world.stats.hasFailedOpen ||= decision.allowed && pending.lane === limiterIndex.distributed
+  } else {
     runFirstRoundTrip(config, serverOf(world, pending.lane), pending.key, pending.reading, ctx.now, cost, pending.trip)
     pending.second = decideFromResponse(config, pending.trip, decision)
     updateLevel(world, pending, ctx.now)

@@ -12,6 +12,8 @@ const HISTORY_CAPACITY = 16_384
 export interface LimiterStats {
   since: Millis
   arrived: number
+  /** Whether a gateway has allowed a call without reaching the shared server. */
+  hasFailedOpen: boolean
   /** Allowed and rejected calls per limiter. */
   readonly admitted: Float64Array
   readonly refused: Float64Array
@@ -28,6 +30,7 @@ export interface LimiterStats {
 export const createLimiterStats = (since: Millis): LimiterStats => ({
   since,
   arrived: 0,
+  hasFailedOpen: false,
   admitted: new Float64Array(LIMITER_COUNT),
   refused: new Float64Array(LIMITER_COUNT),
   recent: Array.from({ length: LIMITER_COUNT }, floatRingBuffer),

@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest'
+import { formatStepTitle } from '../../src/contract/step.ts'
+import { readCaption } from '../../src/explain/caption.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
+import { Session } from '../../src/worker/session.ts'
+import { startRun } from '../contract/running.ts'
+
+async function open(id: string, path: string) {
+  const lab = (await loadLab(id))!
+  const link = readLink(`#/${id}/${path}`, [lab])
+  if (link.kind !== 'lab' || link.errors.length > 0) throw new Error(`Invalid link: ${path}`)
+  const { position, scenario } = link.shared
+  const run = startRun(lab, scenario)
+  run.advance(position!)
+  const session = new Session([lab], () => 0)
+  session.handle({ id: 0, kind: 'open', scenario })
+  session.handle({ id: 0, kind: 'go', to: run.position, jump: true, budget: Infinity })
+  const askWhy = () => session.handle({ id: 0, kind: 'why' }).why!.account!.join(' ')
+  return { askWhy, caption: readCaption(lab, run), lab, run, session }
+}
+
+test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: RegExp }]>([
+  [
+    'circuit-breaker',
+    'play?acts=3000:kill&at=4200',
+    { caption: /down\*\*, but no call has timed out/, why: /backend was down.*times out, after 1\.5 s/, never: /succeeded/ },
+  ],
+  [
+    'circuit-breaker',
+    'play?acts=2500:lostAnswers=0.01;3000:arrivalRate=60&at=7000',
+    { why: /more of them arrived than the backend could serve/, never: /lost/ },
+  ],
+  [
+    'circuit-breaker',
+    'play?acts=3000:kill;7000:trip=consecutive&at=7500',
+    { caption: /^5 of the last 10 calls failed/, why: /backend was down/, never: /in a row/ },
+  ],
+  [
+    'rate-limiting',
+    'play?focus=distributed&acts=3000:cut;5000:mend&at=6000',
+    { caption: /failed closed/, why: /server is up again/, never: /reached the \*\*limit/ },
+  ],
+  ['rate-limiting', 'racing?code=correct&clock=gateway&at=6500', { why: /read the count before others had updated it/ }],
+  [
+    'backpressure',
+    'play?acts=3000:stop;8000:capacity=6&at=12000',
+    { caption: /because its limit was lowered/, why: /limit was lowered to 6/, never: /signal|in time/ },
+  ],
+  [
+    'backpressure',
+    'play?acts=3000:reaction=credit;4000:stop&at=10000',
+    { why: /had stopped.*waits for credit/, never: /signal/ },
+  ],
+  [
+    'backpressure',
+    'play?limiter=fixed&initialLimit=8&consumers=32&serviceTime=400&offered=70&at=3000',
+    { caption: /because the concurrency limit kept consumers idle/, why: /let only 8 of the 32/, never: /in time/ },
+  ],
+  [
+    'api-gateway',
+    'play?acts=2500:flaky=0.005;3000:break&at=5500',
+    { why: /backend 3 returned 500/, never: /connection/ },
+  ],
+  [
+    'thundering-herd',
+    'play?acts=2100:stampede&at=2450',
+    { why: /every client read the key at once/, never: /8\/s|per second/ },
+  ],
+])('%s/%s names its true cause', async (id, path, expected) => {
+  const { askWhy, caption } = await open(id, path)
+  const why = askWhy()
+  expect(why).toMatch(expected.why)
+  if (expected.caption) expect(caption.text).toMatch(expected.caption)
+  if (expected.never) expect(`${caption.text} ${why}`).not.toMatch(expected.never)
+})
+
+test('Why on the multi-user tab is about the step, although the selected limiter rejects the same call', async () => {
+  const { askWhy, session } = await open('rate-limiting', 'play?acts=3000:refill=1;3000:background=3&at=20000')
+  const diagram = { key: 'gates', compact: false }
+  const { step } = session.handle({ id: 0, kind: 'transition', diagram, budget: Infinity })
+  const [, request] = /^Request (\d+): Allow/.exec(formatStepTitle(step!))!
+  const why = askWhy()
+  expect(why).toContain(`The multi-tier limiter allowed request ${request}`)
+  expect(why).not.toContain('rejected')
+})
+
+test('uploads that have just started are not starved', async () => {
+  const { lab, run } = await open('traffic-shaper', 'play?acts=1000:uploads=6&at=1000')
+  const kinds = Array.from({ length: 150 }, (_, index) => {
+    run.advance({ time: 1000 + 20 * index, event: Infinity })
+    return readCaption(lab, run).kind
+  })
+  expect(kinds).not.toContain('starved')
+})
