@@ -21,7 +21,9 @@ import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
 import { readCaption } from '../explain/caption.ts'
-import { anyFails } from '../worker/invariant-checks.ts'
+import { anyFails } from '../experiment/invariant-checks.ts'
+import type { Moment } from '../explain/types.ts'
+import { MomentRecorder } from './moments.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
@@ -44,13 +46,13 @@ export interface FinishedRun {
   readonly checked: ReadonlySet<string>
   /** Only a system has one, and only without a `Recording`. */
   readonly story: Story | undefined
+  /** Only a lab other than a system has them, and only without a `Recording`. */
+  readonly moments: readonly Moment[] | undefined
 }
 
 /** Additional output of a run. */
 interface Recording {
   readonly observe?: (run: AnyRun) => Observer<unknown>
-  /** Times before the end. The run has reached each when the next is requested. */
-  readonly stops?: (run: AnyRun) => Iterable<Millis>
   /** Ends the run early. */
   readonly isFull?: () => boolean
 }
@@ -65,6 +67,7 @@ export async function executeRun(
   const { position, scenario } = shared
   const simulation = startRun(lab, scenario)
   const recorder = isSystem(lab) && !recording ? new StoryRecorder(request) : undefined
+  const moments = recorder || recording ? undefined : new MomentRecorder(lab, scenario, simulation)
   const invariants: readonly Invariant<Params, unknown>[] = lab.invariants
   const broken = new Map<string, InvariantViolation>()
   const checked = new Set<string>()
@@ -86,11 +89,13 @@ export async function executeRun(
   const observer: Observer<unknown> = {
     ...recording?.observe?.(simulation),
     ...(recorder && { sampled: () => recorder.sample(simulation) }),
+    ...(moments && { onPart: moments.log.onPart.bind(moments.log), sampled: moments.log.sampled.bind(moments.log) }),
     handling(_number, _now, _cause, event) {
       current = event
     },
     handled() {
       const { now, params, world } = simulation
+      moments?.handled()
       if (checked.size < invariants.length || hasViolation(world, params as never, now)) check(current)
     },
   }
@@ -99,7 +104,6 @@ export async function executeRun(
   const isFull = (): boolean => recording?.isFull?.() ?? false
   const budget = { events: Infinity, expired: () => isFull() || execution.budget.expired() }
   function* listTargets(): Iterable<Position> {
-    for (const time of recording?.stops?.(simulation) ?? []) yield { time, event: LAST_EVENT }
     yield* stepsToPosition(position, simulation)
     if (recorder && isOpenEnded)
       for (const time of extendUntilSettled(lab, scenario, simulation)) yield { time, event: LAST_EVENT }
@@ -114,13 +118,14 @@ export async function executeRun(
   }
   const ended = await execution.drive(advance(), () => Math.min(1, simulation.now / position.time) || 0)
   execution.completeRun()
-  return { simulation, ended, violations: [...broken.values()], checked, story: recorder?.finish(simulation) }
+  return { simulation, ended, violations: [...broken.values()], checked, story: recorder?.finish(simulation),
+ moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))) }
 }
 
 /** Reads the final state of a run. The field names are public. */
 export function summarizeRun(
   { lab, shared: { scenario } }: RunRequest,
-  { simulation, violations, checked, story }: FinishedRun,
+  { simulation, violations, checked, story, moments }: FinishedRun,
 ): RunResult {
   const { world, params, now } = simulation
   const probes = Object.entries(lab.probes as Readonly<Record<string, Probe<Params, unknown>>>)
@@ -141,6 +146,7 @@ export function summarizeRun(
     caption: readCaption(lab, simulation).text.replaceAll('**', ''),
     ...(status && { status: status.key }),
     ...(story && { story }),
+    ...(moments && { moments: moments.map(({ position, text }) => ({ at: position.time, text })) }),
     probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params as never, now))])),
     unfinished: Object.keys(lab.probes).filter(
       (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),

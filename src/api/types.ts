@@ -124,6 +124,8 @@ export interface RunResult {
   readonly status?: string
   /** For a system, what happened during the run. */
   readonly story?: Story
+  /** For any other lab, what happened during the run, in order. `at` is in milliseconds. */
+  readonly moments?: readonly { readonly at: number; readonly text: string }[]
   /** Null for a probe that has no value. */
   readonly probes: Readonly<Record<string, number | null>>
   /**

@@ -66,9 +66,10 @@ async function execute(
   const withoutEstimate = { ...args, until: args.until ?? 0 }
   if (args.shows === 'list') {
     if (!(args.lab ?? args.source ?? args.system)) return success(listLabs(labs))
-    const { lab } = requestOf(withoutEstimate, labs)
+    const { lab, shared } = requestOf(withoutEstimate, labs)
+    const values = isTerminal ? shared.scenario.params : {}
     // --system cannot be combined with --preset.
-    return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }, await lab.loadTools()))
+    return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }, await lab.loadTools(), values))
   }
   const { settings, resourceName, importNotices: messages } = await importAll(args, labs, given)
   if (args.shows) await loadSandboxForArguments(args, labs, settings)

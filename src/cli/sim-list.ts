@@ -1,6 +1,7 @@
 import { describeValidValues } from '../api/request.ts'
+import { formatParamValue } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, Params } from '../contract/param.ts'
+import type { Param, Params, ParamValue, ParamValues } from '../contract/param.ts'
 import type { LabTools } from '../contract/tools.ts'
 
 function section(title: string, rows: readonly (readonly [name: string, text: string])[]): string {
@@ -18,6 +19,12 @@ function describeUsage(param: Param): string {
   return param.kind === 'number' ? `; slider ${param.min} to ${param.max}` : ''
 }
 
+/** Options are named by their keys, as `--set` takes them. */
+function describeValue(param: Param, value: ParamValue | undefined): string {
+  if (value === undefined || !['number', 'choice', 'switch'].includes(param.kind)) return ''
+  return ` = ${param.kind === 'number' ? formatParamValue(param, value) : value}`
+}
+
 /** Lists every lab's ID and the question that it explores. */
 export const listLabs = (labs: readonly AnyLab[]): string =>
   section(
@@ -25,10 +32,11 @@ export const listLabs = (labs: readonly AnyLab[]): string =>
     labs.map(({ id, question }) => [id, question]),
   )
 
-/** Lists the keys that command-line options accept for one lab. */
+/** Lists the keys that command-line options accept for one lab, and each parameter's value in `values`. */
 export const listLabKeys = (
   { presets, params, acts, probes }: AnyLab,
   { exporters, maps = [], importers = [] }: LabTools,
+  values: ParamValues,
 ): string =>
   [
     section(
@@ -38,7 +46,7 @@ export const listLabKeys = (
     section(
       'Parameters (--set, --sweep)',
       Object.entries(params as Params).map(([name, param]) => [
-        name,
+        name + describeValue(param, values[name]),
         `${labelled(param)}: ${describeValidValues(param)}${describeUsage(param)}`,
       ]),
     ),

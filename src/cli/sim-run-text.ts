@@ -15,7 +15,6 @@ import {
 import { type Harm, lostShare, readHarm } from '../contract/system/harm.ts'
 import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
-import type { Span } from './caption-recorder.ts'
 import { formatHeadlineMetrics, formatTimeline } from './lab-story.ts'
 import { formatTable, keepWorst } from './sim-report.ts'
 
@@ -91,12 +90,11 @@ function formatParts({ lab }: RunRequest, { probes }: RunResult, { workloads }: 
   ]
 }
 
-/** Formats a run for people. The short form leaves out the counters, and tells a lab's story from its `spans`. */
+/** Formats a run for people. The short form leaves out the counters, and lists a lab's moments. */
 export function formatRunText(
   request: RunRequest,
   outcome: FinishedRun,
   isShort: boolean,
-  spans: readonly Span[],
 ): string {
   const result = summarizeRun(request, outcome)
   const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants, story } = result
@@ -116,8 +114,8 @@ export function formatRunText(
   const history = harm ? describeStory(request, story, harm, isShort ? MAX_SHOWN.periods : Infinity) : ''
   const title = `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ${formatCount(position.event, 'events')}`
   const ending = [
-    spans.length > 0
-      ? formatTimeline(request, outcome, spans)
+    isShort && outcome.moments
+      ? formatTimeline(outcome.moments, position.time, caption)
       : `  ${status ? `Status${isShort ? ' at the end' : ''}: ${status.label}. ` : ''}${caption}`,
     ...(guesses ? [`  ${guesses}`] : []),
     ...(overdue > 0 ? [`  ${overdueLabel}: ${formatNumber(overdue)}. Goals and sweeps count them as failed.`] : []),

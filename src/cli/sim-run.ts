@@ -14,12 +14,10 @@ import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { isSystem } from '../contract/system/lab.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import type { Observer } from '../sim/model.ts'
-import { CaptionRecorder } from './caption-recorder.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
@@ -101,9 +99,7 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
     throw new UsageError('--seeds needs a --goal, --versus or --sweep.')
   execution.plan(countPlannedRuns(request))
   const isShort = !args.counters
-  const recorder = isShort && !args.format && !isSystem(request.lab) ? new CaptionRecorder(request) : undefined
-  const outcome = await executeRun(request, execution, recorder)
-  recorder?.sample(outcome.simulation)
+  const outcome = await executeRun(request, execution)
   const sections = [
     ...(await reportGoals(request, execution, isShort)),
     ...(await reportComparison(request, execution)),
@@ -112,7 +108,7 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   return {
     text: args.format
       ? formatRunJson(request, outcome, more)
-      : [formatRunText(request, outcome, isShort, recorder?.spans ?? []), ...sections.map(({ text }) => text)].join(
+      : [formatRunText(request, outcome, isShort), ...sections.map(({ text }) => text)].join(
           '\n',
         ),
     violations: outcome.violations,

@@ -128,3 +128,8 @@ export const selectExplanations = <Each extends Pick<Explanation<Params, unknown
   ...all.filter(({ kind }) => kind !== undefined && hasKind(caption, kind)),
   ...all.filter(({ parts }) => part !== undefined && parts?.includes(part)),
 ]
+
+/** Keeps the evidence for a user's design, but not the accounts, which would give the built-in mechanism's reasons. */
+export const withoutAccounts = <P extends Params, World, Event>(
+  all: readonly Explanation<P, World, Event>[] = [],
+): readonly Explanation<P, World, Event>[] => all.map(({ account: _, ...details }) => details)

@@ -56,6 +56,10 @@ export function defineCaption<Given extends Figures>(
 /** Whether a caption reports no trouble. */
 export const isCalm = ({ tone }: Pick<Caption, 'tone'>): boolean => tone === 'fine' || tone === 'idle'
 
+/** 0 for a calm caption, 1 for a warning and 2 for a failure. */
+export const severityOf = (caption: Pick<Caption, 'tone'>): number =>
+  isCalm(caption) ? 0 : caption.tone === 'failed' ? 2 : 1
+
 /** Returns both sentences as one caption of the kind `first+second`. The more severe one gives the tone and the event. */
 export function joinCaptions(first: Caption, second: Caption | undefined): Caption {
   if (!second) return first

@@ -11,14 +11,17 @@ export interface Interception {
   readonly message: string | undefined
 }
 
-/** Says what an interception did. `isOwn` addresses the user; otherwise the scenario did it. */
-export function describeInterception(
-  { delay, message }: Pick<Interception, 'delay' | 'message'>,
-  isOwn = true,
-): string {
-  const verb = delay === Infinity ? 'dropped' : 'delayed'
-  if (message === undefined) return `Nothing was ${verb}, because the chosen message was not in flight in this run.`
-  return `${isOwn ? 'You' : 'The scenario'} ${verb} ${message}${delay === Infinity ? '' : ` by ${formatDuration(delay)}`}.`
+type Attempt = Pick<Interception, 'delay' | 'message'>
+
+/** Says what was done to a message that was in flight, without the subject: "dropped client 1’s heartbeat". */
+export const describeHit = ({ delay, message }: Attempt): string =>
+  delay === Infinity ? `dropped ${message}` : `delayed ${message} by ${formatDuration(delay)}`
+
+/** Says what the user's interception did. */
+export function describeInterception(attempt: Attempt): string {
+  if (attempt.message !== undefined) return `You ${describeHit(attempt)}.`
+  const verb = attempt.delay === Infinity ? 'dropped' : 'delayed'
+  return `Nothing was ${verb}, because the chosen message was not in flight in this run.`
 }
 
 /** A message as its card in the picture shows it. */

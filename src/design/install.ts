@@ -1,3 +1,4 @@
+import { withoutAccounts } from '../contract/account.ts'
 import {
   DESIGN,
   type DesignCause,
@@ -188,7 +189,6 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     : designToMachine(design, driver.adapter)
   const presenters = createPresenters(driver, design, isCode(text))
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
-  const isOwn = (part: number): boolean => part < lab.partRegistry.names.length
   const difference = {
     key: DESIGN,
     title: 'Find a difference from the reference',
@@ -221,10 +221,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     charts: lab.charts.filter(shown),
     probes: { ...lab.probes, ...probes },
     caption: presenters.caption,
-    // The lab's account would give the built-in mechanism's reasons.
-    account: () => undefined,
-    evidence: (part, runState) => (isOwn(part) ? lab.evidence?.(part, runState) : undefined),
-    followUpStats: (part, runState) => (isOwn(part) && lab.followUpStats?.(part, runState)) || [],
+    explanations: withoutAccounts(lab.explanations),
     invariants: invariantsOf(lab, declared),
     warnings: [],
     async loadTools() {

@@ -1,64 +1,86 @@
 import type { Millis } from '../base/units.ts'
-import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
-import { describeInterception, type Interception } from '../contract/interception.ts'
+import { describeAct, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
+import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValue } from '../contract/param.ts'
-import type { ActHistory, ControlUses } from './counterfactual.ts'
+import { playSpeedOf } from '../contract/play.ts'
+import type { PlannedAct } from '../contract/preset.ts'
+import { asSystem } from '../contract/system/lab.ts'
+import { isSameAct } from '../scenario/scenario.ts'
+import { type ActHistory, type ControlUses, paramsAfter } from './act-history.ts'
 
 /** Changes of one setting that follow each other within this much playback are one drag. */
-const DRAG_GAP: Millis = 1000
+export const DRAG_GAP: Millis = 1000
+/** Of several settings that one act changes, this many are named. */
+const MAX_SETTINGS = 2
 
-const VERBS = {
-  own: { up: 'raised', down: 'lowered', other: 'set' },
-  scheduled: { up: 'rose', down: 'fell', other: 'changed' },
-} as const
-
-/** Says what was done with one slider or button. `isOwn` addresses the user; otherwise the scenario did it. */
-export function describeUses(
-  lab: AnyLab,
-  { acts, events, params }: ActHistory,
-  uses: ControlUses,
-  isOwn: boolean,
-  speed: number,
-  interceptions: readonly Interception[],
-): string {
-  const own = interceptions.filter(({ event }) => uses.some((index) => events[index] === event))
-  if (own.length > 0) return describeInterceptions(own, isOwn)
-  const last = acts[uses.at(-1)!]!
-  const act = last.do === undefined ? undefined : lab.acts[last.do]
-  if (act) {
-    const times = uses.length > 1 ? ` ${uses.length} times` : ''
-    return isOwn
-      ? `You pressed “${qualifiedLabel(act)}”${times}.`
-      : `The scenario triggered “${qualifiedLabel(act)}”${times}.`
-  }
-  // A control can imply other settings. Its own is the choice among them, or else the first.
-  const names = Object.keys(last.set ?? {})
-  const name = names.find((each) => lab.params[each].kind === 'choice') ?? names[0]!
-  const param: Param = lab.params[name]
-  const ends = uses.filter(
-    (index, at) => (acts[uses[at + 1] ?? -1]?.at ?? Infinity) - acts[index]!.at >= DRAG_GAP * speed,
-  )
-  const values = [params[name] ?? param.default, ...ends.map((index) => acts[index]!.set![name]!)]
-  const [from, ...to] = values.slice(-3) as [ParamValue, ParamValue, ParamValue?]
-  const verbs = VERBS[isOwn ? 'own' : 'scheduled']
-  const verbFor = (before: ParamValue, after: ParamValue): string =>
-    param.kind !== 'number' || param.valueNames || before === after
-      ? verbs.other
-      : after > before
-        ? verbs.up
-        : verbs.down
-  const show = (value: ParamValue): string => formatParamValue(param, value)
-  const label = `“${qualifiedLabel(param)}”`
-  const change = `${verbFor(from, to[0]) === 'set' ? '' : ` from ${show(from)}`} to ${show(to[0])}`
-  const later = to[1] === undefined ? '' : `, and later ${verbFor(to[0], to[1])}${isOwn ? ' it' : ''} to ${show(to[1])}`
-  const verb = verbFor(from, to[0])
-  return `${isOwn ? `You ${verb} ${label}` : `${label} ${verb}`}${change}${later}.`
+/** What is needed to tell a run's actions. */
+export interface ActionSource {
+  readonly lab: AnyLab
+  readonly history: ActHistory
+  readonly interceptions: readonly Interception[]
+  /** The acts that a lesson or task scheduled. */
+  readonly scheduled?: readonly PlannedAct[] | undefined
 }
 
-/** Names the latest message that was hit, and counts the earlier ones. */
-function describeInterceptions(attempts: readonly Interception[], isOwn: boolean): string {
-  const hits = attempts.filter(({ message }) => message !== undefined)
-  const latest = describeInterception(hits.at(-1) ?? attempts.at(-1)!, isOwn)
-  return hits.length > 1 ? `${latest} That was the last of ${hits.length} such actions.` : latest
+/** Says in one sentence what was done with some controls, by the user or by the scenario. */
+export function describeActions(source: ActionSource, controls: readonly ControlUses[]): string {
+  const { history, interceptions, lab, scheduled = [] } = source
+  const miss = interceptions.find(({ event }) => event === history.events[controls[0]![0]!])
+  if (miss && miss.message === undefined && controls.flat().length === 1) return describeInterception(miss)
+  // Reading the acts of the builder's presets would compile them all.
+  const planned = [...scheduled, ...(asSystem(lab)?.plannedActs ?? lab.presets.flatMap(({ acts }) => acts))]
+  const actors = controls.map((uses) =>
+    planned.some((act) => isSameAct(act, history.acts[uses.at(-1)!]!)) ? 'the scenario' : 'you',
+  )
+  const clauses = controls.map(
+    (uses, index) => `${actors[index] === actors[index - 1] ? '' : `${actors[index]} `}${describeUses(source, uses, actors[index] === 'you')}`,
+  )
+  const text = clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses[0]!
+  return `${text[0]!.toUpperCase()}${text.slice(1)}.`
+}
+
+function describeUses(source: ActionSource, uses: ControlUses, isOwn: boolean): string {
+  const { history, interceptions, lab } = source
+  const hits = interceptions.filter(
+    ({ event, message }) => message !== undefined && uses.some((index) => history.events[index] === event),
+  )
+  if (hits.length > 0) return describeHit(hits.at(-1)!) + (hits.length > 1 ? ` (the last of ${hits.length})` : '')
+  const last = history.acts[uses.at(-1)!]!
+  const act = lab.acts[last.do ?? '']
+  if (!act) return describeSettings(source, uses)
+  const hasDefaults = Object.entries(last.with ?? {}).every(([name, value]) => value === act.args?.[name]?.default)
+  // A label describes the default arguments. Those of a picture's act are codes.
+  const name =
+    (hasDefaults && !last.set) || act.isPictureOnly
+      ? qualifiedLabel(act)
+      : describeAct(lab, last, paramsAfter(lab, history, uses.at(-1)!))
+  return `${isOwn ? 'pressed' : 'triggered'} “${name}”${uses.length > 1 ? ` ${uses.length} times` : ''}`
+}
+
+function describeSettings({ history, lab }: ActionSource, uses: ControlUses): string {
+  const { acts } = history
+  const before = paramsAfter(lab, history, uses[0]!)
+  const gap = DRAG_GAP * playSpeedOf(lab)
+  const ends = uses.filter((index, at) => (acts[uses[at + 1] ?? -1]?.at ?? Infinity) - acts[index]!.at >= gap)
+  const valuesOf = (name: string): readonly ParamValue[] => [
+    before[name] ?? lab.params[name].default,
+    ...ends.map((index) => acts[index]!.set![name]!),
+  ]
+  const all = Object.keys(acts[uses[0]!]!.set ?? {})
+  const changed = all.filter((name) => new Set(valuesOf(name)).size > 1)
+  // A choice can imply other settings, which the user did not touch.
+  const choice = changed.find((name) => lab.params[name].kind === 'choice')
+  const names = choice ? [choice] : (changed.length > 0 ? changed : all).slice(0, MAX_SETTINGS)
+  return names.map((name) => describeChanges(lab.params[name], valuesOf(name))).join(' and ') || 'changed nothing'
+}
+
+/** Tells the last two changes of a setting. */
+function describeChanges(param: Param, values: readonly ParamValue[]): string {
+  const [from, to, later] = values.slice(-3) as [ParamValue, ParamValue, ParamValue?]
+  const show = (value: ParamValue): string => formatParamValue(param, value)
+  const isOrdered = param.kind === 'number' && !param.valueNames && from !== to
+  const verb = isOrdered ? (to > from ? 'raised' : 'lowered') : 'set'
+  const start = isOrdered ? ` from ${show(from)}` : ''
+  return `${verb} “${qualifiedLabel(param)}”${start} to ${show(to)}${later === undefined ? '' : `, then set it to ${show(later)}`}`
 }

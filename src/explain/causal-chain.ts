@@ -1,11 +1,12 @@
 import { formatParams, formatReason, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
-import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
+import type { DecisionEvidence } from '../contract/account.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { CausalChainEntry } from '../contract/system/tracing.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
 import type { PartText, Tone } from '../machine/part.ts'
-import type { ActHistory } from './counterfactual.ts'
+import type { ActHistory } from './act-history.ts'
 import type { Journal, JournalEntry } from './journal.ts'
-import type { CausalChainEntry } from '../worker/protocol.ts'
 import { isUnlogged } from './unlogged.ts'
 
 /** Causal chains longer than this have their repeated entries collapsed. */

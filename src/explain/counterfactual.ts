@@ -1,181 +1,217 @@
 import type { Millis } from '../base/units.ts'
-import { type Caption, hasKind, isCalm } from '../contract/caption.ts'
+import type { Blame, Cause } from '../contract/account.ts'
+import { isCalm } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import type { PlannedAct } from '../contract/preset.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import type { Budget } from '../sim/budget.ts'
-import type { Intervention, Position } from '../sim/model.ts'
+import type { Intervention } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
-import { readCaption } from './caption.ts'
+import { type ActHistory, type ControlUses, groupByControl } from './act-history.ts'
+import { type Effect, type EffectSample, sampleEffect } from './effect.ts'
 
-/** Only this many of the most recently used controls are tested. */
+/** All replays for one question share about this many events, which keeps the answer within a second. */
+const MAX_EVENTS = 160_000
+/** Only this many of the most recently used controls, and of an account's causes, are tested. */
 const MAX_CONTROLS = 5
-/** A caption counts as absent from a replay if it has another kind at this many instants before the question. */
-const CAPTION_SAMPLES = 5
+const MAX_CAUSES = 3
 
-type AnyTimeline = Timeline<unknown, unknown, unknown>
+/**
+ * Any change reshuffles chance events, so an effect is judged by its amount over a period. In seconds of playback, the
+ * period begins `recent` before the effect, and a second one `past` before it. Both end `ahead` after it.
+ */
+const PERIOD = { past: 60, recent: 3, ahead: 6, step: 0.25 }
+/** The share of an effect that may remain in the recent period, and in the longer one, which can hold other incidents. */
+const MAX_REMAINING = { recent: 0.5, past: 0.7 }
+/** An occurrence is frequent or not with the load, so an action is necessary for it only if at most this share remains. */
+const MAX_REMAINING_PARTS = 0.15
+
 type AnySimulation = Simulation<unknown, unknown, unknown>
 type AnyIntervention = Intervention<unknown, unknown>
 
-/** What is to be explained: an occurrence of a part, a caption, or both. */
-export interface Effect {
-  /** Where the part occurred or, without one, where the caption was read. */
-  readonly position: Position
-  readonly part: number | undefined
-  /** How often the part had occurred when the question was asked. */
-  readonly count: number
-  readonly caption: Caption | undefined
-  /** Where the question was asked. */
-  readonly asked: Position
+/** The run that a question is about. */
+export interface Inspected {
+  readonly lab: AnyLab
+  readonly run: Timeline<unknown, unknown, unknown>
+  readonly history: ActHistory
+  readonly budget: Budget
 }
 
-/** A run's acts, with the event in which each was applied. */
-export interface ActHistory {
-  readonly acts: readonly PlannedAct[]
-  readonly events: readonly number[]
-  /** The settings before the first act. */
-  readonly params: ParamValues
+/** What a replay leaves out: some acts, by index, and the changes of some settings, which keep these values. */
+interface Removal {
+  readonly acts: readonly number[]
+  readonly held?: ParamValues
 }
 
-/** The indices of all uses of one slider or button, in order. */
-export type ControlUses = readonly number[]
-
-export interface Causes {
-  readonly controls: readonly ControlUses[]
-  /** True if none was found, but an act lies before the part of the run that could be replayed. */
-  readonly isTooFarBack: boolean
+/** What becomes of an effect in a replay. A weaker one is still reported, but occurs at most half as often. */
+interface Fate {
+  readonly kind: 'gone' | 'weaker' | 'remains'
+  /** The share that remains. */
+  readonly share: number
 }
 
-/** What becomes of an effect in a replay. A weaker one comes later or less often. */
-type Fate = 'gone' | 'weaker' | 'remains'
+const REMAINS: Fate = { kind: 'remains', share: 1 }
 
-/** Replays one run with some of its acts left out. */
+/** Replays one run without some of its acts or settings. Acts after the effect are left out of every replay. */
 class Replays {
-  readonly #lab: AnyLab
-  readonly #run: AnyTimeline
-  readonly #history: ActHistory
+  readonly #inspected: Inspected
   readonly #effect: Effect
-  readonly #budget: Budget
-  readonly #secondOfPlayback: Millis
+  readonly #second: Millis
   /** How many events one replay may go back. */
   readonly #reach: number
+  #actual: readonly EffectSample[] = []
 
-  constructor(
-    lab: AnyLab,
-    run: AnyTimeline,
-    history: ActHistory,
-    effect: Effect,
-    reach: number,
-    second: Millis,
-    budget: Budget,
-  ) {
-    this.#lab = lab
-    this.#run = run
-    this.#history = history
+  constructor(inspected: Inspected, effect: Effect, reach: number) {
+    this.#inspected = inspected
     this.#effect = effect
     this.#reach = reach
-    this.#secondOfPlayback = second
-    this.#budget = budget
+    this.#second = 1000 * playSpeedOf(inspected.lab)
   }
 
   /** Whether an act is too early to be replayed. */
   isBeyondReach(act: number): boolean {
-    return this.#history.events[act]! <= this.#effect.asked.event - this.#reach
+    return this.#inspected.history.events[act]! <= this.#effect.position.event - this.#reach
   }
 
-  /**
-   * What becomes of the effect without these acts. A setting that was changed too early to be replayed returns to its
-   * first value where the replay begins.
-   */
-  *findFate(without: readonly number[]): Generator<number, Fate> {
-    const { asked, count, part, position } = this.#effect
-    const first = Math.min(...without)
-    const start = Math.min(position.event, Math.max(this.#history.events[first]!, asked.event - this.#reach)) - 1
-    const copy = this.#run.replay(start)
-    while (copy.advance({ time: Infinity, event: start }, this.#budget) === 'behind') yield 0
-    copy.plan(this.#planWithout(without, copy))
-    const limit = start + 2 * this.#reach
-    const countOf = ({ tally }: AnySimulation): number => (part === undefined ? 0 : tally.counts[part]!)
-    const actual = count - countOf(copy)
-    const earlier = countOf(copy)
-    let hasCaption = false
-    for (let left = CAPTION_SAMPLES - 1; left >= 0; left -= 1) {
-      const time = asked.time - left * this.#secondOfPlayback
-      if (time < copy.now) continue
-      while (copy.advance({ time, event: limit }, this.#budget) === 'behind') yield 0
-      // A replay that cannot be completed proves nothing.
-      if (copy.now < time) return 'remains'
-      hasCaption ||= this.#showsCaption(copy)
+  /** Measures the effect in the run as it was, from the start of the earliest of these replays. */
+  *measureActual(removals: readonly Removal[]): Generator<number, void> {
+    const { budget, lab } = this.#inspected
+    const { event, time } = this.#effect.position
+    const copy = yield* this.#copyAt(Math.min(...removals.map((removal) => this.#findStart(removal))), { acts: [] })
+    const first = Math.max(copy.now, time - PERIOD.past * this.#second)
+    const step = PERIOD.step * this.#second
+    const before = Math.floor((time - first) / step)
+    const grid = Array.from({ length: before + 1 + PERIOD.ahead / PERIOD.step }, (_, n) => time + (n - before) * step)
+    // The first sample precedes the events of its own instant, which can include the effect.
+    const start = first === copy.now ? [this.#readStart(copy)] : []
+    const samples = yield* sampleEffect(lab, copy, this.#effect, grid, event + this.#reach / 2, budget)
+    this.#actual = [...start, ...samples]
+  }
+
+  *findFate(removal: Removal): Generator<number, Fate> {
+    const { budget, lab } = this.#inspected
+    const { caption, part, position } = this.#effect
+    const copy = yield* this.#copyAt(this.#findStart(removal), removal)
+    if (this.#actual.length === 0) return REMAINS
+    // Both runs are the same up to the replay's start, so they share the sample before it.
+    const shared = this.#actual.findLastIndex(({ time }, index) => index === 0 || time < copy.now)
+    const isLater = this.#actual[shared]!.time > copy.now
+    const actual = this.#actual.slice(shared)
+    const times = actual.slice(isLater ? 0 : 1).map(({ time }) => time)
+    const samples = yield* sampleEffect(lab, copy, this.#effect, times, position.event + 2 * this.#reach, budget)
+    // A replay that does not reach the effect proves nothing.
+    if ((samples.at(-1)?.time ?? -1) < position.time) return REMAINS
+    const replayed = isLater ? samples : [{ ...actual[0]!, captions: 0 }, ...samples]
+    const recent = actual.findLastIndex(({ time }) => time < position.time - PERIOD.recent * this.#second)
+    const last = replayed.length - 1
+    const shareOf = (amount: 'captions' | 'parts'): number => {
+      const since = (from: number): number =>
+        (replayed[last]![amount] - replayed[from]![amount]) / (actual[last]![amount] - actual[from]![amount])
+      return since(0) <= MAX_REMAINING.past ? since(Math.max(0, recent)) : 1
     }
-    // Any change reshuffles chance events, so a part that still occurs half as often has not gone.
-    const isRarer = part !== undefined && 2 * (countOf(copy) - earlier) + 2 <= actual
-    const isAbsent = part !== undefined && actual > 0 && countOf(copy) === earlier
-    if (!isAbsent && hasCaption) return isRarer ? 'weaker' : 'remains'
-    for (let later = 1; later <= CAPTION_SAMPLES; later += 1) {
-      const time = asked.time + later * this.#secondOfPlayback
-      while (copy.advance({ time, event: limit }, this.#budget) === 'behind') yield 0
-      if (this.#showsCaption(copy) && (!isAbsent || countOf(copy) > earlier)) return 'weaker'
-    }
-    return 'gone'
+    const [captions, parts] = [shareOf('captions'), shareOf('parts')]
+    const share = Math.min(...[captions, parts, 1].filter(Number.isFinite))
+    if (captions <= MAX_REMAINING.recent || parts <= MAX_REMAINING_PARTS) return { kind: 'gone', share }
+    const tone = lab.partRegistry.texts[part ?? -1]?.tone
+    const isHarm = caption?.kind === undefined ? tone !== undefined && tone !== 'fine' : !isCalm(caption)
+    return isHarm && parts <= MAX_REMAINING.recent ? { kind: 'weaker', share } : REMAINS
   }
 
-  /** One kind can report both health and trouble. True also if the question is not about a caption. */
-  #showsCaption(copy: AnySimulation): boolean {
-    const { caption } = this.#effect
-    if (caption?.kind === undefined) return true
-    const other = readCaption(this.#lab, copy)
-    return caption.kind.split('+').every((kind) => hasKind(other, kind)) && (isCalm(caption) || !isCalm(other))
+  #readStart({ now, tally }: AnySimulation): EffectSample {
+    return { time: now, captions: 0, parts: tally.counts[this.#effect.part ?? -1] ?? 0 }
   }
 
-  #planWithout(without: readonly number[], { acted, now }: AnySimulation): readonly AnyIntervention[] {
-    const { acts } = this.#run
-    const changed = without.filter((index) => index < acted).flatMap((index) => Object.keys(acts[index]!.set ?? {}))
-    const set = Object.fromEntries(changed.map((name) => [name, this.#history.params[name]]))
-    const later = acts.filter((_, index) => index >= acted && !without.includes(index))
-    return [...acts.slice(0, acted), ...(changed.length > 0 ? [{ at: now, set }] : []), ...later]
+  /** The event after which a replay departs from the run. */
+  #findStart({ acts, held = {} }: Removal): number {
+    const first = Object.keys(held).length > 0 ? 1 : Math.min(...acts.map((act) => this.#inspected.history.events[act]!))
+    return Math.max(0, first - 1, this.#effect.position.event - this.#reach)
+  }
+
+  *#copyAt(event: number, removal: Removal): Generator<number, AnySimulation> {
+    const copy = this.#inspected.run.replay(event)
+    while (copy.advance({ time: Infinity, event }, this.#inspected.budget) === 'behind') yield 0
+    copy.plan(this.#planWithout(removal, copy))
+    return copy
+  }
+
+  /** A setting that was changed too early to be replayed returns to its first value where the replay begins. */
+  #planWithout({ acts: without, held }: Removal, { acted, now }: AnySimulation): readonly AnyIntervention[] {
+    const { history, run } = this.#inspected
+    const changed = without.filter((index) => index < acted).flatMap((index) => Object.keys(run.acts[index]!.set ?? {}))
+    const set = { ...Object.fromEntries(changed.map((name) => [name, history.params[name]])), ...held }
+    const later = run.acts
+      .filter((_, index) => index >= acted && history.events[index]! <= this.#effect.position.event)
+      .flatMap((act, index) => (without.includes(index + acted) ? [] : act))
+      .map((act) => (act.set && held ? { ...act, set: { ...act.set, ...held } } : act))
+    return [...run.acts.slice(0, acted), ...(Object.keys(set).length > 0 ? [{ at: now, set }] : []), ...later]
   }
 }
 
-/** Groups the acts before an event by their slider or button, most recently used last. */
-export function groupByControl({ acts, events }: ActHistory, event: number): readonly ControlUses[] {
-  const controls = new Map<string, number[]>()
-  for (const [index, act] of acts.entries()) {
-    if (!(events[index]! <= event)) break
-    const key = act.do ?? Object.keys(act.set ?? {}).join()
-    controls.set(key, [...(controls.get(key) ?? []), index])
-  }
-  return [...controls.values()].sort((a, b) => a.at(-1)! - b.at(-1)!)
+/** Returns what a replay must leave out to remove these blames, or undefined if the run has none of them. */
+function toRemoval({ history, run }: Inspected, blames: readonly Blame[], event: number): Removal | undefined {
+  const applied = history.acts.flatMap((_, index) => (history.events[index]! <= event ? index : []))
+  const acts = applied.filter((index) => blames.some((blame) => 'act' in blame && blame.act === history.acts[index]!.do))
+  const settings = [history.params, ...applied.map((index) => run.acts[index]!.set as ParamValues | undefined)]
+  const held = blames.flatMap((blame) =>
+    'setting' in blame && settings.some((set) => (set?.[blame.setting] ?? blame.harmless) !== blame.harmless)
+      ? [[blame.setting, blame.harmless] as const]
+      : [],
+  )
+  return acts.length + held.length > 0 ? { acts, held: Object.fromEntries(held) } : undefined
 }
 
-/**
- * Finds the user's actions without which an effect does not happen, by replaying the run without each. All replays
- * together go back at most `maxEvents`.
- */
-export function* findCausalActs(
-  lab: AnyLab,
-  run: AnyTimeline,
-  history: ActHistory,
+/** Finds the controls without which most of the effect goes, the one with the largest share first. */
+function* findCausalControls(
+  replays: Replays,
+  tested: readonly ControlUses[],
+): Generator<number, readonly ControlUses[]> {
+  const fates = new Map<ControlUses, Fate>()
+  for (const uses of tested) fates.set(uses, yield* replays.findFate({ acts: uses }))
+  const select = (kind: Fate['kind']): readonly ControlUses[] =>
+    tested.filter((uses) => fates.get(uses)!.kind === kind).sort((a, b) => fates.get(a)!.share - fates.get(b)!.share)
+  if (select('gone').length > 0) return select('gone')
+  // More load makes any failure more frequent, so that counts only if no action is necessary.
+  if (tested.length < 2 || (yield* replays.findFate({ acts: tested.flat() })).kind !== 'gone') return select('weaker')
+  // Two actions can each be enough, so that leaving out either changes little.
+  const sufficient = new Map<ControlUses, number>()
+  for (const uses of tested) {
+    const others = tested.filter((other) => other !== uses)
+    const alone = others.length === 1 ? fates.get(others[0]!)! : yield* replays.findFate({ acts: others.flat() })
+    if (alone.kind !== 'gone') sufficient.set(uses, alone.share)
+  }
+  return [...sufficient.keys()].sort((a, b) => sufficient.get(b)! - sufficient.get(a)!)
+}
+
+/** What replays have confirmed about an effect. */
+export interface Causes {
+  readonly controls: readonly ControlUses[]
+  /** The first of the account's causes that passed. */
+  readonly cause: Cause | undefined
+  /** True if nothing was found, but an act lies before the part of the run that could be replayed. */
+  readonly isTooFarBack: boolean
+}
+
+/** Tests the user's actions and an account's causes, by replaying the run without each. */
+export function* testCauses(
+  inspected: Inspected,
   effect: Effect,
-  maxEvents: number,
-  secondOfPlayback: Millis,
-  budget: Budget,
+  candidates: readonly Cause[],
 ): Generator<number, Causes> {
-  // A lasting condition can begin with an act that follows the latest event.
-  const all = groupByControl(history, (effect.caption ? effect.asked : effect.position).event)
+  const all = groupByControl(inspected.history, effect.position.event)
   const tested = all.slice(-MAX_CONTROLS)
-  const replayCount = tested.length > 1 ? 2 * tested.length + 1 : 1
-  const replays = new Replays(lab, run, history, effect, Math.floor(maxEvents / replayCount), secondOfPlayback, budget)
-  const fates: Fate[] = []
-  for (const uses of tested) fates.push(yield* replays.findFate(uses))
-  // More load makes any failure earlier and more frequent, so that counts only if no action is necessary.
-  const decisive = fates.includes('gone') ? 'gone' : 'weaker'
-  const controls = tested.filter((_, index) => fates[index] === decisive)
-  // Two actions can each be enough, so that leaving out either changes nothing.
-  if (controls.length === 0 && tested.length > 1 && (yield* replays.findFate(tested.flat())) !== 'remains') {
-    for (const uses of tested)
-      if ((yield* replays.findFate(tested.filter((other) => other !== uses).flat())) === 'remains') controls.push(uses)
-  }
+  const present = candidates
+    .map((cause) => ({ cause, removal: toRemoval(inspected, cause.blames, effect.position.event) }))
+    .filter(({ cause, removal }) => removal || cause.blames.length === 0)
+    .slice(0, MAX_CAUSES)
+  const removals = [...tested.map((acts) => ({ acts })), ...present.flatMap(({ removal }) => removal ?? [])]
+  const replayCount = 1 + removals.length + (tested.length > 2 ? tested.length + 1 : tested.length > 1 ? 1 : 0)
+  const replays = new Replays(inspected, effect, Math.floor(MAX_EVENTS / replayCount))
+  if (removals.length > 0) yield* replays.measureActual(removals)
+  const controls = yield* findCausalControls(replays, tested)
+  let cause: Cause | undefined
+  for (const { cause: candidate, removal } of present)
+    if (!cause && (!removal || (yield* replays.findFate(removal)).kind !== 'remains')) cause = candidate
   const isUntested = all.length > tested.length || tested.some(([first]) => replays.isBeyondReach(first!))
-  return { controls, isTooFarBack: controls.length === 0 && isUntested }
+  return { controls, cause, isTooFarBack: controls.length === 0 && !cause && isUntested }
 }

@@ -8,6 +8,8 @@ export interface JournalEntry {
   readonly time: Millis
   readonly cause: number
   readonly event: unknown
+  /** The settings when the event began. */
+  readonly params: unknown
   /** The index of the act, or −1 for an ordinary event. */
   readonly act: number
   readonly because: number[]
@@ -32,7 +34,7 @@ export class Journal implements Observer<unknown> {
     const acting = this.#simulation.acted > this.#acted
     this.#acted = this.#simulation.acted
     const act = acting ? this.#acted - 1 : -1
-    this.#now = { number, time, cause, event, act, because: [], decisions: [], parts: [] }
+    this.#now = { number, time, cause, event, params: this.#simulation.params, act, because: [], decisions: [], parts: [] }
     this.events.set(number, this.#now)
   }
 

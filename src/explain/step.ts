@@ -114,8 +114,13 @@ function leavesState(drawable: Drawable, key: string): boolean {
   return [from].flat().some((source) => topLevelState(source) !== topLevelState(to))
 }
 
-/** Tells one arrow in the words of a step's line, whose title names the actor that the reason refers to. */
-export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): string {
+/** One arrow in the words of a step's line. The title names the actor that the reason refers to. */
+export interface ToldMove {
+  readonly title: string
+  readonly reason: string
+}
+
+export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): ToldMove {
   const move = describeMove(lab, taken, replayed)
   const drawable: Drawable = lab.partRegistry.diagrams[move.diagram]
   const step = toStep(lab, move, replayed)
@@ -125,7 +130,7 @@ export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): string 
       : drawable.kind === 'flow'
         ? titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!)
         : traceArrow(drawable as Sequence, move.key)
-  return `${formatStepTitle({ ...step, ...route })}. ${move.reason}`
+  return { title: formatStepTitle({ ...step, ...route }), reason: move.reason }
 }
 
 /** Names a flowchart's subject, and the node that its last edge leads to. */

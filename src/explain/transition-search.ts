@@ -131,7 +131,8 @@ function findLatest({ tally }: AnySimulation, { final }: StepParts): Position | 
   return latest
 }
 
-function* copyAt(run: AnyTimeline, event: number, budget: Budget): Search<AnySimulation> {
+/** Returns a copy of the run at an event that it has passed. */
+export function* copyAt(run: AnyTimeline, event: number, budget: Budget): Search<AnySimulation> {
   const copy = run.replay(event)
   while (copy.advance({ time: run.simulation.now, event }, budget) === 'behind') yield 0
   return copy

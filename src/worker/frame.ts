@@ -32,7 +32,7 @@ export interface ActiveRun {
 }
 
 /** The command-specific fields of a response frame. */
-export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace' | 'step'> {
+export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace' | 'step' | 'moment'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -79,6 +79,7 @@ export function buildFrame(
     ...(request.kind === 'inspect' && request.log ? { log: recorder.log(position, Infinity) } : {}),
     ...(done.stop ? { stop: done.stop } : {}),
     ...(done.step ? { step: done.step } : {}),
+    ...(done.moment ? { moment: done.moment } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(done.requests ? { requests: done.requests } : {}),
     ...(done.trace ? { trace: done.trace } : {}),

@@ -1,16 +1,14 @@
 import type { Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
 import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
-import type { DecisionEvidence, Highlight } from '../contract/lab.ts'
+import type { Highlight } from '../contract/lab.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { TrackedStop } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import type { Step } from '../contract/step.ts'
 import type {
-  CausalChainEntry,
   RecentRequests,
-  TracedCause,
   TraceQuery,
   TraceResult,
 } from '../contract/system/tracing.ts'
@@ -23,6 +21,7 @@ import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
+import type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
@@ -40,6 +39,7 @@ import type {
 export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
+export type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
 
 /** The charted range of virtual time and the maximum number of points per series. */
@@ -61,15 +61,17 @@ export type Command =
     }
   /** Moves to a position. Used for playback, stepping and scrubbing. With `jump`, breakpoints are ignored. */
   | { readonly kind: 'go'; readonly to: Position; readonly budget: Millis; readonly jump?: boolean }
-  /** Moves to the next transition of the visible diagram or, with `back`, the previous one. Stays if there is none. */
+  /** Moves to the next transition of the visible diagram or moment of the run or, with `back`, the previous one. Stays if there is none. */
   | {
       readonly kind: 'transition'
       readonly budget: Millis
       readonly back?: boolean
       readonly diagram?: VisibleDiagram | undefined
-      /** Stops at repeats of the current step too, instead of passing over them. */
+      /** For a lesson: stops at every transition, including repeats of the current one, and at nothing else. */
       readonly stopsAtRepeats?: boolean
     }
+  /** Goes to a moment of the run. Frames carry it until the run moves. */
+  | { readonly kind: 'moment'; readonly moment: Moment; readonly budget: Millis }
   /** Tells the event at the current position as a step of a diagram. Frames carry it until the run moves. */
   | { readonly kind: 'step'; readonly diagram?: VisibleDiagram | undefined }
   /** Performs an act or sets parameters at the current position, or at the next multiple of `grid`. */
@@ -80,7 +82,7 @@ export type Command =
   | { readonly kind: 'positions'; readonly text: string }
   /** Restores the branch that was abandoned by acting in the past. */
   | { readonly kind: 'restore' }
-  /** Explains a part at `event` or at its latest occurrence. Without one, it explains the frame's step, or else its caption. */
+  /** Explains a part at `event` or at its latest occurrence. Without one, it explains the frame's moment or step, or else its caption. */
   | {
       readonly kind: 'why'
       readonly part?: string
@@ -132,12 +134,6 @@ export interface StateSpan {
   readonly state: string
 }
 
-/** A period, starting at `from`, in which the caption reported one degree of harm, or none. */
-export interface HarmSpan {
-  readonly from: Millis
-  readonly harm: 'caution' | 'failed' | undefined
-}
-
 export interface InvariantStatus {
   readonly key: string
   readonly label: string
@@ -177,30 +173,6 @@ export interface Samples {
     readonly time: Millis
     /** Each counter's increase since the last sample at or before `time`. */
     readonly grown: Readonly<Record<string, number>>
-  }
-}
-
-/** The Why panel's explanation of a caption, a step or one occurrence of a part. */
-export interface WhyExplanation {
-  /** The sentence that was asked about, and when. Undefined for a part that the user selected. */
-  readonly subject?: { readonly time: Millis; readonly step?: Step; readonly caption?: Caption } | undefined
-  /** Undefined for a caption without an event. */
-  readonly part: string | undefined
-  /** Sentences from the user's action to the result. */
-  readonly account?: readonly string[]
-  /** The indices of the acts that it names: the last use of each control without which this does not happen. */
-  readonly causalActs?: readonly number[]
-  /** Details of the occurrence. Absent if the transition has not fired yet. */
-  readonly taken?: {
-    readonly position: Position
-    readonly numbers: Readonly<Record<string, number>>
-    /** The guard, once with operand names and once with their values. */
-    readonly rule?: { readonly names?: string; readonly numbers: string }
-    readonly evidence?: DecisionEvidence
-    /** Oldest first. */
-    readonly chain: readonly CausalChainEntry[]
-    readonly traced?: TracedCause
-    readonly followUpStats: readonly (readonly [string, string])[]
   }
 }
 
@@ -269,6 +241,8 @@ export interface Frame {
   readonly caption: Caption
   /** The step at which the run is paused, after a `transition` or `step` command. */
   readonly step?: Step
+  /** The moment at which the run is paused, after a `transition` or `moment` command. */
+  readonly moment?: Moment
   /** The path so far of the latest request or message that the user sent by hand. */
   readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */

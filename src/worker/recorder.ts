@@ -10,10 +10,11 @@ import type { ModelNote, Observer, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
-import { HarmHistory } from './harm-history.ts'
+import { outerTargets } from '../explain/outer-targets.ts'
+import { MomentLog } from '../explain/moment-log.ts'
 import { SampleHistory } from './history.ts'
-import { anyFails, type Check } from './invariant-checks.ts'
-import type { FlowPath, FrameDetail, HarmSpan, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
+import { anyFails, type Check } from '../experiment/invariant-checks.ts'
+import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
 import { isUnlogged } from '../explain/unlogged.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
@@ -29,19 +30,6 @@ interface Line {
   readonly params: object
   /** The formatted entry, cached on first use. */
   entry?: LogEntry
-}
-
-/** Maps each part index to its target state if it is a top-level transition of the given machine. */
-function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string | undefined)[] {
-  const machine = wanted === undefined ? undefined : (lab.partRegistry.diagrams[wanted] as Machine | Flow)
-  return lab.partRegistry.names.map((name: string) => {
-    const [diagram, key = ''] = name.split('.')
-    if (machine?.kind !== 'machine' || diagram !== wanted) return undefined
-    const edge = machine.edges[key]
-    if (!edge) return undefined
-    const sources = typeof edge.from === 'string' ? [edge.from] : edge.from
-    return sources.some((from) => topLevelState(from) !== topLevelState(edge.to)) ? topLevelState(edge.to) : undefined
-  })
 }
 
 /**
@@ -65,8 +53,8 @@ export class Recorder implements Observer<unknown> {
   readonly #formattedParams = new WeakMap<object, Readonly<Record<string, string>>>()
   #spans: StateSpan[] = []
   #nodeSpans: StateSpan[][]
-  /** A system's strip already shows its diagnosis. */
-  readonly #harms: HarmHistory | undefined
+  /** A system has a diagnosis and a story instead. */
+  readonly moments: MomentLog | undefined
   readonly #paths = new FlowPaths()
   #broken = new Map<string, Position>()
   readonly #anyFails: Check
@@ -100,7 +88,7 @@ export class Recorder implements Observer<unknown> {
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new SampleHistory(lab)
-    this.#harms = isSystem(lab) ? undefined : new HarmHistory(lab)
+    this.moments = isSystem(lab) ? undefined : new MomentLog(lab, simulation)
     this.breakpoints = new Breakpoints(lab, simulation, [])
     const main = lab.main === undefined ? undefined : (lab.partRegistry.diagrams[lab.main] as Machine | Flow)
     if (main?.kind !== 'machine') return
@@ -111,8 +99,9 @@ export class Recorder implements Observer<unknown> {
     this.#spans.push({ from: 0, event: 0, state })
   }
 
-  get harms(): readonly HarmSpan[] {
-    return this.#harms?.spans ?? []
+  /** The position of each broken invariant's first violation, by key. */
+  get violations(): ReadonlyMap<string, Position> {
+    return this.#broken
   }
 
   onPart(part: number, a: number, b: number, c: number, d: number): void {
@@ -128,6 +117,7 @@ export class Recorder implements Observer<unknown> {
     const { now: time, params } = this.#simulation
     if (!isUnlogged(this.#lab, part, params))
       this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
+    this.moments?.onPart(part, a, b, c, d)
     const state = this.outer[part]
     if (state !== undefined) this.#enter(this.#spans, state)
   }
@@ -174,7 +164,7 @@ export class Recorder implements Observer<unknown> {
 
   sampled(time: Millis): void {
     this.history.record(time, this.#simulation.world, this.#simulation.params)
-    this.#harms?.record(time, this.#simulation)
+    this.moments?.sampled(time)
     if (this.armed) this.#pause(this.breakpoints.sampled(time))
   }
 
@@ -206,7 +196,7 @@ export class Recorder implements Observer<unknown> {
     this.#paths.truncate(position)
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     this.history.truncate(position.time)
-    this.#harms?.truncate(position.time)
+    this.moments?.truncate(position)
   }
 
   invariantStatuses(position: Position, params: unknown): InvariantStatus[] {
@@ -256,7 +246,7 @@ export class Recorder implements Observer<unknown> {
         const until = spans[i + 1]?.from ?? Infinity
         return until - span.from >= min || (until >= from && span.from <= to)
       })
-    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.harms }
+    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.moments?.harms ?? [] }
   }
 
   /** Returns the recent flow paths as of `position`, oldest first. */

@@ -16,14 +16,14 @@ import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
-import { readCaption } from '../explain/caption.ts'
+import { findNextMoment, findPreviousMoment, type RecordedRun } from '../explain/moment-search.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
-import type { Command, CommandProgress, Frame, Request, StopReason } from './protocol.ts'
+import type { Command, CommandProgress, Frame, Moment, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
 import { describeStep } from '../explain/step.ts'
 import { listStepParts, type StepParts } from '../explain/step-parts.ts'
-import { findNextStep, findPreviousStep } from '../explain/transition-search.ts'
+import { findNextStep, findPreviousStep, type SearchResult } from '../explain/transition-search.ts'
 import { explainer } from '../explain/why-loader.ts'
 
 /** Default wall-clock time that a command may run before it reports progress. */
@@ -76,6 +76,7 @@ export class Session {
   #abandoned: readonly PlannedAct[] = []
   #breakpoints: readonly string[] = []
   #step: Step | undefined
+  #moment: Moment | undefined
   /** A stack of unfinished commands, so that a Why query can interrupt a long seek. */
   #unfinished: { readonly work: Work; readonly underway: CommandProgress }[] = []
 
@@ -88,12 +89,12 @@ export class Session {
   handle(request: Request): Frame {
     this.#until = this.#clock() + (('budget' in request ? request.budget : undefined) ?? SLICE)
     const done = this.#execute(request)
-    const step = this.#currentStep
+    const [step, moment] = [this.#currentStep, this.#currentMoment]
     const frame = buildFrame(
       this.#current,
       this.#acts,
       request,
-      { ...done, ...(step && { step }) },
+      { ...done, ...(step && { step }), ...(moment && { moment }) },
       this.#unfinished.at(-1)?.underway,
     )
     // The simulation keeps the text that it was opened with.
@@ -108,6 +109,8 @@ export class Session {
         return this.#go(command.to, command.jump === true)
       case 'transition':
         return this.#begin(this.#toTransition(command))
+      case 'moment':
+        return this.#begin(this.#toMoment(command.moment))
       case 'step':
         return this.#resume(this.#tellStep(command.diagram, this.#currentStep?.skipped))
       case 'act':
@@ -160,6 +163,7 @@ export class Session {
     this.#acts = scenario.acts
     this.#abandoned = []
     this.#step = undefined
+    this.#moment = undefined
     this.#stopAt(breakpoints)
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
     return yield* this.#finish({ digest: true })
@@ -224,8 +228,11 @@ export class Session {
     const from = simulation.position
     const reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
     const search = (back ? findPreviousStep : findNextStep)(run, this.#stepParts(diagram), reach, this.#budget)
-    const { found, position, skipped } = yield* mapProgress(search, findingTransition)
-    if (found === 'nothing') return back ? noPreviousStep : noNextStep(position.time - from.time)
+    const result = yield* mapProgress(search, findingTransition)
+    const moment = stopsAtRepeats ? undefined : yield* this.#findMoment(result, back === true)
+    if (result.found === 'nothing' && !moment) return back ? noPreviousStep : noNextStep(result.position.time - from.time)
+    const isSooner = moment !== undefined && !isSamePosition(moment.position, result.position)
+    const { found, position, skipped } = isSooner ? { found: 'step', position: moment.position, skipped: 0 } : result
     if (!back && skipped > 0 && !this.#currentStep) yield* this.#tellStep(diagram, undefined)
     const left = back ? undefined : this.#currentStep
     const repeats = skipped > 0 ? { count: skipped, of: left && formatStepResult(left) } : undefined
@@ -235,7 +242,28 @@ export class Session {
     }
     const done = yield* this.#finish({ digest: true, ...(found === 'repeat' && { stop: onlyRepeats }) })
     yield* this.#tellStep(diagram, simulation.number === position.event ? repeats : undefined)
+    // Where the diagram has an arrow, the step tells it.
+    this.#moment = this.#currentStep ? undefined : moment
     return done
+  }
+
+  /** Finds the nearest moment on the way to the result of a search for a step. */
+  *#findMoment({ found, position }: SearchResult, back: boolean): Generator<CommandProgress, Moment | undefined> {
+    if (back) return findPreviousMoment(this.#recorded, found === 'nothing' ? START : position)
+    return yield* mapProgress(findNextMoment(this.#recorded, position), findingTransition)
+  }
+
+  *#toMoment(moment: Moment): Work {
+    const done = yield* this.#jump(moment.position)
+    this.#moment = moment
+    return done
+  }
+
+  get #recorded(): RecordedRun {
+    const { lab, recorder, run, scenario } = this.#current
+    const history = { acts: this.#acts, events: recorder.actEvents, params: scenario.params }
+    const { moments: log, violations } = recorder
+    return { lab, run, history, log, violations, budget: this.#budget }
   }
 
   *#tellStep(diagram: VisibleDiagram | undefined, skipped: Step['skipped']): Work {
@@ -247,9 +275,13 @@ export class Session {
 
   /** Forgets the step once the run has left it. */
   get #currentStep(): Step | undefined {
-    const { time, event } = this.#current.run.simulation.position
-    if (this.#step?.position.event !== event || this.#step.position.time !== time) this.#step = undefined
+    if (!isSamePosition(this.#step?.position, this.#current.run.simulation.position)) this.#step = undefined
     return this.#step
+  }
+
+  get #currentMoment(): Moment | undefined {
+    if (!isSamePosition(this.#moment?.position, this.#current.run.simulation.position)) this.#moment = undefined
+    return this.#moment
   }
 
   /**
@@ -336,25 +368,10 @@ export class Session {
     return { digest: true }
   }
 
-  *#why({ part, event, scheduled }: Extract<Command, { kind: 'why' }>): Work {
-    const { lab, run, recorder, scenario } = this.#current
-    const { askAbout, explain } = explainer.value
-    const { names } = lab.partRegistry
-    if (part !== undefined && !names.includes(part)) return { digest: false, why: { part } }
-    const step = part === undefined ? this.#currentStep : undefined
-    const caption = part === undefined && !step ? readCaption(lab, run.simulation) : undefined
-    const question = caption
-      ? askAbout(caption)
-      : { part: names.indexOf(part ?? step!.part), event: event ?? step?.event, step }
-    const subject =
-      part === undefined ? { time: run.simulation.now, ...(step ? { step } : { caption: caption! }) } : undefined
-    const acts = { acts: this.#acts, events: recorder.actEvents, params: scenario.params }
-    const inspected = { lab, run, history: acts, budget: this.#budget }
-    const answer = yield* mapProgress(
-      explain(inspected, { ...question, harms: recorder.harms, scheduled }),
-      tracingCauses,
-    )
-    const why = { ...answer, ...(subject && { subject }) }
+  *#why(command: Extract<Command, { kind: 'why' }>): Work {
+    const { lab } = this.#current
+    const question = { ...command, step: this.#currentStep, moment: this.#currentMoment }
+    const why = yield* mapProgress(explainer.value.explain(this.#recorded, question), tracingCauses)
     if (!isSystem(lab) || !why.taken) return { digest: false, why }
     const history = createRunHistory(this.#current, this.#acts, this.#budget)
     const traced = yield* mapProgress(lab.tracer.explain(history, why.part!, why.taken.position.event), tracingCauses)
@@ -378,6 +395,8 @@ export class Session {
       : { digest: false }
   }
 }
+
+const isSamePosition = (a: Position | undefined, b: Position): boolean => a?.event === b.event && a.time === b.time
 
 /** Converts a generator's yielded values to progress reports and preserves its result. */
 function* mapProgress<Update, Result>(

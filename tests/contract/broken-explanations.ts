@@ -7,7 +7,8 @@ import type { RuleViolationCase } from './broken.ts'
 const IN_PLAY = 'captions in Play have the run’s figures and do not hide harm'
 const IN_PRESETS = 'captions of presets and under random settings have the run’s figures and do not hide harm'
 const STEPS = 'steps name their actor, drawn states and a reason that is true as printed'
-const WHY = 'Why accounts for the caption’s event, and includes the action without which it does not happen'
+const WHY = 'Why accounts for the caption’s event'
+const ORACLE = 'Why is short, and a replay without what it blames loses most of the effect'
 
 const withCaption = (caption: (typeof templateLab)['caption']): AnyLab => ({ ...templateLab, caption })
 const withReason = (reason: string): AnyLab => ({
@@ -48,6 +49,11 @@ const cases: readonly RuleViolationCase[] = [
   { rule: STEPS, message: /its reason is a formula/, lab: withReason('4 ≥ 4') },
   { rule: STEPS, message: /above 80%/, lab: withReason('The load is 80%, above 80%.') },
   { rule: WHY, message: /the caption reports trouble, but no event/, lab: withCaption(() => say('Trouble.')) },
+  {
+    rule: ORACLE,
+    message: /it has \d+ words/,
+    lab: { ...withCaption(() => say('Trouble.')), explanations: [{ kind: 'any', account: () => ({ rule: 'It goes on. '.repeat(30) }) }] },
+  },
 ]
 
 /** Labs whose captions, steps or Why break a rule. */

@@ -1,3 +1,4 @@
+import { selectExplanations } from '../../src/contract/account.ts'
 import { MAX_CAPTION_LENGTH } from '../../src/contract/caption.ts'
 import { fillTemplate, formatParams, formatPartValues, markerLabel } from '../../src/contract/display/text.ts'
 import type { Act, AnyLab, Diagram, Highlight, View } from '../../src/contract/lab.ts'
@@ -95,11 +96,13 @@ export const viewRules: readonly ContractRule[] = [
         for (const [part, declared] of (lab.partRegistry.texts as readonly PartText[]).entries()) {
           if (!state.count(part)) continue
           const known = { ...params, ...formatPartValues(declared, run.tally.numbers, part * VALUES_PER_PART) }
-          const evidence = lab.evidence?.(part, state)
+          const explanations = selectExplanations(lab.explanations ?? [], undefined, part)
+          const occurrence = state.latest(part)!
+          const [evidence] = explanations.flatMap((each) => each.evidence?.(occurrence, state) ?? [])
           const texts = [declared.rule, declared.message].flatMap((template) =>
             template ? [fillTemplate(template, known)] : [],
           )
-          const since = (lab.followUpStats?.(part, state) ?? []).flat()
+          const since = explanations.flatMap((each) => each.followUpStats?.(occurrence, state) ?? []).flat()
           const items = evidence ? [evidence.title, ...evidence.items.map(({ label }) => label)] : []
           for (const text of [...texts, ...since, ...items])
             if (isIncomplete(text)) yield `${lab.partRegistry.names[part]} has the text “${text}” in ${name}`

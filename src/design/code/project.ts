@@ -1,3 +1,4 @@
+import { withoutAccounts } from '../../contract/account.ts'
 import type { CodeConfig, CodeObject, CodeValue, ProjectSlot, Returns } from '../../contract/design/code-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
@@ -162,7 +163,7 @@ function withoutBuiltIn<Values>(lab: AnyLab, options: ProjectOptions<Values>): A
     invariants: lab.invariants.map((each) => (unchecked.includes(each.key) ? { ...each, ...off } : each)),
     ...(lab.play && { play: { ...lab.play, off: () => undefined } }),
     warnings: [],
-    account: () => undefined,
+    explanations: withoutAccounts(lab.explanations),
     async loadTools() {
       const { maps = [], curves = [], loadTheory: _, ...tools } = await lab.loadTools()
       return { ...tools, maps: maps.filter(isShown), curves: curves.filter(isShown) }

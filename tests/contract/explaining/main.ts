@@ -1,19 +1,22 @@
+import { formatEventTime } from '../../../src/base/units.ts'
 import { formatStepTitle } from '../../../src/contract/step.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
 import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import type { CaptionFacts } from '../captions/figures.ts'
 import { findViolations } from '../rule.ts'
 import { captionRules } from './captions.ts'
+import { ask, oracleRule } from './oracle.ts'
+import { drawPairs } from './pairs.ts'
 import { listSteppedRuns, listSteps, stepRules } from './steps.ts'
 import { listGestureStories, listOptionStories } from './stories.ts'
 import { listAnswers, whyRules } from './why.ts'
 
 // Prints what a lab says, for its author to read, and then the contract's objections.
 
-const [id = '', only] = process.argv.slice(2)
+const [id = '', only, count = '6', seed = '1'] = process.argv.slice(2)
 const lab = await loadLab(id)
 await loadExplainer()
-if (!lab) throw new Error('Usage: npm run explain -- <lab> [captions | steps | check]')
+if (!lab) throw new Error('Usage: npm run explain -- <lab> [captions | steps | pairs [count] [seed] | oracle | check]')
 const facts: CaptionFacts = (await import(`../../labs/${id}/caption-facts.ts`)).facts
 
 const printed = new Set<string>()
@@ -37,8 +40,14 @@ if (only === undefined || only === 'steps') {
     for (const { step } of listSteps(lab, scenario, until, seen))
       printOnce(`${step.part} ${step.states}`, `${step.part}: ${formatStepTitle(step)}. ${step.reason}`)
 }
-if (only === undefined || only === 'check')
-  for (const rule of [...captionRules, ...stepRules, ...whyRules]) {
+if (only === 'pairs')
+  for (const visit of drawPairs(lab, Number(count), Number(seed))) {
+    const { caption, link, why } = ask(lab, visit)
+    console.log(`[${visit.name}] at ${formatEventTime(visit.time)}, ${link}\n  ${caption.text}\n  Why: ${why.account?.join(' ')}`)
+    for (const { position, text } of why.moments ?? []) console.log(`    ${formatEventTime(position.time)} ${text}`)
+  }
+if (only === undefined || only === 'check' || only === 'oracle')
+  for (const rule of only === 'oracle' ? [oracleRule] : [...captionRules, ...stepRules, ...whyRules]) {
     const violations = await findViolations(rule, { lab, lesson: '', facts })
     console.log([`${violations.length === 0 ? '✓' : '✗'} ${rule.name}`, ...violations].join('\n  '))
     if (violations.length > 0) process.exitCode = 1

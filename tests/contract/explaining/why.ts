@@ -1,4 +1,4 @@
-import { type Caption, isCalm } from '../../../src/contract/caption.ts'
+import { isCalm } from '../../../src/contract/caption.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
@@ -8,6 +8,7 @@ import { virtualTime } from '../play-session.ts'
 import type { ContractRule } from '../rule.ts'
 import { startRun } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
+import { oracleRule } from './oracle.ts'
 import { ACTS_AT, linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
 
 const MAX_EVENTS = 15_000
@@ -35,18 +36,9 @@ export function* listAnswers(lab: AnyLab, scenario: Scenario, seen = new Map<str
   }
 }
 
-/** Whether the caption's event follows the only action, and never occurs in that time without it. */
-function needsAction(lab: AnyLab, scenario: Scenario, { event }: Caption, until: number): boolean {
-  const [act, ...others] = scenario.acts
-  if (!event || !act || others.length > 0 || event.time <= act.at) return false
-  const calm = startRun(lab, { ...scenario, acts: [] })
-  calm.advance({ time: until, event: Infinity })
-  return !(calm.tally.lastTime[event.part]! > act.at)
-}
-
 export const whyRules: readonly ContractRule[] = [
   {
-    name: 'Why accounts for the caption’s event, and includes the action without which it does not happen',
+    name: 'Why accounts for the caption’s event',
     *violations({ lab }) {
       for (const stories of [listGestureStories(lab), listOptionStories(lab)]) {
         const seen = new Map<string, number>()
@@ -57,14 +49,13 @@ export const whyRules: readonly ContractRule[] = [
             const faults = [...findTextFaults(text), ...findFalseComparisons(text)]
             if (caption.event && taken?.position.event !== caption.event.event && caption.event.event > 0)
               faults.push('it explains another event')
-            if (account.length <= causalActs.length) faults.push('it gives no account')
+            if (account.length <= Math.min(1, causalActs.length)) faults.push('it gives no account')
             if (!isCalm(caption) && !caption.event) faults.push('the caption reports trouble, but no event')
-            if (causalActs.length === 0 && needsAction(lab, scenario, caption, position.time))
-              faults.push('it omits the action')
             if (faults.length > 0)
               yield `${caption.kind}, “${text}”: ${faults.join('; ')} in ${linkTo(lab, scenario, position)}`
           }
       }
     },
   },
+  oracleRule,
 ]

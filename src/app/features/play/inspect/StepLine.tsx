@@ -37,7 +37,7 @@ function findTabLabel(lab: AnyLab, diagram: string, design: string): string | un
   return home?.kind === 'design' && isCode(design) ? 'Overview' : home?.label
 }
 
-/** Tells the step at which the run is paused: who moved, between which states, and why. */
+/** Tells the step at which the run is paused: who moved, between which states, and why. Without one, it tells the moment. */
 export function StepLine({ diagram }: { readonly diagram: string | undefined }) {
   const step = useStep()
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined) || diagram !== undefined
@@ -46,6 +46,13 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
   )
   const readOnly = useContext(ReadOnlyContext)
   const lessonStep = useLesson((state) => state.active?.step)
+  const moment = useSession(({ frame, playing }) => (playing ? undefined : frame?.moment))
+  if (moment && !step)
+    return (
+      <p className="transition-guard" data-testid="guard">
+        {moment.text}
+      </p>
+    )
   // A lesson names transitions only while the learner steps through them.
   if (!step || (lessonStep && lessonStep.stepThrough === undefined)) return null
   return (

@@ -1,7 +1,8 @@
 import { ArrowRight, PinOff } from 'lucide-react'
 import { useEffect } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
-import type { AnyLab, DecisionEvidence } from '../../../../contract/lab.ts'
+import type { DecisionEvidence } from '../../../../contract/account.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { WhyExplanation as Answer } from '../../../../worker/protocol.ts'
@@ -12,6 +13,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
+import { Moments } from './Moments.tsx'
 import { PartList } from './PartList.tsx'
 import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels.ts'
 import { TimeLink } from './TimeLink.tsx'
@@ -37,9 +39,10 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
           <>
             <Sentence subject={why.subject} part={why.part} />
             <Account why={why} />
-            <Reasons why={why} />
           </>
         )}
+        <Moments moments={why?.moments ?? []} />
+        {why?.subject && !isOutdated && <Reasons why={why} />}
         <PartList lab={lab} />
       </>
     )
@@ -65,8 +68,8 @@ function useExplanationRefresh(): void {
   const question = useSession(({ frame, pinned }) => {
     // A question would interrupt an unfinished step, and be about the caption on the way there.
     if (!frame || (frame.underway && !frame.underway.isExplaining)) return undefined
-    const { caption, position, step } = frame
-    return [pinned, playing ? caption.kind : [position.event, position.time, step?.part]].join()
+    const { caption, moment, position, step } = frame
+    return [pinned, playing ? caption.kind : [position.event, position.time, step?.part, moment?.kind]].join()
   })
   useEffect(() => {
     if (question === undefined) return undefined
@@ -81,16 +84,17 @@ interface SentenceProps {
   readonly part: string | undefined
 }
 
-/** Quotes the step or the caption that the answer is about. */
-function Sentence({ subject: { caption, step, time }, part }: SentenceProps) {
+/** Quotes the moment, step or caption that the answer is about. */
+function Sentence({ subject: { caption, moment, step, time }, part }: SentenceProps) {
+  const quote = moment?.text ?? caption?.unqualified ?? caption?.text
   return (
     <section className="panel-section" data-part={part}>
       <h3 className="panel-title">
         {step ? formatStepTitle(step) : 'Why?'} <span className="head-note">at {formatEventTime(time)}</span>
       </h3>
-      {caption && (
+      {quote && (
         <blockquote className="why-description">
-          <Emphasis text={caption.unqualified ?? caption.text} />
+          <Emphasis text={quote} />
         </blockquote>
       )}
     </section>

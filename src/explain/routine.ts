@@ -1,0 +1,30 @@
+import { isCalm } from '../contract/caption.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { playSpeedOf } from '../contract/play.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import { readCaption } from './caption.ts'
+
+/** The undisturbed run lasts this many seconds of playback, or this many events. */
+const SECONDS = 30
+const MAX_EVENTS = 5000
+
+/**
+ * Returns the parts that belong to normal operation, such as a lock being granted. `run` is at its start and has no
+ * acts. A part is routine if it occurs in two different seconds of playback that are calm at both ends.
+ */
+export function findRoutineParts(lab: AnyLab, run: Simulation<unknown, unknown, unknown>): ReadonlySet<number> {
+  const seen = new Set<number>()
+  const routine = new Set<number>()
+  let before = run.tally.counts.slice()
+  let wasCalm = true
+  for (let second = 1; second <= SECONDS && run.number < MAX_EVENTS; second += 1) {
+    run.advance({ time: second * 1000 * playSpeedOf(lab), event: MAX_EVENTS })
+    const isCalmNow = isCalm(readCaption(lab, run))
+    const counts = run.tally.counts.slice()
+    for (const [part, count] of counts.entries())
+      if (wasCalm && isCalmNow && count > before[part]!) (seen.has(part) ? routine : seen).add(part)
+    before = counts
+    wasCalm = isCalmNow
+  }
+  return routine
+}

@@ -1,0 +1,53 @@
+import type { Millis } from '../base/units.ts'
+import type { Blame, DecisionEvidence, FollowUpStats } from '../contract/account.ts'
+import type { Caption } from '../contract/caption.ts'
+import type { Step } from '../contract/step.ts'
+import type { CausalChainEntry, TracedCause } from '../contract/system/tracing.ts'
+import type { Tone } from '../machine/part.ts'
+import type { Position } from '../sim/model.ts'
+
+/** One line of what happened in a run. */
+export interface Moment {
+  /** An `event` is a logged occurrence of a part. `harm` is the start of trouble that no such event reports. */
+  readonly kind: 'action' | 'harm' | 'event' | 'violation' | 'recovery'
+  readonly position: Position
+  readonly tone: Tone
+  /** A sentence in the past tense. */
+  readonly text: string
+  /** The name of an event's part. */
+  readonly part?: string
+}
+
+/** A period, starting at `from`, in which the caption reported one degree of harm, or none. */
+export interface HarmSpan {
+  readonly from: Millis
+  readonly harm: 'caution' | 'failed' | undefined
+}
+
+/** The Why panel's explanation of a caption, a step or one occurrence of a part. */
+export interface WhyExplanation {
+  /** The sentence that was asked about, and when. Undefined for a part that the user selected. */
+  readonly subject?: { readonly time: Millis; readonly step?: Step; readonly moment?: Moment; readonly caption?: Caption } | undefined
+  /** Undefined for a caption without an event. */
+  readonly part: string | undefined
+  /** At most three sentences, from the user's actions to the present. */
+  readonly account?: readonly string[]
+  /** The indices of the acts that it names: the last use of each control without which this does not happen. */
+  readonly causalActs?: readonly number[]
+  /** What the cause that it names blames. A replay without these has lost most of the effect. */
+  readonly blames?: readonly Blame[]
+  /** What happened in the run, up to the furthest position played. The system builder has none. */
+  readonly moments?: readonly Moment[]
+  /** Details of the occurrence. Absent if the transition has not fired yet. */
+  readonly taken?: {
+    readonly position: Position
+    readonly numbers: Readonly<Record<string, number>>
+    /** The guard, once with operand names and once with their values. */
+    readonly rule?: { readonly names?: string; readonly numbers: string }
+    readonly evidence?: DecisionEvidence
+    /** Oldest first. */
+    readonly chain: readonly CausalChainEntry[]
+    readonly traced?: TracedCause
+    readonly followUpStats: FollowUpStats
+  }
+}
