@@ -3,7 +3,7 @@ import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
 import { caption } from './captions/index.ts'
-import { account, evidence, followUpStats } from './captions/why.ts'
+import { explanations } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -53,9 +53,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'hungShare'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
-  account,
-  evidence,
-  followUpStats,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -34,38 +34,38 @@ const CAPTION_DURATION: Millis = 6000
 const replicas = (count: number): string => formatCount(count, 'replicas')
 const describeStreak = (inRow: number): string => (inRow === 1 ? 'one probe' : `${formatNumber(inRow)} probes in a row`)
 
-const hanging = defineCaption('hanging', 'caution', ({ restarts }: Numbers<'restarts'>) =>
+export const hanging = defineCaption('hanging', 'caution', ({ restarts }: Numbers<'restarts'>) =>
   restarts > 0 ? 'Pods keep hanging, even if restarted.' : 'Pods are hanging.',
 )
 
-const overloaded = defineCaption(
+export const overloaded = defineCaption(
   'overloaded',
   'caution',
   ({ isProbed }: { readonly isProbed: boolean }) =>
     `Overloaded pods fail requests${isProbed ? ' and have no thread free for probes' : ''}.`,
 )
 
-const slowProbes = defineCaption(
+export const slowProbes = defineCaption(
   'slowProbes',
   'caution',
   ({ probeTimeout, slowLatency }: Numbers<'probeTimeout' | 'slowLatency'>) =>
     `Probes wait ${formatDuration(probeTimeout)} for a query that takes ${formatDuration(slowLatency)}.`,
 )
 
-const failures = defineCaption(
+export const failures = defineCaption(
   'failures',
   'caution',
   ({ failed }: Numbers<'failed'>) => `${formatCount(failed, 'requests')} failed so far.`,
 )
 
-const churn = defineCaption(
+export const churn = defineCaption(
   'churn',
   'failed',
   (figures: Numbers<'available' | 'pods' | 'restarts'>) =>
     `${describeRotation(figures)}, with ${formatCount(figures.restarts, 'restarts')} so far.`,
 )
 
-const restartStorm = defineCaption(
+export const restartStorm = defineCaption(
   'restartStorm',
   'failed',
   (figures: Numbers<'down' | 'pods' | 'kills' | 'killsDuringStartup' | 'falseRestarts' | 'restarts' | 'startTime'>) => {
@@ -138,7 +138,7 @@ const returned = defineCaption(
   (change: Change) => `The **ejection of ${hostName(change.replica)}** ended. ${describeRemaining(change)}`,
 )
 
-const panic = defineCaption(
+export const panic = defineCaption(
   'panic',
   'caution',
   ({ services, panicThreshold }: Numbers<'panicThreshold'> & { readonly services: string }) =>
@@ -146,7 +146,7 @@ const panic = defineCaption(
     `fewer than ${formatQuantity(panicThreshold, 'share')} of the replicas are available, so all get traffic.`,
 )
 
-const empty = defineCaption(
+export const empty = defineCaption(
   'empty',
   'failed',
   ({ services, checks, refused }: Numbers<'refused'> & Readonly<Record<'services' | 'checks', string>>) =>
@@ -154,7 +154,7 @@ const empty = defineCaption(
     `${formatCount(refused, 'requests')} rejected so far.`,
 )
 
-const ejectionLimit = defineCaption(
+export const ejectionLimit = defineCaption(
   'ejectionLimit',
   'caution',
   (figures: Numbers<'outlierShare' | 'replicas' | 'outlierErrors' | 'overflows'>) =>
@@ -246,23 +246,15 @@ function describeRestartStorm(run: HealthRunState): Caption | undefined {
 /** Describes the latest routing change or restart, if it is recent. */
 function describeRecentChange(run: HealthRunState): Caption | undefined {
   const { now, world } = run
-  const parts = [flow.panics, flow.takesOut, flow.kills, flow.ejects, flow.letsIn, flow.returns]
-  const event = findRecent<'replica' | 'inRow' | 'errors'>(run, CAPTION_DURATION, ...parts)
-  const replica = event && world.replicas[event.values.replica]
-  if (!replica) return undefined
+  const event = findRecent(run, CAPTION_DURATION, flow.takesOut, flow.kills, flow.ejects, flow.letsIn, flow.returns)
+  if (!event || run.last(flow.panics) >= event.time) return undefined
+  const replica = world.replicas[event.values.replica]!
   const { available: left, hosts, panic: isInPanic } = world.rotations[getServiceIndex(replica.host)]!
-  const change = {
-    replica: replica.host,
-    inRow: event.values.inRow,
-    errors: event.values.errors,
-    left,
-    replicas: hosts,
-    isInPanic,
-  }
-  if (event.part !== flow.kills) {
-    const write = { [flow.takesOut]: takenOut, [flow.ejects]: ejected, [flow.letsIn]: letIn }[event.part] ?? returned
-    return write(change, event)
-  }
+  const remaining = { replica: replica.host, left, replicas: hosts, isInPanic }
+  if (event.part === flow.returns) return returned(remaining, event)
+  if (event.part === flow.ejects) return ejected({ ...remaining, errors: run.numbers(flow.ejects).errors }, event)
+  const change = { ...remaining, inRow: run.latest(flow.takesOut, flow.kills, flow.letsIn)!.values.inRow }
+  if (event.part !== flow.kills) return (event.part === flow.takesOut ? takenOut : letIn)(change, event)
   const phase = replica.container.state === 'stopping' ? 'stopping' : hasBooted(replica, now) ? 'serving' : 'starting'
   return killed({ ...change, phase: isAvailable(world, replica.host) ? phase : undefined }, event)
 }
@@ -279,7 +271,7 @@ function describeEmptyRotation(run: HealthRunState): Caption | undefined {
   const checks = failingChecks(world, serviceNames.indexOf(names[0])).join(', ')
   return empty(
     { services: names.join(', '), checks, refused: world.totals.refused },
-    findLatestLoss(run) ?? findLatestProbe(run),
+    run.latest(container.unreadies, flow.takesOut, flow.ejects, container.crashes, container.stops) ?? findLatestProbe(run),
   )
 }
 

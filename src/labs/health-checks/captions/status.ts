@@ -37,7 +37,7 @@ export function failingChecks(world: HealthWorld, service: number): readonly Che
 }
 
 /** Requests and injected faults record no part, so the latest result of a probe or check stands in for them. */
-export const findLatestProbe = ({ latest }: HealthRunState): Occurrence | undefined =>
+export const findLatestProbe = ({ latest }: HealthRunState): Occurrence<never> | undefined =>
   asStandIn(
     latest(flow.unchanged, flow.takesOut, flow.letsIn, flow.kills) ?? latest(check.passes, check.fails, check.timesOut),
   )
@@ -67,7 +67,7 @@ const faultNames: Readonly<Record<number, keyof typeof faultTexts>> = {
 
 type Fault = Numbers<'faultyPod'> & Readonly<{ fault: keyof typeof faultTexts; isServing: boolean; isProbed: boolean }>
 
-const faulty = defineCaption(
+export const faulty = defineCaption(
   'faulty',
   ({ isServing }) => (isServing ? 'failed' : 'caution'),
   ({ faultyPod, fault, isServing, isProbed }: Fault) => {
@@ -98,7 +98,7 @@ const checkEffects = {
   ignored: ', but readiness does not check dependencies, so replicas stay in rotation.',
 } as const
 
-const checksFail = defineCaption(
+export const checksFail = defineCaption(
   'checksFail',
   ({ effect }) => (effect === 'unready' ? 'failed' : 'caution'),
   ({
@@ -119,7 +119,7 @@ export const describeRotation = ({ available, pods }: Numbers<'available' | 'pod
   `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ` +
   `${pluralize(available, 'is', 'are')} in rotation across all services`
 
-const status = defineCaption(
+export const status = defineCaption(
   'status',
   ({ available, pods }) => (available < pods ? 'caution' : 'fine'),
   (figures: Numbers<'available' | 'pods' | 'served'>) =>

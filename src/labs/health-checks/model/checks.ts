@@ -77,7 +77,8 @@ export function handleCheckDue(world: HealthWorld, event: CheckDue, ctx: HealthC
   world.totals.checkRuns += 1
   // If probes run the checks themselves, background runs only feed the dashboard and add no load.
   executeCheck(world, ctx, host, source, params.checkMode === 'background' ? params.checkCost : 0)
-  const { after, good } = dependencyResponse
+  const { after, good, failure } = dependencyResponse
+  world.replicas[host]!.pendingFailures[source] = failure
   if (after <= config.timeout) {
     ctx.after(after, { type: 'checked', host, source, run, passed: good })
   }
@@ -91,11 +92,15 @@ export function handleCheckDue(world: HealthWorld, event: CheckDue, ctx: HealthC
 export function executeCheck(world: HealthWorld, ctx: HealthContext, host: number, source: number, cost: Millis): void {
   if (source > 0) {
     callDependency(world, ctx, host, source - 1, cost)
-    if (source - 1 === API && ctx.random.flaky.bernoulli(ctx.params.checkErrors)) dependencyResponse.good = false
+    if (source - 1 === API && ctx.random.flaky.bernoulli(ctx.params.checkErrors) && dependencyResponse.good) {
+      dependencyResponse.good = false
+      dependencyResponse.failure = { reason: 'flaky', host }
+    }
     return
   }
   dependencyResponse.after = PROCESS_CHECK_LATENCY
   dependencyResponse.good = (world.replicas[host] as Replica).fault !== LEAKING
+  dependencyResponse.failure = dependencyResponse.good ? undefined : { reason: 'leaking', host }
 }
 
 /** Applies a check's response unless the run has already ended. */
@@ -131,9 +136,10 @@ function finishRun(
   source: number,
   before: Check['verdict'],
 ): void {
-  const check = (world.replicas[host] as Replica).checks[source] as Check
+  const { checks, failures, pendingFailures } = world.replicas[host] as Replica
   const at = sourceIndex(host, source)
-  const { last, duration, verdict } = check
+  const { last, duration, verdict } = checks[source] as Check
+  if (last !== 'pass') failures[source] = pendingFailures[source]
   trackInFlight(world, at, -1)
   recordResult(
     world.results,

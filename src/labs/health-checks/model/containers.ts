@@ -81,9 +81,10 @@ function onKilled(
   needed: number,
 ): void {
   const replica = world.replicas[host] as Replica
-  const startup = !replica.container.started
+  const source = replica.container.started ? LIVENESS_PROBE : STARTUP_PROBE
   ctx.recordPart(flow.kills, subject, host, inRow, needed)
-  recordResultCauses(world, ctx, host, startup ? STARTUP_PROBE : LIVENESS_PROBE, inRow)
+  recordResultCauses(world, ctx, host, source, inRow)
+  replica.restartCause = replica.failures[source]
   world.totals.kills += 1
   if (replica.fault === NOT_FAULTY) world.totals.falseRestarts += 1
   if (ctx.now < replica.bootedAt) world.totals.killsDuringStartup += 1
@@ -110,6 +111,7 @@ function end(world: HealthWorld, ctx: HealthContext, host: number): void {
 export function crashReplica(world: HealthWorld, ctx: HealthContext, replica: Replica): void {
   if (!isRunning(replica.container as Container)) return
   setReplicaFault(world, ctx, replica, NOT_FAULTY)
+  replica.restartCause = { reason: 'crashed', host: replica.host }
   end(world, ctx, replica.host)
 }
 

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { HealthParams } from '../params/index.ts'
+import type { Failure } from './failure.ts'
 import { dependencies, getServiceIndex } from './topology.ts'
 import type { HealthContext, HealthWorld } from './world.ts'
 
@@ -9,9 +10,10 @@ export const CONNECTION_REFUSED_LATENCY: Millis = 2
 export const MAX_QUEUE_WAIT: Millis = 30_000
 
 /**
- * Reusable result of `callDependency`: the latency (Infinity if there is no response) and whether the call succeeded.
+ * Reusable result of `callDependency`: the latency (Infinity if there is no response), whether the call succeeded, and
+ * what failed or delayed it.
  */
-export const dependencyResponse = { after: 0, good: true }
+export const dependencyResponse = { after: 0, good: true, failure: undefined as Failure | undefined }
 
 /** Whether a service is cut off from a dependency. */
 export const isPartitioned = (world: HealthWorld, service: number, dependency: number): boolean =>
@@ -51,12 +53,15 @@ export function callDependency(
   dependencyResponse.good = state !== 'down'
   if (state === 'down') {
     dependencyResponse.after = params.downKind === 'silent' ? Infinity : CONNECTION_REFUSED_LATENCY
+    const reason = params[dependencies[dependency]!] === 'down' ? 'down' : 'unreachable'
+    dependencyResponse.failure = { reason, host, dependency }
     return
   }
   const free = world.freeAt[dependency] as number
   if (free - now > MAX_QUEUE_WAIT) {
     dependencyResponse.after = MAX_QUEUE_WAIT
     dependencyResponse.good = false
+    dependencyResponse.failure = { reason: 'busy', host, dependency }
     return
   }
   const done = (free > now ? free : now) + cost
@@ -64,4 +69,6 @@ export function callDependency(
   const latency = state === 'slow' ? params.slowLatency : params.latency * scatter
   const queueTime = done - now
   dependencyResponse.after = queueTime > latency ? queueTime : latency
+  const reason = queueTime > latency ? 'busy' : state === 'slow' ? 'slow' : undefined
+  dependencyResponse.failure = reason && { reason, host, dependency }
 }

@@ -3,6 +3,7 @@ import type { Check } from '../../../engines/health/check.ts'
 import { type Endpoint, selectChecks } from '../../../engines/health/endpoint.ts'
 import { executeCheck } from './checks.ts'
 import { dependencyResponse } from './dependencies.ts'
+import type { Failure } from './failure.ts'
 import { toEndpointService } from './responses.ts'
 import { CHECK_COUNT } from './topology.ts'
 import type { HealthContext, HealthWorld, Replica } from './world.ts'
@@ -13,6 +14,10 @@ export interface DirectChecks {
   readonly duration: Millis
   /** The replica's checks, with the new results in place of the cached ones. */
   readonly checks: readonly Check[]
+  /** By source, as in `Replica`, with the new reasons in place of the cached ones. */
+  readonly failures: readonly (Failure | undefined)[]
+  /** What delayed the slowest check. */
+  readonly delay: Failure | undefined
 }
 
 /**
@@ -29,17 +34,22 @@ export function runDirectChecks(
   const replica = world.replicas[host] as Replica
   const checks = [...replica.checks]
   const service = toEndpointService(replica, world.rules, now)
+  const failures = [...replica.failures]
   let duration = 0
+  let longest = 0
+  let delay: Failure | undefined
   for (const { check, config, remote } of selectChecks(endpoint, service, world.rules.endpoints)) {
     if (!remote) continue
     const source = check.id - host * CHECK_COUNT
     executeCheck(world, ctx, host, source, params.checkCost)
-    const { after, good } = dependencyResponse
+    const { after, good, failure } = dependencyResponse
     const waited = Math.min(after, config.timeout)
     duration = params.checkMode === 'sequential' ? duration + waited : Math.max(duration, waited)
     checks[source] = { ...check, verdict: good && after < config.timeout ? 'pass' : 'fail', finished: now }
+    failures[source] = failure
+    if (waited > longest) [longest, delay] = [waited, failure]
     const fault = world.causes.dependency[source - 1] as number
     if (fault > 0) ctx.because(fault)
   }
-  return { duration, checks }
+  return { duration, checks, failures, delay }
 }

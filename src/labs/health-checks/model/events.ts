@@ -1,3 +1,5 @@
+import type { Failure } from './failure.ts'
+
 /** Every event of this lab. `host` is a replica's index, and `source` the index of one of its checks or probes. */
 export type HealthEvent =
   | RequestArrival
@@ -35,6 +37,8 @@ export interface RequestCompletion {
   readonly outcome: number
   /** The request failed although every dependency that it needed was available. */
   readonly avoidable: boolean
+  /** The fault that failed it, if any. */
+  readonly failure: Failure | undefined
 }
 
 /** A dependency check (`tick`), a periodic probe (`probe`) or an immediate readiness probe (`prompt`) is due. */

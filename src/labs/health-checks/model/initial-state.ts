@@ -22,6 +22,7 @@ import {
   type HealthContext,
   type HealthWorld,
   NEVER,
+  NO_HOST,
   NOT_FAULTY,
   probeSources,
   type Replica,
@@ -73,6 +74,7 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     },
     subjects: 0,
     failedAt: NaN,
+    failedHost: NO_HOST,
     tracking: createTracking(),
     requests: 0,
     loadGeneration: 0,
@@ -109,6 +111,10 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
     overloadedAt: NaN,
     inFlight: 0,
     probeRuns: {},
+    pendingFailures: Array(CHECK_AND_PROBE_COUNT).fill(undefined),
+    failures: Array(CHECK_AND_PROBE_COUNT).fill(undefined),
+    restartCause: undefined,
+    requestFailure: undefined,
   }
   startContainer(replica.container, rules.container, startedAt)
   for (let source = 0; source < CHECK_AND_PROBE_COUNT; source += 1) {

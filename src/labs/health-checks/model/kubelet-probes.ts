@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { isInFlight, runDeadline } from '../../../engines/health/check.ts'
 import { completeRun, tickCheck, timeOutRun } from '../../../engines/health/check-run.ts'
-import type { Endpoint } from '../../../engines/health/endpoint.ts'
+import type { Endpoint, EndpointResponse } from '../../../engines/health/endpoint.ts'
 import { completeProbe, probeReadinessNow, tickProbe, timeOutProbe } from '../../../engines/health/kubelet.ts'
 import type { Part } from '../../../machine/part.ts'
 import { runUserHealthCheck } from '../design/driver.ts'
@@ -11,10 +11,11 @@ import { applyContainerTransitions } from './containers.ts'
 import { CONNECTION_REFUSED_LATENCY } from './dependencies.ts'
 import { runDirectChecks } from './direct-checks.ts'
 import type { CheckDue, ProbeResponse, ProbeTimeout } from './events.ts'
+import type { Failure } from './failure.ts'
 import { serveHealthEndpoint } from './responses.ts'
 import { FAILED, PASSED, recordResult, TIMED_OUT } from './results.ts'
 import { nextResponseId, setHostHealth, unejectOnPassingCheck } from './rotation.ts'
-import { BALANCER_CHECK, LIVENESS_PROBE, STARTUP_PROBE } from './topology.ts'
+import { BALANCER_CHECK, CHECK_COUNT, LIVENESS_PROBE, STARTUP_PROBE } from './topology.ts'
 import {
   getCheckConfig,
   getCheckState,
@@ -69,7 +70,7 @@ export function handleImmediateReadiness(world: HealthWorld, { host, source }: C
 function send(world: HealthWorld, ctx: HealthContext, host: number, source: number, run: number): void {
   const { now, params, random } = ctx
   const replica = world.replicas[host] as Replica
-  const { container } = replica
+  const { container, pendingFailures } = replica
   trackInFlight(world, sourceIndex(host, source), 1)
   const subject = nextResponseId(world)
   const lost = random.probes.bernoulli(params.probeLoss)
@@ -78,16 +79,19 @@ function send(world: HealthWorld, ctx: HealthContext, host: number, source: numb
     if (lost) world.totals.lost += 1
     if (lost && world.causes.probeLoss > 0) ctx.because(world.causes.probeLoss)
     else if (!lost && replica.faultEvent > 0) ctx.because(replica.faultEvent)
+    pendingFailures[source] = timeout <= ROUND_TRIP ? undefined : { reason: lost ? 'lost' : 'hung', host }
     ctx.after(timeout, { type: 'probeTimer', host, source, run, subject })
     return
   }
   const listens = container.state !== 'waiting' && (now >= replica.bootedAt || params.starting === 'says')
   if (!listens) {
+    pendingFailures[source] = container.state === 'waiting' ? replica.restartCause : { reason: 'starting', host }
     ctx.after(CONNECTION_REFUSED_LATENCY, { type: 'probed', host, source, run, outcome: REFUSED, subject })
     return
   }
   if (params.sharedThreads && replica.inFlight >= params.capacity) {
     replica.overloadedAt = now
+    pendingFailures[source] = { reason: 'overloaded', host }
     ctx.after(timeout, { type: 'probeTimer', host, source, run, subject })
     return
   }
@@ -95,15 +99,30 @@ function send(world: HealthWorld, ctx: HealthContext, host: number, source: numb
   const direct = params.checkMode === 'background' ? undefined : runDirectChecks(world, ctx, host, endpoint)
   const responseTime = ROUND_TRIP + (direct?.duration ?? 0)
   if (responseTime >= timeout) {
+    pendingFailures[source] = direct?.delay
     ctx.after(timeout, { type: 'probeTimer', host, source, run, subject })
     return
   }
-  const { status } = serveHealthEndpoint(world, ctx, host, endpoint, subject, direct?.checks)
+  const response = serveHealthEndpoint(world, ctx, host, endpoint, subject, direct?.checks)
+  const { status } = response
+  pendingFailures[source] = status === 'unhealthy' ? findFailure(replica, response, (direct ?? replica).failures) : undefined
   const outcome = status === 'unhealthy' ? UNHEALTHY : status === 'degraded' ? DEGRADED : HEALTHY
   ctx.after(responseTime, { type: 'probed', host, source, run, outcome, subject })
 }
 
-function keepRun({ probeRuns }: Replica, source: number, run: ProbeRun): void {
+/** Returns what made an endpoint respond with 503. */
+function findFailure(
+  { host, restartCause }: Replica,
+  { because, read }: EndpointResponse,
+  failures: readonly (Failure | undefined)[],
+): Failure | undefined {
+  if (because) return because === 'starting' ? { reason: 'starting', host } : restartCause
+  const failing = read.find(({ check, critical }) => critical && check.verdict === 'fail')
+  return failing && failures[failing.check.id - host * CHECK_COUNT]
+}
+
+function keepRun({ failures, pendingFailures, probeRuns }: Replica, source: number, run: ProbeRun): void {
+  if (run.outcome !== 'passed') failures[source] = pendingFailures[source]
   probeRuns[source] = [...(probeRuns[source] ?? []), run].slice(-PROBE_RUNS_KEPT)
 }
 

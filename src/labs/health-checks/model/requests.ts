@@ -7,6 +7,7 @@ import { recordStop, startTracking } from '../../../kits/tracking.ts'
 import type { HealthParams } from '../params/index.ts'
 import { CONNECTION_REFUSED_LATENCY, callDependency, dependencyResponse, isDependencyUsable } from './dependencies.ts'
 import type { RequestArrival, RequestCompletion } from './events.ts'
+import type { Failure } from './failure.ts'
 import { noteRequest } from './long-requests.ts'
 import { detectOutlier } from './rotation.ts'
 import { API, CACHE, DB, getHostId, hostName, SERVICE_COUNT, serviceNames } from './topology.ts'
@@ -69,6 +70,7 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
   if (host === NO_HOST) {
     world.totals.refused += 1
     world.failedAt = ctx.now
+    world.failedHost = host
     recordActivity(world.passing, trafficCode(host, REQUEST_FAILED), ctx.now)
     if (possible) world.totals.needless += 1
     if (world.tracking.id === world.requests) {
@@ -92,6 +94,7 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
     generation: replica.container.generation,
     outcome,
     avoidable,
+    failure: outcome === SERVED ? undefined : spent.failure && { ...spent.failure },
   })
 }
 
@@ -99,28 +102,37 @@ const allowed = ({ outliers, rotations }: HealthWorld, params: HealthParams, ser
   (rotations[service] as Rotation).passing[index] === 1 &&
   !(params.outliers && (outliers[service] as OutlierDetector).ejected[index] === 1)
 
-/** Reusable accumulator for the current request's latency. */
-const spent = { time: 0 }
+/** Reusable accumulator for the current request's latency, and for what failed or delayed it. */
+const spent = { time: 0, failure: undefined as Failure | undefined }
+
+function failAtReplica(failure: Failure | undefined): number {
+  spent.failure = failure
+  return REPLICA
+}
 
 /** Returns a request's outcome at a replica and writes its latency to `spent`. */
 function work(world: HealthWorld, ctx: HealthContext, replica: Replica, cached: boolean, needsApi: boolean): number {
   const { now, params, random } = ctx
+  const { container, fault, host } = replica
   const own = random.service.exponential(params.serviceTime)
-  if (replica.container.state !== 'waiting' && replica.fault === HUNG) {
+  if (container.state !== 'waiting' && fault === HUNG) {
     spent.time = params.patience
-    return REPLICA
+    return failAtReplica({ reason: 'hung', host })
   }
   spent.time = CONNECTION_REFUSED_LATENCY
-  if (!hasBooted(replica, now)) return REPLICA
+  if (!hasBooted(replica, now))
+    return failAtReplica(container.state === 'waiting' ? replica.restartCause : { reason: 'starting', host })
   if (replica.inFlight > params.capacity) {
     replica.overloadedAt = now
-    return REPLICA
+    return failAtReplica({ reason: 'overloaded', host })
   }
   spent.time = Math.min(own, params.patience)
-  if (replica.fault === LEAKING || replica.fault === GRAY_FAILURE || own >= params.patience) return REPLICA
+  if (fault === LEAKING || fault === GRAY_FAILURE)
+    return failAtReplica({ reason: fault === LEAKING ? 'leaking' : 'gray', host })
+  if (own >= params.patience) return failAtReplica(undefined)
   let outcome = SERVED
-  if (!cached) outcome = query(world, ctx, replica.host, DB)
-  if (needsApi && outcome === SERVED) outcome = query(world, ctx, replica.host, API)
+  if (!cached) outcome = query(world, ctx, host, DB)
+  if (needsApi && outcome === SERVED) outcome = query(world, ctx, host, API)
   return outcome
 }
 
@@ -130,6 +142,7 @@ function query(world: HealthWorld, ctx: HealthContext, host: number, dependency:
   callDependency(world, ctx, host, dependency, COST)
   const time = spent.time + dependencyResponse.after
   spent.time = Math.min(time, timeout)
+  spent.failure = dependencyResponse.failure
   return dependencyResponse.good && time < timeout ? SERVED : DEPENDENCY
 }
 
@@ -150,7 +163,11 @@ export function handleRequestCompletion(world: HealthWorld, event: RequestComple
   if (outcome === SERVED) totals.served += 1
   else if (outcome === DEPENDENCY) totals.dependency += 1
   else totals.replica += 1
-  if (outcome !== SERVED) world.failedAt = ctx.now
+  if (outcome !== SERVED) {
+    world.failedAt = ctx.now
+    world.failedHost = host
+    replica.requestFailure = event.outcome === SERVED ? replica.restartCause : event.failure && { ...event.failure }
+  }
   if (avoidable) totals.needless += 1
   if (world.tracking.id === event.request)
     recordStop(world.tracking, { at: ctx.now, object: 'users', parts: [], ...endings[outcome]! })

@@ -11,6 +11,7 @@ import type { SimContext } from '../../../sim/model.ts'
 import type { HealthParams } from '../params/index.ts'
 import type { HealthConfig } from './config.ts'
 import type { HealthEvent, RandomStreamName } from './events.ts'
+import type { Failure } from './failure.ts'
 import type { LongRequests } from './long-requests.ts'
 import type { CheckResultLog } from './results.ts'
 import type { StatusHistory } from './strips.ts'
@@ -51,6 +52,14 @@ export interface Replica {
   readonly balancer: Check
   /** The latest finished runs by probe source, oldest first. Frequent checks soon displace them from the shared log. */
   readonly probeRuns: Record<number, readonly ProbeRun[]>
+  /** By source: what would make the run in flight fail. Undefined if no fault affects it. */
+  readonly pendingFailures: (Failure | undefined)[]
+  /** By source: why it last failed. Undefined if no fault affected that run. */
+  readonly failures: (Failure | undefined)[]
+  /** Why its process was last killed or exited. */
+  restartCause: Failure | undefined
+  /** Why it last failed a request. */
+  requestFailure: Failure | undefined
   /** When the process finishes starting. */
   bootedAt: Millis
   /** NOT_FAULTY, HUNG, LEAKING or GRAY_FAILURE. */
@@ -158,6 +167,8 @@ export interface HealthWorld extends HasDesignSlot {
   readonly totals: HealthTotals
   /** When a request last failed, or NaN if none has. */
   failedAt: Millis
+  /** The host of that request, or NO_HOST if it was rejected. */
+  failedHost: number
   readonly audit: InvariantCounters
   readonly causes: HealthCauses
   /** Last allocated response id. */
