@@ -4,7 +4,7 @@ import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
 import { caption } from './captions/index.ts'
 import { partMessages } from './captions/messages.ts'
-import { account, evidence, followUpStats } from './captions/why.ts'
+import { explanations } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -71,9 +71,7 @@ const lab = defineLab({
   dials: ['rate', 'crashRate'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
-  account,
-  evidence,
-  followUpStats,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -1,4 +1,3 @@
-import { instanceLimits } from '../../../src/labs/autoscaling/model/config.ts'
 import { type DecisionRecord, decisionAt } from '../../../src/labs/autoscaling/model/decision-log.ts'
 import type { ScalingWorld } from '../../../src/labs/autoscaling/model/world.ts'
 import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
@@ -28,16 +27,23 @@ const fields = [
   'bound',
   'left',
 ] as const
-const logged = ['scaled', 'holding', 'overloaded'].flatMap((kind) =>
+const logged = ['scaled', 'holding', 'overloaded', 'idleMemory'].flatMap((kind) =>
   fields.map((field): [string, FigureReader] => [
     `${kind}.${field}`,
     (run) => findDecision(run, kind === 'scaled')[field],
   ]),
 )
 
-const alarmsOf = (run: RunRecorder) => {
+const settingsOf = (run: RunRecorder, event: unknown) =>
+  event === worldOf(run).marks.action ? worldOf(run).actedWith : worldOf(run).evaluatedWith
+const applied = (['min', 'max', 'hpaUpWindow', 'hpaDownWindow'] as const).map((name): [string, FigureReader] => [
+  name,
+  (run, { event }) => settingsOf(run, event)[name],
+])
+
+const alarmsOf = (run: RunRecorder, policy: unknown) => {
   const { alarms, tracking } = worldOf(run).autoscaler
-  return run.params['policy'] === 'steps' ? alarms : tracking.alarms
+  return policy === 'steps' ? alarms : tracking.alarms
 }
 const proposalOf = (run: RunRecorder) => worldOf(run).lastHpaEvaluation.metrics[worldOf(run).lastHpaEvaluation.chosen]
 
@@ -45,19 +51,20 @@ export const facts: CaptionFacts = {
   figures: {
     ...Object.fromEntries(logged),
     fleetSize: (run) => run.probe('desired'),
-    min: (run) => instanceLimits(run.params as never).min,
-    max: (run) => instanceLimits(run.params as never).max,
+    ...Object.fromEntries(applied),
+    idleMemory: (run, { event, measure }) => {
+      const { memoryAtRest, podMemory } = settingsOf(run, event)
+      return measure === 'memory' ? memoryAtRest : memoryAtRest * podMemory
+    },
     actedFrom: (run) => worldOf(run).marks.from,
     actedTo: (run) => worldOf(run).marks.to,
     cooldownLeft: (run) => {
       const start = run.latest(['machine.added', 'machine.removed'])
       return run.last(start) + run.number(start, 'cooldown') - run.now
     },
-    breaches: (run) => Math.max(alarmsOf(run).high, alarmsOf(run).low),
-    breachesNeeded: (run) =>
-      run.setting(
-        run.params['policy'] === 'steps' ? 'alarmPeriods' : alarmsOf(run).high > 0 ? 'periodsHigh' : 'periodsLow',
-      ),
+    breaches: (run, { policy }) => Math.max(alarmsOf(run, policy).high, alarmsOf(run, policy).low),
+    breachesNeeded: (run, { policy }) =>
+      run.setting(policy === 'steps' ? 'alarmPeriods' : alarmsOf(run, policy).high > 0 ? 'periodsHigh' : 'periodsLow'),
     unready: (run) => proposalOf(run)?.unready ?? 0,
     unmeasured: (run) => proposalOf(run)?.missing ?? 0,
   },

@@ -50,6 +50,10 @@ export function describeCause(record: DecisionRecord): string {
   return record.why === 'quiet' || record.measure === 'nothing' ? `because ${input}` : `after reading ${input}`
 }
 
+/** Compares the memory of an idle pod with the target that it exceeds. */
+export const describeIdleMemory = ({ bound, idleMemory = NaN, measure }: Evaluation): string =>
+  `An idle pod’s memory of ${formatMetricValue(measure, idleMemory)} exceeds the target of ${formatMetricValue(measure, bound)}`
+
 /** Explanation for each HPA condition reason that limits a change. */
 const limitExplanations: Readonly<Partial<Record<DecisionReason, string>>> = {
   ScaleUpStabilized: 'limited by the stabilization window (ScaleUpStabilized)',
@@ -186,6 +190,3 @@ export function describeSteadyState(last: Evaluation): string {
     return `${text} (target ${formatMetricValue(last.measure, last.bound)}), within the tolerance`
   return isHpa(last.why) ? `${text} (target ${formatMetricValue(last.measure, last.bound)})` : text
 }
-
-/** Short label for an evaluation in the evidence list. */
-export const formatDecisionBadge = (record: DecisionRecord): string => describeMetric(record.measure, record.measured)

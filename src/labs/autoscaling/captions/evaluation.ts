@@ -1,35 +1,30 @@
 import type { Millis } from '../../../base/units.ts'
-import { hasSharedCooldown, instanceLimits } from '../model/config.ts'
+import { hasSharedCooldown } from '../model/config.ts'
 import type { DecisionRecord } from '../model/decision-log.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { ScalingParams } from '../params/index.ts'
 
-/** Returns the figures of an evaluation: its log entry, and the cooldown, alarms and limits that qualify it now. */
+/** Returns the figures of an evaluation: its log entry and settings, and the cooldown and alarms that qualify it now. */
 export function readEvaluation(world: ScalingWorld, params: ScalingParams, record: DecisionRecord, now: Millis) {
   const { autoscaler, lastHpaEvaluation, marks } = world
-  const { disableScaleIn, hpaDownWindow, hpaUpWindow, policy } = params
+  const { memoryAtRest, podMemory, ...applied } = record.event === marks.action ? world.actedWith : world.evaluatedWith
+  const { policy } = applied
   const { cooldown, since, state } = autoscaler.scaler
   const { high, low } = policy === 'steps' ? autoscaler.alarms : autoscaler.tracking.alarms
   const { chosen, metrics, specs } = lastHpaEvaluation
   const failed = specs.filter((_, index) => metrics[index]?.reason === 'failed')
   const { missing = 0, ratio = 1, reason, unready = 0 } = metrics[chosen] ?? {}
   const isAdjusted = reason === 'filledWithinTolerance' || reason === 'filledTurns' || reason === 'countTurns'
-  const { min, max } = instanceLimits(params)
+  const idleUsage = record.measure === 'memory' ? memoryAtRest : record.measure === 'podMemory' ? memoryAtRest * podMemory : 0
   return {
     ...record,
-    disableScaleIn,
-    hpaDownWindow,
-    hpaUpWindow,
-    policy,
-    min,
-    max,
+    ...applied,
+    /** The memory of an idle pod, if memory decided and that alone exceeds the target. */
+    idleMemory: idleUsage > record.bound ? idleUsage : undefined,
     state,
     unready,
     cooldownLeft: state === 'cooldown.waiting' ? since + cooldown - now : undefined,
-    hasCooldown:
-      hasSharedCooldown(params) &&
-      record.outcome === 'applied' &&
-      (marks.to > marks.from ? params.cooldownUp : params.cooldownDown) > 0,
+    hasCooldown: hasSharedCooldown(params) && record.outcome === 'applied' && cooldown > 0,
     actedFrom: marks.from,
     actedTo: marks.to,
     breaches: Math.max(high, low),

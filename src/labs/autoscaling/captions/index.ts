@@ -1,6 +1,6 @@
 import { formatCount, formatNumber, formatPercent, type Millis, pluralize } from '../../../base/units.ts'
 import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
-import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -19,6 +19,7 @@ import { canScale, findRecentAction, isFlapping } from '../view/data/system.ts'
 import {
   describeCause,
   describeCorrection,
+  describeIdleMemory,
   describeLimit,
   describeSteadyState,
   explainBlockedScaling,
@@ -35,7 +36,7 @@ const FREQUENT_CRASHES = 60
 const MAX_STEP_INTERVAL: Millis = 40_000
 
 /** The fleet and its load now. `isLate` means that the queue holds half a second of work or more. */
-export type Service = Numbers<'pending' | 'starting' | 'warming' | 'ready' | 'terminating' | 'waiting' | 'offered'> & {
+type Service = Numbers<'pending' | 'starting' | 'warming' | 'ready' | 'terminating' | 'waiting' | 'offered'> & {
   readonly isLate: boolean
 }
 
@@ -55,9 +56,9 @@ function describeWait({ cooldownLeft, hasCooldown, state }: Evaluation): string 
   return hasCooldown && state === 'stable' ? ' The cooldown has ended.' : ''
 }
 
-const crash = defineCaption('crash', 'caution', () => 'A crash has reduced capacity.')
+export const crash = defineCaption('crash', 'caution', () => 'A crash has reduced capacity.')
 
-const crashing = defineCaption(
+export const crashing = defineCaption(
   'crashing',
   ({ isLate }) => (isLate ? 'failed' : 'caution'),
   ({ ready, waiting, warming }: Service) =>
@@ -66,26 +67,26 @@ const crashing = defineCaption(
     `serving, and ${formatCount(waiting, 'requests')} ${are(waiting)} queued.`,
 )
 
-const noMetrics = defineCaption(
+export const noMetrics = defineCaption(
   'noMetrics',
   'failed',
   ({ fleetSize }: Numbers<'fleetSize'>) =>
     `Metrics are **unavailable**, so ${instances(fleetSize)} ${pluralize(fleetSize, 'remains', 'remain')} regardless of load.`,
 )
 
-const frozen = defineCaption('frozen', 'failed', ({ cpuSeen }: Numbers<'cpuSeen'>) =>
+export const frozen = defineCaption('frozen', 'failed', ({ cpuSeen }: Numbers<'cpuSeen'>) =>
   Number.isNaN(cpuSeen)
     ? 'Metrics are **frozen**, and the autoscaler has no CPU reading to act on.'
     : `Metrics are **frozen**: the autoscaler acts on a stale reading of ${formatPercent(cpuSeen)} CPU.`,
 )
 
-const flapping = defineCaption(
+export const flapping = defineCaption(
   'flapping',
   'failed',
   () => 'The autoscaler is **flapping**: it keeps adding instances and removing them again.',
 )
 
-const scaled = defineCaption(
+export const scaled = defineCaption(
   'scaled',
   ({ isLate }) => (isLate ? 'failed' : 'caution'),
   (figures: Evaluation & Service) => {
@@ -100,7 +101,7 @@ const scaled = defineCaption(
   },
 )
 
-const overloaded = defineCaption(
+export const overloaded = defineCaption(
   'overloaded',
   'failed',
   (figures: Service & Partial<Evaluation> & { readonly isFixed: boolean }) => {
@@ -117,22 +118,22 @@ const overloaded = defineCaption(
   },
 )
 
-const manual = defineCaption(
+export const manual = defineCaption(
   'manual',
   'caution',
   ({ fleetSize }: Numbers<'fleetSize'>) => `The count was **set manually** to ${formatNumber(fleetSize)}.`,
 )
 
-const fixed = defineCaption('fixed', 'idle', () => 'The instance count is **fixed**, whatever the load.')
+export const fixed = defineCaption('fixed', 'idle', () => 'The instance count is **fixed**, whatever the load.')
 
-const failing = defineCaption(
+export const failing = defineCaption(
   'failing',
   'caution',
   ({ refused, gaveUp }: Service & Numbers<'refused' | 'gaveUp'>) =>
     `Requests are **failing**: ${formatNumber(refused)} rejected and ${formatNumber(gaveUp)} timed out so far.`,
 )
 
-const unevaluated = defineCaption(
+export const unevaluated = defineCaption(
   'unevaluated',
   'fine',
   ({ ready, warming }: Service) =>
@@ -140,7 +141,7 @@ const unevaluated = defineCaption(
 )
 
 /** Evaluations come about once per second of playback, so one kind covers all that change nothing. */
-const holding = defineCaption(
+export const holding = defineCaption(
   'holding',
   (figures) => (explainBlockedScaling(figures) ? 'idle' : 'fine'),
   (figures: Evaluation & Service) => {
@@ -150,7 +151,12 @@ const holding = defineCaption(
   },
 )
 
-export function readService({ now, params: settings, world }: ScalingRunState): Service {
+export const idleMemory = defineCaption('idleMemory', 'caution', (figures: Evaluation) => {
+  const count = `The HPA keeps ${instances(figures.desired)}${figures.desired === figures.max ? ', the maximum' : ''}`
+  return `${count}. **${describeIdleMemory(figures)}**, so more pods cannot bring memory down to it.`
+})
+
+function readService({ now, params: settings, world }: ScalingRunState): Service {
   const { pending, starting, warming, ready, terminating } = countByPhase(world.fleet)
   const { queue } = world.traffic
   const isLate = isBacklogged(world)
@@ -166,7 +172,7 @@ export function readService({ now, params: settings, world }: ScalingRunState): 
   }
 }
 
-const findEvaluation = ({ latest }: ScalingRunState): Occurrence | undefined =>
+const findEvaluation = ({ latest }: ScalingRunState): Occurrence<never> | undefined =>
   latest(
     decision.between,
     decision.skips,
@@ -180,7 +186,7 @@ const findEvaluation = ({ latest }: ScalingRunState): Occurrence | undefined =>
     hpa.disabled,
   )
 
-const findAction = ({ latest }: ScalingRunState): Occurrence | undefined =>
+const findAction = ({ latest }: ScalingRunState): Occurrence<never> | undefined =>
   latest(machine.exceeds, machine.underuses, decision.corrects, hpa.applies)
 
 /** While one step follows another, the wait between them is too short for a caption of its own. */
@@ -218,10 +224,11 @@ function describeScaling(run: ScalingRunState, service: Service): Caption {
   const isFixed = !canScale(settings)
   if (service.isLate) return overloaded({ ...last, ...service, isFixed }, harm)
   // The last evaluation's reasons concern a count that no longer applies.
-  if (marks.manualIndex === decisionLog.total) return manual({ fleetSize: fleet.desired }, event)
+  if (marks.manualIndex === decisionLog.total) return manual({ fleetSize: fleet.desired }, asStandIn(event))
   // A short queue or timeout hides an overload.
   if (isRecentFailure(now - traffic.failedAt))
     return failing({ ...service, refused: traffic.refused, gaveUp: traffic.gaveUp }, harm)
   if (isFixed) return fixed({}, event)
+  if (last?.idleMemory) return idleMemory(last, event)
   return last ? holding({ ...last, ...service }, event) : unevaluated(service)
 }

@@ -1,36 +1,28 @@
-import {
-  formatCount,
-  formatDuration,
-  formatNumber,
-  formatPercent,
-  formatQuantity,
-  formatTimestamp,
-} from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
-import type { DecisionEvidence } from '../../../contract/lab.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity, formatTimestamp, pluralize } from '../../../base/units.ts'
+import { type Account, type Cause, createExplainers, type DecisionEvidence, type FollowUpStats } from '../../../contract/account.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt, lastDecision } from '../model/decision-log.ts'
 import type { ScalingEvent } from '../model/events.ts'
+import { describeMetric } from '../model/metric-units.ts'
+import { offeredLoad } from '../model/service.ts'
 import type { ScalingWorld } from '../model/world.ts'
-import type { params } from '../params/index.ts'
-import { explainEvaluation, formatDecisionBadge } from './decisions.ts'
-import { readEvaluation } from './evaluation.ts'
-import { readService, type Service } from './index.ts'
+import type { params, ScalingParams } from '../params/index.ts'
+import { describeCause, describeIdleMemory } from './decisions.ts'
+import type { Evaluation } from './evaluation.ts'
+import * as captions from './index.ts'
 
 type ScalingRunState = RunState<typeof params, ScalingWorld>
-type ScalingInquiry = Inquiry<typeof params, ScalingWorld, ScalingEvent>
+type ScalingCause = Cause<typeof params>
 
-function describeLoad({ offered, ready, warming }: Service, perInstance: number): string {
-  const serving = ready + warming
-  const load = `The load is ${formatQuantity(Math.round(offered), '/s')}`
-  return serving === 0
-    ? `${load}, and no instance is serving`
-    : `${load}, and ${formatCount(serving, 'instances')} can serve ${formatQuantity(serving * perInstance, '/s')}`
-}
+const { decision, hpa, machine, policy } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, ScalingWorld, ScalingEvent>()
 
-const POLICY_RULES: Readonly<Record<Exclude<ScalingInquiry['params']['policy'], 'thresholds'>, string>> = {
+/** Maximum number of evaluations listed as evidence. */
+const MAX_BADGES = 8
+
+const POLICY_RULES: Readonly<Record<Exclude<ScalingParams['policy'], 'thresholds'>, string>> = {
   matrix: 'The matrix scales only when CPU, memory and request rate together match one of its rows.',
   steps: 'Step scaling acts only after an alarm has been breached for enough periods in a row.',
   tracking: 'Target tracking acts only after CPU has stayed away from the target for enough periods in a row.',
@@ -39,112 +31,131 @@ const POLICY_RULES: Readonly<Record<Exclude<ScalingInquiry['params']['policy'], 
   scheduled: 'The schedule sets the count by the time of day.',
 }
 
+const formatRate = (rate: number): string => formatQuantity(Math.round(rate), '/s')
+
+const measureLoad = ({ now, params: settings, world }: ScalingRunState) => ({
+  load: offeredLoad(world, settings, now),
+  capacity: world.traffic.capacity * settings.burstCpu * 1000,
+})
+
+function describeLoad(run: ScalingRunState): string {
+  const { capacity, load } = measureLoad(run)
+  return `The load is ${formatRate(load)} against a capacity of ${formatRate(capacity)}`
+}
+
+/** Says what keeps capacity from rising, as a clause. */
+function describeObstacle({ world }: ScalingRunState): string | undefined {
+  const { pending, starting } = countByPhase(world.fleet)
+  const { cooldown, state } = world.autoscaler.scaler
+  const { desired = 0, outcome, wanted = 0 } = lastDecision(world.decisionLog) ?? {}
+  if (pending > 0) return 'the cluster has no room for more instances'
+  if (starting > 0) return `${formatCount(starting, 'instances')} ${pluralize(starting, 'is', 'are')} still starting`
+  if (state === 'cooldown.waiting') return `the cooldown of ${formatDuration(cooldown)} blocks scaling`
+  return outcome === 'bounded' && wanted > desired ? `the last evaluation stopped at the maximum of ${desired}` : undefined
+}
+
+const CRASH: ScalingCause = {
+  blames: [{ act: 'kill' }, { act: 'outage' }, { setting: 'crashRate', harmless: 0 }],
+  text: 'Instances crashed, and their replacements needed time to start.',
+}
+
+const blameCrash = ({ world }: ScalingRunState): ScalingCause | undefined => (world.marks.crashAt >= 0 ? CRASH : undefined)
+
+function explainShortage(run: ScalingRunState): Account<typeof params> {
+  const { capacity, load } = measureLoad(run)
+  const effect = load > capacity ? (describeObstacle(run) ?? 'the excess queues or fails') : 'earlier requests are still affected'
+  return { causes: [blameCrash(run)], rule: `${describeLoad(run)}, ${load > capacity ? 'and' : 'but'} ${effect}.` }
+}
+
+const blameIdleMemory = (evaluation: Evaluation): ScalingCause | undefined =>
+  evaluation.idleMemory === undefined
+    ? undefined
+    : { blames: [{ setting: 'memoryAtRest', harmless: 0 }], text: `${describeIdleMemory(evaluation)}, whatever the load.` }
+
+const blameSurgeEnd = ({ now, world: { marks, surge } }: ScalingRunState): ScalingCause | undefined =>
+  marks.surge > 0 && surge.until <= now ? { blames: [{ act: 'surge' }], text: `The load surge ended at ${formatTimestamp(surge.until)}.` } : undefined
+
+/** Returns the latest evaluations, oldest first. */
+const listDecisions = ({ decisionLog }: ScalingWorld, count: number): readonly DecisionRecord[] =>
+  Array.from({ length: Math.min(count, decisionLog.total) }, (_, age) => decisionAt(decisionLog, decisionLog.total - 1 - age)).reverse()
+
+/** Gives the readings behind the latest action in each direction. */
+function describeReversal({ world }: ScalingRunState): string {
+  const actions = listDecisions(world, DECISION_LOG_CAPACITY).filter(({ outcome }) => outcome === 'applied')
+  const up = actions.findLast(({ current, desired }) => desired > current)
+  const down = actions.findLast(({ current, desired }) => desired < current)
+  if (!up || !down) return 'The autoscaler has repeatedly reversed its previous action.'
+  const tell = ({ current, desired, measure, measured }: DecisionRecord): string => `from ${current} to ${desired} at ${describeMetric(measure, measured)}`
+  return `The autoscaler last scaled up ${tell(up)}, and down ${tell(down)}.`
+}
+
 /** Gives the rule behind an evaluation that changed nothing. The caption already has its reading and outcome. */
-function describeRule({ outcome }: DecisionRecord, settings: ScalingInquiry['params']): string {
-  const { lower, policy, upper } = settings
-  if (policy !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
-    return 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
-  if (policy !== 'hpa' && outcome === 'bounded')
-    return 'The count stays within its limits, whatever the policy recommends.'
-  if (policy !== 'thresholds') return POLICY_RULES[policy]
-  return `The CPU thresholds are ${formatPercent(upper)} for scaling up and ${formatPercent(lower)} for scaling down.`
+function describeRule({ cooldownLeft, outcome, policy: applied }: Evaluation, { params: { lower, upper }, world }: ScalingRunState): string {
+  if (world.designSlot) return 'Your design left the count unchanged at the last evaluation.'
+  if (applied !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
+    return cooldownLeft === undefined
+      ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
+      : `After an action, the autoscaler waits for a cooldown of ${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
+  if (applied !== 'hpa' && outcome === 'bounded') return 'The count stays within its limits, whatever the policy recommends.'
+  if (applied !== 'thresholds') return POLICY_RULES[applied]
+  return `The last evaluation had CPU thresholds of ${formatPercent(upper)} for scaling up and ${formatPercent(lower)} for scaling down.`
 }
 
-/** Tells how the load compares with the capacity, and what the autoscaler made of its reading. */
-export function account(inquiry: ScalingInquiry): string | undefined {
-  const { caption, now, occurrence, params: settings, world } = inquiry
-  const record = lastDecision(world.decisionLog)
-  if (!caption && record?.event !== occurrence?.event) return undefined
-  const evaluation = record
-    ? explainEvaluation(readEvaluation(world, settings, record, now))
-    : 'No evaluation has run yet.'
-  // A lasting condition may have begun after the last evaluation, so its load is the caption's.
-  const service = caption?.figures?.['offered'] === undefined ? readService(inquiry) : (caption.figures as Service)
-  const load = describeLoad(service, settings.capacity)
-  const startup = formatDuration(settings.startUp)
-  if (hasKind(caption, 'crashing') || hasKind(caption, 'crash'))
-    return (
-      `A crashed instance stops serving at once, and its replacement takes ${startup} to start. ` +
-      `${load}.${hasKind(caption, 'scaled') ? ` ${evaluation}` : ''}`
-    )
-  if (hasKind(caption, 'noMetrics') || hasKind(caption, 'frozen'))
-    return `The autoscaler sees only its metrics, and they no longer follow the load. ${load}.`
-  if (hasKind(caption, 'manual')) return 'A manual count applies at once, and holds until the next evaluation.'
-  if (hasKind(caption, 'fixed'))
-    return `${load}. The minimum equals the maximum, so no evaluation can change the count.`
-  if (hasKind(caption, 'flapping'))
-    return `Each action moves the reading past the opposite threshold, so a later evaluation reverses it. ${evaluation}`
-  if (hasKind(caption, 'overloaded') || hasKind(caption, 'failing')) {
-    const isShort = service.offered > (service.ready + service.warming) * settings.capacity
-    const effect = isShort
-      ? 'so the excess queues or fails'
-      : 'but requests from an earlier shortage are still affected'
-    const delay =
-      service.starting > 0
-        ? `New instances take ${startup} to start.`
-        : `${record ? 'The last evaluation: ' : ''}${evaluation}`
-    return `${load}, ${effect}. ${delay}`
-  }
-  if (!record) return `${load}. The first evaluation comes after ${formatDuration(settings.evaluatePeriod)}.`
-  if (hasKind(caption, 'holding')) return `${load}. ${describeRule(record, settings)}`
-  const delay = record.desired > record.current ? ` A new instance takes ${startup} to start.` : ''
-  const surge = record.desired < record.current ? inquiry.findEvent(({ type }) => type === 'surge') : undefined
-  const surgeEnd = surge?.event.type === 'surge' ? surge.time + surge.event.lasts : Infinity
-  const relief = surgeEnd <= now ? `The load surge ended at ${formatTimestamp(surgeEnd)}. ` : ''
-  return `${relief}${describeLoad(readService(inquiry), settings.capacity)}. ${evaluation}${delay}`
-}
-
-type Badge = DecisionEvidence['items'][number]
-
-/** Maximum number of evaluations listed as evidence. */
-const MAX = 8
-
-const { decision, hpa, machine, policy } = partRegistry.parts
-
-const acts: readonly number[] = [
-  machine.exceeds,
-  machine.underuses,
-  decision.applies,
-  decision.skips,
-  decision.above,
-  decision.below,
-  decision.between,
-  hpa.applies,
-  hpa.stabilises,
-  hpa.limits,
-  ...Object.values<number>(policy),
-]
-
-const toneOf = ({ current, desired, outcome }: DecisionRecord): Badge['tone'] => {
-  if (outcome === 'skipped' || outcome === 'ignored') return 'idle'
-  return desired === current ? 'fine' : 'caution'
-}
-
-/** Lists recent evaluations, oldest first, to explain a scaling decision. */
-export function evidence(part: number, { world }: ScalingRunState): DecisionEvidence | undefined {
-  const { decisionLog } = world
-  if (!acts.includes(part) || decisionLog.total === 0) return undefined
-  const first = Math.max(0, decisionLog.total - Math.min(MAX, DECISION_LOG_CAPACITY))
-  const items = Array.from({ length: decisionLog.total - first }, (_, i): Badge => {
-    const record = decisionAt(decisionLog, first + i)
-    return { label: formatDecisionBadge(record), tone: toneOf(record), event: record.event }
+function listEvaluations(_: unknown, { world }: ScalingRunState): DecisionEvidence | undefined {
+  const items = listDecisions(world, MAX_BADGES).map(({ current, desired, event, measure, measured, outcome }) => {
+    const isBlocked = outcome === 'skipped' || outcome === 'ignored'
+    return { label: describeMetric(measure, measured), tone: isBlocked ? 'idle' : desired === current ? 'fine' : 'caution', event } as const
   })
-  return { title: 'Metrics used by recent evaluations.', items }
+  return items.length > 0 ? { title: 'Metrics used by recent evaluations.', items } : undefined
 }
 
-/** Summarizes the state of the fleet since the last scaling action. */
-export function followUpStats(part: number, { world, now }: ScalingRunState): readonly (readonly [string, string])[] {
-  if (part !== machine.exceeds && part !== machine.underuses && part !== decision.applies && part !== hpa.applies)
-    return []
-  const { fleet, decisionLog, marks } = world
+function listFleetStats(_: unknown, { now, world: { decisionLog, fleet, marks } }: ScalingRunState): FollowUpStats {
   const { pending, starting, warming, ready } = countByPhase(fleet)
   return [
-    [
-      'Last action',
-      `${marks.from} → ${marks.to}, ${formatDuration(Math.round((now - marks.actionAt) / 1000) * 1000)} ago`,
-    ],
+    ['Last action', `${marks.from} → ${marks.to}, ${formatDuration(Math.round((now - marks.actionAt) / 1000) * 1000)} ago`],
     ['Not ready yet', formatNumber(pending + starting + warming)],
     ['Ready', formatQuantity(ready, 'instances')],
     ['Total actions', formatNumber(decisionLog.actions)],
   ]
 }
+
+const explainCrash = (run: ScalingRunState): Account<typeof params> => ({ causes: [CRASH], rule: `${describeLoad(run)}.` })
+
+const explainBlindness = (run: ScalingRunState): Account<typeof params> => ({
+  rule: `${describeLoad(run)}, but the autoscaler’s metrics no longer follow it.`,
+})
+
+export const explanations = [
+  explainCaption(captions.overloaded, (_, { present }) => explainShortage(present)),
+  explainCaption(captions.failing, (_, { present }) => explainShortage(present)),
+  explainCaption(captions.noMetrics, (_, { present }) => explainBlindness(present)),
+  explainCaption(captions.frozen, (_, { present }) => explainBlindness(present)),
+  explainCaption(captions.flapping, (_, { present }) => ({ rule: describeReversal(present) })),
+  explainCaption(captions.crashing, (_, { present }) => explainCrash(present)),
+  explainCaption(captions.crash, (_, { present }) => explainCrash(present)),
+  explainCaption(captions.scaled, (action, inquiry) => {
+    const { current, desired, isLate, outcome } = action
+    if (outcome === 'corrected') return { rule: 'The count moves back within its limits at once, whatever the metrics or a cooldown say.' }
+    const change = `${desired > current ? 'added' : 'removed'} ${formatCount(Math.abs(desired - current), 'instances')}`
+    return {
+      causes: desired > current ? [blameIdleMemory(action), blameCrash(inquiry)] : [blameSurgeEnd(inquiry)],
+      rule: `At a load of ${formatRate(measureLoad(inquiry).load)}, the autoscaler ${change} ${describeCause(action)}.`,
+      present: isLate ? explainShortage(inquiry.present).rule : undefined,
+    }
+  }),
+  explainCaption(captions.manual, () => ({ rule: 'A manual count applies at once, and holds until an evaluation changes it.' })),
+  explainCaption(captions.fixed, () => ({ rule: 'The minimum equals the maximum, so no evaluation can change the count.' })),
+  explainCaption(captions.idleMemory, (evaluation) => ({
+    causes: [blameIdleMemory(evaluation)],
+    rule: 'The HPA adds pods to lower their average, but each new pod uses the same idle memory.',
+  })),
+  explainCaption(captions.holding, (evaluation, inquiry) => ({ rule: describeRule(evaluation, inquiry) })),
+  explainCaption(captions.unevaluated, (_, { present }) => ({
+    rule: `The autoscaler evaluates its policy every ${formatDuration(present.params.evaluatePeriod)}.`,
+  })),
+
+  defineEvent([machine.exceeds, machine.underuses, decision.applies, hpa.applies], { evidence: listEvaluations, followUpStats: listFleetStats }),
+  defineEvent([decision.skips, decision.above, decision.below, decision.between, hpa.stabilises, hpa.limits, ...Object.values<number>(policy)], {
+    evidence: listEvaluations,
+  }),
+]

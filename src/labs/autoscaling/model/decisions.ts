@@ -21,7 +21,7 @@ import { fromHpaUnits, type MetricKind, metricKindOf } from './metric-units.ts'
 import { collectMetrics, hpaMeasurements } from './metrics.ts'
 import { processTraffic } from './service.ts'
 import { recordDecisionPath, recordTransitions } from './transitions.ts'
-import type { ScalingContext, ScalingWorld } from './world.ts'
+import { copyAppliedSettings, type ScalingContext, type ScalingWorld } from './world.ts'
 
 const unknown: MetricReading = { cpu: NaN, memory: NaN, rps: NaN }
 /** Actions within this time of a surge or crash are attributed to it. */
@@ -43,6 +43,7 @@ export function runEvaluation(world: ScalingWorld, ctx: ScalingContext): void {
     world.lastHpaEvaluation = { ...result.evaluation, specs: hpaMetrics(world) }
   }
   const record = toDecisionRecord(world, result, ctx)
+  world.evaluatedWith = copyAppliedSettings(params)
   auditCooldown(world, record, params)
   if (!world.designSlot) recordDecisionPath(world, record, ctx)
   if (record.outcome === 'applied') recordCauses(world, ctx)
@@ -172,11 +173,9 @@ function recordCauses({ marks, surge }: ScalingWorld, ctx: ScalingContext): void
   if (marks.loss > 0 && ctx.now < marks.lossAt + CAUSE_WINDOW) ctx.because(marks.loss)
 }
 
-function recordAction(
-  { decisionLog, marks }: ScalingWorld,
-  { current, desired }: DecisionRecord,
-  { now, number }: ScalingContext,
-) {
+function recordAction(world: ScalingWorld, { current, desired }: DecisionRecord, { now, number, params }: ScalingContext) {
+  const { decisionLog, marks } = world
+  world.actedWith = copyAppliedSettings(params)
   marks.action = number
   marks.actionAt = now
   marks.from = current

@@ -111,6 +111,15 @@ const meter = (now: Millis) => ({
 /** Collected metric samples and the traffic totals at the last collection. */
 export type MetricSamples = ReturnType<typeof meter>
 
+/** Copies the settings that an evaluation's explanation quotes, because they can change before it is read. */
+export function copyAppliedSettings(params: ScalingParams) {
+  const { disableScaleIn, hpaDownWindow, hpaUpWindow, memoryAtRest, podMemory, policy } = params
+  const { min, max } = instanceLimits(params)
+  return { disableScaleIn, hpaDownWindow, hpaUpWindow, memoryAtRest, podMemory, policy, min, max }
+}
+
+type AppliedSettings = Readonly<ReturnType<typeof copyAppliedSettings>>
+
 /** Complete simulation state of the autoscaling lab. */
 export interface ScalingWorld extends HasTimers<'sample' | 'evaluate' | 'crash'>, HasDesignSlot {
   /** Built-in autoscaler that runs alongside the user's design for comparison. */
@@ -129,6 +138,9 @@ export interface ScalingWorld extends HasTimers<'sample' | 'evaluate' | 'crash'>
   readonly hpaAudit: HpaAudit
   lastHpaEvaluation: HpaSnapshot
   readonly decisionLog: DecisionLog
+  /** The settings that applied to the last evaluation, and to the last one that changed the count. */
+  evaluatedWith: AppliedSettings
+  actedWith: AppliedSettings
   /** Metrics passed to the last evaluation. */
   observed: MetricReading
   readonly surge: { factor: number; until: Millis }
@@ -179,6 +191,8 @@ export function createWorld(params: ScalingParams, now: Millis): ScalingWorld {
     hpaAudit: createHpaAudit(),
     lastHpaEvaluation: unseen,
     decisionLog: createDecisionLog(),
+    evaluatedWith: copyAppliedSettings(params),
+    actedWith: copyAppliedSettings(params),
     observed: { cpu: NaN, memory: NaN, rps: NaN },
     surge: { factor: 1, until: 0 },
     audit: createAudit(),
