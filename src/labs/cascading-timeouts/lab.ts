@@ -1,8 +1,8 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, evidence } from './captions/index.ts'
-import { account } from './captions/why.ts'
+import { caption, describeEvent } from './captions/index.ts'
+import { explanations } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
@@ -51,8 +51,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'slowShare'],
   sampleInterval: 100,
   caption,
-  account,
-  evidence,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -1,25 +1,18 @@
-import {
-  formatCount,
-  formatDuration,
-  formatNumber,
-  formatQuantity,
-  formatRoundedDuration,
-  pluralize,
-} from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import { defineCaption, hasKind, type Inquiry, joinCaptions } from '../../contract/caption.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatRoundedDuration, formatTimestamp } from '../../base/units.ts'
+import { type Account, createExplainers } from '../../contract/account.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { backlogSeconds, counterIncrease, type FeedbackEvent, type FeedbackWorld } from './model/index.ts'
+import { backlogSeconds, counterIncrease, type FeedbackEvent, type FeedbackWorld, NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 import { EVALUATIONS_PER_SECOND } from './probes.ts'
 
-type FeedbackInquiry = Inquiry<typeof params, FeedbackWorld, FeedbackEvent>
 type FeedbackRunState = RunState<typeof params, FeedbackWorld>
 
 const { call, condition } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, FeedbackWorld, FeedbackEvent>()
 
 const paused = defineCaption(
   'paused',
@@ -89,59 +82,86 @@ export function caption(run: FeedbackRunState): Caption {
     world,
   } = run
   if (now < world.resumeAt) return paused({ isCollapsed: world.state === 'collapsed' }, latest(call.sends, call.again))
-  const isQueueShort = backlogSeconds(world) * 1000 <= timeout / 2 && !isRecentFailure(now - last(call.expires))
-  if (errors > 0 && isQueueShort && isRecentFailure(now - last(call.leaves)))
+  const isRecent = (time: number): boolean => isRecentFailure(now - time)
+  const isOverloaded = backlogSeconds(world) * 1000 > timeout / 2 || isRecent(last(call.expires)) || isRecent(world.rejectedAt)
+  if (errors > 0 && isRecent(world.erredAt) && !isOverloaded && isRecent(last(call.leaves)))
     return erring({ errors, isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
   const load = measureLoad(world)
   if (world.state === 'strained') return strained(load, latest(condition.strains, condition.recovers))
-  const isRecent = (part: number): boolean => isRecentFailure(now - last(part))
-  const retriesAll = isRecent(call.expires) && !isRecent(call.leaves) && !isRecent(call.holds)
+  const retriesAll = isRecent(last(call.expires)) && !isRecent(last(call.leaves)) && !isRecent(last(call.holds))
   return collapsed({ ...load, retriesAll }, latest(call.leaves, call.holds, condition.collapses))
 }
 
 /** A short queue does not mean that every request succeeds. */
-function findNotice({ last, latest, now, params: { errors } }: FeedbackRunState): Caption | undefined {
+function findNotice({ last, latest, now, world }: FeedbackRunState): Caption | undefined {
   const isRecent = (part: number): boolean => isRecentFailure(now - last(part))
   if (isRecent(call.holds)) return throttling({}, latest(call.holds))
-  if (errors > 0 && isRecent(call.again)) return retrying({}, latest(call.fails, call.expires))
+  if (isRecentFailure(now - world.erredAt) && isRecent(call.again)) return retrying({}, latest(call.fails))
   return isRecent(call.leaves) ? justFailed({}, latest(call.leaves)) : undefined
 }
 
-/** Tells how load, the queue and retries feed each other at the event. */
-export function account({ caption: asked, now, occurrence, params, world }: FeedbackInquiry): string | undefined {
-  const queue = `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`
-  if (hasKind(asked, 'paused') || now < world.resumeAt)
-    return 'The service does no work while it is paused, but requests keep arriving and wait in its queue.'
-  if (!occurrence) return 'No request has had a response yet.'
-  if (occurrence.part === call.answers) return undefined
-  if (occurrence.part === call.holds)
-    return 'So many recent attempts failed that clients now drop some requests themselves, which lets the queue drain.'
-  const { attempts, retries, capacity } = measureLoad(world)
-  const first = formatCount(attempts - retries, 'new requests')
-  const load =
-    'In the last second, ' +
-    `${retries > 0 ? `${first} and ${formatNumber(retries)} ${pluralize(retries, 'retry', 'retries')}` : first} ` +
-    `met a capacity of ${formatNumber(Math.round(capacity))}.`
-  const timeouts = counterIncrease(world, 'timeouts', EVALUATIONS_PER_SECOND)
-  if (timeouts > 0) {
-    const loop = retries > 0 ? ', and their retries refill the queue' : ''
-    return (
-      `${load} The queue holds ${queue}, and clients wait only ${formatDuration(params.timeout)}. ` +
-      `The service still processes requests that have timed out${loop}.`
-    )
-  }
-  if (params.errors > 0)
-    return (
-      `The service returns an error for ${formatQuantity(params.errors, 'share')} of ` +
-      `attempts${retries > 0 ? ', and each retry is one more attempt' : ''}. ${load}`
-    )
-  const wasPaused = world.resumeAt >= 0 && now - world.resumeAt < params.timeout
-  return (
-    `${wasPaused ? 'Requests piled up during the pause. ' : ''}${load} The queue holds ${queue}, ` +
-    `and clients wait only ${formatDuration(params.timeout)}.`
-  )
+/** Lists what the last second's counts and the recorded failures show to have loaded the service or failed its attempts. */
+function listCauses({ now, world }: FeedbackRunState): Account<typeof params>['causes'] {
+  const { attempts, capacity, retries } = measureLoad(world)
+  return [
+    capacity < NOMINAL_CAPACITY
+      ? {
+          blames: [{ setting: 'waiting', harmless: 'fixed' }],
+          text: `Capacity feedback cut the capacity from ${NOMINAL_CAPACITY} to ${Math.round(capacity)} per second as the queue grew.`,
+        }
+      : undefined,
+    attempts - retries > NOMINAL_CAPACITY
+      ? {
+          blames: [{ setting: 'arrivalRate', harmless: NOMINAL_CAPACITY / 5 }, { act: 'surge' }],
+          text: `New requests alone came at ${formatQuantity(attempts - retries, '/s')}, above the normal capacity of ${formatQuantity(NOMINAL_CAPACITY, '/s')}.`,
+        }
+      : undefined,
+    retries > 0 && attempts > capacity
+      ? {
+          blames: [{ setting: 'tries', harmless: 0 }],
+          text: `Retries refilled the queue: they were ${formatNumber(retries)} of the last second’s ${formatCount(attempts, 'attempts')}.`,
+        }
+      : undefined,
+    isRecentFailure(now - world.erredAt)
+      ? { blames: [{ setting: 'errors', harmless: 0 }], text: 'The service returned errors at random.' }
+      : undefined,
+    world.resumeAt >= 0 && world.resumeAt <= now
+      ? { blames: [{ act: 'pause' }], text: `Requests piled up during a pause, which ended at ${formatTimestamp(world.resumeAt)}.` }
+      : undefined,
+  ]
 }
+
+const formatBacklog = ({ world }: FeedbackRunState): string => `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`
+
+/** Compares the queue with the limits that fail an attempt. */
+function describeQueue(run: FeedbackRunState): string {
+  const { now, params: { room, timeout }, world } = run
+  const queue = `The queue holds ${formatBacklog(run)}`
+  if (backlogSeconds(world) * 1000 > timeout)
+    return `${queue}, but clients wait only ${formatDuration(timeout)}, so the service works on requests that have timed out.`
+  return isRecentFailure(now - world.rejectedAt)
+    ? `${queue}, and rejects attempts beyond its capacity of ${formatNumber(room)}.`
+    : `${queue}, and clients wait up to ${formatDuration(timeout)}.`
+}
+
+const explainOverload = (run: FeedbackRunState): Account<typeof params> => ({ causes: listCauses(run), rule: describeQueue(run) })
+
+export const explanations = [
+  explainCaption(paused, (_, { present }) => ({ rule: `A paused service does no work, so its queue has grown to ${formatBacklog(present)}.` })),
+  explainCaption(strained, (_, { present }) => explainOverload(present)),
+  explainCaption(collapsed, (_, { present }) => explainOverload(present)),
+  explainCaption(throttling, (_, { present }) => ({
+    causes: listCauses(present),
+    rule: 'Clients drop some requests themselves once fewer than half of those in the last 10 s have succeeded.',
+  })),
+  explainCaption(retrying, (_, { present }) => ({ causes: listCauses(present), rule: 'Each retry is one more attempt for the service.' })),
+  explainCaption(justFailed, (_, { present }) => ({ causes: listCauses(present) })),
+  explainCaption(steady, (_, { present }) => ({ rule: describeQueue(present) })),
+  defineEvent([condition.strains, condition.collapses, call.expires, call.fails, call.leaves, call.holds], {
+    account: (_, inquiry) => ({ causes: listCauses(inquiry) }),
+  }),
+]
 
 export function describeEvent(event: FeedbackEvent): string | undefined {
   switch (event.type) {

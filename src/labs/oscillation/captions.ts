@@ -1,7 +1,6 @@
-import { formatCount, formatDuration, formatNumber, formatPercent } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import { defineCaption, type Inquiry } from '../../contract/caption.ts'
-import type { DecisionEvidence } from '../../contract/lab.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, formatTimestamp } from '../../base/units.ts'
+import { type Cause, createExplainers } from '../../contract/account.ts'
+import { type Caption, defineCaption } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -14,6 +13,7 @@ import { isJittering, isSwinging } from './view/swings.ts'
 type LoopRunState = RunState<typeof params, LoopWorld>
 
 const { balance, loop: loopEdges } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, LoopWorld, LoopEvent>()
 
 const instances = (count: number): string => formatCount(Math.round(count), 'instances')
 
@@ -36,7 +36,7 @@ const swinging = defineCaption(
     isDelayed,
   }: Numbers<'needed' | 'lowest' | 'highest'> & { readonly isDelayed: boolean }) =>
     `The load needs ${instances(needed)}. The count has **swung between ${Math.round(lowest)} and ${Math.round(highest)}**.` +
-    (isDelayed ? ' Old metrics make the controller repeat its corrections.' : ''),
+    (isDelayed ? ' Old metrics made the controller repeat its corrections.' : ''),
 )
 
 const jittering = defineCaption(
@@ -63,9 +63,9 @@ const settled = defineCaption(
   ({ needed }: Numbers<'needed'>) => `The load needs ${instances(needed)}. The count has **settled** there.`,
 )
 
-/** Whether the controller corrects an error again before it sees the result of its last correction. */
-const repeatsCorrections = ({ cure, delay, rule, wait }: LoopRunState['params']): boolean =>
-  delay > 0 && rule !== 'hand' && cure !== 'remembers' && !(cure === 'waits' && wait >= delay)
+/** Whether the plotted period has a correction that repeated one which the metrics did not show yet. */
+const hasRepeated = ({ now, world }: Pick<LoopRunState, 'now' | 'world'>): boolean =>
+  now - world.repeat.at < PLOTTED_EVALUATIONS * CONTROL_PERIOD
 
 /** Compares the instance count with the demand. Swings are given as a range, because they outpace the caption. */
 export function caption({ latest, now, params, world }: LoopRunState): Caption {
@@ -83,59 +83,83 @@ export function caption({ latest, now, params, world }: LoopRunState): Caption {
   if (params.noise > 0 && hasSteadyLoad && isJittering(world, needed - ready)) return jittering(range, miss)
   if (state !== 'enough')
     return isSwinging(world)
-      ? swinging({ ...range, isDelayed: repeatsCorrections(params) }, miss)
+      ? swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss)
       : adjusting({ needed, ready }, miss)
   if (Math.abs(needed - ready) > SETTLING_TOLERANCE) return adjusting({ needed, ready })
   return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits, loopEdges.waits))
 }
 
-/** Says what moved the count away from the demand, with the state at that evaluation. */
-function describeCause({ now, params, world }: LoopRunState): string {
-  const { delay, gain, noise, rule } = params
-  if (now - world.changedAt <= CONTROL_PERIOD)
-    return `The load changed, and now needs ${instances(requiredInstances(params, now))}.`
+/** Names the part of the last evaluation's control law that can carry the count past the demand. */
+function blameController({ world: { acted, controller } }: LoopRunState): Cause<typeof params> | undefined {
+  const { gain, rule } = acted
+  if (rule === 'hand') return undefined
+  const blames = [{ setting: 'rule', harmless: 'share' }] as const
+  if (rule === 'thresholds') return { blames, text: 'The controller moves in fixed steps outside its dead band, whatever the size of the error.' }
+  if (gain > 1)
+    return { blames: [{ setting: 'gain', harmless: 0.5 }], text: `Each correction is ${formatNumber(gain)} times the error, so it goes past the target.` }
+  return rule !== 'share' && controller.integral !== 0 ? { blames, text: 'The integral term keeps correcting for past errors.' } : undefined
+}
+
+/** Lists what the model recorded as moving the count away from the demand, or as keeping it there. */
+function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefined)[] {
+  const { now, params: values, world } = run
+  const { repeat, changedAt, lost, ready } = world
+  return [
+    ready >= values.most && requiredInstances(values, now) > values.most
+      ? { blames: [{ setting: 'most', harmless: 200 }], text: `The count stopped at its maximum of ${values.most}.` }
+      : undefined,
+    hasRepeated(run)
+      ? {
+          blames: [{ setting: 'delay', harmless: 0 }],
+          text: `Metrics were ${formatDuration(repeat.age)} old, so the controller corrected the same error again before it saw the result.`,
+        }
+      : undefined,
+    blameController(run),
+    lost > 0 ? { blames: [{ setting: 'lost', harmless: 0 }], text: `Failures have removed ${instances(lost)} so far.` } : undefined,
+    values.moves && changedAt > 0
+      ? { blames: [{ setting: 'moves', harmless: false }], text: `The load last changed at ${formatTimestamp(changedAt)}.` }
+      : undefined,
+  ]
+}
+
+/** Gives the last evaluation's input and output. */
+function describeEvaluation({ world: { acted } }: LoopRunState): string {
+  const { error, gain, order, rule, waited } = acted
   if (rule === 'hand') return 'The count follows only manual adjustments.'
-  if (repeatsCorrections(params))
-    return (
-      `The controller acts every ${formatDuration(CONTROL_PERIOD)} on metrics that are ${formatDuration(delay)} old, so it ` +
-      'corrects the same error again before it sees the result.'
-    )
-  if (rule === 'thresholds')
-    return `The controller moves in fixed steps of ${instances(params.step)}, whatever the size of the error.`
-  if (gain > 1) return `Each correction is ${formatNumber(gain)} times the error, so it goes past the target.`
-  if (rule !== 'share') return 'The integral term keeps correcting for past errors after the target is reached.'
-  return noise > 0
-    ? 'The controller follows a noisy reading of the demand.'
-    : `Each correction removes only ${formatPercent(gain)} of the error.`
+  const size = (count: number): string => formatCount(Math.round(Math.abs(count) * 10) / 10, 'instances')
+  const seen = `The controller last saw ${size(error)} ${error < 0 ? 'too many' : 'missing'}`
+  if (Math.abs(order) < 0.05) return `${seen}, and ${waited ? 'waited for its cooldown' : 'changed nothing'}.`
+  return `${seen}, and ${order > 0 ? 'added' : 'removed'} ${size(order)}${rule === 'share' ? ` at a gain of ${formatPercent(gain)}` : ''}.`
 }
 
-/** Tells why the count left the demand, and by how much. */
-export function account(inquiry: Inquiry<typeof params, LoopWorld, LoopEvent>): string | undefined {
-  const { now, occurrence, params } = inquiry
-  const needed = instances(requiredInstances(params, now))
-  if (!occurrence) return `The load now needs ${needed}. The controller reacts at its next evaluation.`
-  const { idle, missing } = occurrence.values
-  if (params.blind || (idle ?? missing) === undefined) return undefined
-  const result =
-    idle === undefined
-      ? `${formatCount(missing!, 'instances')} short, so requests were rejected`
-      : `${formatCount(idle, 'instances')} above the demand`
-  return `${describeCause(inquiry)} That left the service ${result}.`
+const describeCount = ({ now, params: values, world }: LoopRunState): string =>
+  `The service now has ${instances(world.ready)}, and the load needs ${Math.round(requiredInstances(values, now))}.`
+
+const NOISE: Cause<typeof params> = {
+  blames: [{ setting: 'noise', harmless: 0 }],
+  text: 'The controller corrects for the noise in its measurement of the demand.',
 }
 
-/** Lists the adjustments that led to a change of capacity state. */
-export function evidence(part: number, { params, world: { loop } }: LoopRunState): DecisionEvidence | undefined {
-  if (params.blind || !Object.values<number>(partRegistry.parts.balance).includes(part)) return undefined
-  return {
-    title: 'Recent adjustments, colored by whether capacity was too low or too high.',
-    items: recentHistoryRows(loop, 10).map((at) => {
+export const explanations = [
+  explainCaption(observed, (_, { present }) => ({ rule: describeEvaluation(present) })),
+  explainCaption(settled, (_, { present }) => ({ rule: describeEvaluation(present) })),
+  explainCaption(swinging, (_, { present }) => ({ causes: listCauses(present), rule: describeCount(present) })),
+  explainCaption(jittering, (_, { present }) => ({ causes: [...listCauses(present), NOISE], rule: describeCount(present) })),
+  explainCaption(adjusting, (_, { present }) => ({ causes: listCauses(present), rule: describeEvaluation(present) })),
+  defineEvent([balance.lacks, balance.exceeds, balance.overshoots, balance.undershoots, balance.settles, balance.calms], {
+    account({ part }, inquiry) {
+      if (inquiry.params.blind || part === balance.settles || part === balance.calms) return undefined
+      const hasMoved = inquiry.present.world.state !== inquiry.world.state && !inquiry.present.params.blind
+      return { causes: listCauses(inquiry), present: hasMoved ? describeCount(inquiry.present) : undefined }
+    },
+    evidence(_, { params: { blind }, world: { loop } }) {
       const { event, needed, ordered, ready } = loop.history
-      const order = Math.round(ordered[at]! * 10) / 10
-      return {
-        label: `${order > 0 ? '+' : ''}${formatNumber(order)}`,
-        tone: needed[at]! - ready[at]! > 1 ? 'failed' : ready[at]! - needed[at]! > 1 ? 'caution' : 'fine',
-        event: event[at]!,
-      }
-    }),
-  }
-}
+      const items = recentHistoryRows(loop, 10).map((at) => {
+        const order = Math.round(ordered[at]! * 10) / 10
+        const tone = needed[at]! - ready[at]! > 1 ? 'failed' : ready[at]! - needed[at]! > 1 ? 'caution' : 'fine'
+        return { label: `${order > 0 ? '+' : ''}${formatNumber(order)}`, tone, event: event[at]! } as const
+      })
+      return blind ? undefined : { title: 'Recent adjustments, colored by whether capacity was too low or too high.', items }
+    },
+  }),
+]

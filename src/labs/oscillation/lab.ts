@@ -1,7 +1,7 @@
 import { defineLab } from '../../contract/lab.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
-import { account, caption, evidence } from './captions.ts'
+import { caption, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -49,8 +49,7 @@ export const oscillation = defineLab({
   dials: ['load', 'delay'],
   sampleInterval: CONTROL_PERIOD,
   caption,
-  account,
-  evidence,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

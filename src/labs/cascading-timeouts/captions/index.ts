@@ -1,4 +1,3 @@
-import { entryRow } from '../../../base/circular-log.ts'
 import {
   formatCount,
   formatDuration,
@@ -9,7 +8,6 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
-import type { DecisionEvidence } from '../../../contract/lab.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
@@ -26,6 +24,9 @@ type ChainRunState = RunState<typeof params, ChainWorld>
 
 const { call, request, retry, use } = partRegistry.parts
 
+/** The period over which the caption counts C's finished calls. */
+const THROUGHPUT_WINDOW: Millis = 4000
+
 const calls = (count: number): string => formatQuantity(count, 'calls')
 const formatSpan = (span: Millis): string =>
   span < 1000 ? formatDuration(Math.round(span)) : formatRoundedDuration(span)
@@ -38,14 +39,14 @@ const slowCallNotes = {
   unforeseen: ' Slow calls time out, and the deadline check cannot foresee them.',
 }
 
-const stopped = defineCaption(
+export const stopped = defineCaption(
   'stopped',
   'failed',
   ({ line }: Numbers<'line'>) =>
     `C is **stopped**: ${calls(line)} ${pluralize(line, 'is', 'are')} waiting in its queue.`,
 )
 
-const erring = defineCaption(
+export const erring = defineCaption(
   'errors',
   'failed',
   ({ errorShare, perUser, users }: Numbers<'errorShare' | 'perUser' | 'users'>) =>
@@ -63,7 +64,7 @@ type Work = Numbers<'finished' | 'abandoned' | 'span' | 'busy' | 'line' | 'capac
 const isMostlyWasted = ({ abandoned, finished }: Work): boolean => abandoned > 0 && abandoned >= finished / 2
 
 /** The counts move with every call, so one kind reports them however many calls were wasted. */
-const work = defineCaption(
+export const work = defineCaption(
   'work',
   (figures) => {
     if (figures.isFailing || figures.areWorkersWasted || isMostlyWasted(figures)) return 'failed'
@@ -89,14 +90,14 @@ const work = defineCaption(
   },
 )
 
-const rejectedByCode = defineCaption(
+export const rejectedByCode = defineCaption(
   'rejectedByCode',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   ({ busy }: Numbers<'busy'> & { readonly isFailing: boolean }) =>
     `Your code **rejects calls** before they start. C is processing ${calls(busy)}.`,
 )
 
-const rejectsAll = defineCaption(
+export const rejectsAll = defineCaption(
   'rejectsAll',
   'failed',
   () =>
@@ -104,7 +105,7 @@ const rejectsAll = defineCaption(
     'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
 )
 
-const rejectsLate = defineCaption<{ readonly isFailing: boolean }>(
+export const rejectsLate = defineCaption<{ readonly isFailing: boolean }>(
   'rejectsLate',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   () => 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
@@ -133,15 +134,12 @@ const failedRequests = defineCaption(
 /** Describes service C, and counts the failed requests where that description does not show them. */
 export function caption(run: ChainRunState): Caption {
   const { failed, offered, rejected: refused } = run.world.requests.served
-  const service = describeService(run)
+  const { service, showsHarm = true } = describeService(run)
   const summary = joinCaptions(service, describeRetryCondition(run, service))
-  const showsHarm = service.kind === 'work' ? isWasting(service.figures as Work) : service.kind !== 'rejectsLate'
   if (showsHarm || !isRecentFailure(run.now - run.world.stats.failedAt)) return summary
   // The count continues the sentence about C, and comes and goes with the waste that it stands in for.
   return { ...joinCaptions(summary, failedRequests({ failed, offered, refused }, findHarm(run))), kind: summary.kind! }
 }
-
-const isWasting = (figures: Work): boolean => figures.areWorkersWasted || isMostlyWasted(figures)
 
 /** Names the retry condition that applies to the current failures, if the policy retries only some kinds. */
 function describeRetryCondition({ params }: ChainRunState, { tone }: Caption): Caption | undefined {
@@ -152,29 +150,31 @@ function describeRetryCondition({ params }: ChainRunState, { tone }: Caption): C
   return tone === 'failed' ? retryCondition({ failures: 'Timeouts', areRetried: retryTimeouts }) : undefined
 }
 
-function classifySlowCalls({ params, world }: ChainRunState): Work['slowCalls'] {
+function classifySlowCalls({ now, params, world }: ChainRunState): Work['slowCalls'] {
   const { begins, callTimeout, cancels } = world.rules
-  if (world.code || params.slowShare === 0 || SLOW_CALL_FACTOR * params.serviceTime <= callTimeout) return 'none'
+  const duration = SLOW_CALL_FACTOR * params.serviceTime
+  const hasSlowCall = now - world.stats.struckAt.slowShare < duration + THROUGHPUT_WINDOW
+  if (world.code || !hasSlowCall || duration <= callTimeout) return 'none'
   if (!cancels) return 'keepWorkers'
   return begins === 'canFinish' ? 'unforeseen' : 'timeOut'
 }
 
 /** Returns the latest event in which a call was abandoned, rejected or failed. The diagrams may record none of them. */
-const findHarm = ({ latest }: ChainRunState): Occurrence | undefined =>
+const findHarm = ({ latest }: ChainRunState): Occurrence<never> | undefined =>
   latest(call.forsakenInLine, call.forsakenAtWork, call.refuses, call.errs, retry.counts, request.fails) ??
   latest(call.begins, request.asks)
 
-/** Describes service C's recent throughput and wasted work. */
-function describeService(run: ChainRunState): Caption {
+/** Describes service C's recent throughput and wasted work. `showsHarm` is false if that omits failed requests. */
+function describeService(run: ChainRunState): { readonly service: Caption; readonly showsHarm?: boolean } {
   const { latest, now, params, world } = run
   const { errorShare } = params
   const line = world.requests.services.waiting.at(-1)!
   const busy = world.requests.services.busy.at(-1)!
-  if (params.service === 'stopped') return stopped({ line }, latest(use.stops, call.forsakenInLine) ?? findHarm(run))
+  if (params.service === 'stopped') return { service: stopped({ line }, latest(use.stops, call.forsakenInLine) ?? findHarm(run)) }
   const perUser = probes.perUser.read(world, params, now)
   if (errorShare >= FAILING_ERROR_RATE && perUser > 0)
-    return erring({ errorShare, perUser, users: world.arrivals.total }, latest(call.errs) ?? findHarm(run))
-  const { rows, span } = findRecentlyFinishedCalls(world, now, Math.max(4000, params.serviceTime))
+    return { service: erring({ errorShare, perUser, users: world.arrivals.total }, latest(call.errs) ?? findHarm(run)) }
+  const { rows, span } = findRecentlyFinishedCalls(world, now, Math.max(THROUGHPUT_WINDOW, params.serviceTime))
   const { abandonedAtWork, wasted } = readChain(world, params, now).hops.at(-1)!
   const hasFailures = isRecentFailure(now - world.stats.failedAt)
   const isFailing = hasFailures && (world.use === 'unserved' || rows.length === 0)
@@ -190,27 +190,15 @@ function describeService(run: ChainRunState): Caption {
     areWorkersWasted: abandonedAtWork > 0 && wasted >= params.workers,
     slowCalls: classifySlowCalls(run),
   }
-  if (isMostlyWasted(figures)) return work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run))
-  if (!isRecentFailure(now - world.stats.deadlineRejectedAt))
-    return work(figures, hasFailures || isWasting(figures) ? findHarm(run) : latest(call.begins, call.answers))
-  const { service } = world.stats.rejection
-  const rejection = (service === selectedServiceIndex(params) ? latest(call.refuses) : undefined) ?? findHarm(run)
-  if (world.code) return rejectedByCode({ busy, isFailing }, rejection)
-  return rows.length + busy === 0 ? rejectsAll({}, rejection) : rejectsLate({ isFailing }, rejection)
-}
-
-/** Lists C's last ten calls for the Why panel. */
-export function evidence(part: number, { world: { done } }: ChainRunState): DecisionEvidence | undefined {
-  if (part !== use.tips && part !== use.recovers && part !== call.forNobody) return undefined
-  const rows = Array.from({ length: Math.min(10, done.total) }, (_, n) => entryRow(done, done.total - 1 - n)).reverse()
-  return {
-    title: 'The last calls that C finished. Abandoned calls are marked as failed.',
-    items: rows.map((at) => ({
-      label: String(done.call[at]),
-      tone: done.orphan[at] === 1 ? 'failed' : 'fine',
-      event: done.event[at]!,
-    })),
+  if (isMostlyWasted(figures)) return { service: work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run)) }
+  if (!isRecentFailure(now - world.stats.deadlineRejectedAt)) {
+    const showsHarm = figures.areWorkersWasted
+    return { service: work(figures, hasFailures || showsHarm ? findHarm(run) : latest(call.begins, call.answers)), showsHarm }
   }
+  const isWatched = world.stats.rejection.service === selectedServiceIndex(params)
+  const rejection = (isWatched ? latest(call.refuses) : undefined) ?? findHarm(run)
+  if (world.code) return { service: rejectedByCode({ busy, isFailing }, rejection) }
+  return rows.length + busy === 0 ? { service: rejectsAll({}, rejection) } : { service: rejectsLate({ isFailing }, rejection), showsHarm: false }
 }
 
 /** Describes an event for the log. */

@@ -1,110 +1,104 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { entryRow } from '../../../base/circular-log.ts'
+import { formatCount, formatNumber } from '../../../base/units.ts'
+import { type Account, type Cause, createExplainers, type DecisionEvidence } from '../../../contract/account.ts'
+import { isCalm } from '../../../contract/caption.ts'
+import type { RunState } from '../../../contract/run-state.ts'
 import { serviceName } from '../../../kits/requests/worst-case.ts'
 import { serviceCapacity } from '../charts.ts'
-import { describeRejection, formatRounded } from '../diagrams/moves.ts'
+import { formatRounded } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { type ChainEvent, type ChainWorld, SLOW_CALL_FACTOR } from '../model/world.ts'
+import type { ChainEvent, ChainWorld, Fault } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { probes } from '../probes.ts'
+import { erring, rejectedByCode, rejectsAll, rejectsLate, stopped, work } from './index.ts'
 
-type ChainInquiry = Inquiry<typeof params, ChainWorld, ChainEvent>
+type ChainRunState = RunState<typeof params, ChainWorld>
+type ChainCause = Cause<typeof params>
 
 const { call, request, retry, use } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, ChainWorld, ChainEvent>()
 
 /** From this many calls at C per user, retries are a notable part of its load. */
 const AMPLIFIED = 1.2
 
-/** Names the fault that is switched on, as the cause of an event. */
-function describeFault({ occurrence, params: values }: ChainInquiry): string | undefined {
-  const { connectionErrors, errorShare, loss, service, serviceTime, slowFactor, slowShare } = values
-  if (service === 'stopped') return 'C is stopped, so calls stay in its queue until their callers time out.'
-  const errors =
-    errorShare > 0
-      ? `C returns an error for ${formatQuantity(errorShare, 'share')} of its calls.`
-      : connectionErrors > 0
-        ? `C refuses ${formatQuantity(connectionErrors, 'share')} of its connections.`
-        : loss > 0
-          ? `The network loses ${formatQuantity(loss, 'share')} of the calls.`
-          : undefined
-  const usual = serviceTime * (service === 'slow' ? slowFactor : 1)
-  const slowness =
-    slowShare > 0
-      ? `At C, ${formatQuantity(slowShare, 'share')} of calls take ${formatDuration(usual * SLOW_CALL_FACTOR)} ` +
-        `instead of ${formatDuration(usual)}.`
-      : service === 'slow'
-        ? `C is slow, so a call takes ${formatDuration(usual)} instead of ${formatDuration(serviceTime)}.`
-        : undefined
-  return occurrence?.part === call.errs ? errors : (slowness ?? errors)
+const running = [{ setting: 'service', harmless: 'running' }] as const
+
+const FAULTS: Readonly<Record<Fault, ChainCause>> = {
+  stopped: { blames: running, text: 'Calls piled up in the queue while C was stopped.' },
+  slow: { blames: running, text: 'C was slowed, so each call held its worker for longer.' },
+  slowShare: { blames: [{ setting: 'slowShare', harmless: 0 }], text: 'Slow calls held C’s workers ten times as long as usual.' },
+  errorShare: { blames: [{ setting: 'errorShare', harmless: 0 }], text: 'Calls failed on arrival with an injected error.' },
+  connectionErrors: { blames: [{ setting: 'connectionErrors', harmless: 0 }], text: 'C refused connections.' },
+  loss: { blames: [{ setting: 'loss', harmless: 0 }], text: 'The network lost calls, so their callers waited until they timed out.' },
 }
 
-/** Compares C's load with its capacity, if it has a queue or no other cause explains the event. */
-function describeLoad({ now, params: values, world }: ChainInquiry, hasFault: boolean): string | undefined {
-  const line = world.requests.services.waiting.at(-1)!
+const countQueued = ({ world }: ChainRunState): number => world.requests.services.waiting.at(-1)!
+
+function blameRetries({ now, params: values, world }: ChainRunState): ChainCause | undefined {
   const perUser = probes.perUser.read(world, values, now)
-  const retries =
-    perUser >= AMPLIFIED ? `, and retries turn each into ${formatNumber(Math.round(perUser * 10) / 10)} calls` : ''
-  const demand = `Users send ${formatCount(values.arrivalRate, 'requests')} per second${retries}`
-  if (values.service === 'stopped' || (hasFault && line === 0)) return retries ? `${demand}.` : undefined
-  const queue = line > 0 ? `, and its queue holds ${formatCount(line, 'calls')}` : ''
-  return `${demand}. C can finish ${formatNumber(serviceCapacity(values))} per second${queue}.`
-}
-
-/** Describes a deadline check at a service whose calls the diagram does not record. */
-function describeUpstreamRejection({ params: { depth }, world: { stats } }: ChainInquiry): string {
-  const { estimate, left, service } = stats.rejection
-  const reached = `When a worker of ${serviceName(service, depth)} took a call`
-  return left <= 0
-    ? `${reached}, its deadline had passed, so it was rejected.`
-    : `${reached}, it had ${formatRounded(left)} left. Calls there take about ${formatRounded(estimate)}, ` +
-        'so the deadline check rejected it.'
-}
-
-/** Says what happened to the call of the event. Returns undefined for an event that is no part of an overload. */
-function describeResult(inquiry: ChainInquiry): string | undefined {
-  const { caption, occurrence, world } = inquiry
-  const { call: number = 0, waited = 0, worked = 0, left = 0, useless } = occurrence?.values ?? {}
-  const name = `call ${formatNumber(number)}`
-  const { cancels } = world.rules
-  const isRejecting = hasKind(caption, 'rejectsLate') || hasKind(caption, 'rejectsAll')
-  if (isRejecting && occurrence?.part !== call.refuses) return describeUpstreamRejection(inquiry)
-  switch (occurrence?.part) {
-    case call.forsakenInLine:
-      return `A caller gave up on ${name} after it had queued for ${formatRounded(waited)}.`
-    case call.forsakenAtWork:
-      return (
-        `A caller gave up on ${name} after ${formatRounded(worked)} of processing, ` +
-        (cancels ? 'so that work was wasted.' : 'and without cancellation the work goes on.')
-      )
-    case call.forNobody:
-      return `Nothing stopped ${name} when its caller gave up, so it wasted ${formatRounded(worked)} of a worker’s time.`
-    case call.refuses:
-      return `Call ${formatNumber(number)} was rejected. ${describeRejection(inquiry, waited, left)}`
-    case call.errs:
-      return `Call ${formatNumber(number)} was one that failed.`
-    case retry.counts:
-      return `The attempt to call the next service for ${name} failed.`
-    case request.fails:
-      return `The user’s request failed after ${formatRounded(waited)}.`
-    case use.tips:
-      return `Callers had given up on ${useless} of the last 10 calls that C finished.`
-    case use.stops:
-    case use.startsFailing:
-    case use.fallsShort:
-      return ''
-    case call.begins:
-      return caption && `Call ${formatNumber(number)} waited ${formatRounded(waited)} for a worker.`
-    case call.answers:
-      return caption && `Call ${formatNumber(number)} finished while its caller was still waiting.`
-    default:
-      return caption && ''
+  if (!(perUser >= AMPLIFIED)) return undefined
+  const attempts = world.rules.hedgeAfter > 0 ? 'Repeated attempts' : 'Retries'
+  return {
+    blames: (['retryAttempts', 'userRetries', 'hedgeAfter'] as const).map((setting) => ({ setting, harmless: 0 })),
+    text: `${attempts} turned each request into ${formatNumber(Math.round(perUser * 10) / 10)} calls at C.`,
   }
 }
 
-/** Tells how a fault or an overload at C led to the event. */
-export function account(inquiry: ChainInquiry): string | undefined {
-  const result = describeResult(inquiry)
-  if (result === undefined) return undefined
-  const fault = describeFault(inquiry)
-  return [fault, describeLoad(inquiry, fault !== undefined), result].filter(Boolean).join(' ')
+function blameLoad({ params: values }: ChainRunState): ChainCause | undefined {
+  const capacity = serviceCapacity(values)
+  if (values.arrivalRate <= capacity) return undefined
+  return {
+    blames: [{ setting: 'arrivalRate', harmless: capacity / 2 }],
+    text: `Users sent ${formatCount(values.arrivalRate, 'requests')} per second, but C could finish only ${formatNumber(capacity)}.`,
+  }
 }
+
+/** Lists the faults that have affected calls, latest first, and what else loads C. Retries matter only if C has a queue. */
+function listCauses(run: ChainRunState): readonly (ChainCause | undefined)[] {
+  const { struckAt } = run.world.stats
+  const faults = (Object.keys(FAULTS) as Fault[])
+    .filter((fault) => struckAt[fault] >= 0)
+    .sort((a, b) => struckAt[b] - struckAt[a])
+    .map((fault) => FAULTS[fault])
+  return [countQueued(run) > 0 ? blameRetries(run) : undefined, ...faults, blameLoad(run)]
+}
+
+/** Tells the latest deadline check that rejected a call, at whichever service that was. */
+function explainRejection(run: ChainRunState): Account<typeof params> {
+  const { estimate, left, service } = run.world.stats.rejection
+  const name = serviceName(service, run.params.depth)
+  const reason = run.world.code
+    ? 'for which shouldStart() returned false'
+    : left <= 0
+      ? 'whose deadline had passed'
+      : `that had ${formatRounded(left)} left and was expected to need ${formatRounded(estimate)}`
+  return { causes: listCauses(run), rule: `${name} last rejected a call ${reason}.` }
+}
+
+function listFinishedCalls(_: unknown, { world: { done } }: ChainRunState): DecisionEvidence {
+  const rows = Array.from({ length: Math.min(10, done.total) }, (_, n) => entryRow(done, done.total - 1 - n)).reverse()
+  return {
+    title: 'The last calls that C finished. Abandoned calls are marked as failed.',
+    items: rows.map((at) => ({ label: String(done.call[at]), tone: done.orphan[at] === 1 ? 'failed' : 'fine', event: done.event[at]! })),
+  }
+}
+
+const harms = [call.forsakenInLine, call.forsakenAtWork, call.forNobody, call.refuses, call.errs, retry.counts, request.fails, use.tips, use.fallsShort] as const
+
+export const explanations = [
+  explainCaption(stopped, () => ({ rule: 'A stopped service takes no calls, so they stay in its queue while their callers time out.' })),
+  explainCaption(erring, (_, { present }) => ({
+    causes: [FAULTS.errorShare],
+    rule: blameRetries(present)?.text ?? 'A call that fails on arrival takes no worker, so its caller gets the error at once.',
+  })),
+  explainCaption(rejectedByCode, (_, { present }) => explainRejection(present)),
+  explainCaption(rejectsAll, (_, { present }) => explainRejection(present)),
+  explainCaption(rejectsLate, (_, { present }) => explainRejection(present)),
+  explainCaption(work, ({ capacity, line }, { caption, occurrence, present }) => {
+    const causes = isCalm(caption!) ? [] : listCauses(present)
+    if (harms.some((part) => part === occurrence?.part)) return { causes }
+    return { causes, rule: `C can finish ${formatCount(capacity, 'calls')} per second, and its queue ${line > 0 ? `holds ${formatNumber(line)}` : 'is empty'}.` }
+  }),
+  defineEvent(harms, { account: (_, inquiry) => ({ causes: listCauses(inquiry) }) }),
+  defineEvent([use.tips, use.recovers, call.forNobody], { evidence: listFinishedCalls }),
+]

@@ -30,7 +30,7 @@ const use = defineMachine({
       description: 'At least 8 of C’s last 10 calls had been abandoned.',
       numbers: ['useless'],
       rule: '{useless} of the last 10 ≥ 8',
-      message: 'C is wasting work: {useless} of its last 10 calls had been abandoned',
+      message: 'C began to waste its work: {useless} of its last 10 calls had been abandoned',
       tone: 'failed',
     },
     recovers: {
@@ -48,7 +48,7 @@ const use = defineMachine({
       to: 'stopped',
       label: 'stop',
       description: 'C was stopped while it was doing useful work.',
-      message: 'C stops taking calls from its queue',
+      message: 'C stopped taking calls from its queue',
       tone: 'caution',
     },
     resumes: {
@@ -56,14 +56,14 @@ const use = defineMachine({
       to: 'users',
       label: 'start',
       description: 'C was started again.',
-      message: 'C resumes taking calls from its queue',
+      message: 'C resumed taking calls from its queue',
     },
     startsFailing: {
       from: ['users', 'unserved'],
       to: 'failing',
       label: 'errors',
       description: 'C’s error rate was set to 50% or more.',
-      message: 'C returns an error for at least half of its calls',
+      message: 'C began to return an error for at least half of its calls',
       tone: 'failed',
     },
     stopsFailing: {
@@ -71,7 +71,7 @@ const use = defineMachine({
       to: 'users',
       label: 'errors end',
       description: 'C’s error rate was set below 50%.',
-      message: 'C’s error rate is below 50% again',
+      message: 'C’s error rate fell below 50%',
     },
     fallsShort: {
       from: 'users',
@@ -88,7 +88,7 @@ const use = defineMachine({
       to: 'users',
       label: 'requests succeed',
       description: 'At most 5 of the last 20 requests failed, or none has for 3 s.',
-      message: 'Most requests succeed again',
+      message: 'Most requests succeeded again',
       tone: 'fine',
     },
   },

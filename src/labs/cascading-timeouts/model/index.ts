@@ -35,6 +35,7 @@ import {
   type ChainWorld,
   createWorld,
   FAILING_ERROR_RATE,
+  type Fault,
   JUDGED_REQUESTS,
   SLOW_CALL_FACTOR,
   SLOW_THRESHOLD,
@@ -51,11 +52,11 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
   admit(world, row, ctx) {
     const { connectionErrors, errorShare, errorsAt, loss } = ctx.params
     const called = world.requests.calls.caller[row] !== USER
-    if (called && loss > 0 && ctx.random.faults.bernoulli(loss)) return TIMEOUT
+    if (called && loss > 0 && ctx.random.faults.bernoulli(loss)) return strike(world, 'loss', ctx, TIMEOUT)
     if (connectionErrors > 0 && isC(world, row) && ctx.random.faults.bernoulli(connectionErrors))
-      return CONNECTION_ERROR
+      return strike(world, 'connectionErrors', ctx, CONNECTION_ERROR)
     const errs = isC(world, row) || (errorsAt === 'called' && called)
-    return errs && ctx.random.faults.bernoulli(errorShare) ? SERVER_ERROR : ADMITTED
+    return errs && ctx.random.faults.bernoulli(errorShare) ? strike(world, 'errorShare', ctx, SERVER_ERROR) : ADMITTED
   },
   workers: (service, { params }) => {
     const above = params.depth - 1 - service
@@ -68,7 +69,10 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
   queueCapacity: (service, { params }) =>
     service === params.depth - 1 && params.queueRoom !== UNLIMITED ? params.queueRoom : Infinity,
   newestFirst: ({ params }) => params.order === 'last',
-  onQueue: (world, row, ctx) => trackAtService(world, row, ctx, 'queued'),
+  onQueue(world, row, ctx) {
+    if (isC(world, row) && ctx.params.service === 'stopped') world.stats.struckAt.stopped = ctx.now
+    trackAtService(world, row, ctx, 'queued')
+  },
   startWork,
   onWorkDone(world, row, ctx) {
     if (isC(world, row)) kit.respond(world, row, OK, ctx)
@@ -125,6 +129,12 @@ const chain = new Callers<ChainWorld, ChainContext>(kit, {
   },
 })
 
+/** Records that a fault affected a call, and returns its effect. */
+function strike<Effect>({ stats }: ChainWorld, fault: Fault, { now }: ChainContext, effect: Effect): Effect {
+  stats.struckAt[fault] = now
+  return effect
+}
+
 const isC = ({ requests: { calls, services } }: ChainWorld, row: number): boolean =>
   calls.service[row] === services.busy.length - 1
 
@@ -160,8 +170,8 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
   const worker = world.workerCalls.indexOf(0)
   calls.worker[row] = worker
   if (worker >= 0) world.workerCalls[worker] = number
-  const long = random.faults.bernoulli(params.slowShare) ? SLOW_CALL_FACTOR : 1
-  const slow = params.service === 'slow' ? params.slowFactor : 1
+  const long = random.faults.bernoulli(params.slowShare) ? strike(world, 'slowShare', ctx, SLOW_CALL_FACTOR) : 1
+  const slow = params.service === 'slow' ? strike(world, 'slow', ctx, params.slowFactor) : 1
   return drawServiceTime(params, random.service) * long * slow
 }
 

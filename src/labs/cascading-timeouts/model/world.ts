@@ -73,6 +73,8 @@ const createStats = () => ({
   failedFast: 0,
   /** When a request last failed, or NaN if none has. */
   failedAt: NaN,
+  /** When each fault last affected a call, or NaN. */
+  struckAt: { stopped: NaN, slow: NaN, slowShare: NaN, errorShare: NaN, connectionErrors: NaN, loss: NaN },
   /** When a deadline check last rejected a call, or NaN. */
   deadlineRejectedAt: NaN,
   /** Where that was, how much time the call had left, and how much the check expected it to need. */
@@ -129,5 +131,7 @@ export function createWorld(params: ChainParams, now: Millis) {
     stats: createStats(),
   }
 }
+
+export type Fault = keyof ReturnType<typeof createStats>['struckAt']
 
 export type ChainWorld = ReturnType<typeof createWorld> & HasCode

@@ -22,14 +22,14 @@ function requestRates(world: FeedbackWorld): Highlight {
 function describeRequest({
   key,
   params: values,
-  values: { attempt = 1, timedOut },
+  values: { attempt = 1, rejected, timedOut },
 }: Move<typeof params, FeedbackWorld>): MoveDetails {
   // A throttled request is never sent, so it gets no number.
   if (key === 'holds') return { actor: 'A request', object: 'clients' }
   if (key !== 'leaves') return { object: 'service' }
   const failure = timedOut
     ? `got no response within ${formatDuration(values.timeout)}`
-    : 'got an error or met a full queue'
+    : rejected ? 'met a full queue' : 'got an error'
   const limit =
     values.late !== 'again'
       ? 'clients do not retry'

@@ -23,9 +23,9 @@ export const condition = defineMachine({
       description: 'The queueing delay exceeds half the timeout.',
       numbers: ['work:ms'],
       rule: '{work} > {timeout} ÷ 2',
-      message: 'The queue holds {work} of work',
+      message: 'The queue grew to {work} of work',
       tone: 'caution',
-      reason: 'The queue holds {work} of work, which is over half of the {timeout} timeout.',
+      reason: 'The queue grew to {work} of work, which is over half of the {timeout} timeout.',
     },
     eases: {
       from: 'strained',
@@ -35,7 +35,7 @@ export const condition = defineMachine({
       numbers: ['work:ms'],
       message: 'The queue drained to {work} of work',
       tone: 'fine',
-      reason: 'The queue holds {work} of work, which is within half of the {timeout} timeout.',
+      reason: 'The queue drained to {work} of work, which is within half of the {timeout} timeout.',
     },
     collapses: {
       from: ['steady', 'strained'],
@@ -43,9 +43,9 @@ export const condition = defineMachine({
       label: 'few succeed',
       description: 'Fewer than half of the requests in the last 2 s succeeded.',
       numbers: ['answered:share', 'work:ms'],
-      message: 'Only {answered} of requests succeeded; the queue holds {work} of work',
+      message: 'Only {answered} of requests succeeded, and the queue held {work} of work',
       tone: 'failed',
-      reason: 'Only {answered} of the requests in the last 2 s succeeded, and the queue holds {work} of work.',
+      reason: 'Only {answered} of the requests in the last 2 s succeeded, and the queue held {work} of work.',
     },
     recovers: {
       from: 'collapsed',
@@ -101,6 +101,7 @@ const call = defineFlow({
       to: 'late',
       label: 'timed out',
       description: 'The client timed out. The service still processes the request, which wastes capacity.',
+      reason: 'No response came within the timeout of {timeout}.',
     },
     fails: {
       from: 'line',
@@ -119,7 +120,7 @@ const call = defineFlow({
       to: 'lost',
       label: 'gives up',
       description: 'The client makes no further attempts.',
-      numbers: ['call', 'attempt', 'timedOut'],
+      numbers: ['call', 'attempt', 'timedOut', 'rejected'],
     },
   },
 })

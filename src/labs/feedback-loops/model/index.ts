@@ -77,6 +77,9 @@ const createWorld = (now: Millis) => ({
   /** Total number of failed attempts, and of the timeouts among them. */
   failedAttempts: 0,
   timeouts: 0,
+  /** When the service last returned an error, and when its full queue last rejected an attempt. NaN if never. */
+  erredAt: NaN,
+  rejectedAt: NaN,
   /** End time of the last pause, or −1 before the first. */
   resumeAt: -1,
   collapsedAt: 0,
@@ -150,6 +153,8 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
   }
   world.failedAttempts += 1
   if (outcome === TIMEOUT) world.timeouts += 1
+  else if (outcome === REFUSED) world.rejectedAt = now
+  else world.erredAt = now
   ctx.recordPart(outcome === TIMEOUT ? call.expires : call.fails, number)
   trackEdge(world.tracking, number, outcome === TIMEOUT ? 'expires' : 'fails', now)
   const canRetry = params.late === 'again' && attempt <= params.tries && pendingRetries < MAX_PENDING_RETRIES
@@ -158,7 +163,7 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
     kit.scheduleRetry(world, USER, attempt + 1, wait, ctx, number)
   } else {
     world.lost += 1
-    ctx.recordPart(call.leaves, number, attempt, Number(outcome === TIMEOUT))
+    ctx.recordPart(call.leaves, number, attempt, Number(outcome === TIMEOUT), Number(outcome === REFUSED))
     trackEdge(world.tracking, number, 'leaves', now)
   }
 }

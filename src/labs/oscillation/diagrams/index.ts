@@ -8,7 +8,7 @@ import { isSwinging } from '../view/swings.ts'
 import { listOtherControllers } from './controller-flow.ts'
 
 /** Gives the error that the controller saw, and what it did about it. */
-function describeEvaluation({ key, params: values, world }: Move<typeof params, LoopWorld>): MoveDetails {
+function describeEvaluation({ key, now, params: values, world }: Move<typeof params, LoopWorld>): MoveDetails {
   const error = observedShortfall(world, values)
   const count = (instances: number): string => formatCount(Math.round(Math.abs(instances) * 100) / 100, 'instances')
   const age = values.delay > 0 ? `Metrics from ${formatDuration(values.delay)} ago show` : 'The metrics show'
@@ -18,11 +18,12 @@ function describeEvaluation({ key, params: values, world }: Move<typeof params, 
   if (order === 0 && error !== 0 && key !== 'waits' && world.ready === limit)
     return { object: 'correction', reason: `${seen}, but the count is at its limit of ${limit}.` }
   const action = order === 0 ? 'changes nothing' : `${order > 0 ? 'adds' : 'removes'} ${count(order)}`
+  const actual = values.blind ? '' : ` The actual count is ${Math.round(world.ready)}, and the load needs ${Math.round(requiredInstances(values, now))}.`
   const reason =
     key === 'waits'
       ? `${seen}, but the ${formatDuration(values.wait)} cooldown is not over.`
       : `${seen}, and the controller ${action}.`
-  return { object: 'correction', reason }
+  return { object: 'correction', reason: reason + actual }
 }
 
 function signed(instances: number): string {
@@ -40,7 +41,10 @@ function balanceHighlight(world: LoopWorld, values: LoopParams, now: Millis): Hi
 /** Gives each term of the selected controller's last evaluation, in instances. */
 function controllerHighlight(world: LoopWorld, values: LoopParams, now: Millis): Highlight {
   const { acted, controller } = world
-  const { current, notes } = balanceHighlight(world, values, now)
+  const { current, notes: settling } = balanceHighlight(world, values, now)
+  // The error is as old as the metrics, so it can point the other way.
+  const count = `${Math.round(world.ready)} of ${Math.round(requiredInstances(values, now))}`
+  const notes = { ...(world.state !== 'enough' && !values.blind && { [world.state]: count }), ...settling }
   const { error, gain, order, rule, waited } = acted
   if (rule !== values.rule || rule === 'hand') return { current }
   if (waited) return { current, notes: { ...notes, error: signed(error), correction: 'cooldown' } }

@@ -55,6 +55,8 @@ const createWorld = (params: LoopParams, now: Millis) => ({
   recovery: NaN,
   /** Details of the last evaluation, for the invariant checks and the controller's flowchart. */
   acted: { age: 0, delay: 0, first: true, waited: false, order: 0, error: 0, gain: params.gain, rule: params.rule },
+  /** The latest correction that repeated one which the metrics did not show yet, and how old those metrics were. */
+  repeat: { at: NaN, age: 0 },
   /** Initial instance count. */
   began: Math.min(params.most, requiredInstances(params, now)),
 })
@@ -184,6 +186,9 @@ const loop = defineControlLoop<LoopWorld, LoopContext>({
     world.asked = 0
     history.ordered[at] = order
     const age = now - history.time[entryRow(history, seen)]!
+    const unseen = world.ready - history.ready[entryRow(history, seen)]!
+    const isBlindToOwnActs = params.rule !== 'hand' && params.cure !== 'remembers'
+    if (isBlindToOwnActs && Math.sign(order) * unseen > SETTLING_TOLERANCE) world.repeat = { at: now, age }
     world.acted = {
       age,
       delay: params.delay,
