@@ -2,8 +2,8 @@ import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
-import { account } from './captions/account.ts'
-import { caption, describeEvent, evidence } from './captions/index.ts'
+import { explanations } from './captions/account.ts'
+import { caption, describeEvent } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { designSlot } from './design/index.ts'
@@ -60,8 +60,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'newErrors'],
   sampleInterval: TICK_INTERVAL,
   caption,
-  account,
-  evidence,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -1,15 +1,16 @@
-import { formatDuration, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import { defineCaption, type Inquiry, joinCaptions } from '../../contract/caption.ts'
+import { formatDuration, formatNumber, pluralize } from '../../base/units.ts'
+import { type Account, type Cause, createExplainers } from '../../contract/account.ts'
+import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { isRecentFailure, withFailureNotice } from '../../kits/failure-notice.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate } from './model/index.ts'
+import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate, type LossReason } from './model/index.ts'
 import type { params } from './params.ts'
 
 type BudgetRunState = RunState<typeof params, BudgetWorld>
 
 const { budget, call, lease, report } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, BudgetWorld, BudgetEvent>()
 
 const perSecond = (rate: number): string => formatNumber(Math.round(rate))
 
@@ -86,10 +87,9 @@ export function caption(run: BudgetRunState): Caption {
     demand: cellArrivalRate(hotspotCell, hotspotCell, values),
     isEven: values.crowd === 1,
   }
-  const isLossy = world.cut > 0 || values.loss > 0
   if (values.way === 'central') {
-    if (isLossy) return unchecked(load, latest(call.parentNo))
-    const rejection = latest<'reached'>(call.parentNo)
+    if (world.cut > 0 || values.loss > 0) return unchecked(load, latest(call.parentNo))
+    const rejection = latest(call.parentNo)
     return withFailureNotice(central(load, latest(call.parentYes)), now - last(call.parentNo), () =>
       rejectedCentrally({ reached: rejection!.values.reached }, rejection),
     )
@@ -101,7 +101,8 @@ export function caption(run: BudgetRunState): Caption {
   }
   const overload = isRecentFailure(now - last(call.exceeds)) ? overBudget({}, latest(call.exceeds)) : undefined
   const expired = world.states.filter((state) => state === 'alone').length
-  if (isLossy)
+  const hasLostReport = now - last(report.unheard) < values.lease * values.reportEvery || isRecentFailure(now - last(report.unheard))
+  if (world.cut > 0 || (values.loss > 0 && hasLostReport))
     return joinCaptions(losingReports({ expired }, latest(expired > 0 ? lease.expires : report.unheard)), overload)
   if (expired > 0) return joinCaptions(expiredLeases({ expired }, latest(lease.expires)), overload)
   const quota = world.leases[hotspotCell]!.limit
@@ -114,8 +115,8 @@ export function caption(run: BudgetRunState): Caption {
   return notice ? { ...joinCaptions(summary, notice), event: notice.event } : summary
 }
 
-function describeRejection({ latest, now, params: values, world }: BudgetRunState, part: number): Caption | undefined {
-  const rejection = latest<'cell'>(part)
+function describeRejection({ latest, now, params: values, world }: BudgetRunState, part: typeof call.limitNo): Caption | undefined {
+  const rejection = latest(part)
   if (!rejection || !isRecentFailure(now - rejection.time)) return undefined
   const { cell } = rejection.values
   const limit = values.way === 'own' ? values.budget / CELL_COUNT : world.leases[cell - 1]!.limit
@@ -123,74 +124,118 @@ function describeRejection({ latest, now, params: values, world }: BudgetRunStat
 }
 
 const FALLBACKS: Readonly<Record<BudgetRunState['params']['alone'], string>> = {
-  stop: 'rejects all of its requests',
-  goOn: 'keeps its old limit, although the parent may give that budget to others',
-  safe: 'falls back to a quarter of the budget',
+  stop: 'began to reject all of its requests',
+  goOn: 'kept its old limit, which the parent may give to others',
+  safe: 'fell back to at most a quarter of the budget',
 }
 
-/** Tells why a cell rejected a request or lost its lease. */
-export function account({
-  occurrence,
-  params: values,
-  world,
-}: Inquiry<typeof params, BudgetWorld, BudgetEvent>): string | undefined {
-  if (!occurrence)
-    return world.cut > 0 || values.loss > 0
-      ? 'The next message to the parent may be lost, but none has been yet.'
-      : 'No cell has rejected a request or reported yet.'
-  const { cell = 1, limit = 0, reached } = occurrence.values
-  const demand = cellArrivalRate(cell - 1, world.hotspotCell, values)
-  const receives = `Cell ${cell} receives ${perSecond(demand)} requests per second`
-  const loss =
-    cell <= world.cut
-      ? `Cell ${cell} cannot reach the parent`
-      : `The network loses ${formatQuantity(values.loss, 'share')} of the messages to the parent`
-  const term = formatDuration(values.lease * values.reportEvery)
-  const total = values.rate * (CELL_COUNT - 1 + values.crowd)
-  switch (occurrence.part) {
-    case report.unheard:
-      return (
-        `${loss}, so a report went unanswered and did not renew the lease of cell ${cell}. ` +
-        `A lease lasts ${term} from its last renewal.`
-      )
-    case lease.expires:
-      return (
-        `${cell <= world.cut || values.loss > 0 ? `${loss}. ` : ''}No report of cell ` +
-        `${cell} arrived for the ${term} of its lease, so it now ${FALLBACKS[values.alone]}.`
-      )
-    case call.exceeds:
-      return (
-        'A cell whose lease had expired kept its old limit, while the parent leased that budget to others. Together ' +
-        `they admit more than the ${perSecond(values.budget)} requests per second that the database can take.`
-      )
-    case call.parentNo:
-      return reached
-        ? `The cells receive ${perSecond(total)} requests per second, ` +
-            `and a request found the budget of ${perSecond(values.budget)} used up.`
-        : `${loss}. A request without the parent’s approval is rejected.`
-    case call.quarterNo:
-      return `${receives}, and its static quota is ${perSecond(limit)}. It cannot use what the other cells leave idle.`
-    case call.limitNo: {
-      if (world.states[cell - 1] === 'alone')
-        return `The lease of cell ${cell} has expired, so it ${FALLBACKS[values.alone]}.`
-      if (demand <= limit)
-        return `${receives} on average. A random burst emptied its token bucket, although its quota was then ${perSecond(limit)}.`
-      const why =
-        total > values.budget
-          ? `All cells together want ${perSecond(total)}, and the budget is ${perSecond(values.budget)}`
-          : `The quota follows the cell’s reports, which come only every ${formatDuration(values.reportEvery)}`
-      return `${receives}, but its leased quota is ${perSecond(limit)}. ${why}.`
-    }
-    case budget.moves:
-    case budget.again:
-      return (
-        `The hotspot moved to cell ${cell}. ` +
-        `Its quota can grow only with its next reports, every ${formatDuration(values.reportEvery)}.`
-      )
-    default:
-      return undefined
+const LOSSES: Readonly<Record<LossReason, Cause<typeof params>>> = {
+  cut: { blames: [{ act: 'cut' }, { act: 'cutAll' }], text: 'The parent could not be reached.' },
+  loss: { blames: [{ setting: 'loss', harmless: 0 }], text: 'The network lost messages to the parent.' },
+}
+
+const blameLoss = (reason: LossReason | undefined): Cause<typeof params> | undefined => reason && LOSSES[reason]
+
+/** Cells are numbered from 1 here, as in the parts. */
+const describeDemand = ({ params: values, world }: BudgetRunState, cell: number): string =>
+  `Cell ${cell} received ${perSecond(cellArrivalRate(cell - 1, world.hotspotCell, values))} requests per second`
+
+function explainExpiry({ world }: BudgetRunState, cell: number, present: BudgetRunState): Account<typeof params> {
+  const { fallback, reportLoss, term } = world.latest[cell - 1]!
+  return {
+    causes: [blameLoss(reportLoss)],
+    rule: `Cell ${cell} could not renew its lease of ${formatDuration(term)}, so it ${FALLBACKS[fallback]}.`,
+    present: present.world.states[cell - 1] === 'alone' ? undefined : 'Its lease has since been renewed.',
   }
 }
+
+/** Explains a cell that has no lease now or, if there is none, a lost report. */
+function explainLostReports(run: BudgetRunState): Account<typeof params> {
+  const { latest, states } = run.world
+  if (states.includes('alone')) return explainExpiry(run, states.indexOf('alone') + 1, run)
+  return {
+    causes: [...new Set(latest.map(({ reportLoss }) => blameLoss(reportLoss)))],
+    rule: `A lost report does not renew its cell’s lease, which lasts ${formatDuration(latest[0]!.term)}.`,
+  }
+}
+
+function blameDemand({ params: { budget: all, crowd, rate } }: BudgetRunState): Cause<typeof params> | undefined {
+  const total = rate * (CELL_COUNT - 1 + crowd)
+  if (total <= all) return undefined
+  return {
+    blames: [{ setting: 'crowd', harmless: 1 }, { setting: 'rate', harmless: Math.min(rate, all / CELL_COUNT / 2) }],
+    text: `All cells together wanted ${perSecond(total)} requests per second, and the budget is ${perSecond(all)}.`,
+  }
+}
+
+/** Lists what kept a cell's leased quota below its demand. */
+function listShortfallCauses(run: BudgetRunState, cell: number): Account<typeof params>['causes'] {
+  const { params: values, world } = run
+  return [
+    blameDemand(run),
+    blameLoss(world.latest[cell - 1]!.reportLoss),
+    values.hears === 'used'
+      ? { blames: [{ setting: 'hears', harmless: 'wanted' }], text: 'Cells reported only the requests that they admitted, which hid the rest of the demand.' }
+      : undefined,
+    world.behind
+      ? {
+          blames: [{ act: 'move' }, { setting: 'moveEvery', harmless: 60_000 }],
+          text: `The hotspot had moved, and quotas follow only with the reports, every ${formatDuration(values.reportEvery)}.`,
+        }
+      : undefined,
+  ]
+}
+
+const explainStart = (_: unknown, { occurrence }: { readonly occurrence: unknown }): Account<typeof params> | undefined =>
+  occurrence ? undefined : { rule: 'Nothing has been rejected or reported yet.' }
+
+export const explanations = [
+  explainCaption(overBudget, (_, { present }) => ({
+    causes: present.world.usedExpiredLease
+      ? [{ blames: [{ setting: 'alone', harmless: 'stop' }], text: 'A cell kept the limit of its expired lease, while the parent leased that budget to others.' }]
+      : [],
+    rule: `Together the cells admitted more than the ${perSecond(present.params.budget)} requests per second that the database can take.`,
+  })),
+  explainCaption(losingReports, (_, { present }) => explainLostReports(present)),
+  explainCaption(expiredLeases, (_, { present }) => explainLostReports(present)),
+  explainCaption(unchecked, (_, { present }) => ({
+    causes: [blameLoss(present.world.checkLoss)],
+    rule: 'A centralized limit admits a request only with the parent’s approval.',
+  })),
+  explainCaption(leased, explainStart),
+  explainCaption(staticQuota, explainStart),
+  explainCaption(central, explainStart),
+  defineEvent([lease.expires], { account: ({ values: { cell } }, inquiry) => explainExpiry(inquiry, cell, inquiry.present) }),
+  defineEvent([report.unheard], { account: ({ values: { cell } }, { world }) => ({ causes: [blameLoss(world.latest[cell - 1]!.reportLoss)] }) }),
+  defineEvent([call.parentNo], {
+    account: ({ values: { reached } }, inquiry) => ({ causes: [reached ? blameDemand(inquiry) : blameLoss(inquiry.world.checkLoss)] }),
+  }),
+  defineEvent([call.quarterNo], {
+    account: ({ values: { cell, limit } }, inquiry) => ({
+      rule: `${describeDemand(inquiry, cell)}, and could not borrow beyond its static quota of ${perSecond(limit)}.`,
+    }),
+  }),
+  defineEvent([call.limitNo], {
+    account({ values: { cell, limit } }, inquiry) {
+      const { params: values, present, world } = inquiry
+      if (world.states[cell - 1] === 'alone') return explainExpiry(inquiry, cell, present)
+      const quota = perSecond(present.world.leases[cell - 1]!.limit)
+      const change = quota === perSecond(limit) ? undefined : `Its quota is now ${quota}.`
+      if (cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit)
+        return { rule: `${describeDemand(inquiry, cell)} on average, but a burst used up its quota of ${perSecond(limit)}.`, present: change }
+      return {
+        causes: listShortfallCauses(inquiry, cell),
+        rule: `${describeDemand(inquiry, cell)}, but its leased quota was ${perSecond(limit)}.`,
+        present: change,
+      }
+    },
+  }),
+  defineEvent([budget.moves, budget.again], {
+    account: ({ values: { cell } }, { params: values }) => ({
+      rule: `The hotspot moved to cell ${cell}, whose quota could grow only with its reports, every ${formatDuration(values.reportEvery)}.`,
+    }),
+  }),
+]
 
 /** Describes an event for the log. */
 export function describeEvent(event: BudgetEvent): string | undefined {

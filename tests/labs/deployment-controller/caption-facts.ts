@@ -1,4 +1,3 @@
-import { meanRate } from '../../../src/kits/load.ts'
 import type { ReleaseWorld } from '../../../src/labs/deployment-controller/model/world.ts'
 import type { CaptionFacts } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
@@ -31,17 +30,7 @@ export const facts: CaptionFacts = {
     checkRequests: readCheck('answers'),
     checkTime: readCheck('time'),
     unserved: (run) => run.probe('failed') + run.probe('refused'),
-    overloadedVersion: (_, { demand, overloadedVersion, podCapacity }) =>
-      demand! > podCapacity! ? overloadedVersion! : NaN,
-    demand: (run, { overloadedVersion }) =>
-      meanRate(run.params as never, run.now, run.now + 1000) * shareOf(run, overloadedVersion),
-    podCapacity(run, { overloadedVersion }) {
-      const { pods, staleEndpoints } = worldOf(run)
-      const version = overloadedVersion! as 1 | 2
-      return (
-        run.setting('capacity') * staleEndpoints[version].reduce((sum, { count }) => sum + count, pods[version].ready)
-      )
-    },
+    deadline: (run) => worldOf(run).missedDeadline,
   },
   // Every version has background errors, which count only from 5%.
   countHarm: (run) => run.probe('hurt') + (run.probe('true1') >= 0.05 ? run.probe('failed') : 0),

@@ -1,90 +1,144 @@
-import { formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { type Account, type Cause, createExplainers, type Inquiry } from '../../../contract/account.ts'
+import { isReleasing } from '../../../engines/rollout/rollout.ts'
 import { timeUntilSigterm } from '../../../engines/rollout/termination.ts'
-import { describeFailureCount, describeFinding } from '../diagrams/moves.ts'
+import { meanRate } from '../../../kits/load.ts'
+import { describeFinding } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { ReleaseEvent, ReleaseWorld } from '../model/world.ts'
-import { hasCanaryAnalysis, type params, type ReleaseParams } from '../params/index.ts'
-import { type Faults, readFaults } from './causes.ts'
+import { type AnalysisCheckRecord, countEndpoints, getTrafficShare, type ReleaseEvent, type ReleaseWorld, TICK_INTERVAL, type Version } from '../model/world.ts'
+import { hasCanaryAnalysis, type params } from '../params/index.ts'
+import { describeCheck } from '../view/data.ts'
+import { describeRollbackCause, type ReleaseState } from './causes.ts'
+import * as captions from './index.ts'
 
 type ReleaseInquiry = Inquiry<typeof params, ReleaseWorld, ReleaseEvent>
+type ReleaseCause = Cause<typeof params> | undefined
 
 const { judge, machine } = partRegistry.parts
+const { defineEvent, explainCaption } = createExplainers<typeof params, ReleaseWorld, ReleaseEvent>()
 
-const failedChecks: readonly number[] = [
-  machine.fails,
-  machine.failsLate,
-  judge.bad,
-  judge.slow,
-  judge.tolerates,
-  judge.rejects,
+const RECREATE_RULE = 'Recreate stops every old pod first, so requests fail until the new ones have started.'
+
+const RELEASE_ERRORS = [
+  { setting: 'newErrors', harmless: 0 },
+  { setting: 'leakAfter', harmless: 0 },
+  { setting: 'surprise', harmless: false },
+] as const
+
+const FAILED_QUERIES: ReleaseCause = { blames: [{ setting: 'missing', harmless: 0 }], text: 'Metrics queries failed at random.' }
+
+/** Lists the recorded ways in which these versions have failed requests, the latest and then the largest first. */
+function blameRequestFailures({ world }: ReleaseState, ...versions: readonly Version[]): readonly ReleaseCause[] {
+  const recorded = versions.flatMap((version) => {
+    const { capacity, demand, erredAt, errorRate, rejectedAt } = world.failures[version]
+    const isOwn = version === 1 && world.inheritedErrors === undefined
+    const errors: ReleaseCause = {
+      blames: isOwn ? [{ setting: 'oldErrors', harmless: 0 }] : RELEASE_ERRORS,
+      text: `${version === 1 && !isOwn ? 'A promoted release' : `Version ${version}`} had an error rate of ${formatQuantity(errorRate, 'share')}.`,
+    }
+    const rejections: ReleaseCause = {
+      blames: [{ setting: 'capacity', harmless: 500 }],
+      text: `Version ${version} got ${formatNumber(demand)} requests per second, but its ready pods could serve only ${formatNumber(capacity)}.`,
+    }
+    return [
+      { at: erredAt, size: errorRate, cause: errors },
+      { at: rejectedAt, size: 1 - capacity / demand, cause: rejections },
+    ]
+  })
+  return recorded.filter(({ at }) => at >= 0).sort((a, b) => b.at - a.at || b.size - a.size).map(({ cause }) => cause)
+}
+
+const blamePods = ({ params: set, world }: ReleaseState): readonly ReleaseCause[] => [
+  set.neverReady ? { blames: [{ setting: 'neverReady', harmless: false }], text: 'The pods of version 2 never passed their readiness probe.' } : undefined,
+  world.pods[2].restarts > 0 ? { blames: [{ setting: 'crashAfter', harmless: 0 }], text: 'The pods of version 2 kept crashing.' } : undefined,
 ]
 
-/** Names what is wrong with the pods or with a version, or returns an empty string. */
-function describeFault(
-  { demand = 0, overloadedVersion, podCapacity = 0, true1, true2 }: Faults,
-  set: ReleaseParams,
-): string {
-  if (overloadedVersion)
-    return (
-      `Version ${overloadedVersion} gets ${formatNumber(demand)} requests per second, ` +
-      `but its ready pods can serve only ${formatNumber(podCapacity)}` +
-      (set.countsRejections && hasCanaryAnalysis(set) ? ', and the analysis counts rejections as errors.' : '.')
-    )
-  if (true1 > set.oldErrors)
-    return `A promoted release fails ${formatQuantity(true1, 'share')} of its requests, and nothing rolls back a stable version.`
-  if (set.neverReady) return 'The pods of version 2 never pass their readiness probe.'
-  if (set.crashAfter > 0) return `The pods of version 2 crash after ${formatDuration(set.crashAfter)}.`
-  if (true2 > true1)
-    return (
-      `Version 2 fails ${formatQuantity(true2, 'share')} of its requests, ` +
-      `and version 1 fails ${formatQuantity(true1, 'share')}.`
-    )
-  if (set.slowdown > 1) return `Version 2 takes ${formatNumber(set.slowdown)} times as long as version 1.`
-  return true1 > 0
-    ? `Version 1 fails ${formatQuantity(true1, 'share')} of its requests, and version 2 is no worse.`
-    : ''
+function blameCheck(run: ReleaseState, { outcome }: AnalysisCheckRecord): readonly ReleaseCause[] {
+  if (outcome === 'bad') return blameRequestFailures(run, run.world.rollout.canary.version)
+  if (outcome === 'slow') return [{ blames: [{ setting: 'slowdown', harmless: 1 }], text: 'Version 2 responded more slowly than version 1.' }]
+  return outcome === 'error' ? [FAILED_QUERIES] : []
 }
+
+/** Tells a check with the limits that applied to it, as a clause. */
+const tellCheck = ({ paramsAt }: ReleaseInquiry, check: AnalysisCheckRecord): string =>
+  `In check ${check.number}, ${describeFinding(check, paramsAt(check))}`
 
 /** Says what the analysis has seen, while it has not stopped the release. */
-function describeAnalysis({ params: set, world }: ReleaseInquiry): string {
+function describeAnalysis(inquiry: ReleaseInquiry): string {
+  const { params: set, world } = inquiry.present
   const check = world.checks.at(-1)
+  if (!isReleasing(world.rollout)) return 'A stable version is not analysed, so nothing rolls it back.'
   if (!hasCanaryAnalysis(set)) return 'Only readiness is checked, so errors do not stop a release.'
-  return check ? `In check ${check.number}, ${describeFinding(check, set)}.` : 'No check of this release has run yet.'
+  return check ? `${tellCheck(inquiry, check)}.` : 'No check of this release has run yet.'
 }
 
-function describeResult(inquiry: ReleaseInquiry): string | undefined {
-  const { caption, occurrence, params: set, world } = inquiry
-  const part = occurrence?.part ?? -1
-  const failed = world.checks.findLast(({ isFailure }) => isFailure)
-  if (failed && failedChecks.includes(part))
-    return `In check ${failed.number}, ${describeFinding(failed, set)}. ${describeFailureCount(world)}`
-  if (part === machine.stalls || part === machine.timesOut)
-    return `The release made no progress within its deadline of ${formatDuration(set.deadline)}.`
-  if (part === machine.errs) return 'Five metrics queries in a row failed or returned no data, which aborts a release.'
-  if (!caption) return undefined
-  if (hasKind(caption, 'failedRequests') && set.strategy === 'recreate')
-    return (
-      'Recreate stops every old pod first, so requests fail while the new ones start, ' +
-      `which takes ${formatDuration(set.startUp)}.`
-    )
-  if (hasKind(caption, 'rolledBack')) return 'An operator aborted the release, so the stable version gets its traffic.'
-  return hasKind(caption, 'unreleased') ? 'No release has started yet.' : describeAnalysis(inquiry)
+const noteNewRelease = ({ now, present }: ReleaseInquiry): string | undefined =>
+  present.world.release.at > now ? 'Another release has since begun.' : undefined
+
+function explainRollback(inquiry: ReleaseInquiry): Account<typeof params> | undefined {
+  const failed = inquiry.world.checks.filter(({ isFailure }) => isFailure)
+  const check = failed.at(-1)
+  return (
+    check && {
+      causes: blameCheck(inquiry, check),
+      rule: `${tellCheck(inquiry, check)}, so the release was rolled back after ${formatCount(failed.length, 'failed checks')}.`,
+      present: noteNewRelease(inquiry),
+    }
+  )
 }
 
-/** Tells how a fault led to a failed check, a rollback or failed requests. */
-export function account(inquiry: ReleaseInquiry): string | undefined {
-  const { caption, params: set } = inquiry
-  if (hasKind(caption, 'staleEndpoints'))
-    return (
-      `A pod stops serving ${formatDuration(timeUntilSigterm(set))} after its deletion, or at once if it crashes. ` +
-      'The load balancer ' +
-      `needs ${formatDuration(set.endpointLag)} to remove its endpoint, and requests sent there in between get a 502.`
-    )
-  const result = describeResult(inquiry)
-  if (result === undefined) return undefined
-  // The faults at a failed check caused it. Those of the caption can be newer than any other event.
-  const isCheck = failedChecks.includes(inquiry.occurrence?.part ?? -1) && !hasKind(caption, 'overloaded')
-  const faults = isCheck || !caption ? readFaults(inquiry) : (caption.figures as Faults)
-  return `${describeFault(faults, set)} ${result}`.trim()
-}
+export const explanations = [
+  explainCaption(captions.staleEndpoints, ({ endpointLag }, { present }) => ({
+    rule:
+      `A pod stops serving ${formatDuration(timeUntilSigterm(present.params))} after its deletion, or at once if it crashes, ` +
+      `but the load balancer needs ${formatDuration(endpointLag)} to remove its endpoint.`,
+  })),
+  explainCaption(captions.overloaded, (_, { present }) => {
+    const { now, params: set, world } = present
+    const version = captions.findOverloadedVersion(present)!
+    const demand = meanRate(set, now, now + TICK_INTERVAL) * getTrafficShare(world, version)
+    const capacity = countEndpoints(world, version) * set.capacity
+    const isRecreating = capacity === 0 && set.strategy === 'recreate' && isReleasing(world.rollout)
+    const rule = `Version ${version} gets ${formatNumber(demand)} requests per second, but its ready pods can serve only ${formatNumber(capacity)}.`
+    return { causes: blamePods(present), rule: isRecreating ? RECREATE_RULE : rule }
+  }),
+  explainCaption(captions.inherited, (_, { present }) => ({
+    causes: blameRequestFailures(present, 1),
+    rule: 'A promoted release is no longer analysed, so nothing rolls it back.',
+  })),
+  explainCaption(captions.failedRequests, (_, inquiry) => {
+    const { params: set, world } = inquiry.present
+    const wasRecreated = set.strategy === 'recreate' && ([1, 2] as const).some((version) => world.failures[version].rejectedAt >= 0 && world.failures[version].capacity === 0)
+    return { causes: blameRequestFailures(inquiry.present, 1, 2), rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry) }
+  }),
+  explainCaption(captions.releasing, ({ isHealthy }, inquiry) => {
+    const { present } = inquiry
+    const check = present.world.checks.at(-1)
+    const causes = check?.isFailure ? blameCheck(present, check) : isHealthy ? [] : blamePods(present)
+    return { causes, rule: describeAnalysis(inquiry) }
+  }),
+  explainCaption(captions.rolledBack, (rollback, { caption }) =>
+    caption?.event?.isStandIn ? { rule: `The release ended because ${describeRollbackCause(rollback)}.` } : undefined,
+  ),
+  explainCaption(captions.stable, ({ hurt }, { present }) => (hurt > 0 ? { causes: blameRequestFailures(present, 1, 2) } : undefined)),
+  explainCaption(captions.unreleased, () => ({ rule: 'No release has started yet.' })),
+
+  defineEvent([machine.fails, machine.failsLate], {
+    account: (_, inquiry) => explainRollback(inquiry),
+    evidence: (_, { params: set, world }) => ({
+      title: 'Failed checks in this release.',
+      items: world.checks.filter(({ isFailure }) => isFailure).map((check) => describeCheck(check, set)),
+    }),
+  }),
+  defineEvent([judge.bad, judge.slow, judge.error, judge.tolerates, judge.rejects], {
+    account: (_, inquiry) => ({ causes: blameCheck(inquiry, inquiry.world.checks.at(-1)!) }),
+  }),
+  defineEvent([machine.stalls, machine.timesOut], { account: (_, inquiry) => ({ causes: blamePods(inquiry), present: noteNewRelease(inquiry) }) }),
+  defineEvent([machine.errs], {
+    account: (_, inquiry) => ({
+      causes: [FAILED_QUERIES],
+      rule: 'Five metrics queries in a row failed or returned no data, which aborts a release.',
+      present: noteNewRelease(inquiry),
+    }),
+  }),
+]

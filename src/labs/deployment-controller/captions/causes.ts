@@ -1,16 +1,8 @@
 import { formatCount, formatDuration } from '../../../base/units.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import type { CheckOutcome } from '../../../engines/canary-analysis/judge.ts'
-import { meanRate } from '../../../kits/load.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import {
-  countEndpoints,
-  getOverloadRatio,
-  getTrafficShare,
-  type ReleaseWorld,
-  TICK_INTERVAL,
-  trueErrorRate,
-} from '../model/world.ts'
+import type { ReleaseWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
 export type ReleaseState = RunState<typeof params, ReleaseWorld>
@@ -30,7 +22,7 @@ export type RollbackCause = Numbers<'failedChecks' | 'deadline'> & {
   readonly checkFailures: string
 }
 
-export const findRollback = ({ latest }: ReleaseState): Occurrence | undefined =>
+export const findRollback = ({ latest }: ReleaseState): Occurrence<never> | undefined =>
   latest(...rollbacks.map((key) => machine[key]))
 
 /** Returns why the latest release was rolled back. A design records its own transition instead of `fails`. */
@@ -50,7 +42,7 @@ export function readRollbackCause(run: ReleaseState): RollbackCause {
     checkFailures: [...new Set(failedChecks.map((outcome) => checkFailures[outcome] ?? 'too many errors'))].join(
       ' or ',
     ),
-    deadline: run.params.deadline,
+    deadline: run.world.missedDeadline,
   }
 }
 
@@ -69,18 +61,3 @@ export const describeRollbackCause = ({
     deadline: `its pods were not ready within ${formatDuration(deadline)}`,
     operator: 'an operator aborted it',
   })[cause]
-
-/** What makes requests fail. `demand` and `podCapacity` are those of the overloaded version, per second. */
-export type Faults = Numbers<'true1' | 'true2'> &
-  Readonly<Record<'overloadedVersion' | 'demand' | 'podCapacity', number | undefined>>
-
-export function readFaults({ now, params: set, world }: ReleaseState): Faults {
-  const version = ([1, 2] as const).find((each) => getOverloadRatio(world, set, each, now) > 0)
-  return {
-    true1: trueErrorRate(world, set, 1, now),
-    true2: trueErrorRate(world, set, 2, now),
-    overloadedVersion: version,
-    demand: version && meanRate(set, now, now + TICK_INTERVAL) * getTrafficShare(world, version),
-    podCapacity: version && countEndpoints(world, version) * set.capacity,
-  }
-}

@@ -1,21 +1,16 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import { type Caption, defineCaption, isCalm, joinCaptions } from '../../../contract/caption.ts'
-import type { DecisionEvidence } from '../../../contract/lab.ts'
-import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
+import { asStandIn, type Numbers, type Occurrence } from '../../../contract/run-state.ts'
 import { meanTime } from '../../../engines/canary-analysis/judge.ts'
 import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { getTrafficShare, type ReleaseEvent, type ReleaseWorld } from '../model/world.ts'
-import type { params } from '../params/index.ts'
-import { describeCheck } from '../view/data.ts'
+import { getOverloadRatio, getTrafficShare, type ReleaseEvent, type ReleaseWorld, trueErrorRate, type Version } from '../model/world.ts'
 import {
   describeRollbackCause,
-  type Faults,
   findRollback,
   type ReleaseState,
   type RollbackCause,
-  readFaults,
   readRollbackCause,
 } from './causes.ts'
 
@@ -46,7 +41,7 @@ const describeRounding = ({ plannedWeight }: Rounding): string =>
     ? ''
     : ` Its weight is ${plannedWeight}%, but without a router traffic is split by whole pods.`
 
-const unreleased = defineCaption('unreleased', 'fine', () => '**Version 1** serves all traffic.')
+export const unreleased = defineCaption('unreleased', 'fine', () => '**Version 1** serves all traffic.')
 
 const promoted = defineCaption(
   'promoted',
@@ -54,7 +49,7 @@ const promoted = defineCaption(
   () => 'The release was **promoted**, and takes the old version’s place for the next one.',
 )
 
-const stable = defineCaption(
+export const stable = defineCaption(
   'stable',
   ({ hurt }) => (hurt > 0 ? 'caution' : 'fine'),
   (figures: Affected & Numbers<'stableVersion' | 'badGateway'>) =>
@@ -65,7 +60,7 @@ const stable = defineCaption(
     ` ${describeReleaseImpact(figures)}`,
 )
 
-const rolledBack = defineCaption(
+export const rolledBack = defineCaption(
   'rolledBack',
   ({ isHealthy, phase }) => (phase === 'aborting' ? 'failed' : phase === 'retrying' && !isHealthy ? 'caution' : 'idle'),
   (
@@ -114,7 +109,7 @@ function describeFailedCheck({ checkErrors = 0, checkRequests = 0, checkTime = 0
   return { slow: formatDuration(checkTime), error: 'query failed', few: 'too few' }[failedCheck!] ?? 'no data'
 }
 
-const releasing = defineCaption(
+export const releasing = defineCaption(
   'releasing',
   ({ failedCheck, isHealthy }) => (failedCheck ? 'failed' : isHealthy ? 'fine' : 'caution'),
   (figures: Releasing) => {
@@ -132,7 +127,7 @@ const releasing = defineCaption(
   },
 )
 
-const staleEndpoints = defineCaption(
+export const staleEndpoints = defineCaption(
   'staleEndpoints',
   'failed',
   (
@@ -148,15 +143,15 @@ const staleEndpoints = defineCaption(
     ` ${formatCount(figures.badGateway, 'requests')} got a 502 so far.`,
 )
 
-const overloaded = defineCaption('overloaded', 'failed', () => 'The pods are overloaded and reject requests.')
+export const overloaded = defineCaption('overloaded', 'failed', () => 'The pods are overloaded and reject requests.')
 
-const inherited = defineCaption(
+export const inherited = defineCaption(
   'inherited',
   'failed',
   () => 'A faulty release got through, so errors last until a healthy one follows.',
 )
 
-const failedRequests = defineCaption(
+export const failedRequests = defineCaption(
   'failedRequests',
   'caution',
   ({ calls, unserved }: Numbers<'calls' | 'unserved'>) =>
@@ -164,7 +159,7 @@ const failedRequests = defineCaption(
 )
 
 /** Requests record no parts, so the controller's latest decision stands in for harm to them. */
-const findLatestDecision = ({ latest }: ReleaseState): Occurrence | undefined =>
+const findLatestDecision = ({ latest }: ReleaseState): Occurrence<never> | undefined =>
   latest(
     ...Object.values(machine),
     judge.good,
@@ -176,21 +171,23 @@ const findLatestDecision = ({ latest }: ReleaseState): Occurrence | undefined =>
     judge.error,
   ) ?? latest(reconcile.adds, reconcile.replaces, reconcile.removes, reconcile.rests)
 
-/** Summarises the release, and names the failures that a rollback cannot end. The figures include the current faults. */
+/** Summarises the release, and names the failures that a rollback cannot end. */
 export function caption(run: ReleaseState): Caption {
-  const faults = readFaults(run)
   const stale = describeStaleEndpoints(run)
-  const summary = stale ?? describeRelease(run, faults)
-  const joined = joinCaptions(summary, stale ? undefined : describeHarm(run, faults, summary))
-  return { ...joined, figures: { ...faults, ...joined.figures } }
+  if (stale) return stale
+  const summary = describeRelease(run)
+  return joinCaptions(summary, describeHarm(run, summary))
 }
 
-function describeHarm(run: ReleaseState, faults: Faults, summary: Caption): Caption | undefined {
+export const findOverloadedVersion = ({ now, params: set, world }: ReleaseState): Version | undefined =>
+  ([1, 2] as const).find((version) => getOverloadRatio(world, set, version, now) > 0)
+
+function describeHarm(run: ReleaseState, summary: Caption): Caption | undefined {
   const { calls, inheritedErrors = 0, rollout, seconds } = run.world
   const event = (isCalm(summary) ? undefined : summary.event) ?? asStandIn(summary.event ?? findLatestDecision(run))
-  if (faults.overloadedVersion) return overloaded({}, event)
+  if (findOverloadedVersion(run)) return overloaded({}, event)
   if (inheritedErrors > run.params.oldErrors) return inherited({}, event)
-  const isFaulty = calls.failed > 0 && faults[`true${rollout.stable.version}`] >= UNHEALTHY_ERROR_RATE
+  const isFaulty = calls.failed > 0 && trueErrorRate(run.world, run.params, rollout.stable.version, run.now) >= UNHEALTHY_ERROR_RATE
   const isAffectingUsers = summary.tone === 'fine' && calls.hurt > (seconds.at(-1 - HARM_NOTICE_SECONDS)?.hurt ?? 0)
   return (isFaulty && summary.tone !== 'failed') || isAffectingUsers
     ? failedRequests({ calls: calls.offered, unserved: calls.failed + calls.refused }, event)
@@ -230,7 +227,7 @@ const isRetrying = ({ last, now, params: set, world: { release, rollout } }: Rel
   last(machine.retries) === release.at &&
   (now - release.at < RETRY_NOTICE || rollout.analysis.failed > 0)
 
-function describeRelease(run: ReleaseState, faults: Faults): Caption {
+function describeRelease(run: ReleaseState): Caption {
   const { latest, params: set, world } = run
   const { calls, checks, config, release, rollout } = world
   const { analysis, canary, state } = rollout
@@ -243,7 +240,7 @@ function describeRelease(run: ReleaseState, faults: Faults): Caption {
       latest(machine.completes),
     )
   }
-  const isHealthy = faults.true2 <= set.oldErrors && !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
+  const isHealthy = trueErrorRate(world, set, 2, run.now) <= set.oldErrors && !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
   const figures = {
     ...affected,
     isHealthy,
@@ -257,7 +254,7 @@ function describeRelease(run: ReleaseState, faults: Faults): Caption {
       findRollback(run) ?? asStandIn(findLatestDecision(run)),
     )
   }
-  if (state === 'stuck') return stalled({ ...figures, deadline: set.deadline }, latest(machine.stalls))
+  if (state === 'stuck') return stalled({ ...figures, deadline: world.missedDeadline }, latest(machine.stalls))
   const plannedWeight = findRoundedWeight(world)
   if (state === 'paused')
     return paused(
@@ -291,13 +288,3 @@ const eventDescriptions = {
 
 /** Describes an event for the log. */
 export const describeEvent = ({ type }: ReleaseEvent): string | undefined => eventDescriptions[type]
-
-/** Lists the inputs behind a transition, for the Why panel. */
-export function evidence(
-  part: number,
-  { params: set, world }: RunState<typeof params, ReleaseWorld>,
-): DecisionEvidence | undefined {
-  if (part !== partRegistry.parts.machine.fails && part !== partRegistry.parts.machine.failsLate) return undefined
-  const items = world.checks.filter(({ isFailure }) => isFailure).map((check) => describeCheck(check, set))
-  return { title: 'Failed checks in this release.', items }
-}

@@ -143,6 +143,7 @@ function recordEdges(world: ReleaseWorld, newAnalysis: boolean, ctx: ReleaseCont
     if (!world.designSlot || !edge.startsWith('fails'))
       ctx.recordPart(partRegistry.parts.machine[edge], version, number)
     if (aborted) world.failedChecks = world.checks.flatMap(({ isFailure, outcome }) => (isFailure ? outcome : []))
+    if (edge === 'stalls' || edge === 'timesOut') world.missedDeadline = ctx.params.deadline
     if (released) restorePlannedSteps(world, ctx.params)
     if (version === 2 && released) beginRelease(world, ctx)
     if (version === 2 ? aborted : released) world.release.undone = now

@@ -88,8 +88,10 @@ function serveVersion(
   const { dead, serving } = countStaleEndpoints(world.staleEndpoints[version], now)
   const badGateway = dead > 0 ? binomial(offered, dead / (ready + serving + dead), random.answers) : 0
   const arrived = offered - badGateway
-  const served = arrived - binomial(arrived, 1 - ((ready + serving + dead) * params.capacity) / rate, random.answers)
+  const capacity = (ready + serving + dead) * params.capacity
+  const served = arrived - binomial(arrived, 1 - capacity / rate, random.answers)
   const failed = binomial(served, errors, random.answers)
+  if (served < arrived) Object.assign(world.failures[version], { rejectedAt: now, demand: rate, capacity })
   calls[version === 1 ? 'good1' : 'good2'] += served - failed
   calls.failed += failed
   calls.refused += offered - served
@@ -103,9 +105,11 @@ function serveVersion(
   const rejections = params.countsRejections ? offered - served : 0
   const total = served + tests + rejections
   const mean = RESPONSE_TIME * (version === 2 ? params.slowdown : 1)
+  const failedTests = binomial(tests, errors, random.answers)
+  if (failed + failedTests > 0) Object.assign(world.failures[version], { erredAt: now, errorRate: errors })
   return {
     total,
-    failed: failed + rejections + binomial(tests, errors, random.answers),
+    failed: failed + rejections + failedTests,
     time: total && total * random.answers.lognormal(mean, 0.5 / Math.sqrt(total)),
     pods: fleet.desired,
     available: getReplicaSet(world, version).available,

@@ -46,6 +46,14 @@ export type PerSecondStats = Readonly<Record<Version, VersionStats> & Record<'at
 export type AnalysisCheckRecord = CheckResult &
   Readonly<Record<'number' | 'at' | 'event', number>> & { readonly isFailure: boolean }
 
+/**
+ * When a version last returned errors and at what true rate, and when its pods last rejected requests and with what demand
+ * and capacity per second. Times are NaN until then.
+ */
+type RequestFailures = Record<'erredAt' | 'errorRate' | 'rejectedAt' | 'demand' | 'capacity', number>
+
+const createFailures = (): RequestFailures => ({ erredAt: NaN, errorRate: 0, rejectedAt: NaN, demand: 0, capacity: 0 })
+
 type Quality = Pick<ReleaseParams, 'newErrors' | 'leakAfter' | 'leakTo'>
 
 export interface ReleaseWorld extends HasDesignSlot, HasCode {
@@ -70,6 +78,9 @@ export interface ReleaseWorld extends HasDesignSlot, HasCode {
   checks: AnalysisCheckRecord[]
   /** The outcomes of the failed checks of the latest release that was rolled back. */
   failedChecks: readonly CheckResult['outcome'][]
+  /** The progress deadline that a release last exceeded. */
+  missedDeadline: Millis
+  readonly failures: Record<Version, RequestFailures>
   /** When version 2 was last released, rolled back and promoted. NaN if that has not happened. */
   release: Record<'at' | 'undone' | 'promoted', Millis>
   /** Randomly drawn quality of version 2, used when the `surprise` parameter is on. */
@@ -115,6 +126,8 @@ export function createWorld(params: ReleaseParams): ReleaseWorld {
     readUntil: 0,
     checks: [],
     failedChecks: [],
+    missedDeadline: params.deadline,
+    failures: { 1: createFailures(), 2: createFailures() },
     release: { at: NaN, undone: NaN, promoted: NaN },
     surprise: undefined,
     inheritedErrors: undefined,

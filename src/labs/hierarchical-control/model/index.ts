@@ -32,6 +32,9 @@ export interface Report {
   readonly isLost: boolean
 }
 
+/** Why a message did not reach the parent: its cell was cut off, or the network lost it. */
+export type LossReason = 'cut' | 'loss'
+
 /** How many reports of each cell the picture can show in flight. */
 const REPORTS_KEPT = 4
 
@@ -66,7 +69,7 @@ function tryAcquire(limit: number, bucket: TokenBucket, now: Millis): boolean {
 export const cellArrivalRate = (cell: number, hotspotCell: number, { crowd, rate }: BudgetParams): number =>
   cell === hotspotCell ? rate * crowd : rate
 
-function createWorld({ budget: all, lease, rate, reportEvery }: BudgetParams) {
+function createWorld({ alone, budget: all, lease, rate, reportEvery }: BudgetParams) {
   const quarter = all / CELL_COUNT
   const full = (limit: number): TokenBucket => tokenBucket.create(bucketFor(limit), 0)
   const cells = Array.from({ length: CELL_COUNT }, (_, cell) => cell)
@@ -92,7 +95,14 @@ function createWorld({ budget: all, lease, rate, reportEvery }: BudgetParams) {
     latest: cells.map(() => ({
       reports: [] as readonly Report[],
       rejectedAt: { handed: NaN, own: NaN, central: NaN },
+      /** Why its latest report was lost, if it was. */
+      reportLoss: undefined as LossReason | undefined,
+      /** The length with which its lease was last granted, and the fallback with which it last expired. */
+      term: lease * reportEvery,
+      fallback: alone,
     })),
+    /** Why the latest lost check of the centralized strategy was lost. */
+    checkLoss: undefined as LossReason | undefined,
     /** The path of the latest message that the user sent by hand. */
     stops: [] as readonly TrackedStop[],
     buckets: {
@@ -121,8 +131,11 @@ function createWorld({ budget: all, lease, rate, reportEvery }: BudgetParams) {
 
 export type BudgetWorld = ReturnType<typeof createWorld>
 
-const reachesParent = ({ cut }: BudgetWorld, cell: number, { params, random }: BudgetContext): boolean =>
-  cell >= cut && !(params.loss > 0 && random.loss.bernoulli(params.loss))
+/** Sends a message to the parent, and returns why it was lost, if it was. */
+function drawLoss({ cut }: BudgetWorld, cell: number, { params, random }: BudgetContext): LossReason | undefined {
+  if (cell < cut) return 'cut'
+  return params.loss > 0 && random.loss.bernoulli(params.loss) ? 'loss' : undefined
+}
 
 /** Runs one request through all three admission strategies. */
 function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission {
@@ -158,7 +171,9 @@ function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission
   ctx.recordPart(own ? callEdges.quarterYes : callEdges.quarterNo, world.calls, cell + 1, params.budget / CELL_COUNT)
 
   ctx.recordPart(callEdges.asksParent, world.calls)
-  const reachedParent = reachesParent(world, cell, ctx)
+  const loss = drawLoss(world, cell, ctx)
+  if (loss) world.checkLoss = loss
+  const reachedParent = !loss
   const central = reachedParent && tryAcquire(params.budget, buckets.central, now)
   if (central) served.central += 1
   else rejectedAt.central = now
@@ -186,7 +201,8 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   world.reports += 1
   world.demands[cell] = wants
   const latest = world.latest[cell]!
-  const isLost = !reachesParent(world, cell, ctx)
+  latest.reportLoss = drawLoss(world, cell, ctx)
+  const isLost = latest.reportLoss !== undefined
   latest.reports = [...latest.reports, { id: world.reports, sentAt: now, isLost }].slice(-REPORTS_KEPT)
   if (isLost) {
     ctx.recordPart(reportEdges.unheard, world.reports, cell + 1)
@@ -194,7 +210,8 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   }
   const lease = world.leases[cell]!
   const before = lease.limit
-  const until = now + params.lease * params.reportEvery
+  latest.term = params.lease * params.reportEvery
+  const until = now + latest.term
   const share = renewLease(world.leases, cell, wants, params.budget, until)
   resizeBucket(world, cell, before, now)
   ctx.after(until - now, { type: 'expires', cell, until })
@@ -297,6 +314,7 @@ export const model: Model<BudgetParams, BudgetWorld, BudgetEvent, 'calls' | 'cel
       const before = lease.limit
       expireLease(lease, alone, all / CELL_COUNT)
       resizeBucket(world, cell, before, ctx.now)
+      world.latest[cell]!.fallback = alone
       if (alone === 'goOn') world.usedExpiredLease = true
       setLeaseState(world, cell, 'alone', leased.expires, ctx)
     },
