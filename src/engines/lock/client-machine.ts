@@ -68,7 +68,7 @@ export const clientMachine = defineMachine({
       numbers: ['client', 'token', 'good:ms', 'waited:ms'],
       rule: 'granted with token {token} after {waited}; valid for {good} on the client’s clock',
       reason: 'It got token {token} after waiting {waited}, and may use it for {good}.',
-      message: 'Client {client} holds the lock with token {token} after waiting {waited}',
+      message: 'Client {client} got the lock with token {token} after waiting {waited}',
       tone: 'fine',
     },
     denied: {
@@ -163,7 +163,7 @@ export const clientMachine = defineMachine({
       numbers: ['client', 'token', 'held:ms'],
       rule: 'token {token} rejected after {held}',
       reason: 'Its token {token} was rejected, {held} after the grant.',
-      message: 'Client {client} learned that its token {token} is no longer valid',
+      message: 'Client {client} learned that its token {token} was no longer valid',
       tone: 'failed',
     },
     lapses: {

@@ -110,8 +110,7 @@ export const electionMachine = defineMachine({
       description: 'The candidate now holds the Lease. It starts working and renews immediately.',
       numbers: ['client', 'transitions'],
       rule: 'the update succeeded; leaderTransitions {transitions}',
-      reason: 'Its update succeeded, and leaderTransitions is now {transitions}.',
-      message: 'Client {client} became leader with leaderTransitions {transitions}',
+      message: 'Client {client} found the Lease free or expired, and became leader with leaderTransitions {transitions}',
       tone: 'fine',
     },
     renews: {
@@ -156,7 +155,7 @@ export const electionMachine = defineMachine({
       rule: 'client {leader} holds the Lease; {left} until the old leader’s renew deadline',
       reason: 'It saw that client {leader} holds the Lease, but works on for {left} until its renew deadline.',
       message:
-        'Client {client} saw that client {leader} is leader, but keeps working for {left} until its renew deadline',
+        'Client {client} saw that client {leader} was leader, but had {left} left until its renew deadline',
       tone: 'failed',
     },
     fails: {

@@ -93,7 +93,7 @@ export const lockMachine = defineMachine({
       numbers: ['client', 'lock', 'token', 'valid'],
       rule: 'token {token} ≠ current token {valid}',
       reason: 'Client {client} sent token {token}, but the current token is {valid}.',
-      message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token is {valid}',
+      message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token was {valid}',
       tone: 'refused',
     },
     extends: {
@@ -136,7 +136,7 @@ export const lockMachine = defineMachine({
       numbers: ['client', 'lock', 'token', 'valid'],
       rule: 'token {token} ≠ current token {valid}',
       reason: 'Client {client} sent token {token}, but the current token is {valid}.',
-      message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token is {valid}',
+      message: 'Client {client} tried to extend lock {lock} with token {token}, but the current token was {valid}',
       tone: 'refused',
     },
     prolongs: {
@@ -180,8 +180,7 @@ export const lockMachine = defineMachine({
       description: 'Without an ownership check, a client deletes a lock that another client holds.',
       numbers: ['client', 'lock', 'holder', 'token'],
       rule: 'client {client} released the lock of client {holder} because owner IDs are not checked',
-      reason: 'Client {client} released the lock of client {holder}, because owner IDs are not checked.',
-      message: 'Client {client} released lock {lock}, which client {holder} holds with token {token}',
+      message: 'A late release from client {client} freed the lock of client {holder}, because owner IDs were not checked',
       tone: 'failed',
     },
     expires: {
@@ -203,7 +202,7 @@ export const lockMachine = defineMachine({
         'A new etcd leader takes over before the expired lease is revoked, and restarts the TTL of every lease.',
       numbers: ['client', 'lock', 'token', 'ttl:ms'],
       rule: 'token {token} was not yet revoked: the new leader gives its lease another {ttl}',
-      message: 'A new leader restarted the expired lease of client {client}: lock {lock} is held for another {ttl}',
+      message: 'A new leader restarted the expired lease of client {client}: lock {lock} was held for another {ttl}',
       tone: 'caution',
     },
     frees: {
@@ -233,7 +232,7 @@ export const lockMachine = defineMachine({
       description: 'The service restarted and lost its state. The lock is free, but its holder has not been told.',
       numbers: ['client', 'lock', 'token', 'left:ms'],
       rule: 'token {token} was lost {left} before its deadline',
-      message: 'The service restarted and lost the record that client {client} holds lock {lock}',
+      message: 'The service restarted and lost the record that client {client} held lock {lock}',
       tone: 'failed',
     },
   },

@@ -2,9 +2,8 @@ import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
-import { caption } from './captions/index.ts'
+import { caption, explanations } from './captions/index.ts'
 import { partMessages } from './captions/messages.ts'
-import { account, evidence, followUpStats } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { clientDesignSlot } from './design/client.ts'
 import { designSlot } from './design/index.ts'
@@ -59,9 +58,7 @@ const lab = defineLab({
   dials: ['workTime', 'pauseRate'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
-  account,
-  evidence,
-  followUpStats,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -18,7 +18,6 @@ export const facts: CaptionFacts = {
     'holding.waiting': (run) => run.probe('waiting'),
     leader: (run) => leaders(run)[0]!.lock.number,
     rival: (run) => leaders(run)[1]!.lock.number,
-    electedAt: (run) => run.last('election.wins'),
     leaderTransitions: (run) => run.number('election.wins', 'transitions'),
   },
   countHarm: (run) => run.probe('conflicts') + run.probe('rejected') + run.probe('gaveUp'),

@@ -1,10 +1,12 @@
-import { formatDuration, formatEventTime, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import type { Numbers, RunState } from '../../../contract/run-state.ts'
 import { isLeader } from '../../../engines/lock/election.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { LockWorld } from '../model/world.ts'
+import { findSetback } from '../model/obstacles.ts'
+import { actorOf, type LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { defineEvent, explainCaption, explainLockLoss, listCauses } from './causes.ts'
 
 const { election } = partRegistry.parts
 
@@ -14,31 +16,24 @@ const CAPTION_DURATION: Millis = 6000
 const twoLeaders = defineCaption(
   'twoLeaders',
   'failed',
-  ({ leader, rival, renewDeadline }: Numbers<'leader' | 'rival' | 'renewDeadline'>) =>
-    `Clients ${leader} and ${rival} are **both acting as leader**. The old one stops only at its renew deadline of ` +
-    `${formatDuration(renewDeadline)}, even though it has lost the Lease.`,
+  ({ leader, rival }: Numbers<'leader' | 'rival'>) => `Clients ${leader} and ${rival} are **both acting as leader**.`,
 )
 
-const elected = defineCaption(
-  'elected',
-  'fine',
-  ({
-    client,
-    transitions,
-    electedAt,
-    leaseDuration,
-  }: Numbers<'client' | 'transitions' | 'electedAt' | 'leaseDuration'>) =>
-    `Client ${client} **became leader** at ${formatEventTime(electedAt)} because the Lease was free or unchanged for ` +
-    `${formatDuration(leaseDuration)}. leaderTransitions is ${transitions}.`,
-)
+const elected = defineEvent([election.wins], { caption: { kind: 'elected', tone: 'fine' } })
 
-const stopped = defineCaption(
-  'stopped',
-  'caution',
-  ({ client, tried, deadline }: Numbers<'client' | 'tried' | 'deadline'>) =>
-    `Client ${client} **stopped** after failing to renew for ${formatRoundedDuration(tried)}; its renew deadline is ` +
-    `${formatDuration(deadline)}. There is no leader until another candidate finds the Lease expired.`,
-)
+const stopped = defineEvent([election.stops], {
+  caption: {
+    kind: 'stopped',
+    tone: 'caution',
+    write: ({ client, tried }) =>
+      `Client ${client} **stopped** after failing to renew for ${formatRoundedDuration(tried)}. ` +
+      'There is no leader until a candidate finds the Lease expired.',
+  },
+  account: ({ values: { client, deadline } }, run) => ({
+    causes: explainFailedRenewal(run, client),
+    rule: `Client ${client} exited at its renew deadline of ${formatDuration(deadline)}.`,
+  }),
+})
 
 const leaderless = defineCaption(
   'leaderless',
@@ -70,21 +65,35 @@ const leading = defineCaption(
 
 /** Describes the current leader and the latest election event. */
 export function electionCaption(run: RunState<typeof params, LockWorld>): Caption {
-  const { latest, now, params: values, world } = run
+  const { latest, now, world } = run
   const [first, second] = world.actors.filter(({ candidate }) => isLeader(candidate))
-  if (!first) {
-    const stop = latest<'client' | 'tried' | 'deadline'>(election.stops, election.wins)
-    return stop?.part === election.stops ? stopped(stop.values, stop) : leaderless({})
-  }
+  if (!first) return stopped.findCaption(run, now - run.last(election.wins)) ?? leaderless({})
   const { candidate, lock, pausedUntil } = first
   const leader = lock.number
-  const { leaseDuration, renewDeadline, retryPeriod } = values
-  if (second) return twoLeaders({ leader, rival: second.lock.number, renewDeadline }, latest(election.wins))
-  const win = findRecent<'client' | 'transitions'>(run, CAPTION_DURATION, election.wins)
-  if (win?.values.client === leader) return elected({ ...win.values, electedAt: win.time, leaseDuration }, win)
+  if (second) return twoLeaders({ leader, rival: second.lock.number }, latest(election.wins))
+  const win = run.numbers(election.wins).client === leader && elected.findCaption(run, CAPTION_DURATION)
+  if (win) return win
   if (now < pausedUntil)
     return leaderPaused({ leader, pauseLeft: pausedUntil - now }, latest(election.renewed, election.wins))
   if (candidate.deadline !== Infinity && candidate.hasRead)
     return notRenewing({ leader }, latest(election.checks, election.fails))
+  const { retryPeriod } = run.params
   return leading({ leader, leaderTransitions: lock.token, retryPeriod }, latest(election.renewed, election.wins))
 }
+
+const explainFailedRenewal = ({ now, world }: RunState<typeof params, LockWorld>, client: number) =>
+  listCauses(`Client ${client} could not renew the Lease`, findSetback(actorOf(world, client).obstacles, now))
+
+const rule = 'Another candidate takes over once it has seen no renewal for the lease duration.'
+
+export const electionExplanations = [
+  explainCaption(twoLeaders, ({ leader, rival }, { present: { world } }) => ({
+    causes: explainLockLoss(world, world.groundTruth.holder[0] === leader ? rival : leader),
+    rule: 'A leader stops only at its renew deadline, even if another candidate has taken over the Lease.',
+  })),
+  explainCaption(leaderPaused, ({ leader }, { present }) => ({ causes: explainFailedRenewal(present, leader), rule })),
+  explainCaption(notRenewing, ({ leader }, { present }) => ({ causes: explainFailedRenewal(present, leader), rule })),
+  explainCaption(leaderless, () => ({ rule: 'No candidate has found the Lease free or expired yet.' })),
+  explainCaption(leading, () => ({ rule })),
+  stopped,
+]

@@ -1,12 +1,14 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { findAssumedHolder } from '../model/faults.ts'
-import type { LockWorld } from '../model/world.ts'
+import { actorOf, type LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
-import { electionCaption } from './election.ts'
+import { explainCaption, explainLockLoss, sources } from './causes.ts'
+import { electionCaption, electionExplanations } from './election.ts'
+import { conflict, eventExplanations, lateRelease, rejection } from './harm.ts'
 
 type LockRunState = RunState<typeof params, LockWorld>
 
@@ -14,29 +16,6 @@ const { client: clientParts, life, storage } = partRegistry.parts
 
 /** How long the caption reports a conflict, rejection or expiry. */
 const CAPTION_DURATION: Millis = 4000
-
-const conflict = defineCaption(
-  'conflict',
-  'failed',
-  ({ client, holder, isFenced }: Numbers<'client' | 'holder'> & { readonly isFenced: boolean }) =>
-    `Client ${client} wrote after client ${holder} had taken over the lock, which caused a **conflict**. ` +
-    (isFenced ? 'The storage had not seen a higher token.' : 'The storage accepts every write, even a stale one.'),
-)
-
-const lateRelease = defineCaption(
-  'lateRelease',
-  'failed',
-  ({ client, holder }: Numbers<'client' | 'holder'>) =>
-    `A **late release** from client ${client} freed the lock while client ${holder} was using it.`,
-)
-
-const rejection = defineCaption(
-  'rejection',
-  'caution',
-  ({ client, token, highest }: Numbers<'client' | 'token' | 'highest'>) =>
-    `The storage **rejected** the write of client ${client}: its token ${formatNumber(token)} was lower than ` +
-    `${formatNumber(highest)}, which the storage had already seen.`,
-)
 
 const expiry = defineCaption(
   'expiry',
@@ -49,8 +28,8 @@ const expiry = defineCaption(
 const orphaned = defineCaption(
   'orphaned',
   'failed',
-  ({ waiting }: Numbers<'waiting'>) =>
-    `A client that crashed still **holds** the lock, and ${describeWaiting(waiting)}.`,
+  ({ owner, waiting }: Numbers<'owner' | 'waiting'>) =>
+    `Client ${owner} crashed but still **holds** the lock, and ${describeWaiting(waiting)}.`,
 )
 
 const gaveUp = defineCaption(
@@ -92,27 +71,20 @@ const describeWaiting = (waiting: number): string =>
 
 /** Reports the most harmful recent event, or else who holds the first lock. */
 export function caption(run: LockRunState): Caption {
-  const harm = describeHarm(run)
+  const harm =
+    conflict.findCaption(run, CAPTION_DURATION) ??
+    lateRelease.findCaption(run, CAPTION_DURATION) ??
+    rejection.findCaption(run, CAPTION_DURATION)
   if (run.params.service === 'election') return harm ?? electionCaption(run)
   const { gaveUp: count, gaveUpAt } = run.world.totals
   const notice = () => gaveUp({ gaveUp: count }, run.latest(clientParts.givesUp))
   return harm ?? describeExpiry(run) ?? withFailureNotice(describeHolder(run), run.now - gaveUpAt, notice)
 }
 
-function describeHarm(run: LockRunState): Caption | undefined {
-  const stale = findRecent<'client' | 'holder' | 'token'>(run, CAPTION_DURATION, storage.conflicts)
-  if (stale)
-    return conflict({ ...stale.values, isFenced: run.params.fencing !== 'none' && stale.values.token > 0 }, stale)
-  const release = findRecent<'client' | 'holder'>(run, CAPTION_DURATION, life.snatches)
-  if (release) return lateRelease(release.values, release)
-  const rejected = findRecent<'client' | 'token' | 'highest'>(run, CAPTION_DURATION, storage.rejects)
-  return rejected && rejection(rejected.values, rejected)
-}
-
 function describeExpiry(run: LockRunState): Caption | undefined {
-  const expired = findRecent<'client'>(run, CAPTION_DURATION, life.expires)
+  const expired = findRecent(run, CAPTION_DURATION, life.expires)
   if (!expired) return undefined
-  const write = run.latest<'client'>(storage.harmless)
+  const write = run.latest(storage.harmless)
   const wroteLate = write !== undefined && write.time > expired.time && write.values.client === expired.values.client
   // The event that ends a lease also grants the lock to a queued client.
   const wasTakenOver = run.last(life.acquires) >= expired.time
@@ -123,10 +95,13 @@ function describeExpiry(run: LockRunState): Caption | undefined {
 function describeHolder({ latest, now, params: values, world }: LockRunState): Caption {
   const waiting = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting')).length
   const assumed = findAssumedHolder(world)
-  if (!assumed && (world.groundTruth.orphanedAt[0] as number) >= 0)
-    return orphaned({ waiting }, latest(clientParts.crashes))
+  const owner = world.groundTruth.holder[0] as number
+  if (!assumed && (world.groundTruth.orphanedAt[0] as number) >= 0) {
+    const crash = latest(clientParts.crashes)
+    return orphaned({ owner, waiting }, crash?.values.client === owner ? crash : asStandIn(crash))
+  }
   const figures = {
-    owner: world.groundTruth.holder[0] as number,
+    owner,
     user: assumed?.lock.number ?? 0,
     // A token matters only where the storage checks it.
     userToken: values.fencing === 'none' ? 0 : (assumed?.lock.token ?? 0),
@@ -136,3 +111,25 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
   }
   return holding(figures, assumed ? latest(clientParts.obtains) : latest(life.acquires, life.releases, life.expires))
 }
+
+export const explanations = [
+  explainCaption(orphaned, ({ owner }) => ({
+    causes: [{ blames: sources.crash, text: `Client ${owner} crashed without releasing the lock.` }],
+    rule: 'The service cannot tell a crashed holder from a slow one, so the lock stays taken until it expires.',
+  })),
+  explainCaption(holding, ({ owner, pauseLeft, user }, { occurrence, present: { world } }) => {
+    if (user > 0 && user !== owner)
+      return {
+        causes: explainLockLoss(world, user),
+        rule: `The service does not tell client ${user} that its lock has ended, so it works on until a check fails.`,
+      }
+    if (pauseLeft === 0) return occurrence ? undefined : { rule: 'A lock stays available until a client asks for it.' }
+    const { ttl } = actorOf(world, user).obstacles
+    return {
+      causes: [{ blames: sources.pause, text: `Client ${user} was paused while it held the lock.` }],
+      rule: `A paused client sends nothing, so its lock expires unless it resumes within its ${ttl ? `${formatDuration(ttl)} ` : ''}TTL.`,
+    }
+  }),
+  ...electionExplanations,
+  ...eventExplanations,
+]

@@ -151,8 +151,13 @@ function syncClientWithCandidate(world: LockWorld, ctx: LockContext, actor: Clie
 
 /** Receives a request at the API server and schedules its completion. */
 export function receiveAtApiServer(world: LockWorld, event: Message, ctx: LockContext): void {
-  if (event.kind === PUBLISHED) sendToClient(world, ctx, createFollowUpMessage(event, UPDATED))
-  else ctx.after(ctx.params.apiTime, { type: 'served', request: event })
+  if (event.kind === PUBLISHED) {
+    sendToClient(world, ctx, createFollowUpMessage(event, UPDATED))
+    return
+  }
+  const { apiTime } = ctx.params
+  if (apiTime >= requestTimeout(world.config.election)) actorOf(world, event.client).obstacles.until.slowApi = ctx.now
+  ctx.after(apiTime, { type: 'served', request: event })
 }
 
 /** Completes a read or conditional update of the Lease. Requests are dropped while the server restarts. */

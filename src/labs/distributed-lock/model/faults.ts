@@ -28,8 +28,10 @@ function pause(world: LockWorld, ctx: LockContext, actor: ClientActor, duration:
   world.totals.pauses += 1
   if (pausedUntil <= ctx.now) {
     openSpans[PAUSED] = openSpan(world.spans, PAUSED, lock.number, lock.resource, lock.token, ctx.now)
+    actor.obstacles.pausedAt = ctx.now
   }
   actor.pausedUntil = until
+  actor.obstacles.until.pause = until
   actor.pausedBy = ctx.number
   ctx.at(until, { type: 'resume', client: lock.number })
 }
@@ -86,6 +88,7 @@ function crashProcess(world: LockWorld, ctx: LockContext, actor: ClientActor): v
     if (groundTruth.holder[resource] === lock.number) groundTruth.orphanedAt[resource] = ctx.now
   }
   totals.crashes += 1
+  actor.obstacles.until.crash = ctx.now + ctx.params.restartTime
   crashClient(lock)
   recordClientTransitions(world, lock, ctx)
   notifyClientDesign(world, ctx, lock, 'crashed')

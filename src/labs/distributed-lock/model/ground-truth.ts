@@ -7,6 +7,7 @@ import { recordStep, stepValue, type Trail } from '../../../machine/trail.ts'
 import { isDesignedLock } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { NEVER } from './counters.ts'
+import { recordLockLoss } from './obstacles.ts'
 import { closeSpan, GRANTED, openSpan } from './spans.ts'
 import { trackLock } from './tracking.ts'
 import { actorOf, type LockContext, type LockWorld } from './world.ts'
@@ -21,6 +22,14 @@ const holderDeltas: Readonly<Partial<Record<LockEdge, number>>> = {
   snatches: -1,
   expires: -1,
   invalid: -1,
+}
+
+/** Transitions that start a TTL, and record it as their last value. */
+const startsTtl: Readonly<Partial<Record<LockEdge, true>>> = {
+  acquires: true,
+  extends: true,
+  prolongs: true,
+  revives: true,
 }
 
 /** Transitions that record the lock number as their first value. All others record it second. */
@@ -45,8 +54,17 @@ export function recordLockTransitions(
     const index = server * groundTruth.holder.length + lock - 1
     groundTruth.live[index] = (groundTruth.live[index] as number) + (holderDeltas[edge] ?? 0)
     if (edge === 'forgets') groundTruth.live[index] = 0
+    if (startsTtl[edge] && !isDesignedLock(world)) {
+      const { obstacles } = actorOf(world, a)
+      obstacles.ttl = stepValue(trail, i, 3)
+      obstacles.renewedAt = ctx.now
+    }
+    if (edge === 'snatches') actorOf(world, stepValue(trail, i, 2)).obstacles.until.lateRelease = ctx.now
     if (server > 0) continue
-    if (edge === 'expires' || edge === 'invalid') totals.expired += 1
+    if (edge === 'expires' || edge === 'invalid') {
+      totals.expired += 1
+      recordLockLoss(actorOf(world, a).obstacles, ctx.now, ctx.number)
+    }
     if (edge === 'releases' || edge === 'snatches') totals.released += 1
     if (edge === 'snatches') totals.releasedByNonOwner += 1
     const isDrawn = lock === 1 && !isDesignedLock(world)
@@ -87,10 +105,11 @@ export function endActualGrant(world: LockWorld, ctx: LockContext, resource: num
   recordGrantEnd(checkers.unfenced, resource, owner)
   recordGrantEnd(checkers.fenced, resource, owner)
   closeSpan(spans, groundTruth.span[resource] as number, ctx.now)
-  const { lock } = actorOf(world, groundTruth.holder[resource] as number)
+  const { lock, obstacles } = actorOf(world, groundTruth.holder[resource] as number)
   if (isHolding(lock) && lock.owner === owner) {
     totals.falseExpiries += 1
     tracking.expiry[resource] = ctx.number
+    recordLockLoss(obstacles, ctx.now, ctx.number)
   }
   const since = groundTruth.orphanedAt[resource] as number
   if (since !== NEVER && ctx.now - since > groundTruth.maxOrphanTime) groundTruth.maxOrphanTime = ctx.now - since

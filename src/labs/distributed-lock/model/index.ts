@@ -12,7 +12,7 @@ import {
   startTrackedAcquisition,
 } from './acquisition.ts'
 import { receiveAtCodedNode } from './coded-node.ts'
-import { hasTokenRegistration } from './config.ts'
+import { hasTokenRegistration, isWallClock } from './config.ts'
 import {
   completeApiRequest,
   handleCandidateTimer,
@@ -218,9 +218,11 @@ function handleUserAction(world: LockWorld, event: LockEvent, ctx: LockContext):
       break
     case 'step':
       stepClocks(world, event)
+      if (isWallClock(ctx.params)) for (const { obstacles } of world.actors) obstacles.until.clockStep = ctx.now
       rescheduleTimers(world, ctx)
       break
     case 'forget':
+      for (const { obstacles } of world.actors) obstacles.until.restart = ctx.now
       if (ctx.params.service === 'election') restartApiServer(world, ctx)
       else if (world.nodes.length > 0) restartFirstNode(world, ctx)
       else failStoreLeader(world, ctx)

@@ -4,6 +4,7 @@ import type { TracedMessage } from '../../../kits/tracing.ts'
 import type { LockParams } from '../params/index.ts'
 import type { LockEvent } from './events.ts'
 import { ACQUIRE, EXTEND, EXTENDED, GRANT, HANDOFF, messageNouns, RETRY } from './message-kinds.ts'
+import { recordMessageFault } from './obstacles.ts'
 import { countServers, FIRST_TOKEN, type LockContext, type LockWorld, tracedClient } from './world.ts'
 
 const kindsWithTtl = [ACQUIRE, RETRY, GRANT, HANDOFF, EXTEND, EXTENDED]
@@ -36,6 +37,10 @@ export function interceptMessage(world: LockWorld, event: InterceptEvent, ctx: L
     delivers: (pending: LockEvent, { number }: TracedMessage) => pending.type === 'deliver' && pending.trace === number,
   }
   const dropped = intercept(world.tracing, world.interceptions, protocol, event, ctx)
+  const { from, kind, to } = event.address
+  // Clients have the lowest addresses.
+  const actor = world.actors[Math.min(from, to)]
+  if (actor && world.interceptions.at(-1)?.message) recordMessageFault(actor.obstacles, kind, event.delay, ctx.now)
   if (dropped?.type === 'deliver' && dropped.client === tracedClient(world, ctx.params))
     world.tracking.lost[dropped.kind] = 1
 }

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { monotonicTime, monotonicToTrueTime, wallTime, wallToTrueTime } from '../../../kits/clocks.ts'
+import { canReach } from '../../../kits/network.ts'
 import { sendTraced, setPayload } from '../../../kits/tracing.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -30,7 +31,8 @@ import {
   WAKE_UP,
   WRITE,
 } from './message-kinds.ts'
-import { clientNode, type LockContext, type LockWorld, serverNode, storageNode, tracedClient } from './world.ts'
+import { recordMessageFault } from './obstacles.ts'
+import { actorOf, clientNode, type LockContext, type LockWorld, serverNode, storageNode, tracedClient } from './world.ts'
 
 const { acquisition, holding } = partRegistry.parts
 
@@ -82,6 +84,8 @@ function send(world: LockWorld, ctx: LockContext, from: number, to: number, mess
   const { now, params, random } = ctx
   const copies = sendTraced(tracing, network, params, from, to, kind, about, now, random.network, late)
   setPayload(tracing, copies, about, ttl)
+  if (late > 0) recordMessageFault(actorOf(world, client).obstacles, kind, late, now)
+  else if (copies === 0) actorOf(world, client).obstacles.until[canReach(network, from, to) ? 'loss' : 'partition'] = now
   if (client === tracedClient(world, params)) {
     const arrow = arrowByKind[kind]
     if (arrow !== undefined)

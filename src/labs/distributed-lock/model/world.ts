@@ -28,6 +28,7 @@ import {
 import type { LockEvent, RandomStreamName } from './events.ts'
 import type { Message } from './message.ts'
 import { createMessageFaults, type MessageFaults } from './message-faults.ts'
+import { createObstacleLog, type ObstacleLog } from './obstacles.ts'
 import { createSpanLog, createWriteLog, type SpanLog, type WriteLog } from './spans.ts'
 
 export type LockContext = SimContext<LockParams, LockEvent, RandomStreamName>
@@ -62,6 +63,7 @@ export interface ClientActor {
   readonly checking: RedlockRound[]
   /** The ID of the latest timeline span of each kind, or −1. */
   readonly openSpans: Int32Array
+  readonly obstacles: ObstacleLog
 }
 
 /** Links an etcd lease to the acquisition that created it. */
@@ -148,6 +150,7 @@ const createActor = (number: number): ClientActor => ({
   extending: [],
   checking: [],
   openSpans: new Int32Array(5).fill(-1),
+  obstacles: createObstacleLog(),
 })
 
 export const engineConfigsOf = (params: LockParams): EngineConfigs => ({

@@ -1,0 +1,94 @@
+import { formatDuration, formatNumber, formatRoundedDuration } from '../../../base/units.ts'
+import type { Cause, DecisionEvidence } from '../../../contract/account.ts'
+import type { RunState } from '../../../contract/run-state.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import { findSetback } from '../model/obstacles.ts'
+import { ringIndexes, STALE, STORED } from '../model/spans.ts'
+import { actorOf, type LockWorld } from '../model/world.ts'
+import type { params } from '../params/index.ts'
+import { defineEvent, explainLockLoss, listCauses, sources } from './causes.ts'
+
+const { client: clientParts, life, storage } = partRegistry.parts
+
+/** The maximum number of writes listed as evidence in the Why panel. */
+const MAX_EVIDENCE = 12
+
+function listWrites(_: unknown, { world: { writes } }: RunState<typeof params, LockWorld>): DecisionEvidence {
+  const items = ringIndexes(writes)
+    .slice(-MAX_EVIDENCE)
+    .map((at): DecisionEvidence['items'][number] => ({
+      label: writes.token[at]! > 0 ? formatNumber(writes.token[at]!) : `client ${writes.client[at]}`,
+      tone: (writes.flags[at]! & STORED) === 0 ? 'caution' : (writes.flags[at]! & STALE) === 0 ? 'fine' : 'failed',
+      event: writes.event[at]!,
+    }))
+  return { title: 'Tokens of the most recent writes, in arrival order.', items }
+}
+
+/** Says why the latest write was stale: its client had lost the lock before sending it, or it arrived late. */
+function explainStaleWrite(world: LockWorld, client: number): readonly Cause<typeof params>[] {
+  const { tracking, writes } = world
+  const index = ringIndexes(writes).at(-1)!
+  const loss = actorOf(world, client).obstacles.lockLoss
+  if (loss && loss.event > tracking.granted[client - 1]! && loss.at <= writes.sentAt[index]!)
+    return explainLockLoss(world, client)
+  const transit = formatDuration(writes.at[index]! - writes.sentAt[index]!)
+  return [{ blames: sources.messageFault, text: `The write of client ${client} spent ${transit} in the network.` }]
+}
+
+export const conflict = defineEvent([storage.conflicts], {
+  caption: { kind: 'conflict', tone: 'failed' },
+  account: ({ values: { client, token } }, { params: { fencing }, present, world }) => ({
+    causes: explainStaleWrite(world, client),
+    rule:
+      `The storage accepted the stale write of client ${client}, because it ` +
+      `${fencing === 'none' || token === 0 ? 'checked no token' : `had seen no token above ${formatNumber(token)}`}.`,
+    present: present.params.fencing === fencing ? undefined : 'The storage’s token check has since been changed.',
+  }),
+  evidence: listWrites,
+  followUpStats: (_, { world: { totals } }) => [
+    ['Total conflicts', formatNumber(totals.conflicts)],
+    ['Total writes accepted', formatNumber(totals.accepted)],
+  ],
+})
+
+export const rejection = defineEvent([storage.rejects], {
+  caption: { kind: 'rejection', tone: 'caution' },
+  account: ({ values }, { world }) => ({ causes: explainStaleWrite(world, values.client) }),
+  evidence: listWrites,
+  followUpStats: (_, { world }) => [['Total writes rejected', formatNumber(world.totals.rejected)]],
+})
+
+export const lateRelease = defineEvent([life.snatches], {
+  caption: { kind: 'lateRelease', tone: 'failed' },
+  account: ({ values }, { world }) => ({ causes: explainLockLoss(world, values.client) }),
+})
+
+const expiry = defineEvent([life.expires, life.invalid], {
+  account({ values: { client } }, { present, world }) {
+    const loss = actorOf(world, client).obstacles.lockLoss!
+    // A queued etcd client gets the rest of its lease, which differs from the setting anyway.
+    const hasOtherTtl = world.nodes.length > 0 && present.params.ttl !== loss.ttl
+    return {
+      causes: listCauses(`Client ${client} did not renew or release in time`, loss),
+      rule: `The lock of client ${client} expired at the end of its ${formatDuration(loss.ttl)} TTL.`,
+      present: hasOtherTtl ? `New requests now ask for a TTL of ${formatDuration(present.params.ttl)}.` : undefined,
+    }
+  },
+  followUpStats: ({ time }, { now, world: { groundTruth, totals } }) => [
+    ['Total locks expired', formatNumber(totals.expired)],
+    ['Locks lost while in use', formatNumber(totals.falseExpiries)],
+    ['Time since expiry', formatDuration(Math.round(now - time))],
+    ['Latest token issued', formatNumber(groundTruth.issued[0] ?? NaN)],
+  ],
+})
+
+const timeout = defineEvent([clientParts.givesUp], {
+  account: ({ values: { client, waited } }, { now, world }) => ({
+    causes: listCauses(`Client ${client} got no lock`, findSetback(actorOf(world, client).obstacles, now, now - waited)),
+    rule: `Client ${client} reached its acquire timeout after ${formatRoundedDuration(waited)}.`,
+  }),
+})
+
+const safeWrite = defineEvent([storage.harmless], { evidence: listWrites })
+
+export const eventExplanations = [conflict, rejection, lateRelease, expiry, timeout, safeWrite]
