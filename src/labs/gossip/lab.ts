@@ -2,8 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
-import { caption } from './captions/index.ts'
-import { account, evidence, followUpStats } from './captions/why.ts'
+import { caption, explanations } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -53,9 +52,7 @@ const lab = defineLab({
   dials: ['rumorRate', 'loss'],
   sampleInterval: 50,
   caption,
-  account,
-  evidence,
-  followUpStats,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

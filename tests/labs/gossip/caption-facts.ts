@@ -1,5 +1,5 @@
 import type { GossipWorld } from '../../../src/labs/gossip/model/world.ts'
-import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
+import type { CaptionFacts } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as GossipWorld
@@ -7,15 +7,8 @@ const size = (run: RunRecorder) => worldOf(run).replicas.nodes.used
 const up = (run: RunRecorder) => size(run) - run.probe('down')
 const informed = (run: RunRecorder) => Math.round(run.probe('informed') * up(run)) || 0
 
-/** A notice of a false positive replaces the event of a membership change. */
-const changed = ['member', 'observer', 'accuser', 'silent', 'phi'].map((name): [string, FigureReader] => [
-  `memberChange.${name}`,
-  (run, { edge }) => run.number(`members.${edge}`, name),
-])
-
 export const facts: CaptionFacts = {
   figures: {
-    ...Object.fromEntries(changed),
     up,
     clusterSize: size,
     informedNodes: informed,

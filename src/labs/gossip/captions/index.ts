@@ -1,11 +1,13 @@
-import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatTimestamp, pluralize } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
+import { describeStopRule } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type GossipWorld, NEVER } from '../model/world.ts'
 import type { params } from '../params/index.ts'
-import { describeChange, findLatestChange, summarizeMembers } from './members.ts'
+import { defineEvent, explainCaption, explainLostMessages, explainSilence, HEALED } from './causes.ts'
+import { describeChange, findLatestChange, memberExplanations, summarizeMembers } from './members.ts'
 
 type GossipRunState = RunState<typeof params, GossipWorld>
 
@@ -22,7 +24,7 @@ const obstacles = {
 } as const
 
 /** The current rumor. It is `spreading` until it has reached every node or no node sends it any more. */
-export type Progress = Numbers<'rumorNumber' | 'informedNodes' | 'up'> &
+type Progress = Numbers<'rumorNumber' | 'informedNodes' | 'up'> &
   Readonly<{ phase: 'spreading' | 'complete' | 'stopped'; obstacle: keyof typeof obstacles }>
 
 type Round = Numbers<'source' | 'roundNumber' | 'callers' | 'fanout' | 'rounds'> &
@@ -42,6 +44,8 @@ const spreading = defineCaption(
     phase === 'complete' ? 'fine' : obstacle !== 'none' ? 'caution' : roundNumber === 0 ? 'idle' : 'fine',
   (figures: Progress & Round) => {
     const { callers, fanout, isPush, isWasteful, obstacle, phase, roundNumber, rounds, source, up } = figures
+    if (phase === 'complete' && figures.informedNodes < up)
+      return `The rumor reached every running node in ${formatCount(rounds, 'rounds')}, but now only ${describeShare(figures)}.`
     if (phase === 'complete')
       return (
         `**All ${formatNumber(up)}** ${pluralize(up, 'node was', 'nodes were')} informed in ` +
@@ -80,9 +84,9 @@ export const caption = (run: GossipRunState): Caption =>
     falseDeath({}, asStandIn(findLatestChange(run) ?? run.latest(parts.begins))),
   )
 
-function findObstacle({ params: values, world }: GossipRunState): Progress['obstacle'] {
+function findObstacle({ params: values, world }: GossipRunState, phase: Progress['phase']): Progress['obstacle'] {
   if (world.replicas.partitioned) return 'partition'
-  if (values.loss >= HEAVY_LOSS) return 'loss'
+  if (values.loss >= HEAVY_LOSS && (phase === 'spreading' || world.lostBy.loss)) return 'loss'
   return world.isOvertaking && world.rumor.infective > 0 ? 'replacement' : 'none'
 }
 
@@ -96,7 +100,7 @@ function describeCluster(run: GossipRunState): Caption {
     informedNodes: rumor.informed,
     up: replicas.up,
     phase,
-    obstacle: findObstacle(run),
+    obstacle: findObstacle(run, phase),
   } as const
   const isUrgent = phase === 'spreading' || (phase === 'stopped' && world.number > 0 && progress.obstacle !== 'none')
   const change = isUrgent ? undefined : describeChange(run)
@@ -127,3 +131,44 @@ function describeCluster(run: GossipRunState): Caption {
     latest(parts.begins, parts.hears, ...(phase === 'complete' ? [] : [parts.lost])),
   )
 }
+
+export const explanations = [
+  explainCaption(falseDeath, (_, { present }) => {
+    const { faults, member } = present.world.stats.falseDeath
+    return {
+      causes: explainSilence(member, faults),
+      rule: `A failure detector stopped waiting for n${member}, and declared it dead although it was running.`,
+    }
+  }),
+  explainCaption(missed, ({ missedNodes, phase, rumorNumber }, { occurrence, params: values, present, world }) => {
+    const isPrevious = phase === 'spreading'
+    const number = isPrevious ? rumorNumber - 1 : rumorNumber
+    const lostBy = isPrevious ? present.world.previousLostBy : present.world.lostBy
+    const end =
+      occurrence?.part === parts.tires
+        ? `its last sender stopped, as a node does ${describeStopRule(values)}`
+        : isPrevious
+          ? 'the next rumor replaced it'
+          : 'its last sender went down'
+    const hasHealed = (lostBy.partition || world.replicas.partitioned) && !present.world.replicas.partitioned
+    return {
+      causes: explainLostMessages(number, lostBy),
+      rule: `Rumor ${number} had not reached ${nodes(missedNodes)} when ${end}.`,
+      present: hasHealed ? HEALED : undefined,
+    }
+  }),
+  explainCaption(spreading, ({ fanout, isPush, phase, source }, { present: { params: values, world } }) => ({
+    causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
+    rule: values.forwards
+      ? `Each ${isPush ? 'infective ' : ''}node contacts ${formatCount(fanout, 'peers')} at random every ${formatDuration(values.roundPeriod)}.`
+      : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
+  })),
+  defineEvent([parts.begins], {
+    followUpStats: (_, { world: { complete, messages, replicas, rumor } }) => [
+      ['Informed nodes', `${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}`],
+      ['Messages so far', formatNumber(messages)],
+      ...(complete === NEVER ? [] : ([['Converged at', formatTimestamp(complete)]] as const)),
+    ],
+  }),
+  ...memberExplanations,
+]

@@ -1,16 +1,20 @@
 import {
   formatCount,
-  formatDuration,
   formatNumber,
   formatRoundedDuration,
+  formatTimestamp,
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, type CaptionTone, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import type { DecisionEvidence } from '../../../contract/account.ts'
+import { type Caption, type CaptionTone, defineCaption, isCalm } from '../../../contract/caption.ts'
+import { findRecent, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
+import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { MEMBERSHIP_HISTORY_CAPACITY } from '../model/history.ts'
 import { type GossipWorld, MAX_HEARTBEAT_NODES, NEVER } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { defineEvent, explainCaption, explainSilence, HEALED } from './causes.ts'
 
 type GossipRunState = RunState<typeof params, GossipWorld>
 
@@ -19,67 +23,24 @@ const { members, rumor } = partRegistry.parts
 /** How long a state change remains in the caption. */
 const CAPTION_DURATION: Millis = 8000
 
-/** The values of a transition, and how long the member has been down, if it is. */
-type Change = Numbers<'member' | 'observer' | 'accuser' | 'silent' | 'phi'> & { readonly downFor: Millis | undefined }
+const { accuses, renews, ...changes } = members
+const changeParts = Object.values(changes)
+const { condemns, confirms, convicts, drops, expires, quiets, suspects } = members
+const accusations = [suspects, quiets, confirms, condemns, drops, expires, convicts] as const
 
-const describeTruth = ({ downFor, member }: Change): string =>
-  `In fact n${member} ${downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`}.`
-const suspected = (change: Change, cause: string): string =>
-  `began to **suspect n${change.member}** because ${cause}. ${describeTruth(change)}`
-const dead = (change: Change, cause: string): string =>
-  `marked **n${change.member} dead** because ${cause}. ${describeTruth(change)}`
-const silence = ({ silent }: Change): string => `no heartbeat came for ${formatDuration(silent)}`
-const revived = ({ member }: Change): string => `learned that **n${member} is alive** after all.`
+export const findLatestChange = ({ latest }: GossipRunState) => latest(...changeParts)
 
-/** The tone of each transition, and what the observer did. */
-const changes = {
-  suspects: [
-    'suspect',
-    (change) =>
-      suspected(change, change.accuser === change.observer ? 'its probe failed' : `n${change.accuser} reported it`),
-  ],
-  confirms: ['failed', (change) => dead(change, 'the suspicion timeout expired')],
-  condemns: ['failed', (change) => dead(change, `n${change.accuser} reported it`)],
-  drops: ['failed', (change) => dead(change, 'its probe failed')],
-  expires: ['failed', (change) => dead(change, silence(change))],
-  quiets: ['suspect', (change) => suspected(change, silence(change))],
-  convicts: [
-    'failed',
-    (change) => dead(change, `phi was ${formatNumber(change.phi)} after ${formatDuration(change.silent)} of silence`),
-  ],
-  refutes: ['fine', revived],
-  rejoins: ['fine', revived],
-  beats: ['fine', ({ member }) => `received a **heartbeat from n${member}**.`],
-  leaves: ['idle', ({ member }) => `learned that **n${member} has left**.`],
-  joins: ['fine', ({ member }) => `**discovered n${member}**.`],
-  forgets: ['idle', (change) => `**removed n${change.member}** from its membership list. ${describeTruth(change)}`],
-} as const satisfies Readonly<Record<string, readonly [CaptionTone, (change: Change) => string]>>
-
-const edges = Object.keys(changes) as (keyof typeof changes)[]
-
-const changed = defineCaption(
-  'memberChange',
-  ({ edge }) => changes[edge][0],
-  (change: Change & { readonly edge: keyof typeof changes }) =>
-    `Node n${change.observer} ${changes[change.edge][1](change)}`,
-)
-
-export const findLatestChange = ({
-  latest,
-}: GossipRunState): Occurrence<'member' | 'observer' | 'accuser' | 'silent' | 'phi'> | undefined =>
-  latest(...edges.map((edge) => members[edge]))
-
-/** Describes the observer's latest membership change, if it is recent. */
+/** Tells the observer's latest membership change, if it is recent, and the member's true state. */
 export function describeChange(run: GossipRunState): Caption | undefined {
-  const event = findLatestChange(run)
-  if (!event || run.now - event.time > CAPTION_DURATION) return undefined
-  const downAt = run.world.stats.downAt[event.values.member] ?? NEVER
-  const edge = edges.find((each) => members[each] === event.part)!
-  const { member, observer, accuser, silent, phi } = event.values
-  return changed(
-    { member, observer, accuser, silent, phi, edge, downFor: downAt === NEVER ? undefined : run.now - downAt },
-    event,
-  )
+  const event = findRecent(run, CAPTION_DURATION, ...changeParts)
+  if (!event) return undefined
+  const { member } = event.values
+  const downAt = run.world.stats.downAt[member]!
+  const downFor = downAt === NEVER ? undefined : run.now - downAt
+  const truth = downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`
+  const tone = partRegistry.texts[event.part]!.tone as CaptionTone
+  const text = `${run.tell(event)} In fact **n${member} ${truth}**.`
+  return { kind: 'memberChange', tone, figures: { member, downFor }, event, text }
 }
 
 const unwatched = defineCaption(
@@ -112,17 +73,51 @@ export function summarizeMembers(run: GossipRunState): Caption {
   const { detector, replicas, stats } = run.world
   if (detector === 'off') return unwatched({ up: replicas.up, isTooLarge: run.params.watch !== 'off' })
   const [seenAlive = 0, seenSuspect = 0, seenDead = 0] = stats.stateCounts
-  const event = run.latest(
-    rumor.falls,
-    members.confirms,
-    members.condemns,
-    members.suspects,
-    members.expires,
-    members.convicts,
-    members.drops,
-  )
-  return membership(
-    { watcher: stats.observer, seenAlive, seenSuspect, seenDead, up: replicas.up, clusterSize: replicas.nodes.used },
-    event,
-  )
+  const figures = { watcher: stats.observer, seenAlive, seenSuspect, seenDead, up: replicas.up }
+  const summary = membership({ ...figures, clusterSize: replicas.nodes.used })
+  return isCalm(summary) ? summary : { ...summary, event: run.latest(rumor.falls, ...accusations) }
 }
+
+/** Maximum number of history badges in the Why panel. */
+const MAX_BADGES = 6
+const badges = [
+  { label: 'alive', tone: 'fine' },
+  { label: 'suspect', tone: 'caution' },
+  { label: 'dead', tone: 'failed' },
+  { label: 'left', tone: 'idle' },
+] as const
+
+/** Returns the member's recent states at this observer, oldest first. */
+function listStates({ values }: Occurrence<'member' | 'observer'>, run: GossipRunState): DecisionEvidence | undefined {
+  const { history } = run.world.stats
+  const items: DecisionEvidence['items'][number][] = []
+  const first = Math.max(0, history.total - MEMBERSHIP_HISTORY_CAPACITY)
+  for (let i = history.total - 1; i >= first && items.length < MAX_BADGES; i -= 1) {
+    const at = i % MEMBERSHIP_HISTORY_CAPACITY
+    const badge = badges[history.state[at]!]
+    if (badge && history.member[at] === values.member && history.observer[at] === values.observer)
+      items.unshift({ ...badge, label: `${badge.label} ${formatTimestamp(history.at[at]!)}`, event: history.event[at]! })
+  }
+  return items.length > 0 ? { title: 'Recent states of the member at this observer.', items } : undefined
+}
+
+export const memberExplanations = [
+  explainCaption(unwatched, () => ({ rule: 'No failure detector runs, so no node learns of a crash.' })),
+  explainCaption(membership, ({ watcher }, { occurrence }) =>
+    occurrence && occurrence.part !== rumor.falls
+      ? undefined
+      : { rule: `Node n${watcher} changes its view only when its failure detector or another node reports something.` },
+  ),
+  defineEvent(accusations, {
+    account({ values: { member } }, { present, world }) {
+      const hasRestarted = !isRunning(world.replicas, member) && isRunning(present.world.replicas, member)
+      const hasHealed = world.replicas.partitioned && !present.world.replicas.partitioned
+      return {
+        causes: explainSilence(member, world.stats.faults[member]!),
+        present: hasRestarted ? `Node n${member} has since restarted.` : hasHealed ? HEALED : undefined,
+      }
+    },
+    evidence: listStates,
+  }),
+  defineEvent([accuses, renews, ...changeParts], { evidence: listStates }),
+]

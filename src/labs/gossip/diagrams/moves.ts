@@ -52,10 +52,9 @@ function findBelief({ stats: { history } }: GossipWorld, observer: number, membe
 export const describeMemberMove = ({
   before,
   key,
-  values: { member = 0, observer = 0, accuser },
+  values: { member = 0, observer = 0 },
 }: GossipMove): MoveDetails => ({
   actor: `n${member}, as n${observer} sees it`,
   object: `n${member}`,
   from: findBelief(before, observer, member) ?? (key === 'beats' ? 'unknown' : 'alive'),
-  reason: key === 'suspects' && accuser === observer ? `The probes from n${observer} got no ack from it.` : undefined,
 })

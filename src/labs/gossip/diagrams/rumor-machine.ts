@@ -20,9 +20,8 @@ export const rumorMachine = defineMachine({
       to: 'telling',
       label: 'gets rumor',
       description: 'A new rumor begins at this node.',
-      reason: 'Rumor {rumor} begins at this node',
       numbers: ['node', 'rumor'],
-      message: 'Rumor {rumor} begins at node {node}',
+      message: 'Rumor {rumor} began at n{node}',
       tone: 'fine',
     },
     hears: {
@@ -33,7 +32,7 @@ export const rumorMachine = defineMachine({
       reason: 'It got the rumor from n{teller} in round {round}, so {informed} nodes are now informed',
       numbers: ['node', 'teller', 'round', 'informed'],
       rule: 'first delivery to node {node}, from node {teller} in round {round}',
-      message: 'Node {teller} informs node {node} in round {round} ({informed} informed)',
+      message: 'Node n{teller} informed n{node} in round {round} ({informed} informed)',
       tone: 'fine',
     },
     knew: {
@@ -64,7 +63,7 @@ export const rumorMachine = defineMachine({
       description: 'The stop rule triggered, so the node no longer sends the rumor.',
       numbers: ['node', 'vain', 'round'],
       rule: 'stop rule {interest} with k = {k} triggered after {vain} counted messages',
-      message: 'Node {node} stops spreading the rumor in round {round}',
+      message: 'Node n{node} stopped spreading the rumor in round {round}',
       tone: 'caution',
     },
     falls: {
@@ -74,7 +73,7 @@ export const rumorMachine = defineMachine({
       description: 'The node crashes or leaves, and loses the rumor.',
       reason: 'It went down, and keeps no rumor',
       numbers: ['node', 'informed'],
-      message: 'Node {node} goes down',
+      message: 'Node n{node} went down',
       tone: 'failed',
     },
     returns: {
@@ -84,7 +83,7 @@ export const rumorMachine = defineMachine({
       description: 'The node joins or restarts without the rumor.',
       reason: 'It came up without the rumor',
       numbers: ['node'],
-      message: 'Node {node} comes up',
+      message: 'Node n{node} came up',
     },
   },
 })

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { DEAD, incarnationOf, SUSPECT, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
+import { ALIVE, DEAD, incarnationOf, SUSPECT, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
 import { getHeartbeatEdges, getSwimEdges } from '../../../engines/gossip/member-machine.ts'
 import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -36,6 +36,7 @@ export function recordMembershipChange(world: GossipWorld, ctx: GossipContext, c
   }
   if (observer !== stats.observer) return
   updateStateCounts(stats, before, after)
+  if (state === ALIVE && isRunning(world.replicas, member)) stats.faults[member] = 0
   if (world.designSlot) return
   if (world.heartbeats) recordHeartbeatEdges(ctx, change, world.detector === 'phi')
   else recordSwimEdges(ctx, change)

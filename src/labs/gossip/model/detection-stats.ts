@@ -13,6 +13,7 @@ import {
 } from '../../../engines/gossip/member.ts'
 import { informedRatio, type Swim, viewOf } from '../../../engines/gossip/swim.ts'
 import { createLatencies, type Latencies, recordLatency } from '../../../kits/latencies.ts'
+import { markFault } from './faults.ts'
 import { createHistory, type MembershipHistory } from './history.ts'
 
 const NEVER: Millis = -1
@@ -50,6 +51,10 @@ export interface DetectionStats {
   falseDeaths: number
   /** When a running node was last declared dead, or NaN if none has been. */
   falseDeathAt: Millis
+  /** That node, and its entry in `faults` at the time. */
+  falseDeath: { readonly member: number; readonly faults: number }
+  /** Per member, a bitmask of the faults that its messages have met since the observer last saw it recover. */
+  readonly faults: Uint8Array
   changes: number
   /** Time of the last membership change, fault or reconfiguration. */
   lastActivityAt: Millis
@@ -80,6 +85,8 @@ export const createDetectionStats = (capacity: number): DetectionStats => ({
   falseSuspicions: 0,
   falseDeaths: 0,
   falseDeathAt: NaN,
+  falseDeath: { member: 0, faults: 0 },
+  faults: new Uint8Array(capacity),
   changes: 0,
   lastActivityAt: 0,
   incarnationRegressions: 0,
@@ -113,6 +120,7 @@ function remove(list: number[], entry: number): void {
 /** Starts measuring detection time for a failed member. */
 export function recordNodeDown(stats: DetectionStats, member: number, now: Millis): void {
   stats.downAt[member] = now
+  markFault(stats.faults, 'down', member)
   stats.undetected.push(member)
   stats.unknown.push(member)
 }
@@ -145,6 +153,7 @@ export function recordDetection(
     stats.lastFalseDeath[member] = life
     stats.falseDeaths += 1
     stats.falseDeathAt = now
+    stats.falseDeath = { member, faults: stats.faults[member]! }
   } else if (state >= DEAD && downAt !== NEVER && (before === UNKNOWN || stateOf(before) < DEAD)) {
     recordLatency(stats.detections, now, now - downAt)
     recordFirstDetection(stats, member, now - downAt)

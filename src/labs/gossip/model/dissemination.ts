@@ -15,6 +15,7 @@ import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
 import { setPayload } from '../../../kits/tracing.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GossipEventOfType, RumorMessage } from './events.ts'
+import { countFault, findDropReason } from './faults.ts'
 import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { messageCodes } from './message-kinds.ts'
 import { resetPrediction } from './prediction.ts'
@@ -42,6 +43,8 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   world.missedNodes += world.lastMissed
   world.previousStop = world.isOvertaking ? undefined : world.lastStop
   world.lastStop = undefined
+  world.previousLostBy = world.lostBy
+  world.lostBy = {}
   world.informedBy = {}
   world.totalsBefore = { ...world.totals }
   world.number += 1
@@ -118,6 +121,7 @@ function dispatch(world: GossipWorld, ctx: GossipContext, event: RumorMessage, k
   const drawnAs = isRunning(replicas, to) ? kind : LOST_MESSAGE
   const copies = sendMessage(replicas, ctx, event, from, to, drawnAs, ctx.random.network, way)
   setPayload(replicas.messages, copies, messageCodes[type], event.rumor)
+  if (copies === 0) countFault(world.lostBy, findDropReason(replicas, from, to))
   return copies
 }
 
@@ -152,13 +156,15 @@ function applyStopRule(world: GossipWorld, ctx: GossipContext, node: number, use
 
 function recordStop(world: GossipWorld, ctx: GossipContext, node: number): void {
   const { round, rumor } = world
-  ctx.recordPart(parts.tires, node, rumor.count[node] as number, round.number)
+  const vain = rumor.count[node] as number
+  ctx.recordPart(parts.tires, node, vain, round.number)
   if (rumor.infective === 0)
     world.lastStop = {
       part: parts.tires,
       event: ctx.number,
       time: ctx.now,
-      values: { node, vain: rumor.count[node] as number, round: round.number },
+      values: { node, vain, round: round.number },
+      recorded: [node, vain, round.number],
     }
 }
 
@@ -169,6 +175,7 @@ export function handleRumor(world: GossipWorld, event: GossipEventOfType<'tell'>
   if (event.rumor !== world.number) return
   world.inFlight -= 1
   if (!isRunning(world.replicas, node)) {
+    countFault(world.lostBy, 'down')
     recordLoss(world, ctx, from, node)
     return
   }

@@ -29,6 +29,7 @@ import type { GossipParams } from '../params/index.ts'
 import { recordMembershipChange } from './changes.ts'
 import { type DetectionStats, recordFullDetection } from './detection-stats.ts'
 import type { GossipEventOfType } from './events.ts'
+import { recordDelivery } from './faults.ts'
 import type { HeartbeatState } from './heartbeat-state.ts'
 import { messageCodes } from './message-kinds.ts'
 import { type GossipContext, type GossipWorld, MEMBERSHIP_MESSAGE } from './world.ts'
@@ -103,6 +104,7 @@ function sendMessage(
   heartbeats.sent += 1
   const copies = post(world.replicas, ctx, event, event.from, event.node, MEMBERSHIP_MESSAGE, ctx.random.mail)
   setPayload(world.replicas.messages, copies, messageCodes[event.type], event.type === 'pulse' ? 0 : event.member)
+  recordDelivery(world.stats.faults, world.replicas, event.from, event.node, copies)
 }
 
 /** Records a heartbeat. Fixed timeouts use its send time; phi accrual uses its arrival time. */

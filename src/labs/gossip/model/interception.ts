@@ -4,6 +4,7 @@ import { type InterceptEvent, intercept, type MessageReader } from '../../../kit
 import type { TracedMessage } from '../../../kits/tracing.ts'
 import { recordLoss } from './dissemination.ts'
 import type { GossipEvent } from './events.ts'
+import { countFault, markFault } from './faults.ts'
 import { messageCodes } from './message-kinds.ts'
 import type { GossipContext, GossipWorld } from './world.ts'
 
@@ -59,8 +60,10 @@ export function interceptMessage(world: GossipWorld, event: InterceptEvent, ctx:
     delivers: (pending: GossipEvent, message: TracedMessage) => delivers(world, pending, message),
   }
   const dropped = intercept(world.replicas.messages, world.interceptions, protocol, event, ctx)
+  if (world.interceptions.at(-1)?.message) markFault(world.stats.faults, 'intercepted', event.address.from, event.address.to)
   if (dropped?.type === 'mail') swim.releaseCopy(world.swim!.messages, dropped.slot)
   if (dropped?.type !== 'tell' || dropped.rumor !== world.number) return
   world.inFlight -= 1
+  countFault(world.lostBy, 'intercepted')
   recordLoss(world, ctx, dropped.from, dropped.node)
 }

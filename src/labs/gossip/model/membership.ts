@@ -28,6 +28,7 @@ import {
   updateConvergence,
 } from './detection-stats.ts'
 import type { GossipEventOfType } from './events.ts'
+import { recordDelivery } from './faults.ts'
 import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { announceLeave, recountHeartbeatStates, restartHeartbeats, startHeartbeats } from './heartbeats.ts'
 import { ACTUAL_STATE_UP, appendHistory, MEMBER_UNKNOWN, TRACKED_OBSERVER_COUNT } from './history.ts'
@@ -133,7 +134,7 @@ function flushOutbox(world: GossipWorld, swim: Swim, ctx: GossipContext): void {
 }
 
 /** Sends a SWIM message over UDP or TCP, depending on its kind. */
-function transmit({ replicas }: GossipWorld, { messages: sent }: Swim, ctx: GossipContext, slot: number): void {
+function transmit({ replicas, stats }: GossipWorld, { messages: sent }: Swim, ctx: GossipContext, slot: number): void {
   const from = sent.from[slot] as number
   const to = sent.to[slot] as number
   const way = usesTcp(sent.kind[slot] as number) ? sendReliable : sendDatagram
@@ -142,6 +143,7 @@ function transmit({ replicas }: GossipWorld, { messages: sent }: Swim, ctx: Goss
   const copies = sendMessage(replicas, ctx, event, from, to, kind, ctx.random.mail, way)
   if (kind !== UNTRACED) setPayload(replicas.messages, copies, sent.kind[slot] as number, sent.count[slot] as number)
   setCopiesInFlight(sent, slot, copies)
+  recordDelivery(stats.faults, replicas, from, to, copies)
 }
 
 const change: MembershipChange = {

@@ -10,6 +10,7 @@ import type { SimContext } from '../../../sim/model.ts'
 import type { GossipParams } from '../params/index.ts'
 import { createDetectionStats, type DetectionStats } from './detection-stats.ts'
 import type { GossipEvent, RandomStreamName } from './events.ts'
+import type { FaultCounts } from './faults.ts'
 import { createHeartbeatState, type HeartbeatState } from './heartbeat-state.ts'
 import { createPrediction, type EpidemicPrediction } from './prediction.ts'
 
@@ -95,6 +96,9 @@ export interface GossipWorld extends HasDesignSlot {
   readonly totals: RumorTotals
   /** The totals when the current rumor began. */
   totalsBefore: RumorTotals
+  /** The messages of the current rumor and of the previous one that did not arrive. */
+  lostBy: FaultCounts
+  previousLostBy: FaultCounts
   /** Whether the previous rumor was replaced while it was still spreading to uninformed nodes. */
   isOvertaking: boolean
   /** The running nodes that the previous rumor never reached, and the number of earlier rumors that missed any. */
@@ -173,6 +177,8 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     stats: createDetectionStats(capacity),
     totals: totals(),
     totalsBefore: totals(),
+    lostBy: {},
+    previousLostBy: {},
     isOvertaking: false,
     lastMissed: 0,
     lastStop: undefined,
