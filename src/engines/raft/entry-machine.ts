@@ -71,11 +71,10 @@ export const entryMachine = defineMachine({
       to: 'lost',
       label: 'overwritten',
       description: 'A leader was elected without this entry and overwrites it.',
-      message: '{node} overwrites committed entry {entry} with the log of term {term}',
+      message: '{node} overwrote committed entry {entry} with the log of term {term}',
       rule: 'election quorum {votesNeeded} and write quorum {copiesNeeded} of {nodes} nodes did not overlap',
       tone: 'failed',
       quiet: false,
-      reason: '{node} had committed it, but the leader of term {term} does not have it.',
     },
   },
 })

@@ -1,7 +1,7 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
-import { account } from './captions/account.ts'
+import { explanations } from './captions/account.ts'
 import { caption, describeEvent } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
@@ -52,7 +52,7 @@ const lab = defineLab({
   dials: ['writeRate', 'loss'],
   sampleInterval: 200,
   caption,
-  account,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -1,158 +1,108 @@
-import {
-  capitalize,
-  formatCount,
-  formatDuration,
-  formatNumber,
-  formatQuantity,
-  nodeLetter,
-} from '../../../base/units.ts'
-import { hasKind, type Inquiry } from '../../../contract/caption.ts'
-import { hasWriteOverlap, type Quorums } from '../../../engines/raft/quorums.ts'
+import { formatCount, formatDuration, formatNumber, nodeLetter } from '../../../base/units.ts'
+import { type Account, createExplainers, type Inquiry } from '../../../contract/account.ts'
+import { hasSafeQuorums, hasWriteOverlap, type Quorums } from '../../../engines/raft/quorums.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
 import type { params } from '../params.ts'
-import { countReachable, type Faults, readFaults } from './faults.ts'
+import { countReachable, describeRecovery, listFaults } from './faults.ts'
+import { healthy, lossy, noQuorum, partitioned, rivals, saturated, stalled, unsafe } from './index.ts'
 
 type ClusterInquiry = Inquiry<typeof params, ClusterWorld, ClusterEvent>
 
+const { defineEvent, explainCaption } = createExplainers<typeof params, ClusterWorld, ClusterEvent>()
 const { decision, leaders, request, roles } = partRegistry.parts
 
-/** Returns one sentence that lists the faults, or an empty string. */
-function describeFaults({
-  diskRate,
-  down,
-  hasCutLinks,
-  isolated,
-  loss,
-  others,
-  slow,
-  stalled,
-  writeRate,
-}: Faults): string {
-  const clauses = [
-    isolated && `a partition separates ${isolated} from ${others}`,
-    hasCutLinks && 'links between nodes are cut',
-    down && `${down.length > 1 ? 'nodes' : 'node'} ${down} crashed`,
-    diskRate > 0 && writeRate > diskRate
-      ? `writes arrive at ${formatNumber(writeRate)} per second, but a disk stores only ${formatNumber(diskRate)}, ` +
-        'so its backlog stalls the leader and its heartbeats'
-      : stalled && `${stalled} waits for its disk, and handles no messages`,
-    slow && `messages of ${slow} are delayed`,
-    loss > 0 &&
-      `the network drops ${formatQuantity(loss, 'share')} of messages, including heartbeats and forwarded writes`,
-  ].filter(Boolean)
-  return clauses.length === 0 ? '' : `${capitalize(clauses.join(', and '))}.`
-}
+/** A lasting condition is explained by the faults and settings of the present. */
+const explainCondition = ({ present }: ClusterInquiry, rule: string): Account<typeof params> => ({
+  causes: listFaults(present, present.params.patience),
+  rule,
+})
 
-function explainElection({ latest, params: values, world }: ClusterInquiry): string {
-  const { node, term, votes } = latest<'node' | 'term' | 'votes'>(roles.wins)!.values
-  const won =
-    `${nodeLetter(node)} heard no heartbeat within its election timeout, ` +
-    `and won term ${formatNumber(term)} with ${formatCount(votes, 'votes')}.`
-  const old = findLeaders(world).find(({ id }) => id !== node)
-  if (!old) return won
-  const reached = countReachable(world, old)
-  const limit = `; it reaches ${formatCount(reached, 'nodes')}, and a commit needs ${values.copiesNeeded}`
-  return `${won} ${nodeLetter(old.id)} has not heard of that, so it still acts as leader${reached < values.nodes ? limit : ''}.`
-}
+/** An event is explained by the faults of its time. */
+const explainEvent = (inquiry: ClusterInquiry, rule?: string): Account<typeof params> => ({
+  causes: listFaults(inquiry, inquiry.params.patience),
+  rule,
+  present: describeRecovery(inquiry.world, inquiry.present.world),
+})
 
-function explainVacancy({ latest, params: values }: ClusterInquiry): string {
-  const { part, values: last } = latest<'node' | 'term'>(roles.crashes, roles.stepsDown, roles.outdated)!
-  const name = nodeLetter(last.node)
-  const loss =
-    part === roles.crashes
-      ? `That removed the leader, ${name}.`
-      : part === roles.stepsDown
-        ? `No majority responded to leader ${name} for an election timeout, so it stepped down.`
-        : `Leader ${name} saw the higher term ${formatNumber(last.term)}, so it stepped down.`
-  return (
-    `${loss} No write commits until a node’s election timeout of at least ` +
-    `${formatDuration(values.electionTimeout)} ends and it wins ${formatCount(values.votesNeeded, 'votes')}.`
-  )
-}
-
-function explainDisruption({ occurrence, params: values }: ClusterInquiry): string {
-  const { node = 0, sender = 0, term = 0 } = occurrence!.values
-  const rise = values.preVote
-    ? 'An election that no node won had raised'
-    : 'Without pre-vote, each election timeout without a heartbeat raised'
-  return (
-    `${rise} the term of ${nodeLetter(sender)}, up to ${formatNumber(term)}. When its message reached ${nodeLetter(node)}, ` +
-    `${nodeLetter(node)} had to step down for that higher term, although a majority still followed it.`
-  )
-}
-
-function explainQuorums(quorums: Quorums): string {
+function describeQuorums(quorums: Quorums): string {
   const { copiesNeeded, nodes, votesNeeded } = quorums
-  const election = `An election needs ${votesNeeded} of ${nodes} votes`
+  const election = `With an election quorum of ${votesNeeded} in ${nodes} nodes`
   return hasWriteOverlap(quorums)
-    ? `${election}, so two sides can each elect a leader.`
-    : `${election} and a commit needs ${formatCount(copiesNeeded, 'nodes')}, so a new leader can lack a committed write.`
+    ? `${election}, two sides can each elect a leader.`
+    : `${election} and a write quorum of ${copiesNeeded}, a new leader can lack a committed write.`
 }
 
-function explainFailedRequest({ occurrence, params: values, world }: ClusterInquiry): string {
-  const node = world.nodes[occurrence!.values['node']!]!
-  const name = nodeLetter(node.id)
-  const [leader] = findLeaders(world)
-  if (occurrence!.part === request.refused)
-    return `A request to ${name} was rejected, because ${node.role === 'down' ? 'that node is down' : 'no leader could take it'}.`
-  const earlier =
-    leader && leader.electedAt > 0 && !world.replicas.partitioned
-      ? ` ${nodeLetter(leader.id)} has since been elected.`
-      : ''
-  const isAfterElection = world.leaders.since > occurrence!.time - values.patience
-  return (
-    `A request to ${name} got no response from a leader with a quorum within ${formatDuration(values.patience)}, ` +
-    'so it timed out.' +
-    (isAfterElection ? earlier : '')
-  )
-}
+const describeCommit = ({ present }: ClusterInquiry): string =>
+  `A write commits only if it reaches a leader that can store it on ${formatCount(present.params.copiesNeeded, 'nodes')}.`
 
-function describeResult(inquiry: ClusterInquiry): string | undefined {
-  const { caption, occurrence, params: values, world } = inquiry
-  if (hasKind(caption, 'unsafe')) return explainQuorums(caption!.figures as Record<keyof Quorums, number>)
-  if (hasKind(caption, 'noQuorum') || occurrence?.part === roles.unheard) {
-    const reached = caption?.figures?.['reached'] as number | undefined
-    return reached !== undefined && reached < values.copiesNeeded
-      ? `The leader can store a write on only ${formatCount(reached, 'nodes')}, and a commit needs ${values.copiesNeeded}.`
-      : 'No majority has responded to the leader for three heartbeat intervals.'
-  }
-  if (hasKind(caption, 'stalled') && caption?.event?.isStandIn)
-    return (
-      'Raft stores each entry on disk before it goes on, so a stalled leader sends no heartbeats. ' +
-      `A follower that hears none for at least ${formatDuration(values.electionTimeout)} starts an election.`
+const describeSilence = ({ present }: ClusterInquiry): string =>
+  `A follower that gets no heartbeat for at least ${formatDuration(present.params.electionTimeout)} starts an election.`
+
+export const explanations = [
+  explainCaption(rivals, ({ copiesNeeded, rival }, inquiry) => {
+    const { world } = inquiry.present
+    const reached = countReachable(world, findLeaders(world)[1]!)
+    return explainCondition(
+      inquiry,
+      `${rival} has seen no higher term, so it still acts as leader; ` +
+        `it reaches ${formatCount(reached, 'nodes')}, and a commit needs ${copiesNeeded}.`,
     )
-  switch (occurrence?.part) {
-    case leaders.rival:
-    case roles.wins:
-      return explainElection(inquiry)
-    case leaders.vacant:
-      return explainVacancy(inquiry)
-    case roles.outdated:
-      return occurrence.event === world.disruptedBy ? explainDisruption(inquiry) : undefined
-    case decision.loses:
-      return (
-        `${explainQuorums(world.minQuorums)} ${nodeLetter(occurrence.values['node']!)} had committed entry ` +
-        `${formatNumber(occurrence.values['entry']!)}, but overwrote it with the log of the leader of term ` +
-        `${formatNumber(occurrence.values['term']!)}.`
-      )
-    case request.unanswered:
-    case request.refused:
-      return explainFailedRequest(inquiry)
-    default:
-      return (
-        caption &&
-        `A write commits only if it reaches a leader that can store it on ${formatCount(values.copiesNeeded, 'nodes')}.`
-      )
-  }
-}
-
-/** Tells how the faults led to an election, a lost write or a failed request. */
-export function account(inquiry: ClusterInquiry): string | undefined {
-  const result = describeResult(inquiry)
-  if (result === undefined) return undefined
-  // The faults at the event caused it. Those of the caption are newer, and explain a condition that has only just begun.
-  const current = inquiry.caption?.figures as Faults | undefined
-  const faults = describeFaults(readFaults(inquiry)) || (current ? describeFaults(current) : '')
-  return `${faults} ${result}`.trim()
-}
+  }),
+  explainCaption(noQuorum, ({ copiesNeeded, reached }, inquiry) =>
+    explainCondition(
+      inquiry,
+      reached < copiesNeeded ? describeCommit(inquiry) : 'No majority has responded to the leader’s last three heartbeats.',
+    ),
+  ),
+  explainCaption(stalled, (_, inquiry) => explainCondition(inquiry, describeSilence(inquiry))),
+  explainCaption(saturated, (_, inquiry) => explainCondition(inquiry, describeSilence(inquiry))),
+  explainCaption(lossy, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
+  explainCaption(partitioned, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
+  explainCaption(unsafe, (quorums) => ({ rule: describeQuorums(quorums) })),
+  explainCaption(healthy, (_, inquiry) => ({ rule: describeCommit(inquiry) })),
+  defineEvent([roles.wins], {
+    account: ({ values: { node, term, votes } }, inquiry) =>
+      explainEvent(
+        inquiry,
+        `${nodeLetter(node)} reached its election timeout, and won term ${formatNumber(term)} with ${formatCount(votes, 'votes')}.`,
+      ),
+  }),
+  defineEvent([leaders.vacant], {
+    account(_, inquiry) {
+      const { part, values } = inquiry.latest(roles.crashes, roles.stepsDown, roles.outdated)!
+      const reason = part === roles.stepsDown ? 'no majority responded' : 'it saw a higher term'
+      const loss = part === roles.crashes ? 'went down' : `stepped down because ${reason}`
+      return explainEvent(inquiry, `Leader ${nodeLetter(values.node)} ${loss}, which left the cluster without a leader.`)
+    },
+  }),
+  defineEvent([roles.outdated], {
+    account({ values: { node, sender, term } }, { findEarlier }) {
+      const unchecked = findEarlier([roles.timesOut], ({ values }) => values.node === sender && values.term === term)
+      const text = `Without pre-vote, ${nodeLetter(sender)} raised its term at each election timeout.`
+      return {
+        causes: [unchecked && { blames: [{ setting: 'preVote', harmless: true }], text }],
+        rule: `${nodeLetter(node)} had to step down when a message from ${nodeLetter(sender)} carried the higher term ${formatNumber(term)}.`,
+      }
+    },
+  }),
+  defineEvent([decision.loses], {
+    account(_, { world: { minQuorums } }) {
+      const harmless = Math.floor(minQuorums.nodes / 2) + 1
+      const blames = [
+        { setting: 'votesNeeded', harmless },
+        { setting: 'copiesNeeded', harmless },
+      ] as const
+      return { causes: hasSafeQuorums(minQuorums) ? [] : [{ blames, text: describeQuorums(minQuorums) }] }
+    },
+  }),
+  defineEvent([request.refused], {
+    account({ event, values: { node } }, inquiry) {
+      const isFenced = inquiry.latest(decision.fences)?.event === event
+      const obstacle = inquiry.world.nodes[node]!.role === 'down' ? 'that node was down' : 'no leader could take it'
+      const reason = isFenced ? 'the storage had seen a higher term' : obstacle
+      return explainEvent(inquiry, `A request to ${nodeLetter(node)} was rejected, because ${reason}.`)
+    },
+  }),
+  defineEvent([request.unanswered], { account: (_, inquiry) => explainEvent(inquiry) }),
+]

@@ -17,7 +17,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { remainingStall } from '../model/stalls.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
 import type { params } from '../params.ts'
-import { countReachable, readFaults } from './faults.ts'
+import { countReachable } from './faults.ts'
 
 type ClusterRunState = RunState<typeof params, ClusterWorld>
 
@@ -50,7 +50,7 @@ const deposed = defineCaption(
     `with the higher term ${formatNumber(figures.term)}. ${describeLeader(figures)}.`,
 )
 
-const stalled = defineCaption(
+export const stalled = defineCaption(
   'stalled',
   'caution',
   (figures: Leading & Numbers<'electionTimeout'> & { readonly stalled: string }) =>
@@ -66,7 +66,7 @@ type Rivals = Leading &
     readonly isSafe: boolean
   }
 
-const rivals = defineCaption(
+export const rivals = defineCaption(
   'rivals',
   ({ isSafe }) => (isSafe ? 'caution' : 'failed'),
   (figures: Rivals) => {
@@ -83,7 +83,7 @@ const rivals = defineCaption(
   },
 )
 
-const noQuorum = defineCaption(
+export const noQuorum = defineCaption(
   'noQuorum',
   ({ copiesNeeded, reached }) => (reached < copiesNeeded ? 'failed' : 'caution'),
   (figures: Leading & Numbers<'reached' | 'copiesNeeded'>) =>
@@ -93,7 +93,7 @@ const noQuorum = defineCaption(
       : `${describeLeader(figures)}, but has **lost contact with the majority**.`,
 )
 
-const partitioned = defineCaption(
+export const partitioned = defineCaption(
   'partitioned',
   'caution',
   (figures: Leading) =>
@@ -115,14 +115,14 @@ const describeUnsteady = (figures: Unsteady): string =>
   `${describeLeader(figures)}, and **${formatNumber(figures.failures)} of ` +
   `${formatCount(figures.requests, 'requests')}** so far failed.`
 
-const lossy = defineCaption(
+export const lossy = defineCaption(
   'lossy',
   ({ leader }) => (leader ? 'caution' : 'failed'),
   (figures: Unsteady & Numbers<'loss'>) =>
     `The network is dropping ${formatQuantity(figures.loss, 'share')} of messages. ${describeUnsteady(figures)}`,
 )
 
-const saturated = defineCaption(
+export const saturated = defineCaption(
   'saturated',
   ({ leader, stalled: name }) => (leader && leader !== name ? 'caution' : 'failed'),
   (figures: Unsteady & { readonly stalled: string | undefined }) =>
@@ -145,7 +145,7 @@ const failing = defineCaption('failing', 'caution', (figures: Failures) => {
   const summary =
     `${describeLeader(figures)}, but **${formatNumber(failedCount)} of ` +
     `${formatCount(askedCount, noun)}** so far ${verb}`
-  if (figures.isSlow) return `${summary}: the leader is slow.`
+  if (figures.isSlow) return `${summary}. The leader is slow.`
   if (sinceStall > 0)
     return (
       `${summary}, ${sinceStall === failedCount ? 'all' : `${formatNumber(sinceStall)} of them`} since the ` +
@@ -154,14 +154,14 @@ const failing = defineCaption('failing', 'caution', (figures: Failures) => {
   return firstDown ? `${summary}. ${firstDown} is down and cannot serve its clients.` : `${summary}.`
 })
 
-const unsafe = defineCaption(
+export const unsafe = defineCaption(
   'unsafe',
   'caution',
   (figures: Leading & Numbers<'nodes' | 'votesNeeded' | 'copiesNeeded'>) =>
     `${describeLeader(figures)}. The quorums are **too small**, so a partition can lose committed writes.`,
 )
 
-const healthy = defineCaption(
+export const healthy = defineCaption(
   'healthy',
   'fine',
   (figures: Leading & Numbers<'copiesNeeded'>) =>
@@ -170,19 +170,18 @@ const healthy = defineCaption(
 
 const dropping = defineCaption('dropping', 'idle', () => 'The network is dropping messages.')
 
-/** Describes the cluster. The figures include the current faults, which can be newer than the caption's event. */
+/** Describes the cluster. */
 export function caption(run: ClusterRunState): Caption {
   const [leader] = findLeaders(run.world)
   const leading = { leader: leader && nodeLetter(leader.id), leaderTerm: leader?.term }
   const unsteady = describeUnsteadyCluster(run, leading)
   const summary = unsteady ?? describeLeaders(run, leading)
   const isLossy = !unsteady && summary.tone !== 'fine' && run.params.loss >= HEAVY_LOSS
-  const joined = joinCaptions(summary, isLossy ? dropping({}) : undefined)
-  return { ...joined, figures: { ...readFaults(run), ...joined.figures } }
+  return joinCaptions(summary, isLossy ? dropping({}) : undefined)
 }
 
 /** The diagram records only the requests of the selected side, so a troubled cluster may have no failure to show. */
-const findFailure = (run: ClusterRunState): Occurrence | undefined =>
+const findFailure = (run: ClusterRunState): Occurrence<never> | undefined =>
   findRecent(run, DISRUPTION_NOTICE, request.unanswered, request.refused) ??
   asStandIn(run.latest(request.asks, decision.decides, roles.wins, roles.asks, roles.timesOut))
 
@@ -193,8 +192,9 @@ function describeUnsteadyCluster(run: ClusterRunState, leading: Leading): Captio
   if (!hasSafeQuorums(run.params) && findLeaders(run.world).length > 1) return undefined
   const failures = writes.unanswered + writes.refused + reads.unanswered + reads.refused
   const figures = { ...leading, failures, requests: writes.asked + reads.asked }
+  const blocked = nodes.find(({ id }) => remainingStall(run.world, id, run.now) > 0)
   if (diskRate > 0 && writeRate > diskRate)
-    return saturated({ ...figures, stalled: readFaults(run).stalled }, findFailure(run))
+    return saturated({ ...figures, stalled: blocked && nodeLetter(blocked.id) }, findFailure(run))
   return loss >= HEAVY_LOSS ? lossy({ ...figures, loss }, findFailure(run)) : undefined
 }
 
@@ -207,7 +207,7 @@ function describeRivals(run: ClusterRunState, leading: Leading, old: RaftNode): 
     uncommitted: old.log.last - old.commitIndex,
     acknowledgements: pendingReplicaCount(old),
     copiesNeeded: run.params.copiesNeeded,
-    isSafe: hasSafeQuorums(run.params),
+    isSafe: hasSafeQuorums(run.world.minQuorums) || countReachable(run.world, old) < run.params.copiesNeeded,
   }
   return rivals(figures, run.latest(leaders.rival))
 }
@@ -218,7 +218,7 @@ function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
   const { copiesNeeded, electionTimeout, votesNeeded } = values
   const [leader, old] = findLeaders(world)
   const { lost } = world.ledger.population
-  const stepDown = findRecent<'node' | 'term' | 'sender'>(run, DISRUPTION_NOTICE, roles.outdated)
+  const stepDown = findRecent(run, DISRUPTION_NOTICE, roles.outdated)
   if (stepDown?.event === world.disruptedBy && Number.isNaN(world.faultAt) && !old)
     return deposed({ ...leading, ...stepDown.values }, stepDown)
   if (!leader) {

@@ -1,7 +1,7 @@
 import { entryMachine } from '../../../engines/raft/entry-machine.ts'
 import { roleMachine } from '../../../engines/raft/machine.ts'
 import { defineMachine } from '../../../machine/machine.ts'
-import { createPartRegistry, withPartDefaults } from '../../../machine/part.ts'
+import { createPartRegistry } from '../../../machine/part.ts'
 import { defineSequence } from '../../../machine/sequence.ts'
 
 const leaders = defineMachine({
@@ -22,17 +22,19 @@ const leaders = defineMachine({
       to: 'several',
       label: 'another elected',
       description: 'A new leader is elected before the old one steps down.',
+      message: 'A second leader was elected before the first had stepped down',
     },
     sameTerm: {
       from: 'several',
       to: 'several',
       label: 'in the same term',
       description: 'Two nodes won the same election, so term numbers cannot identify the stale leader.',
+      message: 'Two nodes won the same election',
       tone: 'failed',
     },
-    resolved: { from: 'several', to: 'one', label: 'one steps down', description: 'Only one leader is left.' },
-    vacant: { from: 'one', to: 'none', label: 'leader lost', description: 'The only leader crashed or stepped down.' },
-    elected: { from: 'none', to: 'one', label: 'elected', description: 'The cluster has a leader again.' },
+    resolved: { from: 'several', to: 'one', label: 'one steps down', description: 'Only one leader is left.', message: 'The cluster returned to a single leader' },
+    vacant: { from: 'one', to: 'none', label: 'leader lost', description: 'The only leader crashed or stepped down.', message: 'The cluster lost its only leader' },
+    elected: { from: 'none', to: 'one', label: 'elected', description: 'The cluster has a leader again.', message: 'The cluster elected a leader' },
   },
 })
 
@@ -47,8 +49,8 @@ const request = defineSequence({
     majority: { label: 'Quorum', description: 'The followers that respond first.' },
     rest: { label: 'Other nodes', description: 'Followers that are slower, down or partitioned.' },
   },
-  messages: withPartDefaults(
-    {
+  each: { quiet: true, numbers: ['node:node'] },
+  messages: {
       asks: {
         from: 'user',
         to: 'leader',
@@ -94,11 +96,12 @@ const request = defineSequence({
         'A read sent to {node} returns a stale value',
         'The read missed a write that was committed before it started.',
       ),
-      unanswered: answer(
+      unanswered: {
+        ...answer(
         'timeout',
-        'A request to {node} times out',
+        'A request to {node} timed out after {waited} without a response',
         'The request timed out, so the client cannot know whether it took effect.',
-      ),
+      ), numbers: ['node:node', 'waited:ms'] },
       refused: answer(
         'rejected',
         'A request to {node} is rejected',
@@ -112,9 +115,7 @@ const request = defineSequence({
         description: 'The old leader steps down.',
         reason: 'Leader {node} saw a higher term, so it steps down.',
       },
-    } as const,
-    { quiet: true, numbers: ['node:node'] },
-  ),
+  },
   order: [
     'asks',
     {

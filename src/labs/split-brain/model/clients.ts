@@ -31,10 +31,10 @@ const isOpen = ({ requests }: ClusterWorld, { generation, row }: RequestHandle):
   requests.generation[row] === generation
 
 /** Records a sequence diagram message if the node is on the selected side of the partition. */
-export function recordMessage({ ctx, world }: StepContext, message: number, node: number): void {
+export function recordMessage({ ctx, world }: StepContext, message: number, node: number, waited = 0): void {
   const { watched } = ctx.params
   if (watched === 'all' || isInMinority(world.replicas.network, node) === (watched === 'minority'))
-    ctx.recordPart(message, node)
+    ctx.recordPart(message, node, waited)
 }
 
 const writeOutcomes: Partial<Record<keyof OutcomeCounts, readonly [text: string, tone: Tone]>> = {
@@ -196,7 +196,7 @@ export function completeRequest(step: StepContext, handle: RequestHandle, outcom
     recordLatency(world.writeTimes, now, now - requests.at[row]!)
     world.counts.minority += requests.minority[row]!
   } else if (outcome === 'fresh' || outcome === 'stale') recordLatency(world.readTimes, now, now - requests.at[row]!)
-  recordMessage(step, parts[outcome], requests.node[row]!)
+  recordMessage(step, parts[outcome], requests.node[row]!, now - requests.at[row]!)
   if (world.tracked.id === row) {
     const [text, tone] = writeOutcomes[outcome]!
     recordStop(world.tracked, { ...createStop(step, parts[outcome], requests.node[row]!, text), outcome: tone })

@@ -12,10 +12,11 @@ export const remainingStall = ({ stalls }: ClusterWorld, node: number, now: Mill
   Math.max(0, stalls[node]!.until - now)
 
 /** Blocks a node's disk. A stall that is already in progress is never shortened. */
-export function stallDisk(world: ClusterWorld, node: number, duration: Millis, now: Millis): void {
+export function stallDisk(world: ClusterWorld, node: number, duration: Millis, now: Millis, isSaturated = false): void {
   const stall = world.stalls[node]!
   if (stall.until <= now) {
     stall.buffered = 0
+    stall.isSaturated = isSaturated
     stall.before = { writes: { ...world.writes }, reads: { ...world.reads } }
   }
   stall.until = Math.max(stall.until, now + duration)
@@ -40,5 +41,5 @@ export function writeToDisk(world: ClusterWorld, node: number, { now, params }: 
   disk.flushedAt = Math.max(disk.flushedAt, now) + 1000 / params.diskRate
   if (disk.flushedAt - now <= MAX_DISK_BACKLOG) return
   world.faultAt = now
-  stallDisk(world, node, disk.flushedAt - now, now)
+  stallDisk(world, node, disk.flushedAt - now, now, true)
 }

@@ -97,6 +97,8 @@ export function createWorld({ params, random }: ClusterContext) {
     stalls: Array.from({ length: nodes }, () => ({
       until: 0,
       buffered: 0,
+      /** Whether a backlog of writes began the stall, and not an act. */
+      isSaturated: false,
       /** When the disk will have flushed the writes so far. */
       flushedAt: 0,
       before: { writes: { asked: 0, ...createOutcomeCounts() }, reads: { asked: 0, ...createOutcomeCounts() } },
