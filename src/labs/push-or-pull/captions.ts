@@ -1,16 +1,16 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import { type CaptionTone, defineCaption, type Inquiry } from '../../contract/caption.ts'
-import type { Numbers, RunState } from '../../contract/run-state.ts'
+import { formatCount, formatDuration, formatNumber, pluralize } from '../../base/units.ts'
+import { type Account, type Blame, createExplainers, type Inquiry } from '../../contract/account.ts'
+import { type Caption, type CaptionTone, defineCaption } from '../../contract/caption.ts'
+import { asStandIn, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { WATCHING } from '../../engines/reconciliation/watch.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import type { FleetEvent, FleetWorld } from './model/world.ts'
+import { type FleetEvent, type FleetWorld, type Setback, WATCH } from './model/world.ts'
 import type { params } from './params.ts'
 import { selectedStrategy } from './probes.ts'
 
 type FleetRunState = RunState<typeof params, FleetWorld>
 
-const { ack, controller, push, reconcile, watch } = partRegistry.parts
+const { ack, controller, messages, push, reconcile, watch } = partRegistry.parts
 
 /** The opening words of the caption for each strategy. */
 const captionPrefixes = {
@@ -98,7 +98,8 @@ const repairing = defineCondition('repairing', 'caution', 'caution', (way) =>
 )
 
 /** Says how many agents are in sync under the selected strategy, and what keeps the others behind. */
-export function caption({ latest, now, params: values, world }: FleetRunState): Caption {
+export function caption(run: FleetRunState): Caption {
+  const { latest, now, params: values, world } = run
   const strategy = selectedStrategy(values)
   const { way } = values
   const { drifted, outOfSync } = world.fleets[strategy]!
@@ -114,82 +115,74 @@ export function caption({ latest, now, params: values, world }: FleetRunState): 
   const delay = way === 'pull' ? values.pullEvery + 2 * values.latency : 0
   const isUnderway = now <= world.changeArrivesAt + delay && !hasDrift
   if (outOfSync === 0 || isUnderway) return delivering({ ...fleet, changeRate: values.changes }, change)
-  const cause = hasDrift ? latest(push.workerDies) : latest(...losses[strategy]!, controller.unheard)
+  const missed = hasDrift ? latest(push.workerDies) : latest(...losses[strategy]!, controller.unheard)
+  // A restart records no part of its own, but makes the agent poll.
+  const cause = listSetbacks(run).every((each) => each === 'restart') ? asStandIn(latest(messages.asks)) : missed
   const reconciles = way === 'pull' || (way === 'watch' && values.resyncEvery > 0)
   const retries = way === 'ack' && world.unacked.some((bits) => bits !== 0)
   return reconciles || retries ? repairing(fleet, cause) : drifting(fleet, cause)
 }
 
-/** Tells what became of a change or a worker, and what the selected strategy does about it. */
-export function account({
-  occurrence,
-  params: values,
-  world,
-}: Inquiry<typeof params, FleetWorld, FleetEvent>): string | undefined {
-  const { way, latency, pullEvery, resyncEvery, retryEvery } = values
-  const agent = `agent ${(occurrence?.values['agent'] ?? 0) + 1}`
-  const network = world.controllerDown
-    ? 'The controller is down'
-    : world.partitioned
-      ? 'A partition cuts off half of the agents'
-      : `The network loses ${formatQuantity(values.loss, 'share')} of all messages`
-  const repair = {
-    push: 'Push never compares the actual state with the desired one, so only a later command can correct it.',
-    ack: 'Acknowledgements cover only commands, so only a later command can correct it.',
-    pull: `The agent compares its workers with the desired count at every poll, ${formatDuration(pullEvery)} apart.`,
-    watch:
-      resyncEvery > 0
-        ? `The agent checks its workers at each event, and every ${formatDuration(resyncEvery)}.`
-        : 'Without a resync, the agent checks its workers only at the next event.',
-  }[way]
-  switch (occurrence?.part) {
-    case controller.changes:
-      return (
-        `The desired count changed to ${world.desired.workers}. ` +
-        (way === 'pull'
-          ? `Each agent polls for it every ${formatDuration(pullEvery)}.`
-          : `The controller sent it to every agent, which takes ${formatDuration(latency)}.`)
-      )
-    case controller.crashes:
-      return (
-        'The controller crashed, which broke every watch stream and dropped its pending retries. ' +
-        'Agents keep their workers, but hear of no change until it restarts.'
-      )
-    case controller.unheard:
-      return `The desired count changed while the controller was down, so no command was sent. ${repair}`
-    case push.workerDies:
-    case ack.workerDies:
-      return `A worker of ${agent} died, which the controller does not hear of. ${repair}`
-    case push.lost:
-      return (
-        `${network}, and the command to ${agent} did not arrive. ` +
-        'Push sends each command once, so the agent stays as it is until a later one arrives.'
-      )
-    case ack.lost:
-    case ack.ackLost:
-      return (
-        `${network}, and no acknowledgement came from ${agent}. ` +
-        `The controller sends the command again every ${formatDuration(retryEvery)}.`
-      )
-    case reconcile.pollLost:
-      return (
-        `${network}, and a poll of ${agent} got no response. ` +
-        `It keeps its workers, and polls again after ${formatDuration(pullEvery)}.`
-      )
-    case watch.breaks:
-    case watch.refused:
-      return (
-        `${network}, ` +
-        `so ${agent} ` +
-        `${occurrence?.part === watch.breaks ? 'lost its watch stream' : 'could not reopen its watch stream'}. ` +
-        'It misses every change until both a watch request and the first event get through.'
-      )
-    case undefined:
-      return world.disturbedAt > 0 ? `No change has been sent yet. ${repair}` : 'The desired count has not changed yet.'
-    default:
-      return undefined
-  }
+const { defineEvent, explainCaption } = createExplainers<typeof params, FleetWorld, FleetEvent>()
+
+/** What removes each setback, and what it did to some agents. */
+const setbacks: Readonly<Record<Setback, readonly [Blame<typeof params>, string]>> = {
+  loss: [{ setting: 'loss', harmless: 0 }, 'The network lost messages to or from'],
+  partition: [{ act: 'cut' }, 'A partition cut off'],
+  down: [{ act: 'away' }, 'The controller went down, and could not serve'],
+  workerFailure: [{ setting: 'lifetime', harmless: 0 }, 'A worker died on'],
+  restart: [{ act: 'restart' }, 'A restart wiped the workers and cache of'],
 }
+
+/** Lists the recorded setback of each agent that is out of sync or, under watch, has no stream. */
+function listSetbacks({ params: values, world }: FleetRunState): readonly Setback[] {
+  const strategy = selectedStrategy(values)
+  const isBehind = (agent: number): boolean =>
+    world.fleets[strategy]!.workers[agent] !== world.desired.workers ||
+    (strategy === WATCH && world.stream[agent] !== WATCHING)
+  return world.setbacks[strategy]!.flatMap((setback, agent) => (setback && isBehind(agent) ? setback : []))
+}
+
+/** Says how an agent learns the desired state under the selected strategy. */
+const describeStrategy = ({ params: { pullEvery, resyncEvery, retryEvery, way } }: FleetRunState): string =>
+  ({
+    push: 'Push sends each change once, and never compares an agent’s workers with the desired count.',
+    ack: `The controller resends a command every ${formatDuration(retryEvery)} until it is acknowledged, but never checks the workers.`,
+    pull: `Each agent polls every ${formatDuration(pullEvery)}, and corrects its workers when a response arrives.`,
+    watch: `An agent hears of changes only while its stream is open, and checks its workers at each event${resyncEvery > 0 ? ` and every ${formatDuration(resyncEvery)}` : ''}.`,
+  })[way]
+
+const describeRecovery = (recorded: readonly Setback[], { world }: FleetRunState): string | undefined =>
+  recorded.includes('down') && !world.controllerDown
+    ? 'The controller has since restarted.'
+    : recorded.includes('partition') && !world.partitioned
+      ? 'The partition has since healed.'
+      : undefined
+
+/** Names what set back the agents that are behind now, the most common first. */
+function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, FleetEvent>): Account<typeof params> {
+  const recorded = listSetbacks(present)
+  const count = (setback: Setback): number => recorded.filter((each) => each === setback).length
+  const causes = [...new Set(recorded)]
+    .sort((a, b) => count(b) - count(a))
+    .map((each) => ({ blames: [setbacks[each][0]], text: `${setbacks[each][1]} ${formatCount(count(each), 'agents')}.` }))
+  return { causes, rule: describeStrategy(present), present: describeRecovery(recorded, present) }
+}
+
+export const explanations = [
+  explainCaption(delivering, (_, { present }) => ({ rule: describeStrategy(present) })),
+  ...[controllerDown, losing, reconnecting, drifting, repairing].map((kind) => explainCaption(kind, explainFleet)),
+  ...losses.map((parts, strategy) =>
+    defineEvent(parts, {
+      account({ values: { agent } }, { present, world }) {
+        const setback = world.setbacks[strategy]![agent]!
+        const [blame, action] = setbacks[setback]
+        const causes = [{ blames: [blame], text: `${action} agent ${agent + 1}.` }]
+        return { causes, present: describeRecovery([setback], present) }
+      },
+    }),
+  ),
+]
 
 const eventTexts: Readonly<Record<FleetEvent['type'], string>> = {
   change: 'The desired worker count changed',

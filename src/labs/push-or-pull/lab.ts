@@ -1,6 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
-import { account, caption, describeEvent } from './captions.ts'
+import { caption, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -50,7 +50,7 @@ export const pushOrPull = defineLab({
   dials: ['changes', 'loss'],
   sampleInterval: 100,
   caption,
-  account,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -1,9 +1,9 @@
 import { sum } from '../../../base/math.ts'
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
-import { ACK, type FleetWorld, PUSH } from '../model/world.ts'
+import { ACK, type FleetWorld, PUSH, WATCH } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
 
 const POLL_EDGES = ['polled', 'pollLost', 'pollSame', 'pollDiffers']
@@ -45,19 +45,13 @@ function describeWatcher(move: FleetMove): MoveDetails {
     values: { agent = 0 },
     world,
   } = move
-  const isCutOff = world.partitioned && world.network.side[agent] === 1
-  const isReachable = !world.controllerDown && !isCutOff
-  const obstacle = world.controllerDown
-    ? 'the controller is down'
-    : isCutOff
-      ? 'a partition cuts it off'
-      : `${formatQuantity(values.loss, 'share')} of messages are lost`
+  const setback = world.setbacks[WATCH]![agent]
+  const blocked = setback === 'partition' ? 'a partition blocked a message' : 'the network lost a message'
+  const obstacle = setback === 'down' ? 'the controller was down' : blocked
   const reasons: Readonly<Record<string, string>> = {
     listed: `It fetched the full state at revision ${world.desired.revision}.`,
     told: `Revision ${world.cachedRevision[agent]} arrived, with ${formatCount(world.cachedWorkers[agent]!, 'workers')}.`,
-    breaks: isReachable
-      ? `A message on its stream was lost, which broke the stream (${obstacle}).`
-      : `Its stream broke, because ${obstacle}.`,
+    breaks: `Its stream broke, because ${obstacle}.`,
     resumes: `Its watch request arrived, so the controller sends revision ${world.desired.revision}.`,
     refused: `Its watch request got no response, because ${obstacle}.`,
     expired:

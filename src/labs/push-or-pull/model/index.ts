@@ -34,8 +34,10 @@ const REVISION_BITS = 30
 /** The revision of an agent with an empty cache. It predates any retained history. */
 const NO_REVISION = -1000
 
-const setWorkers = (world: FleetWorld, strategy: number, agent: number, workers: number, now: Millis): void =>
+function setWorkers(world: FleetWorld, strategy: number, agent: number, workers: number, now: Millis): void {
   setAgentWorkers(world.fleets[strategy]!, agent, workers, world.desired.workers, world.changedAt, now)
+  if (workers === world.desired.workers) world.setbacks[strategy]![agent] = undefined
+}
 
 /** Compares an agent's workers with the desired count and corrects any difference. */
 function reconcileAgent(
@@ -50,6 +52,7 @@ function reconcileAgent(
   const same = running === desiredWorkers
   ctx.recordPart(fromUpdate ? reconcile.heard : reconcile.passed, agent)
   ctx.recordPart(same ? reconcile.same : reconcile.differs, agent, running, desiredWorkers)
+  if (fromUpdate) world.setbacks[strategy]![agent] = undefined
   if (!same) setWorkers(world, strategy, agent, desiredWorkers, ctx.now)
 }
 
@@ -122,7 +125,8 @@ function changeDesiredState(world: FleetWorld, delta: number, ctx: FleetContext)
   world.changedAt = now
   world.disturbedAt = now
   ctx.recordPart(world.controllerDown ? controller.unheard : controller.changes, workers)
-  if (!world.controllerDown) broadcastChange(world, change, ctx)
+  if (world.controllerDown) for (const setbacks of world.setbacks) setbacks.fill('down')
+  else broadcastChange(world, change, ctx)
 }
 
 type Change = Omit<Extract<FleetEvent, { type: 'retryTimer' }>, 'type'>
@@ -190,6 +194,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
     pollRequest(world, { agent }, ctx) {
       countRequest(world, PULL, ctx.now)
       if (world.controllerDown) {
+        world.setbacks[PULL]![agent] = 'down'
         ctx.recordPart(reconcile.pollLost, agent)
         return
       }
@@ -248,6 +253,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       if (streamId !== world.streamId[agent]) return
       const { desired, cachedRevision, stream } = world
       if (world.controllerDown) {
+        world.setbacks[WATCH]![agent] = 'down'
         retryWatch(world, agent, ctx)
       } else if (
         stream[agent] === DISCONNECTED &&
@@ -304,6 +310,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       ctx.recordPart(ack.workerDies, agent)
       for (const [strategy, { drifted, workers }] of world.fleets.entries()) {
         drifted[agent] = 1
+        world.setbacks[strategy]![agent] = 'workerFailure'
         setWorkers(world, strategy, agent, Math.max(0, workers[agent]! - 1), ctx.now)
       }
     },
@@ -311,6 +318,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       const agent = ctx.random.mishaps.below(world.unacked.length)
       world.disturbedAt = ctx.now
       for (const strategy of strategies.keys()) setWorkers(world, strategy, agent, 0, ctx.now)
+      for (const setbacks of world.setbacks) setbacks[agent] = 'restart'
       sendPoll(world, agent, ctx)
       world.streamId[agent]! += 1
       world.cachedWorkers[agent] = -1
@@ -325,6 +333,8 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       if (world.controllerDown) return
       world.controllerDown = true
       ctx.recordPart(controller.crashes, unacked.filter((bits) => bits !== 0).length)
+      for (const [agent, bits] of unacked.entries()) if (bits !== 0) world.setbacks[ACK]![agent] = 'down'
+      world.setbacks[WATCH]!.fill('down')
       unacked.fill(0)
       if (world.tracked.id !== undefined && world.tracked.stops.at(-1)!.parts.includes(ack.lost))
         trackAtController(world, [], 'lost its retry when the controller crashed', ctx, 'failed')

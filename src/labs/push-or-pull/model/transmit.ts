@@ -1,4 +1,4 @@
-import { type NetworkConfig, sendDatagram } from '../../../kits/network.ts'
+import { canReach, type NetworkConfig, sendDatagram } from '../../../kits/network.ts'
 import type { FleetParams } from '../params.ts'
 import { agentsPerLink, logMessage } from './message-log.ts'
 import { type FleetContext, type FleetEvent, type FleetWorld, strategies, WATCH } from './world.ts'
@@ -29,6 +29,7 @@ export function transmit(
   const due = Math.max(ctx.now + ctx.params.latency, strategy === WATCH ? world.lastDeliveryAt[agent]! : 0)
   if (strategy === WATCH && arrives) world.lastDeliveryAt[agent] = due
   if (arrives) ctx.at(due, event)
+  else world.setbacks[strategy]![agent] = canReach(world.network, from, to) ? 'loss' : 'partition'
   const link = agent / agentsPerLink(node)
   if (Number.isInteger(link))
     logMessage(

@@ -15,6 +15,9 @@ export const ACK = 1
 export const PULL = 2
 export const WATCH = 3
 
+/** What can set an agent back. `down` is the controller. */
+export type Setback = 'loss' | 'partition' | 'down' | 'workerFailure' | 'restart'
+
 /** The payload of a push command, with both the delta and the resulting worker count. */
 interface Change {
   readonly agent: number
@@ -72,6 +75,8 @@ export function createWorld({ agents }: FleetParams) {
     /** The change that the user sent, identified by its revision. */
     tracked: createTracking(),
     fleets: strategies.map(() => createFleet(agents, INITIAL_WORKERS)),
+    /** Per strategy and agent, the latest setback since the agent last caught up. Only explanations read it. */
+    setbacks: strategies.map(() => new Array<Setback | undefined>(agents).fill(undefined)),
     messageLogs: strategies.map(createMessageLog),
     /** Agents are nodes 0 to n − 1, and the controller is node n. */
     network: createNetwork(agents + 1),
