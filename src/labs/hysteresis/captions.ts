@@ -1,19 +1,18 @@
-import { formatCount, formatDuration, formatQuantity } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import { defineCaption, type Inquiry } from '../../contract/caption.ts'
-import type { DecisionEvidence } from '../../contract/lab.ts'
-import type { Numbers, RunState } from '../../contract/run-state.ts'
+import { formatCount, formatDuration, formatPercent, formatQuantity } from '../../base/units.ts'
+import { type Cause, createExplainers, type DecisionEvidence } from '../../contract/account.ts'
+import { type Caption, defineCaption } from '../../contract/caption.ts'
+import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { describeReading } from './diagrams/reading-text.ts'
 import { isSparePoolNeeded, type SwitchingEvent, type SwitchingWorld } from './model/index.ts'
-import type { params } from './params.ts'
+import { type params, userSwitchRules } from './params.ts'
 
-type SwitchingInquiry = Inquiry<typeof params, SwitchingWorld, SwitchingEvent>
 type SwitchingRunState = RunState<typeof params, SwitchingWorld>
 
-const { own: ownEdges, reading: readingEdges } = partRegistry.parts
+const { own: ownEdges, reading: readingEdges, single: singleEdges } = partRegistry.parts
 const changes = [ownEdges.turnsOn, ownEdges.turnsOff, ownEdges.confirmsOn, ownEdges.confirmsOff]
+const comparisonChanges = [singleEdges.rises, singleEdges.falls]
 
 /** The switch flaps if it changes at least `FLAPPING_CHANGES` times within this many readings. One outlier causes two. */
 const FLAPPING_READINGS = 20
@@ -58,7 +57,9 @@ const pool = defineCaption(
 )
 
 /** Reports whether the user's switch is in the correct state and how often each switch has changed. */
-export function caption({ latest, params, world: { loop, own, single } }: SwitchingRunState): Caption {
+export function caption(run: SwitchingRunState): Caption {
+  const { latest, params } = run
+  const { loop, own, single } = run.world
   const { changeCount, consecutiveBreaches, on } = own.switch
   const totals = { changes: changeCount, singleChanges: single.switch.changeCount }
   const states = recentHistoryRows(loop, FLAPPING_READINGS + 1).map((at) => loop.history.own[at])
@@ -66,41 +67,52 @@ export function caption({ latest, params, world: { loop, own, single } }: Switch
   if (recentChanges >= FLAPPING_CHANGES) return flapping({ ...totals, recentChanges }, latest(...changes))
   const isNeeded = isSparePoolNeeded(params)
   const wasMisled = on !== isNeeded && !own.late && changeCount > 0
-  const event =
-    wasMisled || (on && isNeeded && changeCount > 0)
-      ? latest(...changes)
-      : latest(readingEdges.between, readingEdges.tooFew, readingEdges.tooSoon, readingEdges.done)
+  const reading = latest(readingEdges.between, readingEdges.tooFew, readingEdges.tooSoon, readingEdges.done)
+  const hasSwitched = wasMisled || (on && isNeeded && changeCount > 0)
+  // A switch that is right reports the changes that it avoided.
+  const isBetter = on === isNeeded && totals.singleChanges > changeCount
+  const avoided = isBetter ? findRecent(run, FLAPPING_READINGS * CONTROL_PERIOD, ...comparisonChanges) : undefined
+  const event = avoided ?? (hasSwitched ? latest(...changes) : reading)
   return pool({ ...totals, isOn: on, isNeeded, isPending: consecutiveBreaches > 0, wasMisled }, event)
 }
 
-/** Compares the reading that the switch acted on with its threshold, and with the true utilization. */
-export function account({ occurrence, params, world }: SwitchingInquiry): string | undefined {
-  const truth = `Utilization is ${percent(params.level)}, and the pool is really needed above ${percent(params.threshold)}.`
-  if (!occurrence) return `${truth} The switch has not had a reading yet.`
-  if (Object.values<number>(partRegistry.parts.single).includes(occurrence.part)) return undefined
-  const { high, low } = world.rule
-  const rule =
-    high === low
-      ? `The switch sees only noisy readings, and compares them with ${percent(high)}.`
-      : `The switch sees only noisy readings. It turns on at its upper threshold of ${percent(high)}, ` +
-        `and off at its lower one of ${percent(low)}.`
-  return `${truth} ${rule} ${describeReading(world, params)}`
+const { defineEvent, explainCaption } = createExplainers<typeof params, SwitchingWorld, SwitchingEvent>()
+
+/** Offers what made the latest readings differ from the true utilization as causes. */
+function listErrors({ now, params, world: { lastOutlier, loop } }: SwitchingRunState): Cause<typeof params>[] {
+  const reading = percent(loop.history.reading[recentHistoryRows(loop, 1)[0]!]!)
+  const outlier = { blames: [{ act: 'wild' }], text: `An outlier added ${percent(lastOutlier.points)} to one reading.` }
+  const text = `Noise turned a true utilization of ${percent(params.level)} into a reading of ${reading}.`
+  return [
+    ...(now - lastOutlier.at < FLAPPING_READINGS * CONTROL_PERIOD ? [outlier] : []),
+    ...(params.noise > 0 && lastOutlier.at !== now ? [{ blames: [{ setting: 'noise', harmless: 0 }], text } as const] : []),
+  ]
 }
 
-const shown = new Set<number>(Object.values({ ...partRegistry.parts.own, ...partRegistry.parts.single }))
+const evidence = (_: unknown, { world: { loop } }: SwitchingRunState): DecisionEvidence => ({
+  title: 'Recent readings. Green means that the spare pool was actually needed.',
+  items: recentHistoryRows(loop, 10).map((at) => ({
+    label: formatPercent(loop.history.reading[at]!),
+    tone: loop.history.needed[at] === 1 ? 'fine' : 'idle',
+    event: loop.history.event[at]!,
+  })),
+})
 
-/** Lists the readings that led to a state change. */
-export function evidence(part: number, { world: { loop } }: SwitchingRunState): DecisionEvidence | undefined {
-  if (!shown.has(part)) return undefined
-  return {
-    title: 'Recent readings. Green means that the spare pool was actually needed.',
-    items: recentHistoryRows(loop, 10).map((at) => ({
-      label: formatQuantity(Math.round(loop.history.reading[at]! * 100) / 100, 'share'),
-      tone: loop.history.needed[at] === 1 ? 'fine' : 'idle',
-      event: loop.history.event[at]!,
-    })),
-  }
-}
+export const explanations = [
+  explainCaption(pool, ({ isOn, isNeeded }, inquiry) => {
+    if (!inquiry.occurrence) return { rule: 'The switch has not had a reading yet.' }
+    const { high, low } = userSwitchRules(inquiry.present.params)
+    const wait = isOn ? `on until readings fall below ${percent(low)}` : `off until readings rise above ${percent(high)}`
+    const isChange = [...changes, ...comparisonChanges].some((part) => part === inquiry.occurrence?.part)
+    return {
+      causes: isChange ? listErrors(inquiry) : [],
+      rule: describeReading(inquiry.world, inquiry.params),
+      present: isOn === isNeeded ? undefined : `The pool stays ${wait}.`,
+    }
+  }),
+  defineEvent([...changes, ...comparisonChanges], { account: (_, run) => ({ causes: listErrors(run) }), evidence }),
+  defineEvent([ownEdges.asksOn, ownEdges.asksOff, ownEdges.staysOff, ownEdges.staysOn], { evidence }),
+]
 
 /** Describes an event for the log. */
 export const describeEvent = (event: SwitchingEvent): string | undefined =>

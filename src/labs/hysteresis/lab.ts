@@ -1,7 +1,7 @@
 import { defineLab } from '../../contract/lab.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
-import { account, caption, describeEvent, evidence } from './captions.ts'
+import { caption, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -42,8 +42,7 @@ export const hysteresis = defineLab({
   dials: ['level', 'noise'],
   sampleInterval: CONTROL_PERIOD,
   caption,
-  account,
-  evidence,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

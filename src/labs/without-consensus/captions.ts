@@ -1,9 +1,10 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
-import { type CaptionTone, defineCaption, hasKind, type Inquiry, joinCaptions } from '../../contract/caption.ts'
+import { type Account, createExplainers } from '../../contract/account.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { describeReplicaEvent } from '../../kits/replicas/observability.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import { PRIMARY_COUNT } from './model/quorum.ts'
 import {
   evaluateStrategy,
   ITEM_COUNT,
@@ -29,7 +30,6 @@ const soldBy: Readonly<Record<string, string>> = {
 /** The name of a shop: A, B, C … */
 export const shopName = (shop: number): string => String.fromCharCode(65 + shop)
 
-type ShopInquiry = Inquiry<typeof params, ShopWorld, ShopEvent>
 type ShopRunState = RunState<typeof params, ShopWorld>
 
 /** From this rate on, message loss delays gossip noticeably. */
@@ -112,7 +112,7 @@ export function caption(run: ShopRunState): Caption {
 function describeStaleness({ latest, params, world }: ShopRunState): Caption | undefined {
   if (params.shared !== 'tickets' || selectedStrategy(params) !== optimisticStrategy(params)) return undefined
   if (world.wasPartitioned) return partitioned({}, latest(line.cuts))
-  const loss = params.loss >= HEAVY_LOSS ? latest(replica.lost) : undefined
+  const loss = params.loss >= HEAVY_LOSS && world.replicas.network.lost > 0 ? latest(replica.lost) : undefined
   if (loss) return lossy({}, loss)
   return selectedResult(world, params).incorrect > 0 ? oversold({}) : undefined
 }
@@ -143,55 +143,55 @@ function describeResults({ latest, params, world }: ShopRunState): Caption {
     return likes({ ...results, isEverywhere: localValues.every((value) => value === good) }, decision)
   const most = Math.max(...localValues.filter((value) => !Number.isNaN(value)))
   const shop = shopName(Math.max(0, localValues.indexOf(most)))
-  return sale({ ...results, stock, most: Math.max(0, most), way, shop }, bad > 0 ? latest(buyer.oversells) : decision)
+  return sale({ ...results, stock, most: Math.max(0, most), way, shop }, (bad > 0 && latest(buyer.oversells, replica.oversells)) || decision)
 }
 
-/** Tells what a shop did not know, or could not reach, when it decided. */
-export function account({ caption: asked, occurrence, params, world }: ShopInquiry): string | undefined {
-  const shop = `shop ${shopName((occurrence?.values['shop'] ?? 1) - 1)}`
-  const lost = params.loss > 0 ? `, and ${formatQuantity(params.loss, 'share')} of it is lost` : ''
-  const delay = world.wasPartitioned
-    ? 'The partition keeps gossip from crossing to the other side.'
-    : `Shops learn of each other’s updates only by gossip, every ${formatDuration(params.gossipEvery)}${lost}.`
-  const { sold, left = 0 } = occurrence?.values ?? {}
-  if (hasKind(asked, 'basket'))
-    return `${delay} Last-writer-wins then keeps only one shop’s basket, and set union brings removed items back.`
-  if (hasKind(asked, 'likes') && selectedStrategy(params) === 'overwrite')
-    return `${delay} Two shops can raise the same old count, and last-writer-wins keeps only one of the results.`
-  switch (occurrence?.part) {
-    case buyer.oversells:
-      return (
-        `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, ` +
-        `but the replica of ${shop} still showed ${formatNumber(left)} left, so it sold ticket ${sold}.`
-      )
-    case replica.oversells:
-      return (
-        `${delay} All ${formatCount(params.stock, 'tickets')} had been sold, ` +
-        `but the replica of ${shop} still showed some, so it sold another.`
-      )
-    case replica.lost:
-    case line.cuts:
-      return `${delay} Each shop keeps deciding from a replica that lacks the others’ latest updates.`
-    case buyer.rightNo:
-      return (
-        `Each shop may sell only its own quota, and ${shop} had none left. ` +
-        (world.wasPartitioned
-          ? 'The partition keeps it from getting quota from the other side.'
-          : 'It rejects buyers until another shop hands over some of its own.')
-      )
-    case buyer.answersOld:
-      return (
-        `The read waited for ${params.readAnswers} of the price’s three replicas, ` +
-        'and none of those that responded had received the latest write.'
-      )
-    case buyer.answersNo:
-      return 'Too few of the price’s three replicas were reachable for a quorum, so the request was rejected.'
-    case undefined:
-      return 'No request has been decided yet.'
-    default:
-      return undefined
+const { defineEvent, explainCaption } = createExplainers<typeof params, ShopWorld, ShopEvent>()
+
+/** Offers each fault that has stopped messages in this sale as a cause, the most frequent first. */
+function explain({ world }: ShopRunState, rule: string | undefined): Account<typeof params> {
+  const { closedShop, loss, partition } = world.stoppedBy
+  const stopped = [
+    { count: partition, blames: [{ act: 'cut' }], text: 'A partition kept the two sides from reaching each other.' },
+    { count: closedShop, blames: [{ act: 'crash' }], text: 'The other shops could not reach a closed one.' },
+    { count: loss, blames: [{ setting: 'loss', harmless: 0 }], text: `The network lost ${formatCount(loss, 'messages')}.` },
+  ] as const
+  return {
+    causes: stopped.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count),
+    rule,
+    present: partition > 0 && !world.wasPartitioned ? 'The partition has since healed.' : undefined,
   }
 }
+
+const MAJORITY_RULE = 'A shop accepts a request only if it reaches more than half of the shops.'
+
+const describeGossip = ({ params }: ShopRunState): string =>
+  `Each shop decides from its own replica, and gossips with one peer every ${formatDuration(params.gossipEvery)}`
+
+/** Every caption totals the results so far, so each is explained from the present. */
+export const explanations = [
+  explainCaption(sale, ({ bad, way }, { present }) => {
+    if (way === 'majority') return explain(present, MAJORITY_RULE)
+    if (way === 'rights') return explain(present, 'A shop sells only its own quota, and rejects buyers until a peer hands over more.')
+    return explain(present, `${describeGossip(present)}${bad > 0 ? ', so some had missed sales and sold on' : ''}.`)
+  }),
+  explainCaption(likes, (_, { present }) => {
+    const way = selectedStrategy(present.params)
+    const lww = 'Two shops can raise the same old count, and last-writer-wins keeps only one of the results.'
+    return explain(present, way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : `${describeGossip(present)}.`)
+  }),
+  explainCaption(basket, (_, { present }) =>
+    explain(present, 'In a merge, last-writer-wins keeps only one shop’s basket, and set union brings removed items back.'),
+  ),
+  explainCaption(price, (_, { present }) => {
+    const { readAnswers, writeAnswers } = present.params
+    const overlap = readAnswers + writeAnswers > PRIMARY_COUNT ? '' : ', so a read can miss the latest write'
+    return explain(present, `A read needs ${readAnswers} of the price’s three replicas and a write needs ${writeAnswers}${overlap}.`)
+  }),
+  defineEvent([buyer.oversells, replica.oversells, buyer.answersNo], {
+    account: (_, inquiry) => explain(inquiry, undefined),
+  }),
+]
 
 /** Describes an event for the log. */
 export function describeEvent(event: ShopEvent): string | undefined {

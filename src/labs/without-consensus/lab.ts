@@ -1,6 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
-import { account, caption, describeEvent } from './captions.ts'
+import { caption, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams, overviewDiagram } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -55,7 +55,7 @@ export const withoutConsensus = defineLab({
   dials: ['rate', 'loss'],
   sampleInterval: 100,
   caption,
-  account,
+  explanations,
   presets,
   warnings,
   loadTools: async () => (await import('./tools.ts')).tools,

@@ -63,7 +63,7 @@ const own = defineMachine({
       label: 'above',
       description: 'The reading is above the upper threshold, so the switch turns on immediately.',
       rule: '{utilization} > {limit}',
-      message: 'Your switch turned on: {utilization} is above {limit}',
+      message: 'Your switch turned on: {utilization} was above {limit}',
       tone: 'fine',
     },
     turnsOff: {
@@ -72,7 +72,7 @@ const own = defineMachine({
       label: 'below',
       description: 'The reading is below the lower threshold, so the switch turns off immediately.',
       rule: '{utilization} < {limit}',
-      message: 'Your switch turned off: {utilization} is below {limit}',
+      message: 'Your switch turned off: {utilization} was below {limit}',
       tone: 'idle',
     },
     asksOn: { from: 'off', to: 'rising', label: 'above', description: pendingDescription, quiet: true },

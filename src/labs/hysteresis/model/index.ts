@@ -39,6 +39,8 @@ const createWorld = (params: SwitchingParams, now: Millis) => ({
   own: createScoredSwitch(),
   /** Outlier offset to add to the next reading. */
   outlier: 0,
+  /** When a reading last contained an outlier, and its size. */
+  lastOutlier: { at: NaN, points: 0 },
   /** Time up to which the statistics have been accumulated. */
   at: now,
   /** The settings and result of the last reading, for the invariant checks. */
@@ -111,6 +113,7 @@ const loop = defineControlLoop<SwitchingWorld, SwitchingContext>({
     const { params } = ctx
     const { history } = world.loop
     count(world, params, ctx.now)
+    if (world.outlier !== 0) world.lastOutlier = { at: ctx.now, points: world.outlier }
     world.outlier = 0
     // Clamp the noisy reading to 0–100%.
     history.reading[at] = Math.min(1, Math.max(0, history.reading[at]!))

@@ -2,6 +2,7 @@ import { formatCount, formatNumber, nodeLetter } from '../../../base/units.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { canReach } from '../model/quorum.ts'
 import {
+  findDropReason,
   localValue,
   optimisticStrategy,
   type ReplicationStrategy,
@@ -35,7 +36,7 @@ export function describeReplication(move: ShopMove): MoveDetails {
     before,
     key,
     params: values,
-    values: { peer = 1 },
+    values: { peer = 1, shop = 1 },
     world,
   } = move
   const way = optimisticStrategy(values)
@@ -46,7 +47,7 @@ export function describeReplication(move: ShopMove): MoveDetails {
     accepts: `Its replica showed ${earlier}, so it accepted the request without asking anyone.`,
     rejects: `Its replica shows ${now}.`,
     oversells: `Its replica showed ${earlier}, but all ${formatNumber(values.stock)} had been sold.`,
-    lost: `Its gossip to ${other} ${world.wasPartitioned ? 'did not cross the partition or was lost' : 'was lost'}.`,
+    lost: `Its gossip to ${other} ${findDropReason(world, shop - 1, peer - 1) === 'loss' ? 'was lost' : 'was blocked by the partition'}.`,
     merges: merged,
     takes: merged,
     tells: `It sends its state to ${other}, a random peer.`,

@@ -24,6 +24,7 @@ import {
   createWorld,
   demandWeights,
   evaluateRun,
+  findDropReason,
   ITEM_COUNT,
   isDeepEqual,
   localValue,
@@ -66,6 +67,7 @@ const kit: ReplicaKit<ShopWorld, ShopContext> = new ReplicaKit<ShopWorld, ShopCo
 const prices = new QuorumKit<ShopWorld, ShopContext>((world, outcome, sloppy, ctx, readFrom) => {
   const { buyers, tracked } = world
   if (!sloppy && tracked.id !== undefined && readFrom === tracked.stops[0]!.at) trackPriceRead(world, outcome, ctx)
+  if (outcome === 'refused') world.stoppedBy[world.replicas.partitioned ? 'partition' : 'closedShop'] += 1
   // The flowchart shows the outcomes of the strict quorum, plus stale reads from either quorum type.
   if (outcome === 'stale') ctx.recordPart(buyer.answersOld, buyers)
   else if (!sloppy) ctx.recordPart(outcome === 'refused' ? buyer.answersNo : buyer.answersYes, buyers)
@@ -223,8 +225,8 @@ function sendTrackedRequest(world: ShopWorld, ctx: ShopContext): void {
 function startNextSale(world: ShopWorld, event: ShopEvent, ctx: ShopContext): void {
   for (const strategy of strategiesByDataType[ctx.params.shared])
     world.earlierSales[strategy] = evaluateRun(world, strategy, ctx.params)
-  const { accepted, convergenceTime, pendingRequest, rejected, states } = createWorld(ctx.params)
-  Object.assign(world, { accepted, convergenceTime, pendingRequest, rejected, states })
+  const { accepted, convergenceTime, pendingRequest, rejected, states, stoppedBy } = createWorld(ctx.params)
+  Object.assign(world, { accepted, convergenceTime, pendingRequest, rejected, states, stoppedBy })
   world.sale += 1
   world.earlierQuotaRequests = world.quotaRequests
   trackAtShop(world, ctx, [], 'had not reached every shop when the sale ended', 'caution')
@@ -234,8 +236,9 @@ function startNextSale(world: ShopWorld, event: ShopEvent, ctx: ShopContext): vo
 function sendGossip(world: ShopWorld, from: number, to: number, isResponse: boolean, ctx: ShopContext): void {
   const event = { type: 'gossip', from, to, copy: world.states[from]!, isResponse, sale: world.sale } as const
   const kind = isResponse ? traced.gossipResponse : traced.gossip
-  if (sendMessage(world.replicas, ctx, event, from, to, kind, ctx.random.travel) === 0)
-    ctx.recordPart(replica.lost, from + 1, to + 1)
+  if (sendMessage(world.replicas, ctx, event, from, to, kind, ctx.random.travel) > 0) return
+  world.stoppedBy[findDropReason(world, from, to)] += 1
+  ctx.recordPart(replica.lost, from + 1, to + 1)
 }
 
 /** Requests quota from the reachable shop with the largest known quota. */
@@ -322,7 +325,11 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       else serveBuyer(world, shop, ctx)
     },
     gossip(world, { isResponse, copy, from, sale, to }, ctx) {
-      if (sale !== world.sale || !isRunning(world.replicas, to)) return
+      if (sale !== world.sale) return
+      if (!isRunning(world.replicas, to)) {
+        world.stoppedBy.closedShop += 1
+        return
+      }
       ctx.recordPart(isResponse ? meet.takes : meet.merges, to + 1, from + 1)
       ctx.recordPart(replica.merges, to + 1, from + 1)
       mergeReceived(world, to, copy, ctx)

@@ -8,6 +8,7 @@ import {
 import { counterValue, type GCounter, merge as mergeCounters } from '../../../engines/crdt/counter.ts'
 import { createORSet, hasElement, merge as mergeSets, type ORSet } from '../../../engines/crdt/or-set.ts'
 import { type LWWRegister, merge as mergeRegisters } from '../../../engines/crdt/register.ts'
+import { canConnect } from '../../../kits/network.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 import { createReplicas } from '../../../kits/replicas/nodes.ts'
 import { createTracking } from '../../../kits/tracking.ts'
@@ -149,6 +150,8 @@ export function createWorld(params: ShopParams) {
     rateGeneration: 0,
     gossipGeneration: 0,
     buyers: 0,
+    /** The gossip messages and price requests of the current sale that each fault has stopped. */
+    stoppedBy: { partition: 0, closedShop: 0, loss: 0 },
     /** Counts the finished sales. Messages of an earlier sale are ignored. */
     sale: 0,
     /** The results of the finished sales, per strategy. */
@@ -229,6 +232,10 @@ export function evaluateRun(world: ShopWorld, strategy: ReplicationStrategy, par
     forgotten: earlier.forgotten + (overwrites ? world.accepted.overwrite - counted : 0),
   }
 }
+
+/** Returns why the network dropped a message that was just sent. */
+export const findDropReason = ({ replicas }: ShopWorld, from: number, to: number): 'loss' | 'partition' =>
+  canConnect(replicas.network, from, to) ? 'loss' : 'partition'
 
 /** Whether this shop can reach a majority of all shops, including itself. */
 export const canReachMajority = ({ states, replicas: all }: ShopWorld, shop: number): boolean =>
