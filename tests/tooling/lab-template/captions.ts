@@ -1,10 +1,11 @@
 import { formatCount, formatDuration, formatNumber } from '../../../src/base/units.ts'
-import { type Caption, defineCaption, type Inquiry } from '../../../src/contract/caption.ts'
+import { createExplainers } from '../../../src/contract/account.ts'
+import { type Caption, defineCaption } from '../../../src/contract/caption.ts'
 import type { Numbers, RunState } from '../../../src/contract/run-state.ts'
 import { isRecentFailure } from '../../../src/kits/failure-notice.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { BulkheadEvent, BulkheadWorld } from './model/world.ts'
-import type { params } from './params.ts'
+import { params } from './params.ts'
 
 const { fills, frees } = partRegistry.parts.machine
 
@@ -30,14 +31,29 @@ export function caption({ last, latest, now, params: values, world }: RunState<t
   return wasFull ? limiting({ limit, rejected: world.rejected }, latest(fills)) : available({ limit })
 }
 
-/** Tells Why how the load fills the bulkhead. The user's action is put before it. */
-export function account({ params: values }: Inquiry<typeof params, BulkheadWorld, BulkheadEvent>): string {
-  const { limit, rate, serviceTime } = values
-  return (
-    `At ${formatNumber(rate)} per second and ${formatDuration(serviceTime)} each, the mean number of requests in flight ` +
-    `would be ${formatNumber((rate * serviceTime) / 1000)}. The bulkhead admits ${formatNumber(limit)} at once.`
-  )
-}
+const { defineEvent, explainCaption } = createExplainers<typeof params, BulkheadWorld, BulkheadEvent>()
+
+/** What Why says. It finds the user's actions by replay, and puts them first. */
+export const explanations = [
+  // `values` has the names that the part declares in `numbers`. The second argument is the run just after the event.
+  defineEvent([fills], {
+    account: ({ values: { inFlight } }, { params: { limit, serviceTime }, present }) => ({
+      // Why tells a cause only if a replay without what it blames loses most of the effect.
+      causes: [
+        {
+          blames: [{ setting: 'serviceTime', harmless: params.serviceTime.default }],
+          text: `New requests stayed in flight for ${formatDuration(serviceTime)}.`,
+        },
+      ],
+      rule: `The bulkhead filled with ${formatCount(inFlight, 'requests')} in flight, and its limit was ${formatNumber(limit)}.`,
+      present: present.world.state === 'full' ? undefined : 'It has room again now.',
+    }),
+  }),
+  // A caption without an event needs an account of its own.
+  explainCaption(available, ({ limit }) => ({
+    rule: `The bulkhead rejects a request only while it has ${formatCount(limit, 'requests')} in flight.`,
+  })),
+]
 
 const eventDescriptions = { arrival: 'A request arrived', burst: 'A burst arrived', completion: 'A request completed' }
 

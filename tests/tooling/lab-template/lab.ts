@@ -1,6 +1,6 @@
 import { defineLab } from '../../../src/contract/lab.ts'
 import { acts } from './acts.ts'
-import { account, caption, describeEvent } from './captions.ts'
+import { caption, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -34,7 +34,7 @@ export const templateLab = defineLab({
   dials: ['rate', 'serviceTime'],
   sampleInterval: 100,
   caption,
-  account,
+  explanations,
   presets,
   loadTools: async () => (await import('./tools.ts')).tools,
   loadChallenges: async () => (await import('./course/challenges.ts')).challenges,

@@ -17,7 +17,7 @@ export const machine = defineMachine({
       description: 'Concurrency reaches the limit.',
       numbers: ['inFlight'],
       rule: '{inFlight} ≥ {limit}',
-      message: 'The bulkhead is full with {inFlight} in flight.',
+      message: 'The bulkhead became full with {inFlight} in flight.',
       reason: 'Requests in flight rose to {inFlight}, and the limit is {limit}.',
     },
     frees: {
@@ -27,7 +27,7 @@ export const machine = defineMachine({
       description: 'Concurrency falls below the limit.',
       numbers: ['inFlight'],
       rule: '{inFlight} < {limit}',
-      message: 'The bulkhead is available with {inFlight} in flight.',
+      message: 'The bulkhead became available with {inFlight} in flight.',
       reason: 'Requests in flight fell to {inFlight}, below the limit of {limit}.',
     },
   },
