@@ -103,12 +103,15 @@ class Replays {
     // A replay that does not reach the effect proves nothing.
     if ((samples.at(-1)?.time ?? -1) < position.time) return REMAINS
     const replayed = isLater ? samples : [{ ...actual[0]!, captions: 0 }, ...samples]
-    const recent = actual.findLastIndex(({ time }) => time < position.time - PERIOD.recent * this.#second)
+    const since = position.time - PERIOD.recent * this.#second
+    const recent = actual.findLastIndex(({ time }, index) => index === 0 || time < since)
+    const asked = actual.findIndex(({ time }) => time >= position.time)
     const last = replayed.length - 1
     const shareOf = (amount: 'captions' | 'parts'): number => {
-      const since = (from: number): number =>
-        (replayed[last]![amount] - replayed[from]![amount]) / (actual[last]![amount] - actual[from]![amount])
-      return since(0) <= MAX_REMAINING.past ? since(Math.max(0, recent)) : 1
+      const between = (from: number, to: number): number =>
+        (replayed[to]![amount] - replayed[from]![amount]) / (actual[to]![amount] - actual[from]![amount])
+      // An action that only prolongs the effect beyond the question has not caused it.
+      return between(0, last) <= MAX_REMAINING.past ? Math.max(between(recent, last), between(recent, asked)) : 1
     }
     const [captions, parts] = [shareOf('captions'), shareOf('parts')]
     const share = Math.min(...[captions, parts, 1].filter(Number.isFinite))

@@ -129,7 +129,11 @@ function listPeriod(source: MomentSource, incidents: readonly Incident[], from: 
   const isWithin = ({ position }: { readonly position: Position }): boolean =>
     comparePositions(from, position) <= 0 && comparePositions(position, to) < 0
   const conditions = incidents.flatMap((incident) => incident.conditions).filter(isWithin)
-  const reported = new Set(conditions.flatMap(({ caption: { event } }) => (event && !event.isStandIn ? event.part : [])))
+  const reported = new Set(
+    conditions
+      .flatMap(({ caption: { event } }) => (event && !event.isStandIn ? event.part : []))
+      .filter((part) => source.lab.partRegistry.texts[part]!.tone !== 'fine'),
+  )
   const events = listEvents(source, source.log.series.filter(isWithin), reported)
   const onset = incidents.map(({ conditions: [first] }) => first!).find(isWithin)
   const isTold = events.some(({ part }) => part === source.lab.partRegistry.names[onset?.caption.event?.part ?? -1])
