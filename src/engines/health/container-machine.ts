@@ -39,7 +39,7 @@ export const containerMachine = defineMachine({
       reason: 'A new process starts after waiting {waited}, with a restart count of {restarts}',
       numbers: ['container', 'restarts', 'waited:ms', 'wait:ms'],
       rule: 'waited {waited} ≥ backoff {wait}; restart count: {restarts}',
-      message: 'Container {container} starts (restart count: {restarts})',
+      message: 'Container {container} started (restart count: {restarts})',
       tone: 'plain',
     },
     startsUp: {
@@ -62,7 +62,7 @@ export const containerMachine = defineMachine({
       reason: 'No readiness probe holds it back, so it gets traffic',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'no readiness probe, or enough successes in a row',
-      message: 'Container {container} is ready and gets traffic',
+      message: 'Container {container} became ready and began to get traffic',
       tone: 'fine',
     },
     unreadies: {
@@ -75,7 +75,7 @@ export const containerMachine = defineMachine({
       reason: 'Its readiness probe failed {inRow} times in a row, and the threshold is {needed}',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-      message: 'Container {container} is taken out of rotation: {inRow} readiness failures in a row',
+      message: 'Container {container} became NotReady after {inRow} failures of its readiness probe',
       tone: 'refused',
     },
     startupKills: {
@@ -86,7 +86,7 @@ export const containerMachine = defineMachine({
       reason: 'Its startup probe failed {inRow} times in a row, and the threshold is {needed}',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-      message: 'Container {container} is killed: its startup probe failed {inRow} times',
+      message: 'Container {container} was killed after {inRow} failures of its startup probe',
       tone: 'failed',
     },
     livenessKills: {
@@ -97,7 +97,7 @@ export const containerMachine = defineMachine({
       reason: 'Its liveness probe failed {inRow} times in a row, and the threshold is {needed}',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-      message: 'Container {container} is killed: {inRow} liveness failures in a row',
+      message: 'Container {container} was killed after {inRow} failures of its liveness probe',
       tone: 'failed',
     },
     crashes: {
@@ -108,7 +108,7 @@ export const containerMachine = defineMachine({
       reason: 'Its process crashed after {ran}, and its restart backoff is {wait}',
       numbers: ['container', 'ran:ms', 'wait:ms'],
       rule: 'restart backoff: {wait}; uptime: {ran}',
-      message: 'Container {container} crashed after {ran} and restarts in {wait}',
+      message: 'Container {container} crashed after {ran}, with a restart backoff of {wait}',
       tone: 'failed',
     },
     stops: {
@@ -119,7 +119,7 @@ export const containerMachine = defineMachine({
       reason: 'The killed process exited, and its restart backoff is {wait}',
       numbers: ['container', 'ran:ms', 'wait:ms'],
       rule: 'restart backoff: {wait}; uptime: {ran}',
-      message: 'Container {container} stopped and restarts in {wait}',
+      message: 'Container {container} stopped, with a restart backoff of {wait}',
       tone: 'idle',
     },
   },

@@ -145,7 +145,9 @@ test('the Why panel names the deciding metric', () => {
     memoryAtRest: 0.8,
     memoryPerRequest: 0,
   })
-  const evidence = autoscaling.evidence?.(autoscaling.partRegistry.parts.hpa.applies, runState(run))
+  const { applies } = autoscaling.partRegistry.parts.hpa
+  const explanation = autoscaling.explanations!.find(({ parts }) => parts?.includes(applies))!
+  const evidence = explanation.evidence!(undefined as never, runState(run))
   expect(evidence?.items.map(({ label }) => label)).toEqual(['memory 80%'])
 })
 

@@ -92,7 +92,7 @@ export const decisionEdges = {
     description: 'The instance count is already at its minimum or maximum.',
     numbers: ['evaluation', 'current', 'wanted:instances'],
     rule: 'limit is {current}, {wanted} recommended',
-    message: 'Cannot scale to {wanted}: the limit is {current}',
+    message: 'Could not scale to {wanted}: the limit was {current}',
     tone: 'idle',
   },
   applies: {
@@ -102,7 +102,7 @@ export const decisionEdges = {
     description: 'The autoscaler updates the desired instance count.',
     numbers: ['evaluation', 'current', 'desired:instances'],
     rule: 'from {current} to {desired}',
-    message: 'Scaling from {current} to {desired}',
+    message: 'Scaled from {current} to {desired}',
     tone: 'fine',
   },
   corrects: {

@@ -21,11 +21,15 @@ function requestRates(world: FeedbackWorld): Highlight {
 
 function describeRequest({
   key,
+  now,
   params: values,
   values: { attempt = 1, rejected, timedOut },
+  world,
 }: Move<typeof params, FeedbackWorld>): MoveDetails {
   // A throttled request is never sent, so it gets no number.
   if (key === 'holds') return { actor: 'A request', object: 'clients' }
+  if (key === 'fails')
+    return { object: 'service', reason: world.rejectedAt === now ? 'The queue was full.' : 'The service returned an error.' }
   if (key !== 'leaves') return { object: 'service' }
   const failure = timedOut
     ? `got no response within ${formatDuration(values.timeout)}`

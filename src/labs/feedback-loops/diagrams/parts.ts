@@ -74,7 +74,7 @@ const call = defineFlow({
       shape: 'end',
       tone: 'fine',
     },
-    late: { label: 'Retry?', description: 'The attempt failed or timed out.', shape: 'question' },
+    late: { label: 'Retry?', description: 'The attempt failed or timed out.', shape: 'question', endsStep: true, outcome: 'Failed attempt (retry?)' },
     lost: { label: 'Failed', description: 'The user gets no successful response.', shape: 'end', tone: 'failed' },
   },
   each: { numbers: ['call'], quiet: true },

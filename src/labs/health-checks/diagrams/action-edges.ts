@@ -56,7 +56,7 @@ export const actionEdges = {
     reason: 'Its probe succeeded {inRow} times in a row, and the threshold is {needed}',
     numbers: run,
     rule: 'consecutive successes {inRow} ≥ success threshold {needed}',
-    message: 'Replica {replica} is in rotation: {inRow} successes in a row',
+    message: 'Replica {replica} came into rotation after {inRow} successful probes in a row',
     tone: 'fine',
   },
   takesOut: {
@@ -67,7 +67,7 @@ export const actionEdges = {
     reason: 'Its readiness check failed {inRow} times in a row, and the threshold is {needed}',
     numbers: run,
     rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-    message: 'Replica {replica} is out of rotation: {inRow} failures in a row',
+    message: 'Replica {replica} left the rotation after {inRow} failed probes in a row',
     tone: 'refused',
   },
   kills: {
@@ -78,7 +78,7 @@ export const actionEdges = {
     reason: 'Its liveness or startup probe failed {inRow} times in a row, and the threshold is {needed}',
     numbers: run,
     rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-    message: 'Replica {replica} is restarted: {inRow} failures in a row',
+    message: 'Replica {replica} was killed for a restart after {inRow} failed probes in a row',
     tone: 'failed',
   },
   ejects: {
@@ -89,7 +89,7 @@ export const actionEdges = {
     reason: 'It failed {errors} requests in a row, so outlier detection ejects it',
     numbers: ['answer', 'replica', 'errors', 'ejected'],
     rule: 'consecutive errors {errors} ≥ {outlierErrors}; ejected replicas in this service: {ejected}',
-    message: 'Replica {replica} is ejected: {errors} failed requests in a row',
+    message: 'Replica {replica} was ejected after {errors} failed requests in a row',
     tone: 'refused',
   },
   returns: {
@@ -100,7 +100,7 @@ export const actionEdges = {
     reason: 'Its ejection has ended',
     numbers: ['answer', 'replica', 'ejected'],
     rule: 'replicas still ejected in this service: {ejected}',
-    message: 'Replica {replica} is no longer ejected',
+    message: 'The ejection of replica {replica} ended',
     tone: 'fine',
   },
   panics: {
@@ -114,7 +114,7 @@ export const actionEdges = {
     decides: true,
     numbers: ['answer', 'available', 'hosts'],
     rule: 'available {available} < {panicThreshold} of {hosts}',
-    message: 'Panic: {available} of {hosts} replicas of a service are available, so all get traffic',
+    message: 'A service with {available} of {hosts} available entered panic mode, and sent traffic to all of them',
     tone: 'caution',
   },
   calms: {
@@ -126,7 +126,7 @@ export const actionEdges = {
     decides: true,
     numbers: ['answer', 'available', 'hosts'],
     rule: 'available {available} ≥ {panicThreshold} or 5/7 of {hosts}',
-    message: 'Panic mode ended: {available} of {hosts} replicas of a service are available',
+    message: 'A service with {available} of {hosts} available left panic mode',
     tone: 'fine',
   },
 } as const satisfies Readonly<Record<string, FlowEdge<ResponseNode>>>

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
+import { Session } from '../../src/worker/session.ts'
+
+async function open(id: string, path: string) {
+  const lab = (await loadLab(id))!
+  const link = readLink(`#/${id}/${path}`, [lab])
+  if (link.kind !== 'lab' || link.errors.length > 0) throw new Error(`Invalid link: ${path}`)
+  const session = new Session([lab], () => 0)
+  session.handle({ id: 0, kind: 'open', ...link.shared })
+  return session
+}
+
+test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: RegExp }]>([
+  ['health-checks', 'play?acts=5000:hang;6100:dbDown&at=16000', { why: /database was down/, never: /hung/ }],
+  ['health-checks', 'play?acts=1000:probeLoss=0.01;3000:hang&at=9000', { why: /hung/, never: /dropped/ }],
+  ['autoscaling', 'play?acts=50000:rate=1500;62000:cooldownUp=120000&at=150000', { why: /cooldown of 2 min/ }],
+  ['autoscaling', 'play?acts=50000:heavier=3&at=54000', { why: /480\/s against a capacity of 250\/s/ }],
+  [
+    'autoscaling',
+    'play?policy=hpa&hpaOnMemory=true&hpaMemory=0.8&memoryAtRest=0.9&rate=5&maxInstances=6&at=600000',
+    { caption: /6 instances, the maximum.*idle pod’s memory of 90% exceeds the target of 80%/, why: /idle pod’s memory of 90%/ },
+  ],
+  [
+    'autoscaling',
+    'play?acts=40000:minInstances=7;41000:minInstances=2&at=42000',
+    { caption: /outside the limits\*\* of 7 to 20/, why: /limits/, never: /forecast/ },
+  ],
+  ['feedback-loops', 'play?acts=4100:pause&at=7100', { why: /queue holds/, never: /does no work/ }],
+  ['feedback-loops', 'play?room=50&errors=0.01&acts=4100:arrivalRate=600&at=9000', { why: /rejects attempts/, never: /errors|not overload/ }],
+  ['oscillation', 'play?acts=30100:delay=2000&at=60100', { why: /Metrics were 2 s old.*now has 0 instances, and the load needs 100/ }],
+  ['cascading-timeouts', 'play?acts=1000:slowShare=0.01;5000:errorShare=0.4&at=12000', { why: /error/, never: /[Ss]low/ }],
+  ['hierarchical-control', 'play?acts=3000:cutAll;3500:lease=15&at=8000', { why: /lease of 3 s/, never: /15 s/ }],
+  ['hierarchical-control', 'play?acts=2500:loss=0.01;3000:crowd=8,rate=100&at=9000', { why: /cells together wanted/, never: /lost/ }],
+  ['deployment-controller', 'play?acts=40100:newErrors=0.2&at=60100', { why: /rolled back after 2 failed checks/ }],
+])('%s/%s names only what was recorded', async (id, path, expected) => {
+  const { caption, why } = (await open(id, path)).handle({ id: 0, kind: 'why' })
+  const answer = why!.account!.join(' ')
+  expect(answer).toMatch(expected.why)
+  if (expected.caption) expect(caption.text).toMatch(expected.caption)
+  if (expected.never) expect(`${caption.text} ${answer}`).not.toMatch(expected.never)
+})
+
+test('the caption of a retry storm and its Why count the same attempts', async () => {
+  const session = await open('feedback-loops', 'play?acts=4100:arrivalRate=400&at=10000')
+  const { caption, why } = session.handle({ id: 0, kind: 'why' })
+  const { attempts, retries } = caption.figures as Record<string, number>
+  expect(why!.account!.join(' ')).toContain(`New requests alone came at ${attempts! - retries!}/s`)
+})
