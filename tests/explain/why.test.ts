@@ -2,25 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { markHarm } from '../../src/app/charts/harm.ts'
 import { getMainStateMachine, stateLabel } from '../../src/app/charts/tones.ts'
 import { formatApart } from '../../src/base/units.ts'
-import type { AnyLab } from '../../src/contract/lab.ts'
-import type { PlannedAct } from '../../src/contract/preset.ts'
 import { formatStepResult } from '../../src/contract/step.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
-import { hysteresis } from '../../src/labs/hysteresis/lab.ts'
-import { presetScenario } from '../../src/scenario/scenario.ts'
-import { Session } from '../../src/worker/session.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
+import { askWhy, openPlay } from './play.ts'
 
-function openPlay(lab: AnyLab, acts: readonly PlannedAct[], time: number, set = {}): Session {
-  const session = new Session([lab], () => 0)
-  const play = presetScenario(lab, 'play')
-  const scenario = { ...play, params: { ...play.params, ...set }, acts }
-  session.handle({ id: 0, kind: 'open', scenario, position: { time, event: Infinity } })
-  return session
-}
-
-const askWhy = (session: Session) => session.handle({ id: 0, kind: 'why' }).why!
 const slowDown = { at: 2000, set: { serviceTime: 5000 } }
 
 describe('Why', () => {
@@ -34,7 +22,7 @@ describe('Why', () => {
 
   test('names both of two actions if each is enough', () => {
     const acts = [slowDown, { at: 3000, set: { rate: 100 } }]
-    expect(askWhy(openPlay(templateLab, acts, 20_000, { limit: 8 })).causalActs).toEqual([0, 1])
+    expect(askWhy(openPlay(templateLab, acts, 20_000, { limit: 8 })).causalActs?.toSorted()).toEqual([0, 1])
   })
 
   test('finds a setting that was changed more events ago than it replays', () => {
@@ -43,41 +31,37 @@ describe('Why', () => {
     expect(why.causalActs).toEqual([0])
   })
 
-  test('recalls the harm of an action that is over', () => {
-    const acts = [{ at: 2300, do: 'burst' }]
-    const [action, harm] = askWhy(openPlay(templateLab, acts, 20_000, { rate: 1, limit: 4 })).account!
-    expect(action).toMatch(/^You pressed/)
-    expect(harm).toMatch(/^The result, at 00:0[2-5].*has rejected \d+ requests/)
-  })
-
-  test('recalls a fault that the user has reverted, with the account of that time', () => {
+  test('explains only the present once a fault is over', () => {
     const acts = [
       { at: 2000, do: 'kill' },
       { at: 8000, do: 'heal' },
     ]
-    expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).account!.join(' ')).toMatch(
-      /^You pressed “Take backend down”\. The result, at .*The backend was down.* That has passed\./,
-    )
+    expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).causalActs).not.toContain(0)
   })
 
-  test('adds what the user’s action is doing to the run, if a step’s reason does not say', () => {
-    const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
-    session.handle({ id: 0, kind: 'transition', budget: Infinity })
-    expect(askWhy(session).account!.join(' ')).toMatch(/allows probes\. In the run as a whole: The backend was down/)
+  test('does not blame an action that follows the caption’s event', () => {
+    const acts = [
+      { at: 3500, do: 'crash' },
+      { at: 6200, do: 'pause' },
+    ]
+    const { causalActs, taken } = askWhy(openPlay(distributedLock, acts, 6300))
+    expect([taken!.position.time < 6200, causalActs]).toEqual([true, [0]])
+  })
+
+  test('tells the first cause that a replay confirms, and not one that is merely present', () => {
+    const causes = [
+      { blames: [{ setting: 'rate', harmless: 9 }], text: 'The rate is high.' },
+      { blames: [{ setting: 'serviceTime', harmless: 10 }], text: 'Requests are slow.' },
+    ]
+    const explanations = [{ kind: 'limiting', account: () => ({ causes, rule: 'It is full.' }) }]
+    const why = askWhy(openPlay({ ...templateLab, explanations }, [], 20_000, { rate: 10, serviceTime: 5000, limit: 4 }))
+    expect([why.account, why.blames]).toEqual([['Requests are slow.', 'It is full.'], causes[1]!.blames])
   })
 
   test('gives a step’s title between the action and the reason, which can call the actor “it”', () => {
-    const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
+    const session = openPlay({ ...circuitBreaker, explanations: [] }, [{ at: 2000, do: 'kill' }], 7000)
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
-    expect(askWhy(session).account!.join(' ')).toContain(
-      'That led to this step. Open → Half-open. The recovery timeout',
-    )
-  })
-
-  test('does not quote a sentence about past harm that it also says about the present', () => {
-    const account = askWhy(openPlay(hysteresis, [{ at: 3000, set: { noise: 0.12 } }], 31_800)).account!.join(' ')
-    expect(account).toContain('That has passed.')
-    expect(account.match(/The switch sees only noisy readings/g)).toHaveLength(1)
+    expect(askWhy(session).account!.join(' ')).toContain('down”. Open → Half-open. The recovery timeout')
   })
 
   test('does not ascribe a scheduled act to the user', () => {
@@ -107,15 +91,14 @@ describe('Why', () => {
 })
 
 test('Next transition passes over repeats of a path, and counts them', () => {
-  const session = openPlay(circuitBreaker, [{ at: 5000, set: { connectionErrors: 1 } }], 1000)
+  const session = openPlay(circuitBreaker, [], 1000, { connectionErrors: 0.03 })
   const flow = circuitBreaker.diagrams.find(({ key }) => circuitBreaker.partRegistry.diagrams[key]?.kind === 'flow')!
   const next = () =>
     session.handle({ id: 0, kind: 'transition', diagram: { key: flow.key, compact: false }, budget: Infinity }).step!
   const first = next()
   const second = next()
   expect(second.arrows).not.toEqual(first.arrows)
-  expect(second.position.time).toBeGreaterThanOrEqual(5000)
-  expect(second.skipped!.count).toBeGreaterThan(5)
+  expect(second.skipped!.count).toBeGreaterThan(1)
   expect(second.skipped!.of).toBe(formatStepResult(first))
 })
 

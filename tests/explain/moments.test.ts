@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
+import type { Session } from '../../src/worker/session.ts'
+import { askWhy, openPlay } from './play.ts'
+
+const outage = [
+  { at: 2000, do: 'kill' },
+  { at: 30_000, do: 'heal' },
+]
+const pause = [{ at: 3000, do: 'pause' }]
+const momentsOf = (session: Session) => askWhy(session).moments!
+const textOf = (session: Session) => momentsOf(session).map(({ text }) => text).join('\n')
+
+test('an outage is told from the action to the recovery, with its repeats folded', () => {
+  const moments = momentsOf(openPlay(circuitBreaker, outage, 50_000))
+  expect(moments[0]).toMatchObject({ kind: 'action', text: 'You pressed “Take backend down”.' })
+  expect(moments.filter(({ part }) => part === 'machine.opens')).toHaveLength(1)
+  expect(moments.filter(({ part }) => part === 'machine.reopens').map(({ text }) => text)).toEqual([
+    expect.stringMatching(/\(the first of \d\)\.$/),
+    ...moments.filter(({ part, position }) => part === 'machine.reopens' && position.time > 30_000).map(({ text }) => text),
+  ])
+  expect(moments.filter(({ kind }) => kind === 'recovery').map(({ position }) => position.time > 30_000)).toEqual([true])
+  expect(moments.length).toBeLessThanOrEqual(12)
+})
+
+test('a healthy run has no moments, although its lock changes hands', () => {
+  expect(momentsOf(openPlay(distributedLock, [], 30_000))).toEqual([])
+})
+
+test('a drag is one action, and a later change starts from its end', () => {
+  const acts = [0.2, 0.5, 0.9].map((connectionErrors, index) => ({ at: 2000 + 300 * index, set: { connectionErrors } }))
+  const moments = momentsOf(openPlay(circuitBreaker, [...acts, { at: 9000, set: { connectionErrors: 0.1 } }], 10_000))
+  expect(moments.filter(({ kind }) => kind === 'action').map(({ text }) => text)).toEqual([
+    'You raised “Connection errors” from 0% to 90%.',
+    'You lowered “Connection errors” from 90% to 10%.',
+  ])
+})
+
+test('an event is told with the settings that applied then', () => {
+  const opening = (later: object) =>
+    momentsOf(openPlay(circuitBreaker, [outage[0]!, { at: 8000, set: later }], 9000)).find(({ part }) => part === 'machine.opens')!
+  expect(opening({ failuresToOpen: 9 }).text).toBe(opening({ arrivalRate: 9 }).text)
+})
+
+test('harm that lasts less than half a second is left out', () => {
+  const brief = (length: number) => ({
+    ...circuitBreaker,
+    caption: ({ now }) => ({ kind: 'any', text: 'It is bad.', tone: now >= 2000 && now < 2000 + length ? 'failed' : 'fine' }),
+  })
+  expect(textOf(openPlay(brief(300), [], 10_000))).toBe('')
+  expect(momentsOf(openPlay(brief(900), [], 10_000)).map(({ kind }) => kind)).toEqual(['harm', 'recovery'])
+})
+
+test('a broken invariant always counts', () => {
+  const lab = { ...circuitBreaker, invariants: [{ key: 'early', label: 'It is early', holds: (_w, _p, now) => now < 2000 }] }
+  expect(textOf(openPlay(lab, [], 5000))).toBe('The invariant “It is early” was violated.')
+})
+
+test('the list is the same after a rewind, a live action and in JSON', async () => {
+  const linked = momentsOf(openPlay(distributedLock, pause, 20_000))
+  const live = openPlay(distributedLock, [], 9000)
+  const go = (time: number) => live.handle({ id: 0, kind: 'go', to: { time, event: Infinity }, budget: Infinity })
+  go(3000)
+  live.handle({ id: 0, kind: 'act', act: { do: 'pause' } })
+  go(20_000)
+  go(1000)
+  expect(momentsOf(live)).toEqual(linked)
+  const { stdout } = await runSimCommand('--lab distributed-lock --preset play --act 3s:pause --until 20s --json'.split(' '))
+  expect(JSON.parse(stdout).moments).toEqual(linked.map(({ position, text }) => ({ at: position.time, text })))
+})
+
+test('stepping stops at every moment in both directions, also at a rejected write, which has no arrow', () => {
+  const wanted = momentsOf(openPlay(distributedLock, pause, 20_000))
+  expect(wanted.map(({ part }) => part)).toContain('storage.rejects')
+  const session = openPlay(distributedLock, pause, 2900)
+  const walk = (back: boolean, isDone: (time: number) => boolean) => {
+    const stops = [session.handle({ id: 0, kind: 'transition', back, budget: Infinity })]
+    while (!isDone(stops.at(-1)!.position.time)) stops.push(session.handle({ id: 0, kind: 'transition', back, budget: Infinity }))
+    return stops
+  }
+  for (const stops of [walk(false, (time) => time > 18_000), walk(true, (time) => time < 3000)]) {
+    expect(stops.map(({ position }) => position)).toEqual(expect.arrayContaining(wanted.map(({ position }) => position)))
+    expect(stops.find(({ moment }) => moment?.part === 'storage.rejects')?.moment?.text).toContain('rejected')
+  }
+})
+
+test('pressing a moment goes there, and Why explains its event', () => {
+  const session = openPlay(distributedLock, pause, 20_000)
+  const moment = momentsOf(session).find(({ part }) => part === 'storage.rejects')!
+  expect(session.handle({ id: 0, kind: 'moment', moment, budget: Infinity }).position).toEqual(moment.position)
+  expect(askWhy(session)).toMatchObject({ part: 'storage.rejects', subject: { moment }, causalActs: [0] })
+})

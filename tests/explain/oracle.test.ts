@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { gossip } from '../../src/labs/gossip/lab.ts'
+import { healthChecks } from '../../src/labs/health-checks/lab.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
+import { ask, testBlames } from '../contract/explaining/oracle.ts'
+
+test('the oracle rejects 1% message loss as the cause of a slow node’s false death', () => {
+  const visit = { name: '', scenario: presetScenario(gossip, 'flapping'), time: 48_500 }
+  const { caption, why } = ask(gossip, visit)
+  expect([...testBlames(gossip, visit, caption, { ...why, blames: [{ setting: 'loss', harmless: 0 }] })]).toEqual([
+    expect.stringMatching(/remains without .*loss/),
+  ])
+  expect([...testBlames(gossip, visit, caption, why)]).toEqual([])
+})
+
+test('the oracle rejects one hung pod as the cause of a database outage', () => {
+  const acts = [
+    { at: 5000, do: 'hang' },
+    { at: 6100, do: 'dbDown' },
+  ]
+  const visit = { name: '', scenario: { ...presetScenario(healthChecks, 'play'), acts }, time: 16_000 }
+  const { caption, why } = ask(healthChecks, visit)
+  expect([...testBlames(healthChecks, visit, caption, { causalActs: [0] })].join()).toMatch(/remains without .*hang/)
+  expect([...testBlames(healthChecks, visit, caption, why)]).toEqual([])
+})
