@@ -9,6 +9,8 @@ export interface PartText {
   readonly description: string
   /** Names of up to four recorded values, in the order in which the model passes them to `recordPart`. */
   readonly numbers?: readonly string[]
+  /** Formats the values that identify something, by value name: 4 becomes "orders-2". */
+  readonly names?: Readonly<Record<string, (value: number) => string>>
   /** The guard shown in Why, with `{name}` for values and parameters: "{failures} ≥ {failuresToOpen}". */
   readonly rule?: string
   /** The sentence after a step's title, with the value that decided it and `{name}` like `rule`. Defaults to `message`. */

@@ -108,7 +108,8 @@ export const formatParams = (params: Params, values: ParamValues): Record<string
 export function formatPartValues(part: PartText, numbers: ArrayLike<number>, at: number): Record<string, string> {
   const entries = (part.numbers ?? []).map((declared, i) => {
     const { name, unit } = parseValueDeclaration(declared)
-    return [name, formatQuantity(numbers[at + i] ?? NaN, unit)]
+    const value = numbers[at + i] ?? NaN
+    return [name, part.names?.[name]?.(value) ?? formatQuantity(value, unit)]
   })
   return Object.fromEntries(entries) as Record<string, string>
 }
