@@ -99,7 +99,13 @@ export const explanations = [
     }),
   }),
   defineEvent([backend.failsTrial, breaker.failsTrial, backend.panics], {
-    account: ({ values }, inquiry) => blame('Attempts failed', listPoolReasons(inquiry, values.backend), inquiry),
+    account: ({ part, values }, inquiry) => ({
+      ...blame('Attempts failed', listPoolReasons(inquiry, values.backend), inquiry),
+      rule:
+        part === backend.panics
+          ? `Too few backends were left for the panic threshold, so the ejected backend ${values.backend} got traffic.`
+          : `The probe of backend ${values.backend} failed, so it was ejected for another recovery timeout.`,
+    }),
   }),
   defineEvent([users.slows], { account: (_, inquiry) => blame('Requests were slow', listPoolReasons(inquiry), inquiry) }),
   defineEvent([...Object.values(gates), ...Object.values(tries)], {

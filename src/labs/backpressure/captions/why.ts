@@ -70,6 +70,11 @@ const explainCredit = (inquiry: PressureInquiry) => ({
   rule: `Each producer may have ${formatCount(inquiry.present.params.prefetch, 'items')} outstanding, and then waits for credit.`,
 })
 
+const explainLoss = (inquiry: PressureInquiry) => ({
+  ...blameBacklog(inquiry),
+  rule: `An item was lost: ${inquiry.tell(inquiry.occurrence!).replace(/^./, (first) => first.toLowerCase())}`,
+})
+
 const explainUnbounded = (_: unknown, inquiry: PressureInquiry) => ({
   ...blameBacklog(inquiry),
   rule: 'The queue has no limit, so it keeps every item that has not been served.',
@@ -88,7 +93,7 @@ const summarizeEpisode = (_: unknown, { world, params: values }: PressureRunStat
 ]
 
 export const explanations = [
-  explainCaption(justLost, (_, inquiry) => blameBacklog(inquiry)),
+  explainCaption(justLost, (_, inquiry) => explainLoss(inquiry)),
   explainCaption(unbounded, explainUnbounded),
   explainCaption(outOfMemory, explainUnbounded),
   explainCaption(onCredit, (_, inquiry) => explainCredit(inquiry)),
@@ -129,7 +134,7 @@ export const explanations = [
       rule: `Items waited at least ${formatDuration(inquiry.params.target)} for a whole interval of ${formatDuration(inquiry.params.interval)}, so CoDel dropped the oldest.`,
     }),
   }),
-  defineEvent([flow.tooLate, flow.givesUp], { account: (_, inquiry) => blameBacklog(inquiry) }),
+  defineEvent([flow.tooLate, flow.givesUp], { account: (_, inquiry) => explainLoss(inquiry) }),
   defineEvent([machine.presses, machine.fillsUp], { followUpStats: summarizeEpisode }),
   defineEvent([machine.presses, machine.fillsUp, machine.drops, machine.blocks, flow.loses], {
     evidence(_, { world: { recent } }) {

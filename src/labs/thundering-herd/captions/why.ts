@@ -94,7 +94,12 @@ export const explanations = [
     },
   }),
   defineEvent([entry.drops, entry.dropsStale], { account: (_, inquiry) => ({ present: describeRefill(inquiry) }) }),
-  defineEvent([read.fails, read.givesUp], { account: (_, inquiry) => blame('Reads failed', inquiry, inquiry) }),
+  defineEvent([read.fails, read.givesUp], {
+    account: ({ values }, inquiry) => ({
+      ...blame('Reads got no new value', inquiry, inquiry),
+      rule: `Read ${formatNumber(values.read)} depended on a refresh that gave it no value.`,
+    }),
+  }),
   defineEvent([read.storesOutdated], {
     account: ({ values }) => ({
       causes: [{ blames: [{ act: 'write' }], text: 'A write changed the data while a query was running.' }],
