@@ -24,7 +24,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'circuit-breaker',
     'play?acts=3000:kill&at=4200',
-    { caption: /down\*\*, but no call has timed out/, why: /backend was down.*times out, after 1\.5 s/, never: /succeeded/ },
+    {
+      caption: /down\*\*, but no call has timed out/,
+      why: /backend was down.*times out, after 1\.5 s/,
+      never: /succeeded/,
+    },
   ],
   [
     'circuit-breaker',
@@ -41,7 +45,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?focus=distributed&acts=3000:cut;5000:mend&at=6000',
     { caption: /failed closed/, why: /server is up again/, never: /reached the \*\*limit/ },
   ],
-  ['rate-limiting', 'racing?code=correct&clock=gateway&at=6500', { why: /read the count before others had updated it/ }],
+  [
+    'rate-limiting',
+    'racing?code=correct&clock=gateway&at=6500',
+    { why: /read the count before others had updated it/ },
+  ],
   [
     'backpressure',
     'play?acts=3000:stop;8000:capacity=6&at=12000',

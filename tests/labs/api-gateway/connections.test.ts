@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { MAX_CAPTION_LENGTH } from '../../../src/contract/caption.ts'
 import { defaults } from '../../../src/contract/param.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
 import type { GatewayWorld } from '../../../src/labs/api-gateway/model/world.ts'
 import type { GatewayParams } from '../../../src/labs/api-gateway/params/index.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
 
 type Settings = Partial<GatewayParams>

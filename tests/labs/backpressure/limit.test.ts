@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { formatStepTitle } from '../../../src/contract/step.ts'
+import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import { listOtherBranches } from '../../../src/labs/backpressure/diagrams/credit-flow.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'
-import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import { findFalseComparisons } from '../../contract/explaining/comparisons.ts'
 import { listSteps } from '../../contract/explaining/steps.ts'
 
@@ -58,9 +58,7 @@ test('Why, the picture and the Without switch name a limit that causes the losse
   const session = new Session([backpressure as never], () => 0)
   session.handle({ id: 0, kind: 'open', scenario: { ...opening, params }, position: { time: 3000, event: Infinity } })
   const { why, view } = session.handle({ id: 0, kind: 'why', view: backpressure.views![0]!.key })
-  expect(why?.account?.join(' ')).toContain(
-    'the concurrency limit let only 8 of the 32 consumers work',
-  )
+  expect(why?.account?.join(' ')).toContain('the concurrency limit let only 8 of the 32 consumers work')
   expect(view).toMatchObject({ data: { serviceRate: 20 } })
   expect(backpressure.play!.without!.label(params as never)).toBe('Without backpressure and the limit')
 })

@@ -1,5 +1,5 @@
-import { selectExplanations } from '../../../src/contract/account.ts'
 import { describe, expect, test } from 'vitest'
+import { selectExplanations } from '../../../src/contract/account.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { machineLabels } from '../../../src/labs/circuit-breaker/diagrams/index.ts'

@@ -1,5 +1,5 @@
-import { selectExplanations } from '../../../src/contract/account.ts'
 import { expect, test } from 'vitest'
+import { selectExplanations } from '../../../src/contract/account.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { probes } from '../../../src/labs/rate-limiting/probes.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { startRun } from '../../contract/running.ts'
 
 test.each([

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { trafficShaper } from '../../../src/labs/traffic-shaper/lab.ts'
 import { model } from '../../../src/labs/traffic-shaper/model/index.ts'
 import type { ShaperParams } from '../../../src/labs/traffic-shaper/params.ts'
 import { totalThroughput } from '../../../src/labs/traffic-shaper/probes.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { runnerOf } from '../runner.ts'
 import { withTools } from '../with-tools.ts'
 

@@ -7,7 +7,12 @@ import { countQueuedAttempts, type GatewayRunState } from './causes.ts'
 
 type GatewayReason = Reason<typeof params>
 
-const conditions = { fails: 'returned 500', silent: 'did not respond', refuses: 'refused connections', slow: 'was slow' }
+const conditions = {
+  fails: 'returned 500',
+  silent: 'did not respond',
+  refuses: 'refused connections',
+  slow: 'was slow',
+}
 
 const floods = { noisy: 'one user sent', forged: 'forged tokens came in', accounts: 'many accounts sent' } as const
 
@@ -16,21 +21,28 @@ export function listFloods({ params: values, world }: GatewayRunState, isShared:
   const senders = new Set([...Object.values(world.recent).flat(), ...world.open].map((request) => request?.sender))
   const seen = (['noisy', 'forged', 'accounts'] as const).filter((who) => isShared && senders.has(who))
   return [
-    ...seen.map((who): GatewayReason => ({
-      clause: `${floods[who]} a flood`,
-      blames: [{ setting: `${who}Rate`, harmless: 0 }],
-      ended: 'The flood has since stopped.',
-    })),
+    ...seen.map(
+      (who): GatewayReason => ({
+        clause: `${floods[who]} a flood`,
+        blames: [{ setting: `${who}Rate`, harmless: 0 }],
+        ended: 'The flood has since stopped.',
+      }),
+    ),
     {
       clause: `users sent ${formatQuantity(values.arrivalRate, '/s')}`,
-      blames: [{ setting: 'arrivalRate', harmless: values.arrivalRate / 10 }, { setting: 'pageLoad', harmless: 1 }],
+      blames: [
+        { setting: 'arrivalRate', harmless: values.arrivalRate / 10 },
+        { setting: 'pageLoad', harmless: 1 },
+      ],
     },
   ]
 }
 
 function describeOverload({ params: values, world }: GatewayRunState): GatewayReason {
   const capacity = (values.backends * values.workers * 1000) / values.serviceTime
-  const admitted = Math.round(recentRate(world, ({ arrived, responses }) => arrived - responses.limited - responses.denied))
+  const admitted = Math.round(
+    recentRate(world, ({ arrived, responses }) => arrived - responses.limited - responses.denied),
+  )
   return {
     clause:
       admitted > capacity
@@ -49,9 +61,16 @@ function describeObstacle(run: GatewayRunState, obstacle: Obstacle, backend: num
     case 'overload':
       return describeOverload(run)
     case 'flaky':
-      return { clause: 'connections failed at random', blames: [{ setting: 'flaky', harmless: 0 }], ended: 'The connection errors have since stopped.' }
+      return {
+        clause: 'connections failed at random',
+        blames: [{ setting: 'flaky', harmless: 0 }],
+        ended: 'The connection errors have since stopped.',
+      }
     case 'crash':
-      return { clause: 'a poison request crashed backends', blames: [{ act: 'poison' }, { setting: 'poisonEvery', harmless: 0 }] }
+      return {
+        clause: 'a poison request crashed backends',
+        blames: [{ act: 'poison' }, { setting: 'poisonEvery', harmless: 0 }],
+      }
     case 'late':
       return {
         clause: 'the backends needed longer than the timeout',

@@ -69,7 +69,10 @@ export const explanations = [
       const request = findRequest(inquiry.world, values.request)
       const stage = request?.steps.find(({ result }) => result === 'over')?.gate
       const isShared = stage !== 'user' || request?.sender !== 'user'
-      return { ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry), rule: describeLimit(inquiry.world, stage) }
+      return {
+        ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry),
+        rule: describeLimit(inquiry.world, stage),
+      }
     },
   }),
   defineEvent([gates.overloaded], {
@@ -107,7 +110,9 @@ export const explanations = [
           : `The probe of backend ${values.backend} failed, so it was ejected for another recovery timeout.`,
     }),
   }),
-  defineEvent([users.slows], { account: (_, inquiry) => blame('Requests were slow', listPoolReasons(inquiry), inquiry) }),
+  defineEvent([users.slows], {
+    account: (_, inquiry) => blame('Requests were slow', listPoolReasons(inquiry), inquiry),
+  }),
   defineEvent([...Object.values(gates), ...Object.values(tries)], {
     evidence: ({ part }, { world }) =>
       toEvidence(

@@ -16,13 +16,7 @@ import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import {
-  effectiveCapacity,
-  isCompliant,
-  serviceRateOf,
-  totalBaseRate,
-  totalSlowdown,
-} from '../model/config.ts'
+import { effectiveCapacity, isCompliant, serviceRateOf, totalBaseRate, totalSlowdown } from '../model/config.ts'
 import { keepsConsumersIdle } from '../model/limit.ts'
 import { rateAt } from '../model/producers.ts'
 import { type FullReason, type PressureWorld, totalLost } from '../model/world.ts'
@@ -32,7 +26,16 @@ type PressureRunState = RunState<typeof params, PressureWorld>
 
 const { codel, flow, inbound, machine, outbound } = partRegistry.parts
 
-const losses = [flow.loses, flow.givesUp, flow.tooLate, inbound.loses, inbound.tooMany, inbound.overloaded, outbound.tooMany, outbound.overloaded]
+const losses = [
+  flow.loses,
+  flow.givesUp,
+  flow.tooLate,
+  inbound.loses,
+  inbound.tooMany,
+  inbound.overloaded,
+  outbound.tooMany,
+  outbound.overloaded,
+]
 
 /** A shorter wait changes with every item, too quickly to be read. */
 const NOTABLE_WAIT: Millis = 1000

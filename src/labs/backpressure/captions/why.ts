@@ -36,15 +36,17 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
       clause: `the concurrency limit let only ${currentLimit(world.limiter, world.limit)} of the ${values.consumers} ${who} work`,
       blames: [{ setting: 'limiter', harmless: 'none' }],
     },
-    values.system === 'outbound' && offered > values.networkRate && {
-      clause: `the network carried only ${perSecond(values.networkRate)}`,
-      blames: [{ setting: 'networkRate', harmless: 2 * offered }],
-    },
-    totalSlowdown(values) > 1 && offered >= usual / totalSlowdown(values) && {
-      clause: `the slowed ${who} could serve only ${perSecond(usual / totalSlowdown(values))}`,
-      blames: [running, { setting: 'slowdown', harmless: 1 }],
-      ended,
-    },
+    values.system === 'outbound' &&
+      offered > values.networkRate && {
+        clause: `the network carried only ${perSecond(values.networkRate)}`,
+        blames: [{ setting: 'networkRate', harmless: 2 * offered }],
+      },
+    totalSlowdown(values) > 1 &&
+      offered >= usual / totalSlowdown(values) && {
+        clause: `the slowed ${who} could serve only ${perSecond(usual / totalSlowdown(values))}`,
+        blames: [running, { setting: 'slowdown', harmless: 1 }],
+        ended,
+      },
     offered >= usual && {
       clause: `the producers offered ${perSecond(offered)}, and the ${who} can serve ${perSecond(usual)}`,
       blames: [
@@ -61,8 +63,15 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
 function blameBacklog(inquiry: PressureInquiry) {
   const { caption, findEvent, present } = inquiry
   const lasting = caption ? listBottlenecks(present) : []
-  const burst = findEvent(({ type }) => type === 'burst') && { clause: 'a burst arrived at once', blames: [{ act: 'burst' }] }
-  return blameReasons('Items piled up', [...(lasting.length > 0 ? lasting : listBottlenecks(inquiry)), burst], present.params)
+  const burst = findEvent(({ type }) => type === 'burst') && {
+    clause: 'a burst arrived at once',
+    blames: [{ act: 'burst' }],
+  }
+  return blameReasons(
+    'Items piled up',
+    [...(lasting.length > 0 ? lasting : listBottlenecks(inquiry)), burst],
+    present.params,
+  )
 }
 
 const explainCredit = (inquiry: PressureInquiry) => ({
@@ -80,7 +89,12 @@ const explainUnbounded = (_: unknown, inquiry: PressureInquiry) => ({
   rule: 'The queue has no limit, so it keeps every item that has not been served.',
 })
 
-const overflowEffects = { block: 'block their producers', dropOldest: 'displace the oldest', reject: 'are rejected', codel: 'are rejected' }
+const overflowEffects = {
+  block: 'block their producers',
+  dropOldest: 'displace the oldest',
+  reject: 'are rejected',
+  codel: 'are rejected',
+}
 
 /** Maximum number of items shown as evidence. */
 const MAX = 20

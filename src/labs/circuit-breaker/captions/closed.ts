@@ -151,7 +151,8 @@ function describeClosing(run: BreakerRunState): Caption | undefined {
   const event = findRecent(run, CAPTION_DURATION, machine.closes, machine.presumes, machine.resets)
   if (!event) return undefined
   if (event.part === machine.resets) return reset({ closedAt: event.time }, event)
-  if (event.part === machine.presumes) return presumed({ ...run.numbers(machine.presumes), closedAt: event.time }, event)
+  if (event.part === machine.presumes)
+    return presumed({ ...run.numbers(machine.presumes), closedAt: event.time }, event)
   const { recovery } = run.world.milestones
   return recovered({ ...run.numbers(machine.closes), recovery: recovery === NEVER ? undefined : recovery }, event)
 }

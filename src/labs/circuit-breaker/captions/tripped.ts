@@ -169,7 +169,11 @@ export function trippedCaption(run: BreakerRunState): Caption {
   const { deadline, sentAt } = world.requests.calls
   if (probe !== undefined && now - sentAt[probe]! > overdueAge(values.serviceTime))
     return probeHangs(
-      { probeAge: now - sentAt[probe]!, probeTimeout: deadline[probe]! - sentAt[probe]!, isUp: values.backend === 'up' },
+      {
+        probeAge: now - sentAt[probe]!,
+        probeTimeout: deadline[probe]! - sentAt[probe]!,
+        isUp: values.backend === 'up',
+      },
       latest(machine.probe, flow.firstProbe, flow.permitted),
     )
   const isByRate = config.halfOpenPolicy === 'rate'

@@ -63,7 +63,9 @@ function blame(effect: string, obstacles: readonly number[], { params: values, p
 
 function describeChange({ present, world }: BreakerInquiry): string | undefined {
   const { state } = present.world.audit
-  return state === world.audit.state ? undefined : `The breaker is now ${breakerMachine.states[state]!.label.toLowerCase()}.`
+  return state === world.audit.state
+    ? undefined
+    : `The breaker is now ${breakerMachine.states[state]!.label.toLowerCase()}.`
 }
 
 /** Blames what the results behind a transition met, and says if the breaker or the backend has changed since. */
@@ -76,7 +78,12 @@ function explainTransition(effect: string, results: number, inquiry: BreakerInqu
 const MAX = 20
 
 /** Lists the latest results. One that both failed and was slow is shown according to the rule that tripped. */
-const listResults = ({ history }: BreakerWorld, max: number, probes = false, bySlow = false): DecisionEvidence['items'] =>
+const listResults = (
+  { history }: BreakerWorld,
+  max: number,
+  probes = false,
+  bySlow = false,
+): DecisionEvidence['items'] =>
   recentResultSlots(history, Math.min(max, MAX), probes)
     .reverse()
     .map((slot) => {
@@ -97,7 +104,10 @@ function summarizeOpen({ event }: Occurrence<never>, { world }: BreakerRunState)
   const hasReopened = milestones.opened > event
   return [
     ...(hasReopened ? [['Reopened at', formatTimestamp(breaker.since)] as const] : []),
-    [`Calls rejected${hasReopened ? ' since reopening' : ''}`, formatNumber(audit.rejected - milestones.rejectedBefore)],
+    [
+      `Calls rejected${hasReopened ? ' since reopening' : ''}`,
+      formatNumber(audit.rejected - milestones.rejectedBefore),
+    ],
     ['Recovery timeout expires at', formatTimestamp(openUntil(breaker, config))],
   ]
 }
@@ -105,14 +115,16 @@ function summarizeOpen({ event }: Occurrence<never>, { world }: BreakerRunState)
 export const explanations = [
   explainCaption(closed, (_, { present: { world } }) => ({
     rule: 'A closed breaker allows every call, and counts its result only when it ends.',
-    present: world.audit.inFlight > 0 ? `It is waiting for ${formatCount(world.audit.inFlight, 'results')}.` : undefined,
+    present:
+      world.audit.inFlight > 0 ? `It is waiting for ${formatCount(world.audit.inFlight, 'results')}.` : undefined,
   })),
   explainCaption(unanswered, (_, inquiry) => ({
     ...blame('Calls got no response', [DOWN], inquiry),
     rule: `The breaker learns of such a failure only when the call times out, after ${formatDuration(inquiry.params.callTimeout)}.`,
   })),
   explainCaption(tolerating, ({ among, bad, isSlow, lacking, tripCount }, inquiry) => {
-    const rest = lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : `opens at ${tripCount}`
+    const rest =
+      lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : `opens at ${tripCount}`
     const obstacles = rankObstacles(inquiry.present.world, bad > 0 ? among : RECENT_CALLS)
     return {
       ...blame(isSlow ? 'Calls were slow' : 'Calls failed', obstacles, inquiry),
@@ -142,7 +154,12 @@ export const explanations = [
       explainTransition(part === machine.opens ? 'Calls failed' : 'Calls were slow', values.seen, inquiry),
     evidence({ part }, { world }) {
       const { usesWindow, window, windowCalls } = world.config
-      const items = listResults(world, usesWindow && window === 'calls' ? windowCalls : MAX, false, part !== machine.opens)
+      const items = listResults(
+        world,
+        usesWindow && window === 'calls' ? windowCalls : MAX,
+        false,
+        part !== machine.opens,
+      )
       return { title: `The last ${items.length} completed calls when the threshold was checked.`, items }
     },
     followUpStats: summarizeOpen,
@@ -171,7 +188,9 @@ export const explanations = [
     evidence: (_, { world }) => ({ title: 'The most recently completed calls.', items: listResults(world, 8) }),
   }),
   defineEvent([flow.fails], {
-    followUpStats: (_, { world }) => [['Current consecutive failures', formatNumber(world.history.consecutiveFailures)]],
+    followUpStats: (_, { world }) => [
+      ['Current consecutive failures', formatNumber(world.history.consecutiveFailures)],
+    ],
   }),
   defineEvent([threads.overflows], {
     account: (_, { params: { sectionTime } }) => ({

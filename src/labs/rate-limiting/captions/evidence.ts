@@ -25,7 +25,11 @@ function listDecided(run: LimiterRunState, lane: number, span: Millis, limit: st
   if (slots.length === 0) return undefined
   return {
     title: `Up to ${MAX} calls from the last ${formatQuantity(span, 'ms')}, the time that ${limit} takes to refill.`,
-    items: slots.map((at) => ({ label: formatNumber(call[at]!), tone: admitted[at]! & (1 << lane) ? 'fine' : 'failed', event: event[at]! })),
+    items: slots.map((at) => ({
+      label: formatNumber(call[at]!),
+      tone: admitted[at]! & (1 << lane) ? 'fine' : 'failed',
+      event: event[at]!,
+    })),
   }
 }
 
@@ -44,7 +48,8 @@ const countDecisions = ({ world: { totals } }: LimiterRunState, lane: number): F
   ['Total allowed', formatNumber(totals.admitted[lane]!)],
 ]
 
-export const countBucketDecisions = (run: LimiterRunState): FollowUpStats => countDecisions(run, flowchartLimiter(run.params.code))
+export const countBucketDecisions = (run: LimiterRunState): FollowUpStats =>
+  countDecisions(run, flowchartLimiter(run.params.code))
 
 export function countTierDecisions(run: LimiterRunState): FollowUpStats {
   const { gateAddress, gateGlobal, gateUser } = run.world.totals.reasons

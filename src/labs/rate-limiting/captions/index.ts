@@ -44,7 +44,11 @@ export const outage = defineCaption(
     `The shared server is **down**. Gateways fail ${failsOpen ? 'open and allow' : 'closed and reject'} every call.`,
 )
 
-export const unlimited = defineCaption('unlimited', 'idle', () => 'There is **no limit**, so every call reaches the backend.')
+export const unlimited = defineCaption(
+  'unlimited',
+  'idle',
+  () => 'There is **no limit**, so every call reaches the backend.',
+)
 
 export const overloaded = defineCaption(
   'overloaded',
@@ -70,7 +74,9 @@ export const excessReasons = {
 
 type Violation = Limiter &
   Excess &
-  Numbers<'peak' | 'peakAt' | 'nominal' | 'window' | 'cost'> & { readonly cause: keyof typeof excessReasons | undefined }
+  Numbers<'peak' | 'peakAt' | 'nominal' | 'window' | 'cost'> & {
+    readonly cause: keyof typeof excessReasons | undefined
+  }
 
 export const violation = defineCaption('violation', 'failed', (figures: Violation) => {
   const { cause, cost, limiter, nominal, peak, peakAt, window } = figures

@@ -38,9 +38,12 @@ export function listCaptionLimiters(settings: LimiterParams): readonly number[] 
 
 /** The arrows by which a limiter allows or rejects a call. The distributed one changes branch in an outage. */
 export function listDecisions(limiter: LimiterParams['focus'], kind: 'allows' | 'rejects'): readonly number[] {
-  if (limiter === 'tokenBucket') return kind === 'allows' ? [bucket.enough, bucket.waits] : [bucket.lacks, bucket.tooLong]
+  if (limiter === 'tokenBucket')
+    return kind === 'allows' ? [bucket.enough, bucket.waits] : [bucket.lacks, bucket.tooLong]
   if (limiter === 'gates')
-    return kind === 'allows' ? [gates.allows] : [gates.denies, gates.userDenies, gates.addressDenies, gates.globalDenies]
+    return kind === 'allows'
+      ? [gates.allows]
+      : [gates.denies, gates.userDenies, gates.addressDenies, gates.globalDenies]
   const branches = limiter === 'distributed' ? ['distributed', 'local', 'outage'] : [limiter]
   return branches.map((branch) => algorithm[`${branch}${kind === 'allows' ? 'Allows' : 'Rejects'}`]!)
 }

@@ -66,10 +66,17 @@ const allowing = defineCaption(
   'fine',
   ({ rule }: Selected) => `${reasons[rule][0]}, so every call is **allowed**.`,
 )
-const rejecting = defineCaption('rejecting', 'caution', ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
-  inOutage ? 'The gateways **failed closed** and rejected calls while the shared server was down.' : reasons[rule][1],
+const rejecting = defineCaption(
+  'rejecting',
+  'caution',
+  ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
+    inOutage ? 'The gateways **failed closed** and rejected calls while the shared server was down.' : reasons[rule][1],
 )
-export const usedUp = defineCaption('usedUp', 'caution', () => 'The quota is **used up**, so a call would be rejected now.')
+export const usedUp = defineCaption(
+  'usedUp',
+  'caution',
+  () => 'The quota is **used up**, so a call would be rejected now.',
+)
 export const queueing = defineCaption(
   'queueing',
   'caution',

@@ -1,4 +1,11 @@
-import { capitalize, formatApart, formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import {
+  capitalize,
+  formatApart,
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantity,
+} from '../../../base/units.ts'
 import { type Account, createExplainers, type Inquiry } from '../../../contract/account.ts'
 import type { Occurrence } from '../../../contract/run-state.ts'
 import { blameReasons } from '../../../kits/reasons.ts'
@@ -12,7 +19,18 @@ import type { LimiterParams, params } from '../params/index.ts'
 import { sustainedRate } from '../view/traffic.ts'
 import { noCalls } from './comparison.ts'
 import { bucketEvidence, countBucketDecisions, countTierDecisions, listCalls, tierEvidence } from './evidence.ts'
-import { badTtl, balanceSet, excessReasons, gcraBacklog, listHazards, outage, overloaded, tooLarge, unlimited, violation } from './index.ts'
+import {
+  badTtl,
+  balanceSet,
+  excessReasons,
+  gcraBacklog,
+  listHazards,
+  outage,
+  overloaded,
+  tooLarge,
+  unlimited,
+  violation,
+} from './index.ts'
 import { type LimiterRunState, nameInSentence } from './limiters.ts'
 import { queueing, usedUp } from './selected-limiter.ts'
 
@@ -27,7 +45,9 @@ function describeLimit({ capacity, limit, refill, window }: LimiterParams, limit
   if (limiter === 'tokenBucket') return `${formatCount(capacity, 'tokens')}, refilled at ${rate}`
   if (limiter === 'leakyQueue') return `${formatCount(capacity, 'calls')}, released at ${rate}`
   if (limiter === 'leakyMeter' || limiter === 'gcra') return `${rate}, with bursts of ${formatNumber(capacity)}`
-  return limiter === 'hybrid' || limiter === 'gates' ? 'several quotas' : `${formatNumber(limit)} per ${formatDuration(window)}`
+  return limiter === 'hybrid' || limiter === 'gates'
+    ? 'several quotas'
+    : `${formatNumber(limit)} per ${formatDuration(window)}`
 }
 
 /** Blames the load. The replay keeps half of what the limiter sustains, so that a normal load is not blamed. */
@@ -38,7 +58,12 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<ty
   const harmless = Math.min(background, sustainedRate({ ...run.params, focus: limiter }) / 2 || 0)
   return [
     {
-      blames: [{ setting: 'background', harmless }, { setting: 'pattern', harmless: 'none' }, { act: 'burst' }, { act: 'call' }],
+      blames: [
+        { setting: 'background', harmless },
+        { setting: 'pattern', harmless: 'none' },
+        { act: 'burst' },
+        { act: 'call' },
+      ],
       text: `${calls} arrived${users > 1 ? ' for this key' : ''} within ${formatDuration(window)}.`,
     },
   ]
@@ -46,7 +71,8 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<ty
 
 /** Says what has changed since a limiter decided a call. */
 function describePresent({ now, params: then, present }: LimiterInquiry, limiter: Focus, wasAllowed: boolean) {
-  if (limiter !== present.params.focus) return `The picture shows another limiter, ${nameInSentence(present.params.focus)}.`
+  if (limiter !== present.params.focus)
+    return `The picture shows another limiter, ${nameInSentence(present.params.focus)}.`
   const limit = describeLimit(present.params, limiter)
   if (limit !== describeLimit(then, limiter)) return `Its limit is now ${limit}.`
   const isOver = !wasAllowed && present.now - now > 1000 && present.world.rejectedAt[limiterIndex[limiter]]! <= now
@@ -54,7 +80,13 @@ function describePresent({ now, params: then, present }: LimiterInquiry, limiter
 }
 
 /** Tells one decision of a limiter, which need not be the selected one. `detail` has the deciding value. */
-function explainCall(inquiry: LimiterInquiry, limiter: Focus, verb: 'allowed' | 'delayed' | 'rejected', request: number, detail: string) {
+function explainCall(
+  inquiry: LimiterInquiry,
+  limiter: Focus,
+  verb: 'allowed' | 'delayed' | 'rejected',
+  request: number,
+  detail: string,
+) {
   const limit = limiter === 'hybrid' || limiter === 'gates' ? '' : ` (${describeLimit(inquiry.params, limiter)})`
   return {
     causes: verb === 'allowed' ? [] : blameLoad(inquiry, limiter),
@@ -128,16 +160,34 @@ export const explanations = [
   }),
   defineEvent([gates.allows, gates.denies, gates.userDenies, gates.addressDenies, gates.globalDenies], {
     account: ({ part, values: { request } }, inquiry) =>
-      explainCall(inquiry, 'gates', part === gates.allows ? 'allowed' : 'rejected', request, explainDecision(inquiry.world)),
+      explainCall(
+        inquiry,
+        'gates',
+        part === gates.allows ? 'allowed' : 'rejected',
+        request,
+        explainDecision(inquiry.world),
+      ),
     followUpStats: ({ part }, run) => (part === gates.allows ? [] : countTierDecisions(run)),
   }),
   defineEvent(listArrows('Allows'), {
     account: ({ values: { left = 0, request = 0 } }: Occurrence, inquiry) =>
-      explainCall(inquiry, inquiry.params.focus, 'allowed', request, `there was room for it and ${formatNumber(left)} more`),
+      explainCall(
+        inquiry,
+        inquiry.params.focus,
+        'allowed',
+        request,
+        `there was room for it and ${formatNumber(left)} more`,
+      ),
   }),
   defineEvent(listArrows('Rejects'), {
     account: (call: Occurrence, inquiry) =>
-      explainCall(inquiry, inquiry.params.focus, 'rejected', call.values['request']!, `there was no room${describeWait(call)}`),
+      explainCall(
+        inquiry,
+        inquiry.params.focus,
+        'rejected',
+        call.values['request']!,
+        `there was no room${describeWait(call)}`,
+      ),
   }),
   defineEvent([algorithm['outageRejects']!], {
     account: (_, { present }) => ({ present: present.params.server === 'up' ? 'The server is up again.' : undefined }),
@@ -145,9 +195,13 @@ export const explanations = [
   // The latest call stands in for a limiter that was not drawn when it decided.
   defineEvent([gates.asks], {
     account: (_, { caption, present: { params: settings } }) =>
-      caption && { rule: `${capitalize(nameInSentence(settings.focus))} has a limit of ${describeLimit(settings, settings.focus)}.` },
+      caption && {
+        rule: `${capitalize(nameInSentence(settings.focus))} has a limit of ${describeLimit(settings, settings.focus)}.`,
+      },
   }),
-  defineEvent([bucket.lacks, bucket.refuses, bucket.refusesAfter], { followUpStats: (_, run) => countBucketDecisions(run) }),
+  defineEvent([bucket.lacks, bucket.refuses, bucket.refusesAfter], {
+    followUpStats: (_, run) => countBucketDecisions(run),
+  }),
   defineEvent(Object.values(bucket), { evidence: (_, run) => bucketEvidence(run) }),
   defineEvent(Object.values(gates), { evidence: (_, run) => tierEvidence(run) }),
 ]

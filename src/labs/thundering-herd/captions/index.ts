@@ -63,7 +63,11 @@ export const crashed = defineCaption(
     `${describeWaiting(waiting)}.`,
 )
 
-export const manyEntries = defineCaption('load', judgeLoad, (load: Load) => describeLoad(load) + describeSlowReads(load))
+export const manyEntries = defineCaption(
+  'load',
+  judgeLoad,
+  (load: Load) => describeLoad(load) + describeSlowReads(load),
+)
 
 export const stampede = defineCaption(
   'stampede',

@@ -18,7 +18,11 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, HerdWorl
 const queryTime = ({ rules }: HerdWorld): number => rules.recomputeTime / coreSpeed(rules)
 
 const refreshFailures: Readonly<Record<HerdWorld['refreshFailure'], HerdReason>> = {
-  down: { clause: 'the database was down', blames: [{ setting: 'database', harmless: 'up' }], ended: 'The database has since recovered.' },
+  down: {
+    clause: 'the database was down',
+    blames: [{ setting: 'database', harmless: 'up' }],
+    ended: 'The database has since recovered.',
+  },
   died: { clause: 'a refresher crashed', blames: [{ act: 'kill' }, { setting: 'crashShare', harmless: 0 }] },
   error: { clause: 'queries failed', blames: [{ act: 'killAll' }, { setting: 'errorShare', harmless: 0 }] },
 }
@@ -30,7 +34,10 @@ function blame(effect: string, run: HerdRunState, { present }: HerdInquiry) {
   const few = Math.max(1, Math.floor(rules.readEvery / queryTime(run.world) / 10))
   const reasons: readonly (HerdReason | false | undefined)[] = [
     findRecent(run, rules.lockTtl + rules.patience, read.fails) && refreshFailures[refreshFailure],
-    crowdAt >= trace.herd.from && { clause: 'every client read the key at once', blames: [{ act: 'stampede' }, { act: 'crowd' }] },
+    crowdAt >= trace.herd.from && {
+      clause: 'every client read the key at once',
+      blames: [{ act: 'stampede' }, { act: 'crowd' }],
+    },
     {
       clause: `reads arrived at ${formatQuantity(rules.arrivalRate, '/s')} during a query of ${formatDuration(queryTime(run.world))}`,
       blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
@@ -41,10 +48,13 @@ function blame(effect: string, run: HerdRunState, { present }: HerdInquiry) {
 
 /** Says why no lock stopped the reader of this event. */
 function describePermit({ findEarlier, now, world: { rules } }: HerdInquiry): string {
-  if (findEarlier([read.queries, read.bypasses], ({ time }) => time === now)?.part === read.bypasses) return 'After their lock wait timeout'
+  if (findEarlier([read.queries, read.bypasses], ({ time }) => time === now)?.part === read.bypasses)
+    return 'After their lock wait timeout'
   if (rules.scope === 'none') return 'Without request coalescing'
   if (rules.guards !== 'all' && rules.scope !== 'lease') return `With a lock only for ${rules.guards} entries`
-  return rules.scope === 'process' ? 'With coalescing only within each server' : 'With no lock held for the running query'
+  return rules.scope === 'process'
+    ? 'With coalescing only within each server'
+    : 'With no lock held for the running query'
 }
 
 function explainDuplicates(copies: number, inquiry: HerdInquiry) {
@@ -114,6 +124,10 @@ export const explanations = [
           `had ${formatQueries(world.queries.used)} for ${formatCount(world.rules.cores, 'cores')}.`,
       },
   }),
-  explainCaption(hits, (_, { occurrence }) => (occurrence ? undefined : { rule: 'The cache starts with a fresh value.' })),
-  explainCaption(manyEntries, (_, { occurrence }) => (occurrence ? undefined : { rule: 'The cache starts with fresh values.' })),
+  explainCaption(hits, (_, { occurrence }) =>
+    occurrence ? undefined : { rule: 'The cache starts with a fresh value.' },
+  ),
+  explainCaption(manyEntries, (_, { occurrence }) =>
+    occurrence ? undefined : { rule: 'The cache starts with fresh values.' },
+  ),
 ]

@@ -68,16 +68,20 @@ export const bursting = defineCaption(
 /** `guaranteed` is set if HTB's guarantees exceed its root rate, and `burst` if a burst explains the backlog. */
 type ModemCause = Numbers<'shapedRate'> & Partial<Numbers<'guaranteed' | 'burst'>> & { readonly isHtb: boolean }
 
-export const modemBacklog = defineCaption('modemBacklog', judgeByCalls, (figures: Calls & ModemCause & Numbers<'inModem'>) => {
-  const { burst, guaranteed, inModem, isHtb, shapedRate } = figures
-  const holds = `The modem holds **${formatDuration(inModem)}** of packets.`
-  if (guaranteed !== undefined) return `${holds} The guarantees add up to ${formatNumber(guaranteed)} Mbit/s.`
-  if (burst === undefined) return `${holds} The router’s scheduler cannot reorder them.`
-  return (
-    `${holds} The ${isHtb ? 'root' : 'shaper'} burst of ${formatQuantity(burst, 'bytes')} lets the router exceed its ` +
-    `${formatQuantity(shapedRate, 'Mbit/s')} limit and fill the modem’s queue.`
-  )
-})
+export const modemBacklog = defineCaption(
+  'modemBacklog',
+  judgeByCalls,
+  (figures: Calls & ModemCause & Numbers<'inModem'>) => {
+    const { burst, guaranteed, inModem, isHtb, shapedRate } = figures
+    const holds = `The modem holds **${formatDuration(inModem)}** of packets.`
+    if (guaranteed !== undefined) return `${holds} The guarantees add up to ${formatNumber(guaranteed)} Mbit/s.`
+    if (burst === undefined) return `${holds} The router’s scheduler cannot reorder them.`
+    return (
+      `${holds} The ${isHtb ? 'root' : 'shaper'} burst of ${formatQuantity(burst, 'bytes')} lets the router exceed its ` +
+      `${formatQuantity(shapedRate, 'Mbit/s')} limit and fill the modem’s queue.`
+    )
+  },
+)
 
 export const sharedQueue = defineCaption(
   'sharedQueue',

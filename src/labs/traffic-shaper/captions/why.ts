@@ -6,9 +6,30 @@ import { rateOf } from '../../../kits/flows/counter.ts'
 import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperEvent } from '../model/index.ts'
-import { drainSpeed, getClassifierField, linkSpeed, MBIT, MISLABELLED, type ShaperWorld, trafficNames, UPLOADS, VIDEO } from '../model/world.ts'
+import {
+  drainSpeed,
+  getClassifierField,
+  linkSpeed,
+  MBIT,
+  MISLABELLED,
+  type ShaperWorld,
+  trafficNames,
+  UPLOADS,
+  VIDEO,
+} from '../model/world.ts'
 import { params, type ShaperParams } from '../params.ts'
-import { bursting, degraded, flowing, modemBacklog, pageLoaded, rateLimited, sharedQueue, starved, video, windowLimited } from './index.ts'
+import {
+  bursting,
+  degraded,
+  flowing,
+  modemBacklog,
+  pageLoaded,
+  rateLimited,
+  sharedQueue,
+  starved,
+  video,
+  windowLimited,
+} from './index.ts'
 
 type ShaperRunState = RunState<typeof params, ShaperWorld>
 
@@ -28,7 +49,8 @@ const lossy: Reason<typeof params> = {
 
 /** Blames the losses and the competing senders of the last seconds. A type of traffic is not blamed for its own harm. */
 function blame(effect: string, run: ShaperRunState, present: ShaperParams, victim?: number) {
-  const competes = (type: number): boolean => type !== victim && rateOf(run.world.flows.offered, type, BACKLOG_SPAN, run.now) > 0
+  const competes = (type: number): boolean =>
+    type !== victim && rateOf(run.world.flows.offered, type, BACKLOG_SPAN, run.now) > 0
   const reasons: readonly (Reason<typeof params> | false | undefined)[] = [
     competes(MISLABELLED) && {
       clause: 'a sender marked its bulk traffic as voice',
@@ -37,10 +59,16 @@ function blame(effect: string, run: ShaperRunState, present: ShaperParams, victi
     },
     competes(UPLOADS) && {
       clause: 'uploads kept raising their rate until the link was full',
-      blames: [{ setting: 'uploads', harmless: 0 }, { setting: 'uploadsB', harmless: 0 }],
+      blames: [
+        { setting: 'uploads', harmless: 0 },
+        { setting: 'uploadsB', harmless: 0 },
+      ],
       ended: 'The uploads have since stopped.',
     },
-    run.params.halfSpeed && { clause: 'the link ran at half speed', blames: [{ setting: 'halfSpeed', harmless: false }] },
+    run.params.halfSpeed && {
+      clause: 'the link ran at half speed',
+      blames: [{ setting: 'halfSpeed', harmless: false }],
+    },
     findRecent(run, 1000, packet.lost) && lossy,
     competes(VIDEO) && { clause: 'video took its share of the link', blames: [{ setting: 'films', harmless: 0 }] },
   ]
@@ -50,10 +78,12 @@ function blame(effect: string, run: ShaperRunState, present: ShaperParams, victi
 /** States how the scheduler shares the link. */
 function describeScheduler(values: ShaperParams): string {
   const field = getClassifierField(values)
-  if (field === undefined) return `FIFO keeps all traffic in one queue, which drains at ${formatSpeed(drainSpeed(values))}.`
+  if (field === undefined)
+    return `FIFO keeps all traffic in one queue, which drains at ${formatSpeed(drainSpeed(values))}.`
   const scheduler = `“${params.scheduler.options[values.scheduler].label}”`
   const queues = { mark: 'marked traffic type', household: 'household', connection: 'connection' }[field]
-  if (values.scheduler === 'priority') return `${scheduler} sends from the queue of a ${queues} only while all higher ones are empty.`
+  if (values.scheduler === 'priority')
+    return `${scheduler} sends from the queue of a ${queues} only while all higher ones are empty.`
   const sharing = values.scheduler === 'htb' ? 'by guarantees and ceilings' : 'by turns'
   return `${scheduler} keeps a queue for each ${queues}, and shares ${formatSpeed(drainSpeed(values))} ${sharing}.`
 }
@@ -78,7 +108,9 @@ export const explanations = [
     rule: `The modem queues, in order of arrival, whatever exceeds the link’s ${formatSpeed(linkSpeed(present.params))}.`,
   })),
   explainCaption(sharedQueue, (_, { present }) => explainSharing('Packets piled up', present)),
-  explainCaption(starved, ({ starvedClass }, { present }) => explainSharing('The class fell behind', present, trafficNames.indexOf(starvedClass))),
+  explainCaption(starved, ({ starvedClass }, { present }) =>
+    explainSharing('The class fell behind', present, trafficNames.indexOf(starvedClass)),
+  ),
   explainCaption(video, (_, { present }) => explainSharing('The video fell behind', present, VIDEO)),
   explainCaption(degraded, ({ callP99, quality: score }, { occurrence, present }) => {
     if (occurrence?.part === packet.lost)
@@ -88,14 +120,19 @@ export const explanations = [
       }
     const account = explainSharing('Calls suffered', present)
     const isRecovering = score >= GOOD_MOS && callP99 > RECOVERED_DELAY && account.present !== undefined
-    return isRecovering ? { ...account, rule: `Calls count as degraded until their delay is within ${formatDuration(RECOVERED_DELAY)}.` } : account
+    return isRecovering
+      ? { ...account, rule: `Calls count as degraded until their delay is within ${formatDuration(RECOVERED_DELAY)}.` }
+      : account
   }),
   explainCaption(flowing, (_, { present }) => ({ rule: describeScheduler(present.params) })),
   explainCaption(pageLoaded, (_, { present }) => ({ rule: describeScheduler(present.params) })),
   defineEvent([quality.suffers], {
     account(_, inquiry) {
       const { causes, present } = blame('Calls suffered', inquiry, inquiry.present.params)
-      return { causes, present: inquiry.present.world.calls.state === 'good' ? 'The calls have since recovered.' : present }
+      return {
+        causes,
+        present: inquiry.present.world.calls.state === 'good' ? 'The calls have since recovered.' : present,
+      }
     },
   }),
 ]
