@@ -122,7 +122,7 @@ const { machine } = partRegistry.parts
 
 /** Says why a failure did not open the breaker. */
 function explainTolerance({ numbers }: BreakerMove): string {
-  const { failures = 0, limit = 0, missing = 0, seen = 0 } = numbers(machine.tolerates)
+  const { failures, limit, missing, seen } = numbers(machine.tolerates)
   const rest =
     missing > 0
       ? `the breaker needs ${formatCount(missing, 'more results')} before it may open`
@@ -146,22 +146,26 @@ const describeTransition = (move: BreakerMove): MoveDetails => ({ object: 'break
 
 /** A question of the flowchart is decided by the values that the state machine recorded in the same event. */
 function explainAnswer(move: BreakerMove): string | undefined {
-  const { before, key, latest, now, world } = move
+  const { before, key, latest, now, numbers, world } = move
   const decided = latest(machine.opens, machine.opensSlow, machine.reopens, machine.closes, machine.tolerates)
-  const { failures, limit, needed, seen = 0, slow, successes } = decided?.values ?? {}
   switch (key) {
     case 'belowLimit':
       return decided?.part === machine.tolerates && decided.time === now
         ? `It failed. ${explainTolerance(move)}`
         : 'It failed, but the breaker’s state does not change.'
     case 'limitReached':
-    case 'tooManyBad':
+    case 'tooManyBad': {
+      const failed = decided?.part === machine.reopens ? numbers(machine.reopens) : numbers(machine.opens)
+      const values = decided?.part === machine.opensSlow ? numbers(machine.opensSlow) : failed
       return (
-        `That makes ${failures ?? slow} ${slow === undefined ? 'failed' : 'slow'} out of ` +
-        `${formatCount(seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${limit}.`
+        `That makes ${'slow' in values ? `${values.slow} slow` : `${values.failures} failed`} out of ` +
+        `${formatCount(values.seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${values.limit}.`
       )
-    case 'enoughProbes':
+    }
+    case 'enoughProbes': {
+      const { needed, seen, successes } = numbers(machine.closes)
       return `${successes} of ${formatCount(seen, 'probes')} succeeded, and the breaker needs ${needed} to close.`
+    }
     case 'moreProbes': {
       const required =
         world.config.halfOpenPolicy === 'rate' ? requiredProbeCount(world.config) : world.config.probesToClose
