@@ -34,12 +34,19 @@ describe('the lock', () => {
   })
 
   test('blames a partition that has healed, and not the message loss that followed', async () => {
-    const acts = [{ at: 3000, do: 'cut' }, { at: 5000, do: 'heal' }, { at: 5100, set: { loss: 0.01 } }]
+    const acts = [
+      { at: 3000, do: 'cut' },
+      { at: 5000, do: 'heal' },
+      { at: 5100, set: { loss: 0.01 } },
+    ]
     expect((await ask('distributed-lock', 5500, acts)).blames).toEqual([{ act: 'cut' }])
   })
 
   test('explains a conflict by the token check of its time', async () => {
-    const acts = [{ at: 4000, do: 'pause', with: { time: 4500 } }, { at: 9000, set: { fencing: 'maxSeen' } }]
+    const acts = [
+      { at: 4000, do: 'pause', with: { time: 4500 } },
+      { at: 9000, set: { fencing: 'maxSeen' } },
+    ]
     const { text } = await ask('distributed-lock', 9500, acts, 'pause')
     expect(text).toMatch(/checked no token\. The storage’s token check has since been changed\.$/)
   })
@@ -64,7 +71,10 @@ describe('gossip', () => {
 })
 
 test('split brain explains two leaders with the quorum of the present', async () => {
-  const acts = [{ at: 3100, do: 'part' }, { at: 8100, set: { votesNeeded: 2, copiesNeeded: 2 } }]
+  const acts = [
+    { at: 3100, do: 'part' },
+    { at: 8100, set: { votesNeeded: 2, copiesNeeded: 2 } },
+  ]
   const { text, causalActs } = await ask('split-brain', 12_050, acts)
   expect(text).toContain('it reaches 2 nodes, and a commit needs 2.')
   expect(causalActs).toContain(1)
@@ -77,13 +87,20 @@ describe('push or pull', () => {
   })
 
   test('blames an agent’s restart, and not an earlier loss', async () => {
-    const acts = [{ at: 0, set: { way: 'push', changes: 0 } }, { at: 3000, do: 'restart' }]
+    const acts = [
+      { at: 0, set: { way: 'push', changes: 0 } },
+      { at: 3000, do: 'restart' },
+    ]
     expect((await ask('push-or-pull', 6000, acts)).blames).toEqual([{ act: 'restart' }])
   })
 })
 
 test('without consensus blames overselling on a partition that has healed', async () => {
-  const acts = [{ at: 0, set: { rate: 10 } }, { at: 1000, do: 'cut' }, { at: 12_000, do: 'heal' }]
+  const acts = [
+    { at: 0, set: { rate: 10 } },
+    { at: 1000, do: 'cut' },
+    { at: 12_000, do: 'heal' },
+  ]
   const { text, causalActs } = await ask('without-consensus', 13_000, acts)
   expect(causalActs).toContain(1)
   expect(text).toMatch(/The partition has since healed\.$/)

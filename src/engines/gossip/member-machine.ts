@@ -66,7 +66,8 @@ export const memberMachine = defineMachine({
         'The member broadcast an alive message with a higher incarnation number, which overrides the suspicion.',
       numbers: ['member', 'observer', 'incarnation'],
       rule: 'alive incarnation {incarnation} > suspected incarnation',
-      message: 'Node n{observer} learned that n{member} had refuted the suspicion with the higher incarnation number {incarnation}',
+      message:
+        'Node n{observer} learned that n{member} had refuted the suspicion with the higher incarnation number {incarnation}',
       tone: 'fine',
     },
     confirms: {
@@ -106,7 +107,8 @@ export const memberMachine = defineMachine({
       description: 'The time since the last heartbeat reached the suspect timeout.',
       numbers: ['member', 'observer', 'silent:ms', 'limit:ms'],
       rule: 'no heartbeat for {silent} ≥ {limit}',
-      message: 'Node n{observer} began to suspect n{member} after {silent} without a heartbeat, with a suspect timeout of {limit}',
+      message:
+        'Node n{observer} began to suspect n{member} after {silent} without a heartbeat, with a suspect timeout of {limit}',
       tone: 'suspect',
     },
     expires: {
@@ -116,7 +118,8 @@ export const memberMachine = defineMachine({
       description: 'No heartbeat arrived while the member was suspect.',
       numbers: ['member', 'observer', 'silent:ms', 'limit:ms'],
       rule: 'no heartbeat for {silent} ≥ {limit}',
-      message: 'Node n{observer} marked n{member} dead after {silent} without a heartbeat, with a dead timeout of {limit}',
+      message:
+        'Node n{observer} marked n{member} dead after {silent} without a heartbeat, with a dead timeout of {limit}',
       tone: 'failed',
     },
     convicts: {

@@ -110,7 +110,8 @@ export const electionMachine = defineMachine({
       description: 'The candidate now holds the Lease. It starts working and renews immediately.',
       numbers: ['client', 'transitions'],
       rule: 'the update succeeded; leaderTransitions {transitions}',
-      message: 'Client {client} found the Lease free or expired, and became leader with leaderTransitions {transitions}',
+      message:
+        'Client {client} found the Lease free or expired, and became leader with leaderTransitions {transitions}',
       tone: 'fine',
     },
     renews: {
@@ -154,8 +155,7 @@ export const electionMachine = defineMachine({
       numbers: ['client', 'leader', 'left:ms'],
       rule: 'client {leader} holds the Lease; {left} until the old leader’s renew deadline',
       reason: 'It saw that client {leader} holds the Lease, but works on for {left} until its renew deadline.',
-      message:
-        'Client {client} saw that client {leader} was leader, but had {left} left until its renew deadline',
+      message: 'Client {client} saw that client {leader} was leader, but had {left} left until its renew deadline',
       tone: 'failed',
     },
     fails: {

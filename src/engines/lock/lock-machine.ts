@@ -180,7 +180,8 @@ export const lockMachine = defineMachine({
       description: 'Without an ownership check, a client deletes a lock that another client holds.',
       numbers: ['client', 'lock', 'holder', 'token'],
       rule: 'client {client} released the lock of client {holder} because owner IDs are not checked',
-      message: 'A late release from client {client} freed the lock of client {holder}, because owner IDs were not checked',
+      message:
+        'A late release from client {client} freed the lock of client {holder}, because owner IDs were not checked',
       tone: 'failed',
     },
     expires: {

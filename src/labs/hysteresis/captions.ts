@@ -79,13 +79,15 @@ export function caption(run: SwitchingRunState): Caption {
 const { defineEvent, explainCaption } = createExplainers<typeof params, SwitchingWorld, SwitchingEvent>()
 
 /** Offers what made the latest readings differ from the true utilization as causes. */
-function listErrors({ now, params, world: { lastOutlier, loop } }: SwitchingRunState): Cause<typeof params>[] {
+function listErrors({ now, params: values, world: { lastOutlier, loop } }: SwitchingRunState): Cause<typeof params>[] {
   const reading = percent(loop.history.reading[recentHistoryRows(loop, 1)[0]!]!)
   const outlier = { blames: [{ act: 'wild' }], text: `An outlier added ${percent(lastOutlier.points)} to one reading.` }
-  const text = `Noise turned a true utilization of ${percent(params.level)} into a reading of ${reading}.`
+  const text = `Noise turned a true utilization of ${percent(values.level)} into a reading of ${reading}.`
   return [
     ...(now - lastOutlier.at < FLAPPING_READINGS * CONTROL_PERIOD ? [outlier] : []),
-    ...(params.noise > 0 && lastOutlier.at !== now ? [{ blames: [{ setting: 'noise', harmless: 0 }], text } as const] : []),
+    ...(values.noise > 0 && lastOutlier.at !== now
+      ? [{ blames: [{ setting: 'noise', harmless: 0 }], text } as const]
+      : []),
   ]
 }
 
@@ -102,7 +104,9 @@ export const explanations = [
   explainCaption(pool, ({ isOn, isNeeded }, inquiry) => {
     if (!inquiry.occurrence) return { rule: 'The switch has not had a reading yet.' }
     const { high, low } = userSwitchRules(inquiry.present.params)
-    const wait = isOn ? `on until readings fall below ${percent(low)}` : `off until readings rise above ${percent(high)}`
+    const wait = isOn
+      ? `on until readings fall below ${percent(low)}`
+      : `off until readings rise above ${percent(high)}`
     const isChange = [...changes, ...comparisonChanges].some((part) => part === inquiry.occurrence?.part)
     return {
       causes: isChange ? listErrors(inquiry) : [],

@@ -165,7 +165,10 @@ function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, 
   const count = (setback: Setback): number => recorded.filter((each) => each === setback).length
   const causes = [...new Set(recorded)]
     .sort((a, b) => count(b) - count(a))
-    .map((each) => ({ blames: [setbacks[each][0]], text: `${setbacks[each][1]} ${formatCount(count(each), 'agents')}.` }))
+    .map((each) => ({
+      blames: [setbacks[each][0]],
+      text: `${setbacks[each][1]} ${formatCount(count(each), 'agents')}.`,
+    }))
   return { causes, rule: describeStrategy(present), present: describeRecovery(recorded, present) }
 }
 

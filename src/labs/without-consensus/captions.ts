@@ -143,7 +143,10 @@ function describeResults({ latest, params, world }: ShopRunState): Caption {
     return likes({ ...results, isEverywhere: localValues.every((value) => value === good) }, decision)
   const most = Math.max(...localValues.filter((value) => !Number.isNaN(value)))
   const shop = shopName(Math.max(0, localValues.indexOf(most)))
-  return sale({ ...results, stock, most: Math.max(0, most), way, shop }, (bad > 0 && latest(buyer.oversells, replica.oversells)) || decision)
+  return sale(
+    { ...results, stock, most: Math.max(0, most), way, shop },
+    (bad > 0 && latest(buyer.oversells, replica.oversells)) || decision,
+  )
 }
 
 const { defineEvent, explainCaption } = createExplainers<typeof params, ShopWorld, ShopEvent>()
@@ -154,7 +157,11 @@ function explain({ world }: ShopRunState, rule: string | undefined): Account<typ
   const stopped = [
     { count: partition, blames: [{ act: 'cut' }], text: 'A partition kept the two sides from reaching each other.' },
     { count: closedShop, blames: [{ act: 'crash' }], text: 'The other shops could not reach a closed one.' },
-    { count: loss, blames: [{ setting: 'loss', harmless: 0 }], text: `The network lost ${formatCount(loss, 'messages')}.` },
+    {
+      count: loss,
+      blames: [{ setting: 'loss', harmless: 0 }],
+      text: `The network lost ${formatCount(loss, 'messages')}.`,
+    },
   ] as const
   return {
     causes: stopped.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count),
@@ -172,21 +179,31 @@ const describeGossip = ({ params }: ShopRunState): string =>
 export const explanations = [
   explainCaption(sale, ({ bad, way }, { present }) => {
     if (way === 'majority') return explain(present, MAJORITY_RULE)
-    if (way === 'rights') return explain(present, 'A shop sells only its own quota, and rejects buyers until a peer hands over more.')
+    if (way === 'rights')
+      return explain(present, 'A shop sells only its own quota, and rejects buyers until a peer hands over more.')
     return explain(present, `${describeGossip(present)}${bad > 0 ? ', so some had missed sales and sold on' : ''}.`)
   }),
   explainCaption(likes, (_, { present }) => {
     const way = selectedStrategy(present.params)
     const lww = 'Two shops can raise the same old count, and last-writer-wins keeps only one of the results.'
-    return explain(present, way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : `${describeGossip(present)}.`)
+    return explain(
+      present,
+      way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : `${describeGossip(present)}.`,
+    )
   }),
   explainCaption(basket, (_, { present }) =>
-    explain(present, 'In a merge, last-writer-wins keeps only one shop’s basket, and set union brings removed items back.'),
+    explain(
+      present,
+      'In a merge, last-writer-wins keeps only one shop’s basket, and set union brings removed items back.',
+    ),
   ),
   explainCaption(price, (_, { present }) => {
     const { readAnswers, writeAnswers } = present.params
     const overlap = readAnswers + writeAnswers > PRIMARY_COUNT ? '' : ', so a read can miss the latest write'
-    return explain(present, `A read needs ${readAnswers} of the price’s three replicas and a write needs ${writeAnswers}${overlap}.`)
+    return explain(
+      present,
+      `A read needs ${readAnswers} of the price’s three replicas and a write needs ${writeAnswers}${overlap}.`,
+    )
   }),
   defineEvent([buyer.oversells, replica.oversells, buyer.answersNo], {
     account: (_, inquiry) => explain(inquiry, undefined),

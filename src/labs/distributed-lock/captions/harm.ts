@@ -84,7 +84,10 @@ const expiry = defineEvent([life.expires, life.invalid], {
 
 const timeout = defineEvent([clientParts.givesUp], {
   account: ({ values: { client, waited } }, { now, world }) => ({
-    causes: listCauses(`Client ${client} got no lock`, findSetback(actorOf(world, client).obstacles, now, now - waited)),
+    causes: listCauses(
+      `Client ${client} got no lock`,
+      findSetback(actorOf(world, client).obstacles, now, now - waited),
+    ),
     rule: `Client ${client} reached its acquire timeout after ${formatRoundedDuration(waited)}.`,
   }),
 })

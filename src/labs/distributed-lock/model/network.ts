@@ -32,7 +32,15 @@ import {
   WRITE,
 } from './message-kinds.ts'
 import { recordMessageFault } from './obstacles.ts'
-import { actorOf, clientNode, type LockContext, type LockWorld, serverNode, storageNode, tracedClient } from './world.ts'
+import {
+  actorOf,
+  clientNode,
+  type LockContext,
+  type LockWorld,
+  serverNode,
+  storageNode,
+  tracedClient,
+} from './world.ts'
 
 const { acquisition, holding } = partRegistry.parts
 
@@ -85,7 +93,8 @@ function send(world: LockWorld, ctx: LockContext, from: number, to: number, mess
   const copies = sendTraced(tracing, network, params, from, to, kind, about, now, random.network, late)
   setPayload(tracing, copies, about, ttl)
   if (late > 0) recordMessageFault(actorOf(world, client).obstacles, kind, late, now)
-  else if (copies === 0) actorOf(world, client).obstacles.until[canReach(network, from, to) ? 'loss' : 'partition'] = now
+  else if (copies === 0)
+    actorOf(world, client).obstacles.until[canReach(network, from, to) ? 'loss' : 'partition'] = now
   if (client === tracedClient(world, params)) {
     const arrow = arrowByKind[kind]
     if (arrow !== undefined)

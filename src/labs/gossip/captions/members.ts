@@ -96,7 +96,11 @@ function listStates({ values }: Occurrence<'member' | 'observer'>, run: GossipRu
     const at = i % MEMBERSHIP_HISTORY_CAPACITY
     const badge = badges[history.state[at]!]
     if (badge && history.member[at] === values.member && history.observer[at] === values.observer)
-      items.unshift({ ...badge, label: `${badge.label} ${formatTimestamp(history.at[at]!)}`, event: history.event[at]! })
+      items.unshift({
+        ...badge,
+        label: `${badge.label} ${formatTimestamp(history.at[at]!)}`,
+        event: history.event[at]!,
+      })
   }
   return items.length > 0 ? { title: 'Recent states of the member at this observer.', items } : undefined
 }

@@ -49,11 +49,7 @@ function findBelief({ stats: { history } }: GossipWorld, observer: number, membe
   return undefined
 }
 
-export const describeMemberMove = ({
-  before,
-  key,
-  values: { member = 0, observer = 0 },
-}: GossipMove): MoveDetails => ({
+export const describeMemberMove = ({ before, key, values: { member = 0, observer = 0 } }: GossipMove): MoveDetails => ({
   actor: `n${member}, as n${observer} sees it`,
   object: `n${member}`,
   from: findBelief(before, observer, member) ?? (key === 'beats' ? 'unknown' : 'alive'),

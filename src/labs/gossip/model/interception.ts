@@ -60,7 +60,8 @@ export function interceptMessage(world: GossipWorld, event: InterceptEvent, ctx:
     delivers: (pending: GossipEvent, message: TracedMessage) => delivers(world, pending, message),
   }
   const dropped = intercept(world.replicas.messages, world.interceptions, protocol, event, ctx)
-  if (world.interceptions.at(-1)?.message) markFault(world.stats.faults, 'intercepted', event.address.from, event.address.to)
+  if (world.interceptions.at(-1)?.message)
+    markFault(world.stats.faults, 'intercepted', event.address.from, event.address.to)
   if (dropped?.type === 'mail') swim.releaseCopy(world.swim!.messages, dropped.slot)
   if (dropped?.type !== 'tell' || dropped.rumor !== world.number) return
   world.inFlight -= 1

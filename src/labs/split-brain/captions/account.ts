@@ -52,7 +52,9 @@ export const explanations = [
   explainCaption(noQuorum, ({ copiesNeeded, reached }, inquiry) =>
     explainCondition(
       inquiry,
-      reached < copiesNeeded ? describeCommit(inquiry) : 'No majority has responded to the leader’s last three heartbeats.',
+      reached < copiesNeeded
+        ? describeCommit(inquiry)
+        : 'No majority has responded to the leader’s last three heartbeats.',
     ),
   ),
   explainCaption(stalled, (_, inquiry) => explainCondition(inquiry, describeSilence(inquiry))),
@@ -73,7 +75,10 @@ export const explanations = [
       const { part, values } = inquiry.latest(roles.crashes, roles.stepsDown, roles.outdated)!
       const reason = part === roles.stepsDown ? 'no majority responded' : 'it saw a higher term'
       const loss = part === roles.crashes ? 'went down' : `stepped down because ${reason}`
-      return explainEvent(inquiry, `Leader ${nodeLetter(values.node)} ${loss}, which left the cluster without a leader.`)
+      return explainEvent(
+        inquiry,
+        `Leader ${nodeLetter(values.node)} ${loss}, which left the cluster without a leader.`,
+      )
     },
   }),
   defineEvent([roles.outdated], {

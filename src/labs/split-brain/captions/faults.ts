@@ -27,7 +27,9 @@ export function listFaults({ now, world }: ClusterRunState, within: Millis = 0):
       .join(', ')
       .replace(/, (?=.$)/, ' and ')
   const nameStalled = (isSaturated: boolean): string =>
-    name(({ id }) => world.stalls[id]!.until > Math.max(0, now - within) && world.stalls[id]!.isSaturated === isSaturated)
+    name(
+      ({ id }) => world.stalls[id]!.until > Math.max(0, now - within) && world.stalls[id]!.isSaturated === isSaturated,
+    )
   const apart = name(({ id }) => side[id] !== side[0])
   const down = name(({ role }) => role === 'down')
   const slow = name(({ id }) => slowness[id]! > 0)
@@ -45,7 +47,10 @@ export function listFaults({ now, world }: ClusterRunState, within: Millis = 0):
     },
     links.length > 0 && { blames: [{ act: 'link' }], text: 'A cut link blocked messages between nodes.' },
     slow && { blames: [{ act: 'slow' }], text: `${slow} handled messages late.` },
-    lost > 0 && { blames: [{ setting: 'loss', harmless: 0 }], text: `The network lost ${formatCount(lost, 'messages')}.` },
+    lost > 0 && {
+      blames: [{ setting: 'loss', harmless: 0 }],
+      text: `The network lost ${formatCount(lost, 'messages')}.`,
+    },
   ]
   return faults.filter((fault) => typeof fault === 'object')
 }
