@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { loadInterpreter } from '../src/labs/catalog.ts'
 import { loadExplainer } from '../src/explain/why-loader.ts'
+import { loadInterpreter } from '../src/labs/catalog.ts'
 
 /** Property tests use a fixed seed. Set `SEED=n` to use another. */
 fc.configureGlobal({ seed: Number(process.env['SEED'] ?? 20_251_125) })

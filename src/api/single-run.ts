@@ -12,19 +12,19 @@ import {
   readWorstCase,
   startRun,
 } from '../experiment/condition.ts'
+import { anyFails } from '../experiment/invariant-checks.ts'
 import { explainExceededLimitSync } from '../experiment/limit-diagnosis.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { runDigest } from '../experiment/run-digest.ts'
+import { readCaption } from '../explain/caption.ts'
+import type { Moment } from '../explain/types.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { isSameAct, presetScenario } from '../scenario/scenario.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
-import { readCaption } from '../explain/caption.ts'
-import { anyFails } from '../experiment/invariant-checks.ts'
-import type { Moment } from '../explain/types.ts'
-import { MomentRecorder } from './moments.ts'
 import type { Execution } from './execution.ts'
+import { MomentRecorder } from './moments.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
 import { StoryRecorder } from './story.ts'
@@ -118,8 +118,14 @@ export async function executeRun(
   }
   const ended = await execution.drive(advance(), () => Math.min(1, simulation.now / position.time) || 0)
   execution.completeRun()
-  return { simulation, ended, violations: [...broken.values()], checked, story: recorder?.finish(simulation),
- moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))) }
+  return {
+    simulation,
+    ended,
+    violations: [...broken.values()],
+    checked,
+    story: recorder?.finish(simulation),
+    moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))),
+  }
 }
 
 /** Reads the final state of a run. The field names are public. */

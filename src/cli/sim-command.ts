@@ -69,7 +69,9 @@ async function execute(
     const { lab, shared } = requestOf(withoutEstimate, labs)
     const values = isTerminal ? shared.scenario.params : {}
     // --system cannot be combined with --preset.
-    return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }, await lab.loadTools(), values))
+    return success(
+      listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }, await lab.loadTools(), values),
+    )
   }
   const { settings, resourceName, importNotices: messages } = await importAll(args, labs, given)
   if (args.shows) await loadSandboxForArguments(args, labs, settings)

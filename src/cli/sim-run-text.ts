@@ -91,11 +91,7 @@ function formatParts({ lab }: RunRequest, { probes }: RunResult, { workloads }: 
 }
 
 /** Formats a run for people. The short form leaves out the counters, and lists a lab's moments. */
-export function formatRunText(
-  request: RunRequest,
-  outcome: FinishedRun,
-  isShort: boolean,
-): string {
+export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort: boolean): string {
   const result = summarizeRun(request, outcome)
   const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants, story } = result
   const { lab } = request

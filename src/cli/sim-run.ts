@@ -108,9 +108,7 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   return {
     text: args.format
       ? formatRunJson(request, outcome, more)
-      : [formatRunText(request, outcome, isShort), ...sections.map(({ text }) => text)].join(
-          '\n',
-        ),
+      : [formatRunText(request, outcome, isShort), ...sections.map(({ text }) => text)].join('\n'),
     violations: outcome.violations,
     notices: [
       ...listRunLengthWarnings(request, outcome, request.shared.goals && request.shared.trial.until),

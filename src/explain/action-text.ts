@@ -34,7 +34,8 @@ export function describeActions(source: ActionSource, controls: readonly Control
     planned.some((act) => isSameAct(act, history.acts[uses.at(-1)!]!)) ? 'the scenario' : 'you',
   )
   const clauses = controls.map(
-    (uses, index) => `${actors[index] === actors[index - 1] ? '' : `${actors[index]} `}${describeUses(source, uses, actors[index] === 'you')}`,
+    (uses, index) =>
+      `${actors[index] === actors[index - 1] ? '' : `${actors[index]} `}${describeUses(source, uses, actors[index] === 'you')}`,
   )
   const text = clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses[0]!
   return `${text[0]!.toUpperCase()}${text.slice(1)}.`

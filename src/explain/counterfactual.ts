@@ -127,7 +127,8 @@ class Replays {
 
   /** The event after which a replay departs from the run. */
   #findStart({ acts, held = {} }: Removal): number {
-    const first = Object.keys(held).length > 0 ? 1 : Math.min(...acts.map((act) => this.#inspected.history.events[act]!))
+    const first =
+      Object.keys(held).length > 0 ? 1 : Math.min(...acts.map((act) => this.#inspected.history.events[act]!))
     return Math.max(0, first - 1, this.#effect.position.event - this.#reach)
   }
 
@@ -154,7 +155,9 @@ class Replays {
 /** Returns what a replay must leave out to remove these blames, or undefined if the run has none of them. */
 function toRemoval({ history, run }: Inspected, blames: readonly Blame[], event: number): Removal | undefined {
   const applied = history.acts.flatMap((_, index) => (history.events[index]! <= event ? index : []))
-  const acts = applied.filter((index) => blames.some((blame) => 'act' in blame && blame.act === history.acts[index]!.do))
+  const acts = applied.filter((index) =>
+    blames.some((blame) => 'act' in blame && blame.act === history.acts[index]!.do),
+  )
   const settings = [history.params, ...applied.map((index) => run.acts[index]!.set as ParamValues | undefined)]
   const held = blames.flatMap((blame) =>
     'setting' in blame && settings.some((set) => (set?.[blame.setting] ?? blame.harmless) !== blame.harmless)
@@ -168,14 +171,15 @@ function toRemoval({ history, run }: Inspected, blames: readonly Blame[], event:
 function* findCausalControls(
   replays: Replays,
   tested: readonly ControlUses[],
-): Generator<number, readonly ControlUses[]> {
+): Generator<number, Pick<Causes, 'controls' | 'areEachSufficient'>> {
   const fates = new Map<ControlUses, Fate>()
   for (const uses of tested) fates.set(uses, yield* replays.findFate({ acts: uses }))
   const select = (kind: Fate['kind']): readonly ControlUses[] =>
     tested.filter((uses) => fates.get(uses)!.kind === kind).sort((a, b) => fates.get(a)!.share - fates.get(b)!.share)
-  if (select('gone').length > 0) return select('gone')
+  if (select('gone').length > 0) return { controls: select('gone'), areEachSufficient: false }
   // More load makes any failure more frequent, so that counts only if no action is necessary.
-  if (tested.length < 2 || (yield* replays.findFate({ acts: tested.flat() })).kind !== 'gone') return select('weaker')
+  if (tested.length < 2 || (yield* replays.findFate({ acts: tested.flat() })).kind !== 'gone')
+    return { controls: select('weaker'), areEachSufficient: false }
   // Two actions can each be enough, so that leaving out either changes little.
   const sufficient = new Map<ControlUses, number>()
   for (const uses of tested) {
@@ -183,12 +187,15 @@ function* findCausalControls(
     const alone = others.length === 1 ? fates.get(others[0]!)! : yield* replays.findFate({ acts: others.flat() })
     if (alone.kind !== 'gone') sufficient.set(uses, alone.share)
   }
-  return [...sufficient.keys()].sort((a, b) => sufficient.get(b)! - sufficient.get(a)!)
+  const controls = [...sufficient.keys()].sort((a, b) => sufficient.get(b)! - sufficient.get(a)!)
+  return { controls, areEachSufficient: true }
 }
 
 /** What replays have confirmed about an effect. */
 export interface Causes {
   readonly controls: readonly ControlUses[]
+  /** Whether the effect goes only if all of the controls are left out together. */
+  readonly areEachSufficient: boolean
   /** The first of the account's causes that passed. */
   readonly cause: Cause | undefined
   /** True if nothing was found, but an act lies before the part of the run that could be replayed. */
@@ -211,10 +218,10 @@ export function* testCauses(
   const replayCount = 1 + removals.length + (tested.length > 2 ? tested.length + 1 : tested.length > 1 ? 1 : 0)
   const replays = new Replays(inspected, effect, Math.floor(MAX_EVENTS / replayCount))
   if (removals.length > 0) yield* replays.measureActual(removals)
-  const controls = yield* findCausalControls(replays, tested)
+  const { controls, areEachSufficient } = yield* findCausalControls(replays, tested)
   let cause: Cause | undefined
   for (const { cause: candidate, removal } of present)
     if (!cause && (!removal || (yield* replays.findFate(removal)).kind !== 'remains')) cause = candidate
   const isUntested = all.length > tested.length || tested.some(([first]) => replays.isBeyondReach(first!))
-  return { controls, cause, isTooFarBack: controls.length === 0 && !cause && isUntested }
+  return { controls, areEachSufficient, cause, isTooFarBack: controls.length === 0 && !cause && isUntested }
 }

@@ -65,11 +65,19 @@ export function* investigate(
   let account: Account | undefined
   for (const explanation of explanations) account ??= explanation.account?.(inquiry)
 
-  const effect = { position: caption ? asked : copy.position, part: caption?.event?.isStandIn ? undefined : taken?.part, caption }
+  const effect = {
+    position: caption ? asked : copy.position,
+    part: caption?.event?.isStandIn ? undefined : taken?.part,
+    caption,
+  }
   const tested = yield* testCauses(inspected, effect, account?.causes?.flatMap((cause) => cause ?? []) ?? [])
   // An act that is the event itself is a recorded cause, even if the same would soon have happened without it.
   const direct = groupByControl(history, event).filter((uses) => taken && uses.includes(entry!.act))
-  const causes = tested.controls.length === 0 && !caption ? { ...tested, controls: direct } : tested
+  // A later action that would also have sufficed has not caused an event that came first.
+  const earlier = tested.controls.filter(([first]) => history.events[first!]! <= event)
+  const isLaterRedundant = tested.areEachSufficient && effect.part !== undefined && earlier.length > 0
+  const controls = tested.controls.length === 0 && !caption ? direct : isLaterRedundant ? earlier : tested.controls
+  const causes = { ...tested, controls }
   return { journal, replayed, taken, occurrence, explanations, account, causes }
 }
 
@@ -94,7 +102,8 @@ function createInquiry(
     present: createRunState(lab, run.simulation),
     caption,
     occurrence,
-    paramsAt: ({ event }) => (journal.events.get(event)?.params ?? paramsAfter(lab, history, countActs(event))) as never,
+    paramsAt: ({ event }) =>
+      (journal.events.get(event)?.params ?? paramsAfter(lab, history, countActs(event))) as never,
     findEarlier: (parts, accepts = () => true) =>
       journal.findLast(({ number, time, parts: recorded }) =>
         recorded

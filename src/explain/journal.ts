@@ -34,7 +34,17 @@ export class Journal implements Observer<unknown> {
     const acting = this.#simulation.acted > this.#acted
     this.#acted = this.#simulation.acted
     const act = acting ? this.#acted - 1 : -1
-    this.#now = { number, time, cause, event, params: this.#simulation.params, act, because: [], decisions: [], parts: [] }
+    this.#now = {
+      number,
+      time,
+      cause,
+      event,
+      params: this.#simulation.params,
+      act,
+      because: [],
+      decisions: [],
+      parts: [],
+    }
     this.events.set(number, this.#now)
   }
 

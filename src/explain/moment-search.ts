@@ -20,7 +20,10 @@ export interface RecordedRun extends Inspected, Pick<MomentSource, 'violations'>
 
 const routineParts = new WeakMap<RecordedRun['run'], ReadonlySet<number>>()
 
-export const toActionSource = ({ history, lab, run }: RecordedRun, scheduled?: readonly PlannedAct[]): ActionSource => ({
+export const toActionSource = (
+  { history, lab, run }: RecordedRun,
+  scheduled?: readonly PlannedAct[],
+): ActionSource => ({
   lab,
   history,
   scheduled,
@@ -74,7 +77,12 @@ export function* findNextMoment(recorded: RecordedRun, limit: Position): Generat
   const end = { time: limit.time + 2 * MIN_CALM * playSpeedOf(lab), event: limit.event + MAX_LOOKAHEAD_EVENTS }
   while (copy.advance(end, budget) === 'behind') yield 0
   const interceptions = lab.interceptions?.(copy.world) ?? []
-  const source = { ...toMomentSource(recorded, log), history: { ...history, events }, end: copy.position, interceptions }
+  const source = {
+    ...toMomentSource(recorded, log),
+    history: { ...history, events },
+    end: copy.position,
+    interceptions,
+  }
   const moments = listMoments(source)
   const isNext = ({ position }: Moment): boolean =>
     comparePositions(position, here) > 0 && comparePositions(position, limit) <= 0

@@ -46,7 +46,10 @@ function listActions(source: MomentSource): readonly Moment[] {
   for (const [index, act] of acts.slice(0, events.length).entries()) {
     const previous = acts[index - 1]
     const isDrag =
-      previous && !act.do && controlOf(previous) === controlOf(act) && act.at - previous.at < DRAG_GAP * playSpeedOf(source.lab)
+      previous &&
+      !act.do &&
+      controlOf(previous) === controlOf(act) &&
+      act.at - previous.at < DRAG_GAP * playSpeedOf(source.lab)
     if (isDrag) gestures.at(-1)!.push(index)
     else gestures.push([index])
   }
@@ -81,13 +84,15 @@ function listIncidents({ end, lab, log: { conditions } }: MomentSource): readonl
       open = undefined
     }
   }
-  return incidents.filter(({ length }) => length >= MIN_HARM * playSpeedOf(lab))
+  const isOngoing = (incident: Incident): boolean => incident.conditions.at(-1) === conditions.at(-1)
+  return incidents.filter((incident) => incident.length >= MIN_HARM * playSpeedOf(lab) || isOngoing(incident))
 }
 
 /** Tells an occurrence with the values and settings that applied then. */
 function describeEvent(lab: AnyLab, { numbers, params, part }: Pick<Series, 'numbers' | 'params' | 'part'>): string {
   const text = partTextFor(lab, part, params as ParamValues)
-  const template = (numbers[3] === 1 ? text.flaggedMessage : undefined) ?? text.message ?? text.reason ?? text.description
+  const template =
+    (numbers[3] === 1 ? text.flaggedMessage : undefined) ?? text.message ?? text.reason ?? text.description
   const sentence = capitalize(fillComparison(lab, text, template, numbers, params as ParamValues))
   return sentence.endsWith('.') ? sentence : `${sentence}.`
 }
@@ -106,7 +111,9 @@ function listEvents(source: MomentSource, series: readonly Series[], reported: R
     .map(([all]): Moment => {
       const [first] = all
       const count = all.reduce((total, { events }) => total + events.length, 0)
-      const times = all.some(({ events }) => events.length === MAX_REPEATS) ? `at least ${formatNumber(count)}` : formatNumber(count)
+      const times = all.some(({ events }) => events.length === MAX_REPEATS)
+        ? `at least ${formatNumber(count)}`
+        : formatNumber(count)
       const text = describeEvent(lab, first)
       return {
         kind: 'event',
@@ -120,12 +127,17 @@ function listEvents(source: MomentSource, series: readonly Series[], reported: R
 
 /** Tells the start of harm by the first sentence of its caption. */
 function describeHarm({ caption, position }: Condition): Moment {
-  const [sentence] = caption.text.replaceAll('**', '').split(/(?<=\.) (?=\p{Lu})/u)
+  const [sentence] = caption.text.replaceAll('**', '').split(/(?<=\.) (?=[\p{Lu}\d])/u)
   return { kind: 'harm', position, tone: caption.tone, text: `Symptoms began: “${sentence}”` }
 }
 
 /** Lists what happened from one action to the next. */
-function listPeriod(source: MomentSource, incidents: readonly Incident[], from: Position, to: Position): readonly Moment[] {
+function listPeriod(
+  source: MomentSource,
+  incidents: readonly Incident[],
+  from: Position,
+  to: Position,
+): readonly Moment[] {
   const isWithin = ({ position }: { readonly position: Position }): boolean =>
     comparePositions(from, position) <= 0 && comparePositions(position, to) < 0
   const conditions = incidents.flatMap((incident) => incident.conditions).filter(isWithin)
@@ -140,7 +152,9 @@ function listPeriod(source: MomentSource, incidents: readonly Incident[], from: 
   // Harm that comes and goes has ended only after its last return.
   const last = incidents.findLast(({ conditions: [first] }) => comparePositions(first!.position, to) < 0)?.recovery
   const recovery: Moment[] =
-    last && isWithin({ position: last }) ? [{ kind: 'recovery', position: last, tone: 'fine', text: 'The symptoms ended.' }] : []
+    last && isWithin({ position: last })
+      ? [{ kind: 'recovery', position: last, tone: 'fine', text: 'The symptoms ended.' }]
+      : []
   return [...events, ...(onset && !isTold ? [describeHarm(onset)] : []), ...recovery]
 }
 
@@ -153,7 +167,9 @@ export function listMoments(source: MomentSource): readonly Moment[] {
   const periods = bounds.slice(1).flatMap((to, index) => listPeriod(source, incidents, bounds[index]!, to))
   const violations = source.lab.invariants.flatMap(({ key, label }): readonly Moment[] => {
     const position = source.violations.get(key)
-    return position ? [{ kind: 'violation', position, tone: 'failed', text: `The invariant “${label}” was violated.` }] : []
+    return position
+      ? [{ kind: 'violation', position, tone: 'failed', text: `The invariant “${label}” was violated.` }]
+      : []
   })
   return [...actions, ...periods, ...violations].sort(byPosition)
 }

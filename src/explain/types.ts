@@ -27,7 +27,9 @@ export interface HarmSpan {
 /** The Why panel's explanation of a caption, a step or one occurrence of a part. */
 export interface WhyExplanation {
   /** The sentence that was asked about, and when. Undefined for a part that the user selected. */
-  readonly subject?: { readonly time: Millis; readonly step?: Step; readonly moment?: Moment; readonly caption?: Caption } | undefined
+  readonly subject?:
+    | { readonly time: Millis; readonly step?: Step; readonly moment?: Moment; readonly caption?: Caption }
+    | undefined
   /** Undefined for a caption without an event. */
   readonly part: string | undefined
   /** At most three sentences, from the user's actions to the present. */
@@ -36,7 +38,7 @@ export interface WhyExplanation {
   readonly causalActs?: readonly number[]
   /** What the cause that it names blames. A replay without these has lost most of the effect. */
   readonly blames?: readonly Blame[]
-  /** What happened in the run, up to the furthest position played. The system builder has none. */
+  /** What happened in the run, up to the furthest position played. A selected part and a system have none. */
   readonly moments?: readonly Moment[]
   /** Details of the occurrence. Absent if the transition has not fired yet. */
   readonly taken?: {

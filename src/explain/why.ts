@@ -30,10 +30,21 @@ function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: Wh
   const indexOf = (name: string): number => lab.partRegistry.names.indexOf(name)
   const time = run.simulation.now
   if (part !== undefined) return [{ part: indexOf(part), event }, undefined]
-  if (moment?.part) return [{ part: indexOf(moment.part), event: moment.position.event }, { time, moment }]
-  if (step && !moment) return [{ part: indexOf(step.part), event: step.event, step }, { time, step }]
+  if (moment?.part)
+    return [
+      { part: indexOf(moment.part), event: moment.position.event },
+      { time, moment },
+    ]
+  if (step && !moment)
+    return [
+      { part: indexOf(step.part), event: step.event, step },
+      { time, step },
+    ]
   const caption = readCaption(lab, run.simulation)
-  return [{ part: caption.event?.part, event: caption.event?.event, caption }, { time, caption }]
+  return [
+    { part: caption.event?.part, event: caption.event?.event, caption },
+    { time, caption },
+  ]
 }
 
 /** Tells the way from the user's actions to the present. `actions` is the sentence about those that replays confirmed. */
@@ -49,7 +60,10 @@ function tellAccount(
   const rest = [rule, account?.present].flatMap((text) => text ?? [])
   const hasCause = cause !== undefined && (actions === undefined || rest.length + 2 <= MAX_SENTENCES)
   const sentences = [...new Set([...(actions ? [actions] : []), ...(hasCause ? [cause.text] : []), ...rest])]
-  return { sentences: isTooFarBack && sentences.length < MAX_SENTENCES ? [...sentences, TOO_FAR_BACK] : sentences, hasCause }
+  return {
+    sentences: isTooFarBack && sentences.length < MAX_SENTENCES ? [...sentences, TOO_FAR_BACK] : sentences,
+    hasCause,
+  }
 }
 
 /** Returns the guard, evidence and recorded causes of the finding's event. */
@@ -63,7 +77,8 @@ function describeOccurrence(
   const params = copy.params as ParamValues
   const event = { position: copy.position, numbers: occurrence.values }
   const actEvents = causes.controls.map((uses) => history.events[uses.at(-1)!]!)
-  if (isStandIn) return { ...event, chain: chainOf(lab, journal, undefined, history, actEvents, params), followUpStats: [] }
+  if (isStandIn)
+    return { ...event, chain: chainOf(lab, journal, undefined, history, actEvents, params), followUpStats: [] }
   const [evidence] = explanations.flatMap((each) => each.evidence?.(occurrence, createRunState(lab, copy)) ?? [])
   const rule = formatGuard(lab, lab.partRegistry.texts[occurrence.part]!, occurrence.recorded, params)
   const target = { entry: journal.events.get(occurrence.event)!, evidence, move: `${move.title}. ${move.reason}` }
@@ -87,7 +102,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   if (question.part === -1) return { part: query.part }
   const { caption, step } = question
   const part = lab.partRegistry.names[question.part ?? -1]
-  const context = { ...(subject && { subject }), moments: listRunMoments(recorded, query.scheduled) }
+  const context = subject && { subject, moments: listRunMoments(recorded, query.scheduled) }
   const finding = yield* investigate(recorded, question)
   if (!finding) return { ...context, part }
   const { causes, occurrence, replayed, taken } = finding

@@ -2,6 +2,7 @@ import { labOf } from '../contract/derive.ts'
 import { loadSandboxFor, SandboxBlockedError } from '../contract/design/code-slot.ts'
 import { containsDesign } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { loadExplainer } from '../explain/why-loader.ts'
 import { loadInterpreter, loadLabCore } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
@@ -9,7 +10,6 @@ import type { TraceEvidence } from '../system/import/trace-evidence.ts'
 import type { DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
-import { loadExplainer } from '../explain/why-loader.ts'
 
 /** A message to the worker: a session request, a job, the ID of a lab to preload, or an import to read or check. */
 export type WorkerMessage =

@@ -5,9 +5,9 @@ import type { PlannedAct } from '../contract/preset.ts'
 import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
+import { readCaption } from '../explain/caption.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Timeline } from '../sim/timeline.ts'
-import { readCaption } from '../explain/caption.ts'
 import type {
   ChartWindow,
   CommandProgress,

@@ -7,11 +7,7 @@ import type { ParamValues } from '../contract/param.ts'
 import type { TrackedStop } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import type { Step } from '../contract/step.ts'
-import type {
-  RecentRequests,
-  TraceQuery,
-  TraceResult,
-} from '../contract/system/tracing.ts'
+import type { RecentRequests, TraceQuery, TraceResult } from '../contract/system/tracing.ts'
 import type { RunOutcome } from '../contract/without.ts'
 import type { PresetResult } from '../course/check/preset-result.ts'
 import type { DemonstrationResult } from '../course/model/claim.ts'

@@ -3,6 +3,10 @@ import { formatParams, markerLabel, partMessage, partTextFor } from '../contract
 import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab, Invariant } from '../contract/lab.ts'
 import { isSystem } from '../contract/system/lab.ts'
+import { anyFails, type Check } from '../experiment/invariant-checks.ts'
+import { MomentLog } from '../explain/moment-log.ts'
+import { outerTargets } from '../explain/outer-targets.ts'
+import { isUnlogged } from '../explain/unlogged.ts'
 import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
@@ -10,12 +14,8 @@ import type { ModelNote, Observer, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
-import { outerTargets } from '../explain/outer-targets.ts'
-import { MomentLog } from '../explain/moment-log.ts'
 import { SampleHistory } from './history.ts'
-import { anyFails, type Check } from '../experiment/invariant-checks.ts'
 import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
-import { isUnlogged } from '../explain/unlogged.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
 const MAX_LINES = 20_000

@@ -9,6 +9,11 @@ import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
+import { findNextMoment, findPreviousMoment, type RecordedRun } from '../explain/moment-search.ts'
+import { describeStep } from '../explain/step.ts'
+import { listStepParts, type StepParts } from '../explain/step-parts.ts'
+import { findNextStep, findPreviousStep, type SearchResult } from '../explain/transition-search.ts'
+import { explainer } from '../explain/why-loader.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -16,15 +21,10 @@ import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
-import { findNextMoment, findPreviousMoment, type RecordedRun } from '../explain/moment-search.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
 import type { Command, CommandProgress, Frame, Moment, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
-import { describeStep } from '../explain/step.ts'
-import { listStepParts, type StepParts } from '../explain/step-parts.ts'
-import { findNextStep, findPreviousStep, type SearchResult } from '../explain/transition-search.ts'
-import { explainer } from '../explain/why-loader.ts'
 
 /** Default wall-clock time that a command may run before it reports progress. */
 const SLICE: Millis = 50
@@ -230,7 +230,8 @@ export class Session {
     const search = (back ? findPreviousStep : findNextStep)(run, this.#stepParts(diagram), reach, this.#budget)
     const result = yield* mapProgress(search, findingTransition)
     const moment = stopsAtRepeats ? undefined : yield* this.#findMoment(result, back === true)
-    if (result.found === 'nothing' && !moment) return back ? noPreviousStep : noNextStep(result.position.time - from.time)
+    if (result.found === 'nothing' && !moment)
+      return back ? noPreviousStep : noNextStep(result.position.time - from.time)
     const isSooner = moment !== undefined && !isSamePosition(moment.position, result.position)
     const { found, position, skipped } = isSooner ? { found: 'step', position: moment.position, skipped: 0 } : result
     if (!back && skipped > 0 && !this.#currentStep) yield* this.#tellStep(diagram, undefined)

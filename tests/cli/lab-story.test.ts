@@ -26,7 +26,12 @@ test('repeated actions are one line each, and acts after the end are omitted', a
 })
 
 test('a distinct action stays between repeated ones', async () => {
-  const { stdout } = await runSimCommand('--lab gossip --preset flapping --until 90s'.split(' '), undefined, undefined, true)
+  const { stdout } = await runSimCommand(
+    '--lab gossip --preset flapping --until 90s'.split(' '),
+    undefined,
+    undefined,
+    true,
+  )
   expect(stdout).toMatch(/00:45\.0 +The scenario set “Suspicion[^”]*” to off/)
 })
 

@@ -52,7 +52,10 @@ const cases: readonly RuleViolationCase[] = [
   {
     rule: ORACLE,
     message: /it has \d+ words/,
-    lab: { ...withCaption(() => say('Trouble.')), explanations: [{ kind: 'any', account: () => ({ rule: 'It goes on. '.repeat(30) }) }] },
+    lab: {
+      ...withCaption(() => say('Trouble.')),
+      explanations: [{ kind: 'any', account: () => ({ rule: 'It goes on. '.repeat(30) }) }],
+    },
   },
 ]
 

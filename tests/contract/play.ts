@@ -3,8 +3,8 @@ import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { TrackedStop } from '../../src/contract/play.ts'
-import { topLevelState } from '../../src/machine/machine.ts'
 import { readCaption } from '../../src/explain/caption.ts'
+import { topLevelState } from '../../src/machine/machine.ts'
 import {
   changeOf,
   drag,

@@ -3,6 +3,7 @@ import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import type { Session } from '../../src/worker/session.ts'
+import { templateLab } from '../tooling/lab-template/lab.ts'
 import { askWhy, openPlay } from './play.ts'
 
 const outage = [
@@ -11,7 +12,10 @@ const outage = [
 ]
 const pause = [{ at: 3000, do: 'pause' }]
 const momentsOf = (session: Session) => askWhy(session).moments!
-const textOf = (session: Session) => momentsOf(session).map(({ text }) => text).join('\n')
+const textOf = (session: Session) =>
+  momentsOf(session)
+    .map(({ text }) => text)
+    .join('\n')
 
 test('an outage is told from the action to the recovery, with its repeats folded', () => {
   const moments = momentsOf(openPlay(circuitBreaker, outage, 50_000))
@@ -19,9 +23,13 @@ test('an outage is told from the action to the recovery, with its repeats folded
   expect(moments.filter(({ part }) => part === 'machine.opens')).toHaveLength(1)
   expect(moments.filter(({ part }) => part === 'machine.reopens').map(({ text }) => text)).toEqual([
     expect.stringMatching(/\(the first of \d\)\.$/),
-    ...moments.filter(({ part, position }) => part === 'machine.reopens' && position.time > 30_000).map(({ text }) => text),
+    ...moments
+      .filter(({ part, position }) => part === 'machine.reopens' && position.time > 30_000)
+      .map(({ text }) => text),
   ])
-  expect(moments.filter(({ kind }) => kind === 'recovery').map(({ position }) => position.time > 30_000)).toEqual([true])
+  expect(moments.filter(({ kind }) => kind === 'recovery').map(({ position }) => position.time > 30_000)).toEqual([
+    true,
+  ])
   expect(moments.length).toBeLessThanOrEqual(12)
 })
 
@@ -40,22 +48,31 @@ test('a drag is one action, and a later change starts from its end', () => {
 
 test('an event is told with the settings that applied then', () => {
   const opening = (later: object) =>
-    momentsOf(openPlay(circuitBreaker, [outage[0]!, { at: 8000, set: later }], 9000)).find(({ part }) => part === 'machine.opens')!
+    momentsOf(openPlay(circuitBreaker, [outage[0]!, { at: 8000, set: later }], 9000)).find(
+      ({ part }) => part === 'machine.opens',
+    )!
   expect(opening({ failuresToOpen: 9 }).text).toBe(opening({ arrivalRate: 9 }).text)
 })
 
 test('harm that lasts less than half a second is left out', () => {
   const brief = (length: number) => ({
-    ...circuitBreaker,
-    caption: ({ now }) => ({ kind: 'any', text: 'It is bad.', tone: now >= 2000 && now < 2000 + length ? 'failed' : 'fine' }),
+    ...templateLab,
+    caption: ({ now }) => ({
+      kind: 'any',
+      text: 'It is bad.',
+      tone: now >= 2000 && now < 2000 + length ? 'failed' : 'fine',
+    }),
   })
   expect(textOf(openPlay(brief(300), [], 10_000))).toBe('')
   expect(momentsOf(openPlay(brief(900), [], 10_000)).map(({ kind }) => kind)).toEqual(['harm', 'recovery'])
 })
 
 test('a broken invariant always counts', () => {
-  const lab = { ...circuitBreaker, invariants: [{ key: 'early', label: 'It is early', holds: (_w, _p, now) => now < 2000 }] }
-  expect(textOf(openPlay(lab, [], 5000))).toBe('The invariant “It is early” was violated.')
+  const lab = {
+    ...templateLab,
+    invariants: [{ key: 'early', label: 'It is early', holds: (_w, _p, now) => now < 2000 }],
+  }
+  expect(textOf(openPlay(lab, [], 5000))).toContain('The invariant “It is early” was violated.')
 })
 
 test('the list is the same after a rewind, a live action and in JSON', async () => {
@@ -67,7 +84,9 @@ test('the list is the same after a rewind, a live action and in JSON', async () 
   go(20_000)
   go(1000)
   expect(momentsOf(live)).toEqual(linked)
-  const { stdout } = await runSimCommand('--lab distributed-lock --preset play --act 3s:pause --until 20s --json'.split(' '))
+  const { stdout } = await runSimCommand(
+    '--lab distributed-lock --preset play --act 3s:pause --until 20s --json'.split(' '),
+  )
   expect(JSON.parse(stdout).moments).toEqual(linked.map(({ position, text }) => ({ at: position.time, text })))
 })
 
@@ -77,11 +96,14 @@ test('stepping stops at every moment in both directions, also at a rejected writ
   const session = openPlay(distributedLock, pause, 2900)
   const walk = (back: boolean, isDone: (time: number) => boolean) => {
     const stops = [session.handle({ id: 0, kind: 'transition', back, budget: Infinity })]
-    while (!isDone(stops.at(-1)!.position.time)) stops.push(session.handle({ id: 0, kind: 'transition', back, budget: Infinity }))
+    while (!isDone(stops.at(-1)!.position.time))
+      stops.push(session.handle({ id: 0, kind: 'transition', back, budget: Infinity }))
     return stops
   }
   for (const stops of [walk(false, (time) => time > 18_000), walk(true, (time) => time < 3000)]) {
-    expect(stops.map(({ position }) => position)).toEqual(expect.arrayContaining(wanted.map(({ position }) => position)))
+    expect(stops.map(({ position }) => position)).toEqual(
+      expect.arrayContaining(wanted.map(({ position }) => position)),
+    )
     expect(stops.find(({ moment }) => moment?.part === 'storage.rejects')?.moment?.text).toContain('rejected')
   }
 })

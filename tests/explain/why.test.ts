@@ -48,18 +48,28 @@ describe('Why', () => {
     expect([taken!.position.time < 6200, causalActs]).toEqual([true, [0]])
   })
 
+  test('does not blame a later action that would also have opened the breaker', () => {
+    const acts = [
+      { at: 2000, do: 'kill' },
+      { at: 5000, set: { arrivalRate: 400 } },
+    ]
+    expect(askWhy(openPlay(circuitBreaker, acts, 5600)).causalActs).toEqual([0])
+  })
+
   test('tells the first cause that a replay confirms, and not one that is merely present', () => {
     const causes = [
       { blames: [{ setting: 'rate', harmless: 9 }], text: 'The rate is high.' },
       { blames: [{ setting: 'serviceTime', harmless: 10 }], text: 'Requests are slow.' },
     ]
     const explanations = [{ kind: 'limiting', account: () => ({ causes, rule: 'It is full.' }) }]
-    const why = askWhy(openPlay({ ...templateLab, explanations }, [], 20_000, { rate: 10, serviceTime: 5000, limit: 4 }))
+    const why = askWhy(
+      openPlay({ ...templateLab, explanations }, [], 20_000, { rate: 10, serviceTime: 5000, limit: 4 }),
+    )
     expect([why.account, why.blames]).toEqual([['Requests are slow.', 'It is full.'], causes[1]!.blames])
   })
 
   test('gives a step’s title between the action and the reason, which can call the actor “it”', () => {
-    const session = openPlay({ ...circuitBreaker, explanations: [] }, [{ at: 2000, do: 'kill' }], 7000)
+    const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
     expect(askWhy(session).account!.join(' ')).toContain('down”. Open → Half-open. The recovery timeout')
   })
@@ -84,7 +94,7 @@ describe('Why', () => {
 
   test('says so if an action is too far back to test', () => {
     const acts = [{ at: 2000, do: 'burst' }]
-    const why = askWhy(openPlay(templateLab, acts, 3_000_000, { rate: 100, limit: 1 }))
+    const why = askWhy(openPlay({ ...templateLab, explanations: [] }, acts, 3_000_000, { rate: 100, limit: 1 }))
     expect(why.causalActs).toEqual([])
     expect(why.account?.at(-1)).toContain('too far back')
   })

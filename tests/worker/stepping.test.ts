@@ -19,7 +19,8 @@ const stateOf = (frame: Frame): string | undefined => frame.highlight[key]?.curr
 
 test('Next transition skips nested transitions unless the diagram draws them', () => {
   const step = openedAt(1000)
-  expect([step(false), step(false)].map(stateOf)).toEqual(['open', 'halfOpen'])
+  const steps = Array.from({ length: 6 }, () => step(false)).filter(({ moment }) => !moment)
+  expect(steps.slice(0, 2).map(stateOf)).toEqual(['open', 'halfOpen'])
   const nested = openedAt(1000)(false, { key, compact: false })
   expect(stateOf(nested)).toBe('closed')
   expect(nested.position.time).toBeLessThan(2000)
@@ -38,7 +39,8 @@ test.each([true, false])('Previous transition retraces Next transition (compact:
 })
 
 test('between transitions, Previous transition goes to the latest one', () => {
-  const opening = openedAt(1000)(false).position
+  const step = openedAt(1000)
+  const opening = Array.from({ length: 4 }, () => step(false)).find((frame) => frame.step)!.position
   expect(openedAt(opening.time + 500)(true).position).toEqual(opening)
 })
 

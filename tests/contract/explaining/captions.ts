@@ -1,7 +1,7 @@
 import { MAX_CAPTION_LENGTH } from '../../../src/contract/caption.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { type CaptionFacts, findFalseFigures } from '../captions/figures.ts'
 import { varyPresets } from '../captions/random-settings.ts'
 import { RunRecorder } from '../captions/run-recorder.ts'

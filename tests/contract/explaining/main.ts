@@ -1,7 +1,7 @@
 import { formatEventTime } from '../../../src/base/units.ts'
 import { formatStepTitle } from '../../../src/contract/step.ts'
-import { loadLab } from '../../../src/labs/catalog.ts'
 import { loadExplainer } from '../../../src/explain/why-loader.ts'
+import { loadLab } from '../../../src/labs/catalog.ts'
 import type { CaptionFacts } from '../captions/figures.ts'
 import { findViolations } from '../rule.ts'
 import { captionRules } from './captions.ts'
@@ -43,7 +43,9 @@ if (only === undefined || only === 'steps') {
 if (only === 'pairs')
   for (const visit of drawPairs(lab, Number(count), Number(seed))) {
     const { caption, link, why } = ask(lab, visit)
-    console.log(`[${visit.name}] at ${formatEventTime(visit.time)}, ${link}\n  ${caption.text}\n  Why: ${why.account?.join(' ')}`)
+    console.log(
+      `[${visit.name}] at ${formatEventTime(visit.time)}, ${link}\n  ${caption.text}\n  Why: ${why.account?.join(' ')}`,
+    )
     for (const { position, text } of why.moments ?? []) console.log(`    ${formatEventTime(position.time)} ${text}`)
   }
 if (only === undefined || only === 'check' || only === 'oracle')

@@ -37,7 +37,9 @@ interface Removal {
 /** How long a replay shows the caption's condition around the question, and how often the caption's event occurs. */
 function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption, seed: number, removal: Removal) {
   const { blames = [], controls = [] } = removal
-  const held = Object.fromEntries(blames.flatMap((blame) => ('setting' in blame ? [[blame.setting, blame.harmless]] : [])))
+  const held = Object.fromEntries(
+    blames.flatMap((blame) => ('setting' in blame ? [[blame.setting, blame.harmless]] : [])),
+  )
   const acts = scenario.acts
     .filter((act) => act.at <= time && !controls.includes(controlOf(act)))
     .filter((act) => !blames.some((blame) => 'act' in blame && blame.act === act.do))
@@ -69,12 +71,17 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, { blame
     const replays = seeds.map((seed) => measure(lab, visit, caption, seed, removal))
     const shares = (['captions', 'parts'] as const).map(
       (amount) =>
-        replays.reduce((sum, each) => sum + each[amount], 0) / seeds.reduce((sum, seed) => sum + actualOf(seed)[amount], 0),
+        replays.reduce((sum, each) => sum + each[amount], 0) /
+        seeds.reduce((sum, seed) => sum + actualOf(seed)[amount], 0),
     )
     return Math.min(...shares.filter((share) => !Number.isNaN(share)))
   }
   const named = causalActs.map((index) => controlOf(visit.scenario.acts[index]!))
-  for (const removal of [{ controls: named }, { blames }]) {
+  // An action after the caption's event may bring the same about again, so it is removed with those that are named.
+  const isEarlier = (control: string) =>
+    visit.scenario.acts.some((act) => controlOf(act) === control && act.at <= (caption.event?.time ?? Infinity))
+  const later = named.length > 0 ? visit.scenario.acts.map(controlOf).filter((control) => !isEarlier(control)) : []
+  for (const removal of [{ controls: [...named, ...later] }, { blames }]) {
     const remaining = Object.values(removal)[0].length > 0 ? findRemaining(removal) : 0
     if (remaining > MAX_REMAINING) yield `${Math.round(100 * remaining)}% remains without ${JSON.stringify(removal)}`
   }
@@ -83,7 +90,8 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, { blame
   const isNecessary = (control: string) => (seed: number) =>
     measure(lab, visit, caption, seed, { controls: [control] }).captions < NECESSARY * actualOf(seed).captions
   for (const control of used)
-    if (!named.includes(control) && seeds.every(isNecessary(control))) yield `it omits ${control}, without which the effect goes`
+    if (!named.includes(control) && seeds.every(isNecessary(control)))
+      yield `it omits ${control}, without which the effect goes`
 }
 
 /** Asks Why about the caption of a visit. */

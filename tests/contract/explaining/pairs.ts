@@ -21,7 +21,14 @@ export interface Visit {
 }
 
 /** Moves a question to the last second before `until` with a caption of trouble, or else to the last one that is reached. */
-function askBy(lab: AnyLab, name: string, scenario: Scenario, from: number, until: number, seeksTrouble: boolean): Visit {
+function askBy(
+  lab: AnyLab,
+  name: string,
+  scenario: Scenario,
+  from: number,
+  until: number,
+  seeksTrouble: boolean,
+): Visit {
   const run = startRun(lab, scenario)
   let reached = 0
   let troubled: number | undefined
@@ -52,7 +59,8 @@ export function drawPairs(lab: AnyLab, count: number, seed: number): readonly Vi
     const first = pick(listStresses(lab), b!)
     const others = listStresses(lab).filter(({ name }) => name !== first.name)
     const sliders = listSliders(lab, values).filter((name) => !lab.params[name].restarts && !lab.params[name].replays)
-    const tuning = sliders.length > 0 ? drag(lab, pick(sliders, c!), pick([0.1, 0.35, 0.65, 0.9], d!), values) : undefined
+    const tuning =
+      sliders.length > 0 ? drag(lab, pick(sliders, c!), pick([0.1, 0.35, 0.65, 0.9], d!), values) : undefined
     const back = undo(lab, first)
     const hasBack = back.do !== undefined || Object.keys(back.set ?? {}).length > 0
     const second = [undefined, tuning, hasBack ? back : undefined][index % 3] ?? pick(others, c!)

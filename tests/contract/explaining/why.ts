@@ -1,7 +1,7 @@
 import { isCalm } from '../../../src/contract/caption.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import { virtualTime } from '../play-session.ts'
