@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Drawable, PartRegistry } from '../machine/part.ts'
 import type { Model } from '../sim/model.ts'
-import type { DecisionEvidence, Explanation } from './account.ts'
+import type { Explanation } from './account.ts'
 import type { Caption } from './caption.ts'
 import type { Challenge } from './challenge.ts'
 import type { Chart, Metric, Probe } from './chart.ts'
