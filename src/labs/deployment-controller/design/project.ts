@@ -57,6 +57,6 @@ export const projectOptions: ProjectOptions<ReleaseParams> = {
     charts: charts
       .filter(({ key }) => key !== 'checks')
       .map((chart) => (chart.key === 'errors' ? { ...chart, title: `Error rate, last ${CHARTED_SECONDS} s` } : chart)),
-    evidence: () => undefined,
+    explanations: [],
   },
 }

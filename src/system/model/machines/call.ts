@@ -1,7 +1,7 @@
 import { defineMachine } from '../../../machine/machine.ts'
 
-const attempt = ['request', 'attempt']
-const result = [...attempt, 'took:ms']
+const attempt = ['request', 'attempt'] as const
+const result = [...attempt, 'took:ms'] as const
 
 /** The life of a call on the caller's side, through all of its attempts. */
 export const callMachine = defineMachine({
