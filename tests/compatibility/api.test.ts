@@ -81,6 +81,7 @@ const CALLS: Readonly<Record<string, Call>> = {
     { seed: 2, jobs: 1, set: { 'traffic.rate': 3 }, site: 'https://example.org/' },
   ],
   'reviewSystem without a system': ['reviewSystem', breaker],
+  'run a system until its faults are over': ['run', { system: readInput('deployment-facts.yaml') }],
   listLabs: ['listLabs'],
   'an unknown lab': ['run', { lab: 'unknown' }],
   'an unknown option': ['run', breaker, { unknown: 1 }],

@@ -15,6 +15,10 @@ const HANGING = `${SYSTEM} --set traffic.timeout=0 --set web.calls.db.timeout=0 
 const DRILL = `--drill 1 --system ${INPUTS}/drill-base.yaml`
 const CHECK = `--check ${INPUTS}/backup.json --jobs 1`
 const REVIEW = `--system ${INPUTS}/drill-base.yaml --review --jobs 1`
+const GRADEBOOKS = [
+  `${CHECK} --task 1.1 --gradebook`,
+  `--check ${INPUTS}/class.csv --challenge circuit-breaker/outage --task 1.1 --jobs 1 --gradebook`,
+]
 const TABLES = [
   CHECK,
   `--system ${INPUTS}/system.yaml --weak-points --seeds 1 --jobs 1`,
@@ -112,7 +116,11 @@ const CALLS = [
   '--challenge unknown',
   `--check ${INPUTS}/submissions.zip --learner-by folder --jobs 1 --json`,
   `--check ${INPUTS}/class.csv --challenge circuit-breaker/outage --learner-by Email --jobs 1 --csv`,
-  ...['--csv', '--json'].map((format) => `${CHECK} --task 1.1 --gradebook ${format}`),
+  ...GRADEBOOKS.flatMap((call) => [call, `${call} --csv`, `${call} --json`, `${call} --jsonl`]),
+  '#/circuit-breaker/play?acts=1000:connectionErrors=0.9&at=2000&without=true&playing=true&why=caption --save',
+  `--system ${INPUTS}/deployment-facts.yaml --json`,
+  `--system ${INPUTS}/incident.yaml --act 5s:db.slow(factor=200) --until 20s --json`,
+  `--system ${INPUTS}/incident.yaml --set web.calls.db.retry.attempts=2 --until 2s --json`,
   `${CHECK} --lab drill --json`,
   `${CHECK} --drill ${Object.values(drills)[0]!.id} --json`,
   ...TABLES.flatMap((call) => [call, `${call} --json`, `${call} --csv`, `${call} --jsonl`]),
@@ -129,7 +137,7 @@ function shapeOf(call: string, output: string): string[] {
   const lines = output.trim().split(/\r?\n/)
   if (call.endsWith('--jsonl')) return typesOf(lines.map((line) => JSON.parse(line)))
   if (/--(json|save)$/.test(call)) return typesOf(JSON.parse(output))
-  return /--(csv|series|log)$/.test(call) ? lines[0]!.split(',') : ['text']
+  return /--(csv|series|log|gradebook)$/.test(call) ? lines[0]!.split(',') : ['text']
 }
 
 /** Most calls are in several releases, and run only once. */
@@ -156,7 +164,7 @@ describe.each(releases)('CLI of %s', (_, calls) => {
       const wasAccepted = releases.some(([, other]) => other[call]?.exitStatus === 0)
       expect(current.exitStatus).toBe(released.exitStatus === 2 && wasAccepted ? 0 : released.exitStatus)
       expect(missingLeaves(released.shape, current.shape)).toEqual([])
-      if (call.endsWith('--csv'))
+      if (/--(csv|gradebook)$/.test(call))
         expect(current.shape.filter((column) => released.shape.includes(column))).toEqual(released.shape)
     })
   }

@@ -13,7 +13,7 @@ import {
   serializeSequenceFile,
 } from '../../src/scenario/sharing/sequence.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
-import { sampleDisplay, sampleSequence } from './samples.ts'
+import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 
 const current = {
   routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/drill'].filter(
@@ -30,6 +30,7 @@ const current = {
   guideTabValues: guideTabs,
   displayLink: withDisplayOptions('/gossip', sampleDisplay),
   lessonLink: withDisplayOptions('/gossip', { lesson: 3 }),
+  viewLinks: sampleViews.map((view) => withDisplayOptions('/circuit-breaker/play?at=9000&without=true', view)),
   sequenceJson: JSON.parse(serializeSequenceFile(sampleSequence)) as unknown,
 }
 
@@ -43,6 +44,11 @@ describe.each(releases)('pages of %s', (_, { sequenceUrl, ...released }) => {
   test('display options are read from a link', () => {
     expect(parseDisplayOptions(released.displayLink)).toEqual(sampleDisplay)
   })
+
+  if (released.viewLinks)
+    test('playback and the subject of Why are read from a link', () => {
+      expect(released.viewLinks.map(parseDisplayOptions)).toEqual(sampleViews)
+    })
 
   test('a sequence is read from a link and from a file', () => {
     expect(readSequenceLink(sequenceUrl)?.sequence).toEqual(sampleSequence)

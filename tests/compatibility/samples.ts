@@ -6,7 +6,7 @@ import type { SavedRun } from '../../src/app/state/page/history.ts'
 import type { Preferences } from '../../src/app/state/storage/preferences.ts'
 import type { LabProgress, Progress } from '../../src/course/answers/progress.ts'
 import type { TaskAnswer } from '../../src/course/model/course-task.ts'
-import type { Bookmark, DisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import { type Bookmark, type DisplayOptions, WHY_SENTENCE } from '../../src/scenario/sharing/bookmark.ts'
 import type { Sequence } from '../../src/scenario/sharing/sequence.ts'
 
 const LINK = '/circuit-breaker?at=9000'
@@ -14,6 +14,13 @@ const LINK = '/circuit-breaker?at=9000'
 const bookmark: Bookmark = { link: LINK, title: 'Outage [9 s]', caption: 'Closed → Open', speed: 2, picture: 'machine' }
 
 export const sampleDisplay: DisplayOptions = { say: 'Watch the breaker', picture: 'machine', speed: 2 }
+
+/** A playing run, and each thing that Why can explain: the caption, a transition, and one occurrence of a transition. */
+export const sampleViews: readonly DisplayOptions[] = [
+  { playing: true, why: WHY_SENTENCE },
+  { why: 'machine.opens' },
+  { why: 'machine.opens~120' },
+]
 
 export const sampleSequence: Sequence = { title: 'Lecture 1', moments: [bookmark] }
 

@@ -12,6 +12,7 @@ export const SYSTEM_FILES = [
   'concept-defaults.yaml',
   'traced-concepts.yaml',
   'guessed-calls.yaml',
+  'deployment-facts.yaml',
 ]
 
 export const readInput = (name: string): string => readFileSync(`tests/compatibility/inputs/${name}`, 'utf8')

@@ -138,3 +138,10 @@ warmup:
   traffic: { to: web, rate: 30, timeout: 100ms }
   services: { web: { warmup: { duration: 10s, slowdown: 30 } } }
   faults: [{ at: 2s, for: 1s, service: web, crash: 1 }]
+failover:
+  traffic: { to: proxy, rate: 30 }
+  services:
+    proxy: { route: { web: { weight: 1, failover: app }, spare: { weight: 0, failover: app } } }
+    web: {}
+    spare: { errorRate: 20% }
+  faults: [{ at: 2s, service: web, crash: 1 }]
