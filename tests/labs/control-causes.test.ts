@@ -20,7 +20,10 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'autoscaling',
     'play?policy=hpa&hpaOnMemory=true&hpaMemory=0.8&memoryAtRest=0.9&rate=5&maxInstances=6&at=600000',
-    { caption: /6 instances, the maximum.*idle pod’s memory of 90% exceeds the target of 80%/, why: /idle pod’s memory of 90%/ },
+    {
+      caption: /6 instances, the maximum.*idle pod’s memory of 90% exceeds the target of 80%/,
+      why: /idle pod’s memory of 90%/,
+    },
   ],
   [
     'autoscaling',
@@ -28,11 +31,27 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     { caption: /outside the limits\*\* of 7 to 20/, why: /limits/, never: /forecast/ },
   ],
   ['feedback-loops', 'play?acts=4100:pause&at=7100', { why: /queue holds/, never: /does no work/ }],
-  ['feedback-loops', 'play?room=50&errors=0.01&acts=4100:arrivalRate=600&at=9000', { why: /rejects attempts/, never: /errors|not overload/ }],
-  ['oscillation', 'play?acts=30100:delay=2000&at=60100', { why: /Metrics were 2 s old.*now has 0 instances, and the load needs 100/ }],
-  ['cascading-timeouts', 'play?acts=1000:slowShare=0.01;5000:errorShare=0.4&at=12000', { why: /error/, never: /[Ss]low/ }],
+  [
+    'feedback-loops',
+    'play?room=50&errors=0.01&acts=4100:arrivalRate=600&at=9000',
+    { why: /rejects attempts/, never: /errors|not overload/ },
+  ],
+  [
+    'oscillation',
+    'play?acts=30100:delay=2000&at=60100',
+    { why: /Metrics were 2 s old.*now has 0 instances, and the load needs 100/ },
+  ],
+  [
+    'cascading-timeouts',
+    'play?acts=1000:slowShare=0.01;5000:errorShare=0.4&at=12000',
+    { why: /error/, never: /[Ss]low/ },
+  ],
   ['hierarchical-control', 'play?acts=3000:cutAll;3500:lease=15&at=8000', { why: /lease of 3 s/, never: /15 s/ }],
-  ['hierarchical-control', 'play?acts=2500:loss=0.01;3000:crowd=8,rate=100&at=9000', { why: /cells together wanted/, never: /lost/ }],
+  [
+    'hierarchical-control',
+    'play?acts=2500:loss=0.01;3000:crowd=8,rate=100&at=9000',
+    { why: /cells together wanted/, never: /lost/ },
+  ],
   ['deployment-controller', 'play?acts=40100:newErrors=0.2&at=60100', { why: /rolled back after 2 failed checks/ }],
 ])('%s/%s names only what was recorded', async (id, path, expected) => {
   const { caption, why } = (await open(id, path)).handle({ id: 0, kind: 'why' })

@@ -1,11 +1,24 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, formatRoundedDuration, formatTimestamp } from '../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantity,
+  formatRoundedDuration,
+  formatTimestamp,
+} from '../../base/units.ts'
 import { type Account, createExplainers } from '../../contract/account.ts'
 import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { backlogSeconds, counterIncrease, type FeedbackEvent, type FeedbackWorld, NOMINAL_CAPACITY } from './model/index.ts'
+import {
+  backlogSeconds,
+  counterIncrease,
+  type FeedbackEvent,
+  type FeedbackWorld,
+  NOMINAL_CAPACITY,
+} from './model/index.ts'
 import type { params } from './params.ts'
 import { EVALUATIONS_PER_SECOND } from './probes.ts'
 
@@ -83,7 +96,8 @@ export function caption(run: FeedbackRunState): Caption {
   } = run
   if (now < world.resumeAt) return paused({ isCollapsed: world.state === 'collapsed' }, latest(call.sends, call.again))
   const isRecent = (time: number): boolean => isRecentFailure(now - time)
-  const isOverloaded = backlogSeconds(world) * 1000 > timeout / 2 || isRecent(last(call.expires)) || isRecent(world.rejectedAt)
+  const isOverloaded =
+    backlogSeconds(world) * 1000 > timeout / 2 || isRecent(last(call.expires)) || isRecent(world.rejectedAt)
   if (errors > 0 && isRecent(world.erredAt) && !isOverloaded && isRecent(last(call.leaves)))
     return erring({ errors, isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
@@ -127,16 +141,24 @@ function listCauses({ now, world }: FeedbackRunState): Account<typeof params>['c
       ? { blames: [{ setting: 'errors', harmless: 0 }], text: 'The service returned errors at random.' }
       : undefined,
     world.resumeAt >= 0 && world.resumeAt <= now
-      ? { blames: [{ act: 'pause' }], text: `Requests piled up during a pause, which ended at ${formatTimestamp(world.resumeAt)}.` }
+      ? {
+          blames: [{ act: 'pause' }],
+          text: `Requests piled up during a pause, which ended at ${formatTimestamp(world.resumeAt)}.`,
+        }
       : undefined,
   ]
 }
 
-const formatBacklog = ({ world }: FeedbackRunState): string => `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`
+const formatBacklog = ({ world }: FeedbackRunState): string =>
+  `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`
 
 /** Compares the queue with the limits that fail an attempt. */
 function describeQueue(run: FeedbackRunState): string {
-  const { now, params: { room, timeout }, world } = run
+  const {
+    now,
+    params: { room, timeout },
+    world,
+  } = run
   const queue = `The queue holds ${formatBacklog(run)}`
   if (backlogSeconds(world) * 1000 > timeout)
     return `${queue}, but clients wait only ${formatDuration(timeout)}, so the service works on requests that have timed out.`
@@ -145,17 +167,25 @@ function describeQueue(run: FeedbackRunState): string {
     : `${queue}, and clients wait up to ${formatDuration(timeout)}.`
 }
 
-const explainOverload = (run: FeedbackRunState): Account<typeof params> => ({ causes: listCauses(run), rule: describeQueue(run) })
+const explainOverload = (run: FeedbackRunState): Account<typeof params> => ({
+  causes: listCauses(run),
+  rule: describeQueue(run),
+})
 
 export const explanations = [
-  explainCaption(paused, (_, { present }) => ({ rule: `A paused service does no work, so its queue has grown to ${formatBacklog(present)}.` })),
+  explainCaption(paused, (_, { present }) => ({
+    rule: `A paused service does no work, so its queue has grown to ${formatBacklog(present)}.`,
+  })),
   explainCaption(strained, (_, { present }) => explainOverload(present)),
   explainCaption(collapsed, (_, { present }) => explainOverload(present)),
   explainCaption(throttling, (_, { present }) => ({
     causes: listCauses(present),
     rule: 'Clients drop some requests themselves once fewer than half of those in the last 10 s have succeeded.',
   })),
-  explainCaption(retrying, (_, { present }) => ({ causes: listCauses(present), rule: 'Each retry is one more attempt for the service.' })),
+  explainCaption(retrying, (_, { present }) => ({
+    causes: listCauses(present),
+    rule: 'Each retry is one more attempt for the service.',
+  })),
   explainCaption(justFailed, (_, { present }) => ({ causes: listCauses(present) })),
   explainCaption(steady, (_, { present }) => ({ rule: describeQueue(present) })),
   defineEvent([condition.strains, condition.collapses, call.expires, call.fails, call.leaves, call.holds], {

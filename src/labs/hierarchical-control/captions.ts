@@ -101,7 +101,8 @@ export function caption(run: BudgetRunState): Caption {
   }
   const overload = isRecentFailure(now - last(call.exceeds)) ? overBudget({}, latest(call.exceeds)) : undefined
   const expired = world.states.filter((state) => state === 'alone').length
-  const hasLostReport = now - last(report.unheard) < values.lease * values.reportEvery || isRecentFailure(now - last(report.unheard))
+  const hasLostReport =
+    now - last(report.unheard) < values.lease * values.reportEvery || isRecentFailure(now - last(report.unheard))
   if (world.cut > 0 || (values.loss > 0 && hasLostReport))
     return joinCaptions(losingReports({ expired }, latest(expired > 0 ? lease.expires : report.unheard)), overload)
   if (expired > 0) return joinCaptions(expiredLeases({ expired }, latest(lease.expires)), overload)
@@ -115,7 +116,10 @@ export function caption(run: BudgetRunState): Caption {
   return notice ? { ...joinCaptions(summary, notice), event: notice.event } : summary
 }
 
-function describeRejection({ latest, now, params: values, world }: BudgetRunState, part: typeof call.limitNo): Caption | undefined {
+function describeRejection(
+  { latest, now, params: values, world }: BudgetRunState,
+  part: typeof call.limitNo,
+): Caption | undefined {
   const rejection = latest(part)
   if (!rejection || !isRecentFailure(now - rejection.time)) return undefined
   const { cell } = rejection.values
@@ -163,7 +167,10 @@ function blameDemand({ params: { budget: all, crowd, rate } }: BudgetRunState): 
   const total = rate * (CELL_COUNT - 1 + crowd)
   if (total <= all) return undefined
   return {
-    blames: [{ setting: 'crowd', harmless: 1 }, { setting: 'rate', harmless: Math.min(rate, all / CELL_COUNT / 2) }],
+    blames: [
+      { setting: 'crowd', harmless: 1 },
+      { setting: 'rate', harmless: Math.min(rate, all / CELL_COUNT / 2) },
+    ],
     text: `All cells together wanted ${perSecond(total)} requests per second, and the budget is ${perSecond(all)}.`,
   }
 }
@@ -175,7 +182,10 @@ function listShortfallCauses(run: BudgetRunState, cell: number): Account<typeof 
     blameDemand(run),
     blameLoss(world.latest[cell - 1]!.reportLoss),
     values.hears === 'used'
-      ? { blames: [{ setting: 'hears', harmless: 'wanted' }], text: 'Cells reported only the requests that they admitted, which hid the rest of the demand.' }
+      ? {
+          blames: [{ setting: 'hears', harmless: 'wanted' }],
+          text: 'Cells reported only the requests that they admitted, which hid the rest of the demand.',
+        }
       : undefined,
     world.behind
       ? {
@@ -186,13 +196,21 @@ function listShortfallCauses(run: BudgetRunState, cell: number): Account<typeof 
   ]
 }
 
-const explainStart = (_: unknown, { occurrence }: { readonly occurrence: unknown }): Account<typeof params> | undefined =>
+const explainStart = (
+  _: unknown,
+  { occurrence }: { readonly occurrence: unknown },
+): Account<typeof params> | undefined =>
   occurrence ? undefined : { rule: 'Nothing has been rejected or reported yet.' }
 
 export const explanations = [
   explainCaption(overBudget, (_, { present }) => ({
     causes: present.world.usedExpiredLease
-      ? [{ blames: [{ setting: 'alone', harmless: 'stop' }], text: 'A cell kept the limit of its expired lease, while the parent leased that budget to others.' }]
+      ? [
+          {
+            blames: [{ setting: 'alone', harmless: 'stop' }],
+            text: 'A cell kept the limit of its expired lease, while the parent leased that budget to others.',
+          },
+        ]
       : [],
     rule: `Together the cells admitted more than the ${perSecond(present.params.budget)} requests per second that the database can take.`,
   })),
@@ -205,10 +223,16 @@ export const explanations = [
   explainCaption(leased, explainStart),
   explainCaption(staticQuota, explainStart),
   explainCaption(central, explainStart),
-  defineEvent([lease.expires], { account: ({ values: { cell } }, inquiry) => explainExpiry(inquiry, cell, inquiry.present) }),
-  defineEvent([report.unheard], { account: ({ values: { cell } }, { world }) => ({ causes: [blameLoss(world.latest[cell - 1]!.reportLoss)] }) }),
+  defineEvent([lease.expires], {
+    account: ({ values: { cell } }, inquiry) => explainExpiry(inquiry, cell, inquiry.present),
+  }),
+  defineEvent([report.unheard], {
+    account: ({ values: { cell } }, { world }) => ({ causes: [blameLoss(world.latest[cell - 1]!.reportLoss)] }),
+  }),
   defineEvent([call.parentNo], {
-    account: ({ values: { reached } }, inquiry) => ({ causes: [reached ? blameDemand(inquiry) : blameLoss(inquiry.world.checkLoss)] }),
+    account: ({ values: { reached } }, inquiry) => ({
+      causes: [reached ? blameDemand(inquiry) : blameLoss(inquiry.world.checkLoss)],
+    }),
   }),
   defineEvent([call.quarterNo], {
     account: ({ values: { cell, limit } }, inquiry) => ({
@@ -222,7 +246,10 @@ export const explanations = [
       const quota = perSecond(present.world.leases[cell - 1]!.limit)
       const change = quota === perSecond(limit) ? undefined : `Its quota is now ${quota}.`
       if (cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit)
-        return { rule: `${describeDemand(inquiry, cell)} on average, but a burst used up its quota of ${perSecond(limit)}.`, present: change }
+        return {
+          rule: `${describeDemand(inquiry, cell)} on average, but a burst used up its quota of ${perSecond(limit)}.`,
+          present: change,
+        }
       return {
         causes: listShortfallCauses(inquiry, cell),
         rule: `${describeDemand(inquiry, cell)}, but its leased quota was ${perSecond(limit)}.`,

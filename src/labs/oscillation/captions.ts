@@ -94,10 +94,19 @@ function blameController({ world: { acted, controller } }: LoopRunState): Cause<
   const { gain, rule } = acted
   if (rule === 'hand') return undefined
   const blames = [{ setting: 'rule', harmless: 'share' }] as const
-  if (rule === 'thresholds') return { blames, text: 'The controller moves in fixed steps outside its dead band, whatever the size of the error.' }
+  if (rule === 'thresholds')
+    return {
+      blames,
+      text: 'The controller moves in fixed steps outside its dead band, whatever the size of the error.',
+    }
   if (gain > 1)
-    return { blames: [{ setting: 'gain', harmless: 0.5 }], text: `Each correction is ${formatNumber(gain)} times the error, so it goes past the target.` }
-  return rule !== 'share' && controller.integral !== 0 ? { blames, text: 'The integral term keeps correcting for past errors.' } : undefined
+    return {
+      blames: [{ setting: 'gain', harmless: 0.5 }],
+      text: `Each correction is ${formatNumber(gain)} times the error, so it goes past the target.`,
+    }
+  return rule !== 'share' && controller.integral !== 0
+    ? { blames, text: 'The integral term keeps correcting for past errors.' }
+    : undefined
 }
 
 /** Lists what the model recorded as moving the count away from the demand, or as keeping it there. */
@@ -115,9 +124,14 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
         }
       : undefined,
     blameController(run),
-    lost > 0 ? { blames: [{ setting: 'lost', harmless: 0 }], text: `Failures have removed ${instances(lost)} so far.` } : undefined,
+    lost > 0
+      ? { blames: [{ setting: 'lost', harmless: 0 }], text: `Failures have removed ${instances(lost)} so far.` }
+      : undefined,
     values.moves && changedAt > 0
-      ? { blames: [{ setting: 'moves', harmless: false }], text: `The load last changed at ${formatTimestamp(changedAt)}.` }
+      ? {
+          blames: [{ setting: 'moves', harmless: false }],
+          text: `The load last changed at ${formatTimestamp(changedAt)}.`,
+        }
       : undefined,
   ]
 }
@@ -144,22 +158,30 @@ export const explanations = [
   explainCaption(observed, (_, { present }) => ({ rule: describeEvaluation(present) })),
   explainCaption(settled, (_, { present }) => ({ rule: describeEvaluation(present) })),
   explainCaption(swinging, (_, { present }) => ({ causes: listCauses(present), rule: describeCount(present) })),
-  explainCaption(jittering, (_, { present }) => ({ causes: [...listCauses(present), NOISE], rule: describeCount(present) })),
+  explainCaption(jittering, (_, { present }) => ({
+    causes: [...listCauses(present), NOISE],
+    rule: describeCount(present),
+  })),
   explainCaption(adjusting, (_, { present }) => ({ causes: listCauses(present), rule: describeEvaluation(present) })),
-  defineEvent([balance.lacks, balance.exceeds, balance.overshoots, balance.undershoots, balance.settles, balance.calms], {
-    account({ part }, inquiry) {
-      if (inquiry.params.blind || part === balance.settles || part === balance.calms) return undefined
-      const hasMoved = inquiry.present.world.state !== inquiry.world.state && !inquiry.present.params.blind
-      return { causes: listCauses(inquiry), present: hasMoved ? describeCount(inquiry.present) : undefined }
+  defineEvent(
+    [balance.lacks, balance.exceeds, balance.overshoots, balance.undershoots, balance.settles, balance.calms],
+    {
+      account({ part }, inquiry) {
+        if (inquiry.params.blind || part === balance.settles || part === balance.calms) return undefined
+        const hasMoved = inquiry.present.world.state !== inquiry.world.state && !inquiry.present.params.blind
+        return { causes: listCauses(inquiry), present: hasMoved ? describeCount(inquiry.present) : undefined }
+      },
+      evidence(_, { params: { blind }, world: { loop } }) {
+        const { event, needed, ordered, ready } = loop.history
+        const items = recentHistoryRows(loop, 10).map((at) => {
+          const order = Math.round(ordered[at]! * 10) / 10
+          const tone = needed[at]! - ready[at]! > 1 ? 'failed' : ready[at]! - needed[at]! > 1 ? 'caution' : 'fine'
+          return { label: `${order > 0 ? '+' : ''}${formatNumber(order)}`, tone, event: event[at]! } as const
+        })
+        return blind
+          ? undefined
+          : { title: 'Recent adjustments, colored by whether capacity was too low or too high.', items }
+      },
     },
-    evidence(_, { params: { blind }, world: { loop } }) {
-      const { event, needed, ordered, ready } = loop.history
-      const items = recentHistoryRows(loop, 10).map((at) => {
-        const order = Math.round(ordered[at]! * 10) / 10
-        const tone = needed[at]! - ready[at]! > 1 ? 'failed' : ready[at]! - needed[at]! > 1 ? 'caution' : 'fine'
-        return { label: `${order > 0 ? '+' : ''}${formatNumber(order)}`, tone, event: event[at]! } as const
-      })
-      return blind ? undefined : { title: 'Recent adjustments, colored by whether capacity was too low or too high.', items }
-    },
-  }),
+  ),
 ]

@@ -15,7 +15,8 @@ export function readEvaluation(world: ScalingWorld, params: ScalingParams, recor
   const failed = specs.filter((_, index) => metrics[index]?.reason === 'failed')
   const { missing = 0, ratio = 1, reason, unready = 0 } = metrics[chosen] ?? {}
   const isAdjusted = reason === 'filledWithinTolerance' || reason === 'filledTurns' || reason === 'countTurns'
-  const idleUsage = record.measure === 'memory' ? memoryAtRest : record.measure === 'podMemory' ? memoryAtRest * podMemory : 0
+  const idleUsage =
+    record.measure === 'memory' ? memoryAtRest : record.measure === 'podMemory' ? memoryAtRest * podMemory : 0
   return {
     ...record,
     ...applied,

@@ -1,5 +1,19 @@
-import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity, formatTimestamp, pluralize } from '../../../base/units.ts'
-import { type Account, type Cause, createExplainers, type DecisionEvidence, type FollowUpStats } from '../../../contract/account.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+  formatTimestamp,
+  pluralize,
+} from '../../../base/units.ts'
+import {
+  type Account,
+  type Cause,
+  createExplainers,
+  type DecisionEvidence,
+  type FollowUpStats,
+} from '../../../contract/account.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -51,7 +65,9 @@ function describeObstacle({ world }: ScalingRunState): string | undefined {
   if (pending > 0) return 'the cluster has no room for more instances'
   if (starting > 0) return `${formatCount(starting, 'instances')} ${pluralize(starting, 'is', 'are')} still starting`
   if (state === 'cooldown.waiting') return `the cooldown of ${formatDuration(cooldown)} blocks scaling`
-  return outcome === 'bounded' && wanted > desired ? `the last evaluation stopped at the maximum of ${desired}` : undefined
+  return outcome === 'bounded' && wanted > desired
+    ? `the last evaluation stopped at the maximum of ${desired}`
+    : undefined
 }
 
 const CRASH: ScalingCause = {
@@ -59,25 +75,34 @@ const CRASH: ScalingCause = {
   text: 'Instances crashed, and their replacements needed time to start.',
 }
 
-const blameCrash = ({ world }: ScalingRunState): ScalingCause | undefined => (world.marks.crashAt >= 0 ? CRASH : undefined)
+const blameCrash = ({ world }: ScalingRunState): ScalingCause | undefined =>
+  world.marks.crashAt >= 0 ? CRASH : undefined
 
 function explainShortage(run: ScalingRunState): Account<typeof params> {
   const { capacity, load } = measureLoad(run)
-  const effect = load > capacity ? (describeObstacle(run) ?? 'the excess queues or fails') : 'earlier requests are still affected'
+  const effect =
+    load > capacity ? (describeObstacle(run) ?? 'the excess queues or fails') : 'earlier requests are still affected'
   return { causes: [blameCrash(run)], rule: `${describeLoad(run)}, ${load > capacity ? 'and' : 'but'} ${effect}.` }
 }
 
 const blameIdleMemory = (evaluation: Evaluation): ScalingCause | undefined =>
   evaluation.idleMemory === undefined
     ? undefined
-    : { blames: [{ setting: 'memoryAtRest', harmless: 0 }], text: `${describeIdleMemory(evaluation)}, whatever the load.` }
+    : {
+        blames: [{ setting: 'memoryAtRest', harmless: 0 }],
+        text: `${describeIdleMemory(evaluation)}, whatever the load.`,
+      }
 
 const blameSurgeEnd = ({ now, world: { marks, surge } }: ScalingRunState): ScalingCause | undefined =>
-  marks.surge > 0 && surge.until <= now ? { blames: [{ act: 'surge' }], text: `The load surge ended at ${formatTimestamp(surge.until)}.` } : undefined
+  marks.surge > 0 && surge.until <= now
+    ? { blames: [{ act: 'surge' }], text: `The load surge ended at ${formatTimestamp(surge.until)}.` }
+    : undefined
 
 /** Returns the latest evaluations, oldest first. */
 const listDecisions = ({ decisionLog }: ScalingWorld, count: number): readonly DecisionRecord[] =>
-  Array.from({ length: Math.min(count, decisionLog.total) }, (_, age) => decisionAt(decisionLog, decisionLog.total - 1 - age)).reverse()
+  Array.from({ length: Math.min(count, decisionLog.total) }, (_, age) =>
+    decisionAt(decisionLog, decisionLog.total - 1 - age),
+  ).reverse()
 
 /** Gives the readings behind the latest action in each direction. */
 function describeReversal({ world }: ScalingRunState): string {
@@ -85,18 +110,23 @@ function describeReversal({ world }: ScalingRunState): string {
   const up = actions.findLast(({ current, desired }) => desired > current)
   const down = actions.findLast(({ current, desired }) => desired < current)
   if (!up || !down) return 'The autoscaler has repeatedly reversed its previous action.'
-  const tell = ({ current, desired, measure, measured }: DecisionRecord): string => `from ${current} to ${desired} at ${describeMetric(measure, measured)}`
+  const tell = ({ current, desired, measure, measured }: DecisionRecord): string =>
+    `from ${current} to ${desired} at ${describeMetric(measure, measured)}`
   return `The autoscaler last scaled up ${tell(up)}, and down ${tell(down)}.`
 }
 
 /** Gives the rule behind an evaluation that changed nothing. The caption already has its reading and outcome. */
-function describeRule({ cooldownLeft, outcome, policy: applied }: Evaluation, { params: { lower, upper }, world }: ScalingRunState): string {
+function describeRule(
+  { cooldownLeft, outcome, policy: applied }: Evaluation,
+  { params: { lower, upper }, world }: ScalingRunState,
+): string {
   if (world.designSlot) return 'Your design left the count unchanged at the last evaluation.'
   if (applied !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
     return cooldownLeft === undefined
       ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
       : `After an action, the autoscaler waits for a cooldown of ${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
-  if (applied !== 'hpa' && outcome === 'bounded') return 'The count stays within its limits, whatever the policy recommends.'
+  if (applied !== 'hpa' && outcome === 'bounded')
+    return 'The count stays within its limits, whatever the policy recommends.'
   if (applied !== 'thresholds') return POLICY_RULES[applied]
   return `The last evaluation had CPU thresholds of ${formatPercent(upper)} for scaling up and ${formatPercent(lower)} for scaling down.`
 }
@@ -104,7 +134,11 @@ function describeRule({ cooldownLeft, outcome, policy: applied }: Evaluation, { 
 function listEvaluations(_: unknown, { world }: ScalingRunState): DecisionEvidence | undefined {
   const items = listDecisions(world, MAX_BADGES).map(({ current, desired, event, measure, measured, outcome }) => {
     const isBlocked = outcome === 'skipped' || outcome === 'ignored'
-    return { label: describeMetric(measure, measured), tone: isBlocked ? 'idle' : desired === current ? 'fine' : 'caution', event } as const
+    return {
+      label: describeMetric(measure, measured),
+      tone: isBlocked ? 'idle' : desired === current ? 'fine' : 'caution',
+      event,
+    } as const
   })
   return items.length > 0 ? { title: 'Metrics used by recent evaluations.', items } : undefined
 }
@@ -112,14 +146,20 @@ function listEvaluations(_: unknown, { world }: ScalingRunState): DecisionEviden
 function listFleetStats(_: unknown, { now, world: { decisionLog, fleet, marks } }: ScalingRunState): FollowUpStats {
   const { pending, starting, warming, ready } = countByPhase(fleet)
   return [
-    ['Last action', `${marks.from} → ${marks.to}, ${formatDuration(Math.round((now - marks.actionAt) / 1000) * 1000)} ago`],
+    [
+      'Last action',
+      `${marks.from} → ${marks.to}, ${formatDuration(Math.round((now - marks.actionAt) / 1000) * 1000)} ago`,
+    ],
     ['Not ready yet', formatNumber(pending + starting + warming)],
     ['Ready', formatQuantity(ready, 'instances')],
     ['Total actions', formatNumber(decisionLog.actions)],
   ]
 }
 
-const explainCrash = (run: ScalingRunState): Account<typeof params> => ({ causes: [CRASH], rule: `${describeLoad(run)}.` })
+const explainCrash = (run: ScalingRunState): Account<typeof params> => ({
+  causes: [CRASH],
+  rule: `${describeLoad(run)}.`,
+})
 
 const explainBlindness = (run: ScalingRunState): Account<typeof params> => ({
   rule: `${describeLoad(run)}, but the autoscaler’s metrics no longer follow it.`,
@@ -135,7 +175,8 @@ export const explanations = [
   explainCaption(captions.crash, (_, { present }) => explainCrash(present)),
   explainCaption(captions.scaled, (action, inquiry) => {
     const { current, desired, isLate, outcome } = action
-    if (outcome === 'corrected') return { rule: 'The count moves back within its limits at once, whatever the metrics or a cooldown say.' }
+    if (outcome === 'corrected')
+      return { rule: 'The count moves back within its limits at once, whatever the metrics or a cooldown say.' }
     const change = `${desired > current ? 'added' : 'removed'} ${formatCount(Math.abs(desired - current), 'instances')}`
     return {
       causes: desired > current ? [blameIdleMemory(action), blameCrash(inquiry)] : [blameSurgeEnd(inquiry)],
@@ -143,8 +184,12 @@ export const explanations = [
       present: isLate ? explainShortage(inquiry.present).rule : undefined,
     }
   }),
-  explainCaption(captions.manual, () => ({ rule: 'A manual count applies at once, and holds until an evaluation changes it.' })),
-  explainCaption(captions.fixed, () => ({ rule: 'The minimum equals the maximum, so no evaluation can change the count.' })),
+  explainCaption(captions.manual, () => ({
+    rule: 'A manual count applies at once, and holds until an evaluation changes it.',
+  })),
+  explainCaption(captions.fixed, () => ({
+    rule: 'The minimum equals the maximum, so no evaluation can change the count.',
+  })),
   explainCaption(captions.idleMemory, (evaluation) => ({
     causes: [blameIdleMemory(evaluation)],
     rule: 'The HPA adds pods to lower their average, but each new pod uses the same idle memory.',
@@ -154,8 +199,22 @@ export const explanations = [
     rule: `The autoscaler evaluates its policy every ${formatDuration(present.params.evaluatePeriod)}.`,
   })),
 
-  defineEvent([machine.exceeds, machine.underuses, decision.applies, hpa.applies], { evidence: listEvaluations, followUpStats: listFleetStats }),
-  defineEvent([decision.skips, decision.above, decision.below, decision.between, hpa.stabilises, hpa.limits, ...Object.values<number>(policy)], {
+  defineEvent([machine.exceeds, machine.underuses, decision.applies, hpa.applies], {
     evidence: listEvaluations,
+    followUpStats: listFleetStats,
   }),
+  defineEvent(
+    [
+      decision.skips,
+      decision.above,
+      decision.below,
+      decision.between,
+      hpa.stabilises,
+      hpa.limits,
+      ...Object.values<number>(policy),
+    ],
+    {
+      evidence: listEvaluations,
+    },
+  ),
 ]

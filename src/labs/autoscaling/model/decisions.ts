@@ -173,7 +173,11 @@ function recordCauses({ marks, surge }: ScalingWorld, ctx: ScalingContext): void
   if (marks.loss > 0 && ctx.now < marks.lossAt + CAUSE_WINDOW) ctx.because(marks.loss)
 }
 
-function recordAction(world: ScalingWorld, { current, desired }: DecisionRecord, { now, number, params }: ScalingContext) {
+function recordAction(
+  world: ScalingWorld,
+  { current, desired }: DecisionRecord,
+  { now, number, params }: ScalingContext,
+) {
   const { decisionLog, marks } = world
   world.actedWith = copyAppliedSettings(params)
   marks.action = number

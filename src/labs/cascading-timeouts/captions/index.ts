@@ -170,7 +170,8 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
   const { errorShare } = params
   const line = world.requests.services.waiting.at(-1)!
   const busy = world.requests.services.busy.at(-1)!
-  if (params.service === 'stopped') return { service: stopped({ line }, latest(use.stops, call.forsakenInLine) ?? findHarm(run)) }
+  if (params.service === 'stopped')
+    return { service: stopped({ line }, latest(use.stops, call.forsakenInLine) ?? findHarm(run)) }
   const perUser = probes.perUser.read(world, params, now)
   if (errorShare >= FAILING_ERROR_RATE && perUser > 0)
     return { service: erring({ errorShare, perUser, users: world.arrivals.total }, latest(call.errs) ?? findHarm(run)) }
@@ -190,15 +191,21 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
     areWorkersWasted: abandonedAtWork > 0 && wasted >= params.workers,
     slowCalls: classifySlowCalls(run),
   }
-  if (isMostlyWasted(figures)) return { service: work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run)) }
+  if (isMostlyWasted(figures))
+    return { service: work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run)) }
   if (!isRecentFailure(now - world.stats.deadlineRejectedAt)) {
     const showsHarm = figures.areWorkersWasted
-    return { service: work(figures, hasFailures || showsHarm ? findHarm(run) : latest(call.begins, call.answers)), showsHarm }
+    return {
+      service: work(figures, hasFailures || showsHarm ? findHarm(run) : latest(call.begins, call.answers)),
+      showsHarm,
+    }
   }
   const isWatched = world.stats.rejection.service === selectedServiceIndex(params)
   const rejection = (isWatched ? latest(call.refuses) : undefined) ?? findHarm(run)
   if (world.code) return { service: rejectedByCode({ busy, isFailing }, rejection) }
-  return rows.length + busy === 0 ? { service: rejectsAll({}, rejection) } : { service: rejectsLate({ isFailing }, rejection), showsHarm: false }
+  return rows.length + busy === 0
+    ? { service: rejectsAll({}, rejection) }
+    : { service: rejectsLate({ isFailing }, rejection), showsHarm: false }
 }
 
 /** Describes an event for the log. */

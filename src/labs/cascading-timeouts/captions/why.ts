@@ -26,10 +26,19 @@ const running = [{ setting: 'service', harmless: 'running' }] as const
 const FAULTS: Readonly<Record<Fault, ChainCause>> = {
   stopped: { blames: running, text: 'Calls piled up in the queue while C was stopped.' },
   slow: { blames: running, text: 'C was slowed, so each call held its worker for longer.' },
-  slowShare: { blames: [{ setting: 'slowShare', harmless: 0 }], text: 'Slow calls held C’s workers ten times as long as usual.' },
-  errorShare: { blames: [{ setting: 'errorShare', harmless: 0 }], text: 'Calls failed on arrival with an injected error.' },
+  slowShare: {
+    blames: [{ setting: 'slowShare', harmless: 0 }],
+    text: 'Slow calls held C’s workers ten times as long as usual.',
+  },
+  errorShare: {
+    blames: [{ setting: 'errorShare', harmless: 0 }],
+    text: 'Calls failed on arrival with an injected error.',
+  },
   connectionErrors: { blames: [{ setting: 'connectionErrors', harmless: 0 }], text: 'C refused connections.' },
-  loss: { blames: [{ setting: 'loss', harmless: 0 }], text: 'The network lost calls, so their callers waited until they timed out.' },
+  loss: {
+    blames: [{ setting: 'loss', harmless: 0 }],
+    text: 'The network lost calls, so their callers waited until they timed out.',
+  },
 }
 
 const countQueued = ({ world }: ChainRunState): number => world.requests.services.waiting.at(-1)!
@@ -79,17 +88,35 @@ function listFinishedCalls(_: unknown, { world: { done } }: ChainRunState): Deci
   const rows = Array.from({ length: Math.min(10, done.total) }, (_, n) => entryRow(done, done.total - 1 - n)).reverse()
   return {
     title: 'The last calls that C finished. Abandoned calls are marked as failed.',
-    items: rows.map((at) => ({ label: String(done.call[at]), tone: done.orphan[at] === 1 ? 'failed' : 'fine', event: done.event[at]! })),
+    items: rows.map((at) => ({
+      label: String(done.call[at]),
+      tone: done.orphan[at] === 1 ? 'failed' : 'fine',
+      event: done.event[at]!,
+    })),
   }
 }
 
-const harms = [call.forsakenInLine, call.forsakenAtWork, call.forNobody, call.refuses, call.errs, retry.counts, request.fails, use.tips, use.fallsShort] as const
+const harms = [
+  call.forsakenInLine,
+  call.forsakenAtWork,
+  call.forNobody,
+  call.refuses,
+  call.errs,
+  retry.counts,
+  request.fails,
+  use.tips,
+  use.fallsShort,
+] as const
 
 export const explanations = [
-  explainCaption(stopped, () => ({ rule: 'A stopped service takes no calls, so they stay in its queue while their callers time out.' })),
+  explainCaption(stopped, () => ({
+    rule: 'A stopped service takes no calls, so they stay in its queue while their callers time out.',
+  })),
   explainCaption(erring, (_, { present }) => ({
     causes: [FAULTS.errorShare],
-    rule: blameRetries(present)?.text ?? 'A call that fails on arrival takes no worker, so its caller gets the error at once.',
+    rule:
+      blameRetries(present)?.text ??
+      'A call that fails on arrival takes no worker, so its caller gets the error at once.',
   })),
   explainCaption(rejectedByCode, (_, { present }) => explainRejection(present)),
   explainCaption(rejectsAll, (_, { present }) => explainRejection(present)),
@@ -97,7 +124,10 @@ export const explanations = [
   explainCaption(work, ({ capacity, line }, { caption, occurrence, present }) => {
     const causes = isCalm(caption!) ? [] : listCauses(present)
     if (harms.some((part) => part === occurrence?.part)) return { causes }
-    return { causes, rule: `C can finish ${formatCount(capacity, 'calls')} per second, and its queue ${line > 0 ? `holds ${formatNumber(line)}` : 'is empty'}.` }
+    return {
+      causes,
+      rule: `C can finish ${formatCount(capacity, 'calls')} per second, and its queue ${line > 0 ? `holds ${formatNumber(line)}` : 'is empty'}.`,
+    }
   }),
   defineEvent(harms, { account: (_, inquiry) => ({ causes: listCauses(inquiry) }) }),
   defineEvent([use.tips, use.recovers, call.forNobody], { evidence: listFinishedCalls }),

@@ -5,7 +5,15 @@ import { timeUntilSigterm } from '../../../engines/rollout/termination.ts'
 import { meanRate } from '../../../kits/load.ts'
 import { describeFinding } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { type AnalysisCheckRecord, countEndpoints, getTrafficShare, type ReleaseEvent, type ReleaseWorld, TICK_INTERVAL, type Version } from '../model/world.ts'
+import {
+  type AnalysisCheckRecord,
+  countEndpoints,
+  getTrafficShare,
+  type ReleaseEvent,
+  type ReleaseWorld,
+  TICK_INTERVAL,
+  type Version,
+} from '../model/world.ts'
 import { hasCanaryAnalysis, type params } from '../params/index.ts'
 import { describeCheck } from '../view/data.ts'
 import { describeRollbackCause, type ReleaseState } from './causes.ts'
@@ -25,7 +33,10 @@ const RELEASE_ERRORS = [
   { setting: 'surprise', harmless: false },
 ] as const
 
-const FAILED_QUERIES: ReleaseCause = { blames: [{ setting: 'missing', harmless: 0 }], text: 'Metrics queries failed at random.' }
+const FAILED_QUERIES: ReleaseCause = {
+  blames: [{ setting: 'missing', harmless: 0 }],
+  text: 'Metrics queries failed at random.',
+}
 
 /** Lists the recorded ways in which these versions have failed requests, the latest and then the largest first. */
 function blameRequestFailures({ world }: ReleaseState, ...versions: readonly Version[]): readonly ReleaseCause[] {
@@ -45,17 +56,28 @@ function blameRequestFailures({ world }: ReleaseState, ...versions: readonly Ver
       { at: rejectedAt, size: 1 - capacity / demand, cause: rejections },
     ]
   })
-  return recorded.filter(({ at }) => at >= 0).sort((a, b) => b.at - a.at || b.size - a.size).map(({ cause }) => cause)
+  return recorded
+    .filter(({ at }) => at >= 0)
+    .sort((a, b) => b.at - a.at || b.size - a.size)
+    .map(({ cause }) => cause)
 }
 
 const blamePods = ({ params: set, world }: ReleaseState): readonly ReleaseCause[] => [
-  set.neverReady ? { blames: [{ setting: 'neverReady', harmless: false }], text: 'The pods of version 2 never passed their readiness probe.' } : undefined,
-  world.pods[2].restarts > 0 ? { blames: [{ setting: 'crashAfter', harmless: 0 }], text: 'The pods of version 2 kept crashing.' } : undefined,
+  set.neverReady
+    ? {
+        blames: [{ setting: 'neverReady', harmless: false }],
+        text: 'The pods of version 2 never passed their readiness probe.',
+      }
+    : undefined,
+  world.pods[2].restarts > 0
+    ? { blames: [{ setting: 'crashAfter', harmless: 0 }], text: 'The pods of version 2 kept crashing.' }
+    : undefined,
 ]
 
 function blameCheck(run: ReleaseState, { outcome }: AnalysisCheckRecord): readonly ReleaseCause[] {
   if (outcome === 'bad') return blameRequestFailures(run, run.world.rollout.canary.version)
-  if (outcome === 'slow') return [{ blames: [{ setting: 'slowdown', harmless: 1 }], text: 'Version 2 responded more slowly than version 1.' }]
+  if (outcome === 'slow')
+    return [{ blames: [{ setting: 'slowdown', harmless: 1 }], text: 'Version 2 responded more slowly than version 1.' }]
   return outcome === 'error' ? [FAILED_QUERIES] : []
 }
 
@@ -108,8 +130,15 @@ export const explanations = [
   })),
   explainCaption(captions.failedRequests, (_, inquiry) => {
     const { params: set, world } = inquiry.present
-    const wasRecreated = set.strategy === 'recreate' && ([1, 2] as const).some((version) => world.failures[version].rejectedAt >= 0 && world.failures[version].capacity === 0)
-    return { causes: blameRequestFailures(inquiry.present, 1, 2), rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry) }
+    const wasRecreated =
+      set.strategy === 'recreate' &&
+      ([1, 2] as const).some(
+        (version) => world.failures[version].rejectedAt >= 0 && world.failures[version].capacity === 0,
+      )
+    return {
+      causes: blameRequestFailures(inquiry.present, 1, 2),
+      rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry),
+    }
   }),
   explainCaption(captions.releasing, ({ isHealthy }, inquiry) => {
     const { present } = inquiry
@@ -120,7 +149,9 @@ export const explanations = [
   explainCaption(captions.rolledBack, (rollback, { caption }) =>
     caption?.event?.isStandIn ? { rule: `The release ended because ${describeRollbackCause(rollback)}.` } : undefined,
   ),
-  explainCaption(captions.stable, ({ hurt }, { present }) => (hurt > 0 ? { causes: blameRequestFailures(present, 1, 2) } : undefined)),
+  explainCaption(captions.stable, ({ hurt }, { present }) =>
+    hurt > 0 ? { causes: blameRequestFailures(present, 1, 2) } : undefined,
+  ),
   explainCaption(captions.unreleased, () => ({ rule: 'No release has started yet.' })),
 
   defineEvent([machine.fails, machine.failsLate], {
@@ -133,7 +164,9 @@ export const explanations = [
   defineEvent([judge.bad, judge.slow, judge.error, judge.tolerates, judge.rejects], {
     account: (_, inquiry) => ({ causes: blameCheck(inquiry, inquiry.world.checks.at(-1)!) }),
   }),
-  defineEvent([machine.stalls, machine.timesOut], { account: (_, inquiry) => ({ causes: blamePods(inquiry), present: noteNewRelease(inquiry) }) }),
+  defineEvent([machine.stalls, machine.timesOut], {
+    account: (_, inquiry) => ({ causes: blamePods(inquiry), present: noteNewRelease(inquiry) }),
+  }),
   defineEvent([machine.errs], {
     account: (_, inquiry) => ({
       causes: [FAILED_QUERIES],

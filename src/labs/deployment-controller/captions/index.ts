@@ -5,7 +5,14 @@ import { meanTime } from '../../../engines/canary-analysis/judge.ts'
 import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { getOverloadRatio, getTrafficShare, type ReleaseEvent, type ReleaseWorld, trueErrorRate, type Version } from '../model/world.ts'
+import {
+  getOverloadRatio,
+  getTrafficShare,
+  type ReleaseEvent,
+  type ReleaseWorld,
+  trueErrorRate,
+  type Version,
+} from '../model/world.ts'
 import {
   describeRollbackCause,
   findRollback,
@@ -187,7 +194,8 @@ function describeHarm(run: ReleaseState, summary: Caption): Caption | undefined 
   const event = (isCalm(summary) ? undefined : summary.event) ?? asStandIn(summary.event ?? findLatestDecision(run))
   if (findOverloadedVersion(run)) return overloaded({}, event)
   if (inheritedErrors > run.params.oldErrors) return inherited({}, event)
-  const isFaulty = calls.failed > 0 && trueErrorRate(run.world, run.params, rollout.stable.version, run.now) >= UNHEALTHY_ERROR_RATE
+  const isFaulty =
+    calls.failed > 0 && trueErrorRate(run.world, run.params, rollout.stable.version, run.now) >= UNHEALTHY_ERROR_RATE
   const isAffectingUsers = summary.tone === 'fine' && calls.hurt > (seconds.at(-1 - HARM_NOTICE_SECONDS)?.hurt ?? 0)
   return (isFaulty && summary.tone !== 'failed') || isAffectingUsers
     ? failedRequests({ calls: calls.offered, unserved: calls.failed + calls.refused }, event)
@@ -240,7 +248,11 @@ function describeRelease(run: ReleaseState): Caption {
       latest(machine.completes),
     )
   }
-  const isHealthy = trueErrorRate(world, set, 2, run.now) <= set.oldErrors && !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
+  const isHealthy =
+    trueErrorRate(world, set, 2, run.now) <= set.oldErrors &&
+    !set.neverReady &&
+    set.crashAfter === 0 &&
+    set.slowdown === 1
   const figures = {
     ...affected,
     isHealthy,

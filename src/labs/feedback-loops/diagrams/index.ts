@@ -29,11 +29,16 @@ function describeRequest({
   // A throttled request is never sent, so it gets no number.
   if (key === 'holds') return { actor: 'A request', object: 'clients' }
   if (key === 'fails')
-    return { object: 'service', reason: world.rejectedAt === now ? 'The queue was full.' : 'The service returned an error.' }
+    return {
+      object: 'service',
+      reason: world.rejectedAt === now ? 'The queue was full.' : 'The service returned an error.',
+    }
   if (key !== 'leaves') return { object: 'service' }
   const failure = timedOut
     ? `got no response within ${formatDuration(values.timeout)}`
-    : rejected ? 'met a full queue' : 'got an error'
+    : rejected
+      ? 'met a full queue'
+      : 'got an error'
   const limit =
     values.late !== 'again'
       ? 'clients do not retry'

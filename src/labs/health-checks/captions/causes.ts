@@ -11,7 +11,8 @@ function describeFailure(failure: Failure, pods: string): readonly [string, ...B
   if ('dependency' in failure) {
     const name = `the ${dependencyNames[failure.dependency]}`
     if (failure.reason === 'unreachable') return [`${pods} could not reach ${name}`, { act: 'cut' }]
-    if (failure.reason === 'busy') return [`calls queued behind checks of ${name}`, { setting: 'checkCost', harmless: 0 }]
+    if (failure.reason === 'busy')
+      return [`calls queued behind checks of ${name}`, { setting: 'checkCost', harmless: 0 }]
     return [`${name} was ${failure.reason}`, { setting: dependencies[failure.dependency]!, harmless: 'up' }]
   }
   switch (failure.reason) {
@@ -35,7 +36,10 @@ function describeFailure(failure: Failure, pods: string): readonly [string, ...B
 }
 
 /** Turns recorded failures into causes of `effect`, which is a clause. The one that affected most pods comes first. */
-export function listCauses(recorded: readonly (Failure | undefined)[], effect: string): readonly Cause<typeof params>[] {
+export function listCauses(
+  recorded: readonly (Failure | undefined)[],
+  effect: string,
+): readonly Cause<typeof params>[] {
   const failures = recorded.filter((failure) => failure !== undefined)
   const keyOf = (failure: Failure): string => `${failure.reason} ${'dependency' in failure && failure.dependency}`
   return [...new Set(failures.map(keyOf))]
@@ -43,7 +47,10 @@ export function listCauses(recorded: readonly (Failure | undefined)[], effect: s
     .map((same) => ({ failure: same[0]!, count: new Set(same.map(({ host }) => host)).size }))
     .sort((a, b) => b.count - a.count)
     .map(({ failure, count }) => {
-      const [clause, ...blames] = describeFailure(failure, count > 1 ? formatCount(count, 'pods') : `pod ${hostName(failure.host)}`)
+      const [clause, ...blames] = describeFailure(
+        failure,
+        count > 1 ? formatCount(count, 'pods') : `pod ${hostName(failure.host)}`,
+      )
       return { blames, text: `${capitalize(clause)}, so ${effect}.` }
     })
 }

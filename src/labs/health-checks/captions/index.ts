@@ -271,7 +271,8 @@ function describeEmptyRotation(run: HealthRunState): Caption | undefined {
   const checks = failingChecks(world, serviceNames.indexOf(names[0])).join(', ')
   return empty(
     { services: names.join(', '), checks, refused: world.totals.refused },
-    run.latest(container.unreadies, flow.takesOut, flow.ejects, container.crashes, container.stops) ?? findLatestProbe(run),
+    run.latest(container.unreadies, flow.takesOut, flow.ejects, container.crashes, container.stops) ??
+      findLatestProbe(run),
   )
 }
 

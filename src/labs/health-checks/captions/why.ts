@@ -40,7 +40,8 @@ const probeNames: Readonly<Record<number, string>> = {
 }
 
 const hostOf = (values: PodValues): number => ('replica' in values ? values.replica : values.container)
-const routingProbe = (run: HealthRunState): number => (run.params.rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE)
+const routingProbe = (run: HealthRunState): number =>
+  run.params.rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE
 const killingProbe = ({ world }: HealthRunState, host: number): number =>
   world.replicas[host]!.container.started ? LIVENESS_PROBE : STARTUP_PROBE
 
@@ -48,11 +49,19 @@ const describeStreak = (source: number, host: number, verb: string, inRow: numbe
   `The ${probeNames[source]} of ${hostName(host)} ${verb} ${inRow === 1 ? 'once' : `${inRow} times in a row`} ` +
   `(threshold ${needed})`
 
-function listBadges({ world: { results } }: HealthRunState, host: number, source: number): DecisionEvidence | undefined {
+function listBadges(
+  { world: { results } }: HealthRunState,
+  host: number,
+  source: number,
+): DecisionEvidence | undefined {
   const items = findRecentResults(results, sourceIndex(host, source), MAX_BADGES).map((at) => {
     const outcome = results.outcome[at]
     const [word, tone] =
-      outcome === PASSED ? (['ok', 'fine'] as const) : outcome === TIMED_OUT ? (['timeout', 'caution'] as const) : (['failed', 'failed'] as const)
+      outcome === PASSED
+        ? (['ok', 'fine'] as const)
+        : outcome === TIMED_OUT
+          ? (['timeout', 'caution'] as const)
+          : (['failed', 'failed'] as const)
     return { label: `${word} ${formatTimestamp(results.at[at]!)}`, tone, event: results.event[at]! }
   })
   const title = `The latest ${probeNames[source] ?? `${checkLabels[source]} check`}s of ${hostName(host)}.`
@@ -94,8 +103,10 @@ const ROTATION_RULE = 'A pod gets traffic only once it has started and passes it
 export const explanations = [
   explainCaption(faulty, ({ fault, faultyPod: host, isProbed, isServing }, { present }) => {
     const causes = listCauses([{ reason: fault, host }], 'it could not serve requests')
-    if (!isServing) return { causes, rule: `The load balancer sends no requests to ${hostName(host)} while it is out of rotation.` }
-    if (fault === 'gray') return { causes, rule: `The checks of ${hostName(host)} pass, so no probe notices that it fails requests.` }
+    if (!isServing)
+      return { causes, rule: `The load balancer sends no requests to ${hostName(host)} while it is out of rotation.` }
+    if (fault === 'gray')
+      return { causes, rule: `The checks of ${hostName(host)} pass, so no probe notices that it fails requests.` }
     const threshold = present.params.rotationBy === 'active' ? present.params.lbFall : present.params.readyFall
     const rule = isProbed
       ? `A pod stays in rotation until it has failed ${formatCount(threshold, 'probes')} in a row.`
@@ -103,13 +114,17 @@ export const explanations = [
     return { causes, rule }
   }),
   explainCaption(empty, (_, { present }) => {
-    const [first, ...others] = serviceNames.flatMap((_, service) => (present.world.rotations[service]!.size === 0 ? [service] : []))
+    const [first, ...others] = serviceNames.flatMap((_, service) =>
+      present.world.rotations[service]!.size === 0 ? [service] : [],
+    )
     const rule = 'A service with no pod in rotation rejects every request.'
     return explainShortage(present, rule, others.length > 0 ? undefined : first)
   }),
   explainCaption(restartStorm, (_, { present }) => ({
     causes: listCauses(
-      present.world.replicas.filter((replica) => isRestarting(replica, present)).map(({ restartCause }) => restartCause),
+      present.world.replicas
+        .filter((replica) => isRestarting(replica, present))
+        .map(({ restartCause }) => restartCause),
       'Kubernetes began to restart pods',
     ),
     rule: 'Kubernetes restarts a pod that exits or keeps failing its liveness or startup probe, after a growing backoff.',
@@ -121,16 +136,23 @@ export const explanations = [
     ),
   ),
   explainCaption(churn, (_, { present }) =>
-    explainShortage(present, 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.'),
+    explainShortage(
+      present,
+      'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.',
+    ),
   ),
   explainCaption(ejectionLimit, ({ outlierShare }, { present }) => ({
-    causes: listCauses(present.world.replicas.map(({ requestFailure }) => requestFailure), 'requests failed'),
+    causes: listCauses(
+      present.world.replicas.map(({ requestFailure }) => requestFailure),
+      'requests failed',
+    ),
     rule: `Outlier detection may eject ${formatQuantity(outlierShare, 'share')} of a service’s replicas, which rounds down to none.`,
   })),
   explainCaption(failures, (_, { present }) => {
     const { failedAt, failedHost, replicas } = present.world
     const replica = replicas[failedHost]
-    if (!replica) return { rule: `At ${formatTimestamp(failedAt)}, a service had no pod in rotation and rejected a request.` }
+    if (!replica)
+      return { rule: `At ${formatTimestamp(failedAt)}, a service had no pod in rotation and rejected a request.` }
     return {
       causes: listCauses([replica.requestFailure], 'requests failed'),
       rule: `The latest request to fail was routed to ${hostName(failedHost)}, and ended at ${formatTimestamp(failedAt)}.`,
@@ -151,17 +173,25 @@ export const explanations = [
   // These three can introduce a caption about an event, which then explains itself.
   explainCaption(overloaded, (_, { caption, present }) =>
     caption?.event?.isStandIn
-      ? { rule: `A pod has ${formatCount(present.params.capacity, 'threads')}, and fails the requests and probes that find none free.` }
+      ? {
+          rule: `A pod has ${formatCount(present.params.capacity, 'threads')}, and fails the requests and probes that find none free.`,
+        }
       : undefined,
   ),
   explainCaption(slowProbes, (_, { caption }) =>
-    caption?.event?.isStandIn ? { rule: 'Each probe queries the dependency itself, so it times out although the pod is healthy.' } : undefined,
+    caption?.event?.isStandIn
+      ? { rule: 'Each probe queries the dependency itself, so it times out although the pod is healthy.' }
+      : undefined,
   ),
   explainCaption(hanging, (_, { caption }) =>
-    caption?.event?.isStandIn ? { rule: 'The affected pods hang again as soon as they restart, so probes cannot cure them.' } : undefined,
+    caption?.event?.isStandIn
+      ? { rule: 'The affected pods hang again as soon as they restart, so probes cannot cure them.' }
+      : undefined,
   ),
   explainCaption(status, ({ available, pods }, { present }) =>
-    available < pods ? explainShortage(present, ROTATION_RULE) : { rule: 'Every pod stays in rotation until it fails enough probes in a row.' },
+    available < pods
+      ? explainShortage(present, ROTATION_RULE)
+      : { rule: 'Every pod stays in rotation until it fails enough probes in a row.' },
   ),
 
   defineEvent([flow.takesOut, container.unreadies], {
@@ -187,7 +217,8 @@ export const explanations = [
       return {
         causes: listCauses([restartCause], 'probes failed'),
         rule: `${streak}, so Kubernetes killed the pod’s process.`,
-        present: now.generation !== killed.generation && now.state !== 'waiting' ? 'It has since restarted.' : undefined,
+        present:
+          now.generation !== killed.generation && now.state !== 'waiting' ? 'It has since restarted.' : undefined,
       }
     },
     evidence: ({ values }, run) => listBadges(run, hostOf(values), killingProbe(run, hostOf(values))),
@@ -210,13 +241,19 @@ export const explanations = [
     }),
     evidence: ({ values }, run) => listBadges(run, values.replica, routingProbe(run)),
   }),
-  defineEvent([container.readies], { evidence: ({ values }, run) => listBadges(run, values.container, routingProbe(run)) }),
-  defineEvent([container.startsUp], { evidence: ({ values }, run) => listBadges(run, values.container, STARTUP_PROBE) }),
+  defineEvent([container.readies], {
+    evidence: ({ values }, run) => listBadges(run, values.container, routingProbe(run)),
+  }),
+  defineEvent([container.startsUp], {
+    evidence: ({ values }, run) => listBadges(run, values.container, STARTUP_PROBE),
+  }),
   defineEvent([flow.panics], { followUpStats: listRotationStats }),
   defineEvent([check.fails, check.timesOut, check.exceeds, check.passes], {
     account({ part, values }, { world }) {
       const { failures: recorded } = world.replicas[Math.floor(values.check / CHECK_COUNT)]!
-      return part === check.passes ? undefined : { causes: listCauses([recorded[values.check % CHECK_COUNT]], 'checks failed') }
+      return part === check.passes
+        ? undefined
+        : { causes: listCauses([recorded[values.check % CHECK_COUNT]], 'checks failed') }
     },
     evidence: ({ values }, run) => listBadges(run, Math.floor(values.check / CHECK_COUNT), values.check % CHECK_COUNT),
   }),

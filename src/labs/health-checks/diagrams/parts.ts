@@ -11,7 +11,14 @@ const names = {
 }
 
 /** Makes a diagram's messages name pods and checks as the picture does. */
-const withNames = <D extends Drawable>(diagram: D): D => ({ ...diagram, partText: (key) => ({ ...diagram.partText(key), names }) })
+const withNames = <D extends Drawable>(diagram: D): D => ({
+  ...diagram,
+  partText: (key) => ({ ...diagram.partText(key), names }),
+})
 
 /** Assigns numeric ids to the transitions in this lab's diagrams. */
-export const partRegistry = createPartRegistry({ flow: withNames(responseFlow), check: withNames(checkMachine), container: withNames(containerMachine) })
+export const partRegistry = createPartRegistry({
+  flow: withNames(responseFlow),
+  check: withNames(checkMachine),
+  container: withNames(containerMachine),
+})

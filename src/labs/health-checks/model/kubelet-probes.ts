@@ -105,7 +105,8 @@ function send(world: HealthWorld, ctx: HealthContext, host: number, source: numb
   }
   const response = serveHealthEndpoint(world, ctx, host, endpoint, subject, direct?.checks)
   const { status } = response
-  pendingFailures[source] = status === 'unhealthy' ? findFailure(replica, response, (direct ?? replica).failures) : undefined
+  pendingFailures[source] =
+    status === 'unhealthy' ? findFailure(replica, response, (direct ?? replica).failures) : undefined
   const outcome = status === 'unhealthy' ? UNHEALTHY : status === 'degraded' ? DEGRADED : HEALTHY
   ctx.after(responseTime, { type: 'probed', host, source, run, outcome, subject })
 }
