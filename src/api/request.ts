@@ -130,7 +130,7 @@ export function* resolveRequest(
   }
   return {
     lab,
-    shared: { ...checked.shared, position: end, trial },
+    shared: { ...checked.shared, position: end, trial, ...(shared.without && lab.play?.without && { without: true }) },
     isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
     notices: [
       ...notices,

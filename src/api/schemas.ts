@@ -1,10 +1,11 @@
 import * as v from 'valibot'
 import { quoteUntrusted } from '../scenario/notice.ts'
+import type { ScenarioFileField } from '../scenario/sharing/file.ts'
 import { MAX_RUN_DURATION, MAX_SEEDS } from '../scenario/valid-values.ts'
 import { SetpointError } from './error.ts'
 import { MAX_JOBS } from './execution.ts'
 import { suggestionSuffix } from './notation.ts'
-import type { Progress } from './types.ts'
+import type { Progress, ScenarioInput } from './types.ts'
 
 // The shapes of the API's arguments, checked at run time for JavaScript callers. Each message completes “x must be …”.
 
@@ -60,7 +61,8 @@ const seeds = wholeNumber(1, MAX_SEEDS)
 const settings = record(v.union([v.number(), v.boolean(), v.string()], 'a number, a boolean or a string'))
 const acts = list(fields({ at: time, ...optional({ do: text, with: record(number), set: settings }) }))
 
-export const scenarioSchema = fields({
+/** Does not compile if this or `ScenarioInput` lacks a field of a scenario file. */
+const scenarioFields = {
   lab: text,
   ...optional({
     $schema: text,
@@ -75,8 +77,11 @@ export const scenarioSchema = fields({
     goals: list(text),
     trial: fields({ seeds, until: time, fromStart: v.optional(v.boolean('true or false')) }),
     versus: settings,
+    without: v.boolean('true or false'),
   }),
-})
+} satisfies Record<keyof Pick<ScenarioInput, ScenarioFileField>, v.GenericSchema>
+
+export const scenarioSchema = fields(scenarioFields)
 
 export const systemSchema = fields({ system: v.union([v.string(), plainObject], 'YAML text or an object') })
 

@@ -39,6 +39,8 @@ export interface ScenarioInput {
   readonly goals?: readonly string[]
   readonly trial?: Omit<Trial, 'fromStart'> & { readonly fromStart?: boolean }
   readonly versus?: Settings
+  /** The page also shows the same run without the mechanism. It has no effect on results. */
+  readonly without?: boolean
 }
 
 /** The content of a system file. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { toLink } from '../../src/api/index.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { presetScenario, type SharedScenario, withDesign } from '../../src/scenario/scenario.ts'
@@ -67,6 +68,19 @@ describe.each(releases)('links and files of %s', (_, fixture) => {
       const current = serialise(validScenario(result))
       expect(current.file).toMatchObject({ ...file, semantics: expect.any(Number) })
       expect(missingLeaves(links.flatMap(queryFields), current.links.flatMap(queryFields))).toEqual([])
+    }
+  })
+
+  test('the API accepts every file, and its link has the same run', async () => {
+    for (const [name, { file }] of Object.entries(fixture)) {
+      const { scenario, goals, versus, without } = validScenario(parseScenarioFile(JSON.stringify(file), labs))
+      const linked = validScenario(readLink(await toLink(file as never, { until: 1000 }), labs))
+      expect([linked.scenario, linked.goals, linked.versus, linked.without], name).toEqual([
+        scenario,
+        goals,
+        versus,
+        without,
+      ])
     }
   })
 })

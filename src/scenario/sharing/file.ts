@@ -11,6 +11,7 @@ import { readScenario, type ScenarioReadResult } from './read.ts'
 /** Maximum file length in characters. */
 export const MAX_FILE_LENGTH = 4_000_000
 
+/** The one list of a scenario's fields. The compiler holds the writer, the JSON Schema and the API to it. */
 const fields = [
   '$schema',
   'setpoint',
@@ -31,35 +32,17 @@ const fields = [
 /** The top-level fields of a scenario file. */
 export type ScenarioFileField = (typeof fields)[number]
 
+type Unlisted<Values> = Exclude<keyof Values, ScenarioFileField>
+
 /** A parsed scenario file, or the reason why it is unreadable. */
 export type FileReadResult = ScenarioReadResult | { readonly kind: 'unreadable'; readonly notice: string }
 
 /** Serialises a scenario as indented JSON with the same content as a link. */
-export function serializeScenarioFile({
-  scenario,
-  position,
-  breakpoints,
-  goals,
-  trial,
-  versus,
-  without,
-}: SharedScenario): string {
-  const { lab, semantics, seed, params, acts } = scenario
-  const file = {
-    setpoint: FORMAT_VERSION,
-    lab,
-    semantics,
-    seed,
-    params,
-    acts,
-    position,
-    breakpoints,
-    goals,
-    trial,
-    versus,
-    without,
-  }
-  return `${JSON.stringify(file, undefined, 2)}\n`
+export function serializeScenarioFile({ scenario, ...shared }: SharedScenario): string {
+  const values = { setpoint: FORMAT_VERSION, ...shared, ...scenario }
+  // This does not compile if a shared scenario has a field that the list lacks.
+  const written: Partial<Record<ScenarioFileField, unknown>> & Record<Unlisted<typeof values>, never> = values
+  return `${JSON.stringify(Object.fromEntries(fields.map((field) => [field, written[field]])), undefined, 2)}\n`
 }
 
 /** Parses and validates a scenario file with the same rules as a link. Never throws. */
