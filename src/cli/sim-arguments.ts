@@ -40,9 +40,10 @@ Single run:
   --act time:act    Schedule an action: 5s:burst(calls=50) or 5s:rate=3. Repeatable.
   --seed number     Random seed.
   --until time      Simulated end time: 60s, 1500ms, 2m, 1h, 2d, or a number of milliseconds.
-                    Default: the saved position, or 60s, extended if a duration is
-                    beyond its slider. Multiple runs default to the
-                    saved trial's duration, or to the duration that the web app uses.
+                    Default: the saved position, or 60s, extended if a duration is beyond its
+                    slider. A system other than a preset runs on until its faults are over and
+                    it has stopped recovering, except with --series or --log. Multiple runs
+                    default to the saved trial's duration, or to the one that the web app uses.
   --within time     Wall-clock time limit. Default: 1m.
 
 Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
