@@ -63,7 +63,7 @@ export const decisionEdges = {
     description: 'Scaling is skipped because the previous action is still in progress or in cooldown.',
     numbers: ['evaluation', 'current', 'wanted:instances', 'left:ms'],
     rule: 'cooldown for another {left}',
-    message: 'Skipped scaling to {wanted}: cooldown for another {left}',
+    message: 'Skipped scaling to {wanted}, because the last action or its cooldown was not over',
     tone: 'refused',
   },
   ignores: {

@@ -120,7 +120,6 @@ function describeRule(
   { cooldownLeft, outcome, policy: applied }: Evaluation,
   { params: { lower, upper }, world }: ScalingRunState,
 ): string {
-  if (world.designSlot) return 'Your design left the count unchanged at the last evaluation.'
   if (applied !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
     return cooldownLeft === undefined
       ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'

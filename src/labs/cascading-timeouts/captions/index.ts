@@ -90,7 +90,7 @@ export const work = defineCaption(
   },
 )
 
-export const rejectedByCode = defineCaption(
+const rejectedByCode = defineCaption(
   'rejectedByCode',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   ({ busy }: Numbers<'busy'> & { readonly isFailing: boolean }) =>

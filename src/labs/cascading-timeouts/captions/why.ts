@@ -10,7 +10,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import type { ChainEvent, ChainWorld, Fault } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { probes } from '../probes.ts'
-import { erring, rejectedByCode, rejectsAll, rejectsLate, stopped, work } from './index.ts'
+import { erring, rejectsAll, rejectsLate, stopped, work } from './index.ts'
 
 type ChainRunState = RunState<typeof params, ChainWorld>
 type ChainCause = Cause<typeof params>
@@ -76,9 +76,8 @@ function listCauses(run: ChainRunState): readonly (ChainCause | undefined)[] {
 function explainRejection(run: ChainRunState): Account<typeof params> {
   const { estimate, left, service } = run.world.stats.rejection
   const name = serviceName(service, run.params.depth)
-  const reason = run.world.code
-    ? 'for which shouldStart() returned false'
-    : left <= 0
+  const reason =
+    left <= 0
       ? 'whose deadline had passed'
       : `that had ${formatRounded(left)} left and was expected to need ${formatRounded(estimate)}`
   return { causes: listCauses(run), rule: `${name} last rejected a call ${reason}.` }
@@ -118,7 +117,6 @@ export const explanations = [
       blameRetries(present)?.text ??
       'A call that fails on arrival takes no worker, so its caller gets the error at once.',
   })),
-  explainCaption(rejectedByCode, (_, { present }) => explainRejection(present)),
   explainCaption(rejectsAll, (_, { present }) => explainRejection(present)),
   explainCaption(rejectsLate, (_, { present }) => explainRejection(present)),
   explainCaption(work, ({ capacity, line }, { caption, occurrence, present }) => {

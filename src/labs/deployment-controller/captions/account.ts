@@ -16,7 +16,7 @@ import {
 } from '../model/world.ts'
 import { hasCanaryAnalysis, type params } from '../params/index.ts'
 import { describeCheck } from '../view/data.ts'
-import { describeRollbackCause, type ReleaseState } from './causes.ts'
+import type { ReleaseState } from './causes.ts'
 import * as captions from './index.ts'
 
 type ReleaseInquiry = Inquiry<typeof params, ReleaseWorld, ReleaseEvent>
@@ -126,7 +126,7 @@ export const explanations = [
   }),
   explainCaption(captions.inherited, (_, { present }) => ({
     causes: blameRequestFailures(present, 1),
-    rule: 'A promoted release is no longer analysed, so nothing rolls it back.',
+    rule: 'A stable version is no longer analysed, so nothing rolls it back.',
   })),
   explainCaption(captions.failedRequests, (_, inquiry) => {
     const { params: set, world } = inquiry.present
@@ -146,9 +146,6 @@ export const explanations = [
     const causes = check?.isFailure ? blameCheck(present, check) : isHealthy ? [] : blamePods(present)
     return { causes, rule: describeAnalysis(inquiry) }
   }),
-  explainCaption(captions.rolledBack, (rollback, { caption }) =>
-    caption?.event?.isStandIn ? { rule: `The release ended because ${describeRollbackCause(rollback)}.` } : undefined,
-  ),
   explainCaption(captions.stable, ({ hurt }, { present }) =>
     hurt > 0 ? { causes: blameRequestFailures(present, 1, 2) } : undefined,
   ),

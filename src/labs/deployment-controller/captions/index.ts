@@ -67,7 +67,7 @@ export const stable = defineCaption(
     ` ${describeReleaseImpact(figures)}`,
 )
 
-export const rolledBack = defineCaption(
+const rolledBack = defineCaption(
   'rolledBack',
   ({ isHealthy, phase }) => (phase === 'aborting' ? 'failed' : phase === 'retrying' && !isHealthy ? 'caution' : 'idle'),
   (

@@ -8,8 +8,8 @@ const settles = {
   label: 'settles',
   description: 'The error has stayed within one instance for ten evaluations.',
   numbers: ['recovery:ms'],
-  reason: 'Settling took {recovery}, and ten evaluations since then have found the count within one instance.',
-  message: 'Settled {recovery} after the load changed',
+  reason: 'Ten evaluations in a row found the count within one instance of the demand.',
+  message: 'The count settled within one instance of the demand',
   tone: 'fine',
 } as const
 
@@ -53,7 +53,7 @@ const balance = defineMachine({
       label: 'overshoots',
       description: 'The count went from below the demand to above it.',
       numbers: ['idle:instances', 'since:ms'],
-      message: 'Capacity overshot demand by {idle}; the load changed {since} earlier',
+      message: 'Capacity overshot demand by {idle}',
       reason: 'The count passed the demand, and ended {idle} above it.',
       tone: 'caution',
     },
@@ -63,7 +63,7 @@ const balance = defineMachine({
       label: 'undershoots',
       description: 'The count went from above the demand to below it.',
       numbers: ['missing:instances', 'since:ms'],
-      message: 'Capacity undershot demand by {missing}; the load changed {since} earlier',
+      message: 'Capacity undershot demand by {missing}',
       reason: 'The count passed the demand, and ended {missing} below it.',
       tone: 'failed',
     },
