@@ -107,6 +107,7 @@ const call = defineFlow({
       to: 'late',
       label: 'timed out',
       description: 'The client timed out. The service still processes the request, which wastes capacity.',
+      decides: true,
       reason: 'No response came within the timeout of {timeout}.',
     },
     fails: {
@@ -114,6 +115,7 @@ const call = defineFlow({
       to: 'late',
       label: 'error or queue full',
       description: 'The client receives an error response.',
+      decides: true,
     },
     again: {
       from: 'late',
@@ -127,6 +129,7 @@ const call = defineFlow({
       label: 'gives up',
       description: 'The client makes no further attempts.',
       numbers: ['call', 'attempt', 'timedOut', 'rejected'],
+      decides: true,
     },
   },
 })
