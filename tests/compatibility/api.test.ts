@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import * as api from '../../src/api/index.ts'
-import { leaves, loadFixtures, missingLeaves } from './fixtures.ts'
+import { leaves, loadFixtures, missingLeaves, once } from './fixtures.ts'
 import drills from './releases/96526b0e/drills.json' with { type: 'json' }
 import { readInput } from './system-files.ts'
 
@@ -101,14 +101,7 @@ async function execute([name, ...args]: Call): Promise<string[]> {
   }
 }
 
-/** Most calls are in several releases, and run only once. */
-const shapes = new Map<string, Promise<string[]>>()
-
-function executeOnce(call: Call): Promise<string[]> {
-  const key = JSON.stringify(call)
-  if (!shapes.has(key)) shapes.set(key, execute(call))
-  return shapes.get(key)!
-}
+const executeOnce = once(execute)
 
 const releases = await loadFixtures('api', async () => {
   const calls: Record<string, { call: Call; shape: string[] }> = {}

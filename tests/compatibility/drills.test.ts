@@ -3,7 +3,7 @@ import { checkAnswers } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { type DrillAnswer, drillLevels } from '../../src/system/drills/exercise.ts'
 import { decodeDrill, drillId, encodeDrill } from '../../src/system/drills/link.ts'
-import { loadFixtures } from './fixtures.ts'
+import { loadFixtures, once } from './fixtures.ts'
 import { system } from './system-files.ts'
 
 const COMMANDS = [
@@ -13,10 +13,10 @@ const COMMANDS = [
 
 const open = (link: string) => decodeDrill(new URLSearchParams(link.split('?')[1]).get('d')!)
 
-async function grade(link: string): Promise<object> {
+const grade = once(async (link: string): Promise<object> => {
   const { lab, task, verdict } = (await checkAnswers([link], { jobs: 1 }))[0]!
   return { lab, task, verdict }
-}
+})
 
 /** Makes a drill as a teacher does, and the links that its learners would hand in. */
 async function record(command: string) {

@@ -18,6 +18,16 @@ export async function loadFixtures<T>(name: string, produce: () => T | Promise<T
   return releases.map((release) => [release, JSON.parse(readFileSync(pathOf(release), 'utf8')) as T])
 }
 
+/** Computes a result once for each list of arguments, because most inputs are the same in several releases. */
+export function once<Args extends unknown[], Result>(compute: (...args: Args) => Result): (...args: Args) => Result {
+  const results = new Map<string, Result>()
+  return (...args) => {
+    const key = JSON.stringify(args)
+    if (!results.has(key)) results.set(key, compute(...args))
+    return results.get(key)!
+  }
+}
+
 /** JSON with one line per field down to `depth`, and no whitespace below it. */
 function compactJson(value: unknown, depth: number): string {
   if (depth === 0 || typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value)

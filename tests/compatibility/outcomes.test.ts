@@ -5,7 +5,7 @@ import { readProbe, startRun } from '../../src/experiment/condition.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
-import { loadFixtures } from './fixtures.ts'
+import { loadFixtures, once } from './fixtures.ts'
 import { readInput } from './system-files.ts'
 
 // A file that still parses can have lost its meaning, and `tests/golden.json` is rewritten by every correction.
@@ -33,7 +33,7 @@ async function successRatio(name: string): Promise<number> {
 }
 
 /** Runs a link. There are no probes if it opens with a notice that its results may differ. */
-function runLink(link: string): Readonly<Record<string, number>> | undefined {
+const runLink = once((link: string): Readonly<Record<string, number>> | undefined => {
   const read = readLink(link, labs)
   if (read.kind !== 'lab' || read.errors.length > 0) throw new Error(`${link} does not open whole.`)
   if (read.notices.some((notice) => notice.startsWith('Results may differ'))) return undefined
@@ -41,7 +41,7 @@ function runLink(link: string): Readonly<Record<string, number>> | undefined {
   const simulation = startRun(lab, read.shared.scenario)
   simulation.advance({ time: UNTIL, event: Infinity })
   return Object.fromEntries(Object.keys(lab.probes).map((probe) => [probe, readProbe(lab, simulation, probe)]))
-}
+})
 
 const releases = await loadFixtures('outcomes', async () => {
   for (const name of Object.keys(systems)) await successRatio(name)

@@ -9,7 +9,7 @@ import { faultSection } from '../../src/system/format/fields.ts'
 import { parseSystem } from '../../src/system/format/parse.ts'
 import { listSettings } from '../../src/system/format/settings.ts'
 import { pathOf, toYamlValue } from '../../src/system/format/write.ts'
-import { loadFixtures } from './fixtures.ts'
+import { loadFixtures, once } from './fixtures.ts'
 import { deriveSystem, readInput } from './system-files.ts'
 
 const FILES = ['every-mechanism.yaml', 'every-concept.yaml', 'traced-concepts.yaml']
@@ -45,14 +45,14 @@ type Mapping = Record<string, unknown>
 const documents = new Map(FILES.map((name) => [name, parse(readInput(name)) as Mapping]))
 
 /** Returns the errors of a file after one value is written at a path such as `services.web.workers`. */
-function listErrors(file: string, path: string, value: unknown): readonly string[] {
+const listErrors = once((file: string, path: string, value: unknown): readonly string[] => {
   const document = structuredClone(documents.get(file)!)
   const steps = path.split('.')
   const parent = steps.slice(0, -1).reduce<Mapping | undefined>((node, step) => node?.[step] as Mapping, document)
   if (!parent) return ['The file has no such mapping.']
   parent[steps.at(-1)!] = value
   return parseSystem(JSON.stringify(document)).diagnostics.map(({ message }) => message)
-}
+})
 
 /** By path, the bounds of each field of the format that the parser accepts there. */
 function listFieldBounds(file: string, seen: Set<Field>): Record<string, unknown[]> {

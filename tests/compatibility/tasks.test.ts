@@ -7,7 +7,7 @@ import type { TaskAnswer } from '../../src/course/model/course-task.ts'
 import { withDesignChallenges } from '../../src/course/model/design-challenge.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../src/labs/task-catalog.ts'
-import { loadFixtures } from './fixtures.ts'
+import { loadFixtures, once } from './fixtures.ts'
 
 /** A task's reference solution stands for a learner's. */
 interface SolvedTask {
@@ -36,6 +36,12 @@ const releases = await loadFixtures('tasks', () =>
   Object.fromEntries(labs.filter(({ id }) => tasks.get(id)!.length > 0).map(({ id }) => [id, solve(id)])),
 )
 
+const checkClass = once(async (id: string, key: string, answer: TaskAnswer) => {
+  const lab = labs.find((candidate) => candidate.id === id)!
+  await loadSandboxFor([lab], designOf(answer))
+  return checkTask(lab, tasks.get(id)!.find((task) => task.key === key)!, answer)
+})
+
 describe.each(releases)('tasks of %s', (_, fixture) => {
   describe.each(Object.entries(fixture))('%s', (id, solved) => {
     const lab = labs.find((candidate) => candidate.id === id)!
@@ -53,8 +59,7 @@ describe.each(releases)('tasks of %s', (_, fixture) => {
 
     for (const [key, { answer }] of Object.entries(solved).filter(([, { kind }]) => kind === 'code')) {
       test('the solved class still passes', async () => {
-        await loadSandboxFor([lab], designOf(answer))
-        expect(checkTask(lab, taskOf(key), answer)).toMatchObject({ passed: true })
+        expect(await checkClass(id, key, answer)).toMatchObject({ passed: true })
       })
     }
   })
