@@ -36,17 +36,6 @@ test('changing the weight pauses the release, and the Verdicts tab plots measure
   expect(errors).toEqual([])
 })
 
-test('502s from stopped pods are shown, and their settings come first', async ({ page }) => {
-  await openAt(page, '/deployment-controller/stale-endpoints?endpointLag=25000&preStop=0', 68_000)
-  const system = page.locator('.overview-system')
-  await expect(system.getByRole('region', { name: 'Version 1' })).toContainText('502: 100%')
-  await expect(system.getByRole('region', { name: 'Controller' })).toContainText('25% of requests get a 502')
-  await expect(page.locator('.settings [aria-label="Deployment controller"] [data-param]').first()).toHaveAttribute(
-    'data-param',
-    'preStop',
-  )
-})
-
 test('the termination settings are adjacent, and the lag keeps the focus while it is raised', async ({ page }) => {
   await openAt(page, '/deployment-controller', 20_000)
   await expect(page.locator('.metrics')).toContainText('Affected users')

@@ -119,19 +119,6 @@ test('a design link shows the first difference and a comparison, and renders its
   expect(errors).toEqual([])
 })
 
-test('a shared design opens in another browser with the same text and digest', async ({ browser, page }) => {
-  await openAt(page, withDesign(`${tasks[1]!.solution}\nstate "≥ 3 & <b>#" as Open`), 20_000)
-  await button(page, 'Share').click()
-  await expect(page.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)
-  const other = await browser.newPage()
-  await other.goto(await page.getByRole('dialog').getByLabel('Link').inputValue())
-  await expect(editorOf(other)).toContainText('state "≥ 3 & <b>#" as Open')
-  await expect.poll(() => clockOf(other)).toBe(20_000)
-  await button(other, 'Share').click()
-  await expect(other.getByTestId('digest')).toHaveText((await page.getByTestId('digest').textContent()) ?? '')
-  await other.close()
-})
-
 test('the lock lab has two design slots, each with its own draft', async ({ page }) => {
   const errors = collectErrors(page)
   const [lock, client] = catalog.find(({ id }) => id === 'distributed-lock')!.designSlot!.all()

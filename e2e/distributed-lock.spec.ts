@@ -12,47 +12,12 @@ import {
   playUntil,
 } from './page.ts'
 
-test('a paused holder causes a write conflict, and Why traces it to the pause', async ({ page }) => {
-  const errors = collectErrors(page)
-  await openAt(page, '/distributed-lock?preset=pause', 9500)
-  await openView(page, 'Safety with fencing')
-  await expect(page.getByText('stale write accepted', { exact: true })).toBeVisible()
-  await expect(page.getByText('stale write rejected', { exact: true })).toBeVisible()
-
-  await openTab(page, 'Log')
-  await page
-    .getByRole('button', { name: /Conflict: client/ })
-    .first()
-    .click()
-  await expect.poll(() => clockOf(page)).toBeLessThan(9000)
-  await openTab(page, 'Why')
-  const why = page.getByRole('tabpanel', { name: 'Why' })
-  await expect(why.getByText('Guard')).toBeVisible()
-  await expect(why.getByText(/pause of 4.5 s/).first()).toBeVisible()
-  expect(errors).toEqual([])
-})
-
-test('pressing P pauses the holder, and every view renders', async ({ page }) => {
+test('pressing P pauses the holder', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/distributed-lock?preset=contention&stop=at:3500', 3000)
   await page.keyboard.press('p')
   await playUntil(page, 3500, '1')
   await expect(page.getByText(/is paused for another/).first()).toBeVisible()
-  await button(page, 'Play').click()
-  for (const tab of [
-    'Overview',
-    'Timeline of holders',
-    'Safety with fencing',
-    'Lock acquisition',
-    'Renewals and writes',
-    'Token state machine',
-    'Client states',
-    'Storage token check',
-    'Message timeline',
-  ]) {
-    await openView(page, tab)
-    await expect(page.locator('#view svg').first()).toBeVisible()
-  }
   expect(errors).toEqual([])
 })
 

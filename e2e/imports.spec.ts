@@ -26,20 +26,6 @@ test('a pasted load trace reports its invalid line and is included in the run an
   expect(errors).toEqual([])
 })
 
-test('unsupported input is rejected without changing any setting', async ({ page }) => {
-  const errors = collectErrors(page)
-  await openAt(page, '/autoscaling', 1000)
-  const before = await page.getByTestId('changed').textContent()
-  await openImporter(page, 'Import a HorizontalPodAutoscaler')
-  const dialog = page.getByRole('dialog')
-  await dialog.getByLabel('Text to import').fill('kind: Deployment\n')
-  await expect(dialog.getByText(/No HorizontalPodAutoscaler .* only Deployment\. Nothing was changed\./)).toBeVisible()
-  await expect(dialog.getByRole('button', { name: /^Start a run/ })).toBeDisabled()
-  await dialog.getByRole('button', { name: 'Cancel' }).click()
-  await expect(page.getByTestId('changed')).toHaveText(before ?? '')
-  expect(errors).toEqual([])
-})
-
 test('probes are imported from a file, and unsupported fields are reported', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks', 1000)

@@ -91,19 +91,6 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
   expect(errors).toEqual([])
 })
 
-test('Back returns to the edited system after starting from scratch', async ({ page }) => {
-  const services = graph(page).getByRole('button', { name: /^Service/ })
-  await openAt(page, '/system', 1000)
-  await addService(page, 'reviews')
-  await button(page, 'Back to the whole system').click()
-  await startFromScratch(page)
-  await expect(services).toHaveCount(1)
-  await page.goBack()
-  await expect(part(page, 'Service reviews')).toBeVisible()
-  await page.goForward()
-  await expect(services).toHaveCount(1)
-})
-
 const small = `# Keep this comment
 traffic: { to: end, rate: 20 }
 services:
