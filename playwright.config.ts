@@ -10,13 +10,18 @@ const baseURL = `http://127.0.0.1:${port}/`
 const preview = 'node node_modules/vite/bin/vite.js preview --mode e2e'
 const executablePath = installedBrowser()
 
-/**
- * `npm test` runs the tests of these four files, except those tagged `@extended`. All other tests belong to
- * `npm run test:extended`, or to `npm run test:release` if they are tagged `@release`.
- * Playwright matches the pattern against a test's file name, title and tags.
- */
-const extended = /@extended|^(?!.* (journey|lesson|play|system)\.spec\.ts )/
+/** `npm test` runs this file. The others belong to `npm run test:extended`, except the tests that are tagged `@release`. */
+const core = 'readme.spec.ts'
 const release = /@release/
+
+/** `npm test -- <lab>` runs the tests that name a lab in their file or title, and among them those of every lesson step. */
+const lab = process.env['SETPOINT_LAB']
+const labProject = {
+  name: 'lab',
+  testMatch: [`${lab}*`, 'code', 'every-lab', 'lesson', 'play'].map((name) => `${name}.spec.ts`),
+  grep: new RegExp(` ${lab}[-.:]`),
+  grepInvert: /^(?!.* lesson\.spec\.ts ).*@release/,
+}
 
 /**
  * End-to-end tests against a built site. Set E2E_DIST and E2E_PORT to test several builds side by side, and E2E_BROWSER
@@ -26,11 +31,13 @@ export default defineConfig({
   testDir: 'e2e',
   // Playwright empties this folder on startup, so concurrent runs each need their own.
   outputDir: `test-results/${port}`,
-  projects: [
-    { name: 'core', grepInvert: [extended, release] },
-    { name: 'extended', grep: extended, grepInvert: release },
-    { name: 'release', grep: release },
-  ],
+  projects: lab
+    ? [labProject]
+    : [
+        { name: 'core', testMatch: core },
+        { name: 'extended', testIgnore: core, grepInvert: release },
+        { name: 'release', grep: release },
+      ],
   forbidOnly: true,
   // Workers and shards take single tests, so that one long file does not leave the others idle.
   fullyParallel: true,

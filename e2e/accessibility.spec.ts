@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import {
   button,
   clockOf,
@@ -9,7 +10,6 @@ import {
   openLab,
   openTab,
   openTool,
-  pausedEventOf,
   release,
   tabTo,
   waitForLab,
@@ -107,11 +107,13 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await expect.poll(() => clockOf(page)).toBeGreaterThan(200)
   await page.keyboard.press('Space')
   await expect(button(page, 'Play')).toBeVisible()
-  const event = await pausedEventOf(page)
+  // Playback has stopped wherever this machine had got to.
+  await page.keyboard.press('Home')
+  await expect.poll(() => eventOf(page)).toBe(0)
   await page.keyboard.press('.')
-  await expect.poll(() => eventOf(page)).toBe(event + 1)
+  await expect.poll(() => eventOf(page)).toBe(1)
   await page.keyboard.press(',')
-  await expect.poll(() => eventOf(page)).toBe(event)
+  await expect.poll(() => eventOf(page)).toBe(0)
   await page.keyboard.press('Shift+.')
   await expect.poll(() => clockOf(page)).toBeGreaterThan(7000)
   await page.keyboard.press(']')

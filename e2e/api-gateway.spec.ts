@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { collectErrors, findViolations, openAt, openView } from './page.ts'
 
 test('a request trace lists each filter with the reason for its decision', async ({ page }) => {

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { clockOf, collectErrors, openAt, openTab, openView } from './page.ts'
 
 test('a scale-up appears in the log, the Why panel and the instance timeline', async ({ page }) => {

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
-import { collectErrors, openAt, openTab, openView } from './page.ts'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { collectErrors, openAt, openView } from './page.ts'
 
 test('backpressure from a slow network propagates through the buffers', async ({ page }) => {
   const errors = collectErrors(page)

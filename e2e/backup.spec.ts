@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { clockOf, openAt } from './page.ts'
 
 test('a backup restores the last run in another browser', async ({ page, browser }) => {

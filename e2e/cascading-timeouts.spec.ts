@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { clockOf, collectErrors, openAt, openView } from './page.ts'
 import { readHandle } from './picture-moves.ts'
 

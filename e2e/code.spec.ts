@@ -1,16 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { expect, type Page, test } from '@playwright/test'
-import {
-  button,
-  catalog,
-  collectErrors,
-  expectAccessible,
-  extended,
-  openAt,
-  openLab,
-  openView,
-  release,
-} from './page.ts'
+import { expect, type Page } from '@playwright/test'
+import { catalog } from './catalog.ts'
+import { test } from './fixtures.ts'
+import { button, collectErrors, expectAccessible, extended, openAt, openLab, openView, release } from './page.ts'
 
 const highlighted = (page: Page, text?: string) => page.locator('.listing mark', text ? { hasText: text } : {})
 const notice = (page: Page) => page.locator('.code-panel .inactive-notice')

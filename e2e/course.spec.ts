@@ -1,6 +1,7 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { labIds } from '../src/labs/catalog.ts'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { collectErrors, findViolations, openAllSettings, openAt, openTab, openView, playUntil } from './page.ts'
 
 test('a bad version is rolled back automatically, and Why lists the failed checks', async ({ page }) => {

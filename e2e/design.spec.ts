@@ -1,6 +1,8 @@
-import { expect, type Page, type Route, test } from '@playwright/test'
+import { expect, type Page, type Route } from '@playwright/test'
+import { catalog } from './catalog.ts'
 import { drawn, fillIn, finish } from './drawing.ts'
-import { button, catalog, clockOf, collectErrors, comparedRun, findViolations, openAt, openView } from './page.ts'
+import { test } from './fixtures.ts'
+import { button, clockOf, collectErrors, comparedRun, findViolations, openAt, openView } from './page.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
 

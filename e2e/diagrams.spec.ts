@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { openAt, openLab } from './page.ts'
 import { declared, diagrams, keysIn, kinds, show } from './pictures.ts'
 

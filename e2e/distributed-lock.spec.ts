@@ -1,16 +1,6 @@
-import { expect, test } from '@playwright/test'
-import {
-  button,
-  clockOf,
-  collectErrors,
-  findViolations,
-  openAt,
-  openLab,
-  openTab,
-  openTool,
-  openView,
-  playUntil,
-} from './page.ts'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { button, collectErrors, findViolations, openAt, openLab, openTool, openView, playUntil } from './page.ts'
 
 test('pressing P pauses the holder', async ({ page }) => {
   const errors = collectErrors(page)

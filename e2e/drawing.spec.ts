@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { centerOf, drag, drawn, fillIn, finish, popoverOf, waitForDrawing } from './drawing.ts'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, findViolations } from './page.ts'
 
 const TASK = './#/circuit-breaker?task=1.1'

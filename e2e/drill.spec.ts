@@ -1,9 +1,10 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { createExercise } from '../src/system/drills/create-exercise.ts'
 import { Dice } from '../src/system/drills/dice.ts'
 import { decodeDrill, drillId, encodeDrill } from '../src/system/drills/link.ts'
 import { choosePatterns } from '../src/system/drills/outages/plant.ts'
 import { system } from '../src/system/lab.ts'
+import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, tabTo } from './page.ts'
 
 /** Finds a small drill whose pool is too small, so that the journeys do not depend on the generator's details. */

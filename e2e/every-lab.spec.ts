@@ -1,10 +1,12 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { listViewTabs } from '../src/contract/display/layout.ts'
+import { labIds } from '../src/labs/catalog.ts'
 import { encodeSequenceLink } from '../src/scenario/sharing/sequence.ts'
+import { catalog } from './catalog.ts'
 import { findDiagramDefects } from './diagram-geometry.ts'
+import { test } from './fixtures.ts'
 import {
   button,
-  catalog,
   clockOf,
   collectErrors,
   extended,
@@ -189,7 +191,8 @@ async function openAtResult(page: Page, lab: Lab, [width, height]: Size): Promis
   return time
 }
 
-for (const [index, lab] of catalog.entries()) {
+for (const lab of catalog) {
+  const index = labIds.indexOf(lab.id)
   // Labs take turns with the themes, and the other theme is checked before a release.
   const [theme, otherTheme] = index % 2 === 0 ? (['light', 'dark'] as const) : (['dark', 'light'] as const)
 

@@ -1,5 +1,7 @@
-import { expect, test } from '@playwright/test'
-import { button, catalog, compareSettings, findViolations, openAt, openTool } from './page.ts'
+import { expect } from '@playwright/test'
+import { catalog } from './catalog.ts'
+import { test } from './fixtures.ts'
+import { button, compareSettings, findViolations, openAt, openTool } from './page.ts'
 
 test('Export keeps the imported name and states its run, evidence and limitations', async ({ page }) => {
   const importer = catalog.find(({ id }) => id === 'circuit-breaker')!.importers![0]!

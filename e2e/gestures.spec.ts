@@ -1,32 +1,52 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page, test } from '@playwright/test'
 import fc from 'fast-check'
-import { button, catalog, clockOf, collectErrors, eventOf, extended, openLab, openTab, waitForLab } from './page.ts'
+import { labIds } from '../src/labs/catalog.ts'
+import { inLockstep, installClock } from './lockstep.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  dragSlider,
+  eventOf,
+  extended,
+  openAt,
+  openLab,
+  openTab,
+  waitForLab,
+} from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
 const SEEDS = [1, 2, 3]
 const GESTURES_PER_SEED = 8
 const EXERCISES = 7
+const PAUSE_BETWEEN_GESTURES = 250
 
-/** Each gesture gets a random number from 0 to 1. */
-const gestures: readonly ((page: Page, share: number) => Promise<unknown>)[] = [
-  async (page, share) => {
-    const slider = page.getByRole('region', { name: 'Load and faults' }).getByRole('slider').nth(Math.round(share))
-    const { x, y, width, height } = (await slider.boundingBox())!
-    await page.mouse.move(x + width * 0.1, y + height / 2)
-    await page.mouse.down()
-    await page.mouse.move(x + width * (0.2 + share / 2), y + height / 2, { steps: 8 })
-    await page.mouse.up()
-  },
-  (page) => page.locator('.fault-button').first().click(),
-  (page) => page.locator('.play-button').click(),
-  (page) => button(page, 'Next transition').click(),
-  (page) => page.getByRole('switch', { name: /^Without/ }).click(),
-  (page) => button(page, 'Why?').click(),
-  async (page, share) => {
-    const tabs = page.getByRole('tablist', { name: 'Views' }).getByRole('tab')
-    await tabs.nth(Math.floor(share * (await tabs.count()))).click()
-  },
+const sliders = (page: Page): Locator => page.getByRole('region', { name: 'Load and faults' }).getByRole('slider')
+
+async function drag(slider: Locator, share: number): Promise<void> {
+  const { mouse } = slider.page()
+  const { x, y, width, height } = (await slider.boundingBox())!
+  await mouse.move(x + width * 0.1, y + height / 2)
+  await mouse.down()
+  await mouse.move(x + width * (0.2 + share / 2), y + height / 2, { steps: 8 })
+  await mouse.up()
+}
+
+async function chooseTab(list: Locator, share: number): Promise<void> {
+  const tabs = list.getByRole('tab')
+  await tabs.nth(Math.floor(share * (await tabs.count()))).click()
+}
+
+/** Each gesture gets a random number from 0 to 1, and finds a control. Without a second entry, that is clicked. */
+const gestures: readonly (readonly [(page: Page, share: number) => Locator, typeof drag?])[] = [
+  [(page, share) => sliders(page).nth(Math.round(share)), drag],
+  [(page) => page.locator('.fault-button').first()],
+  [(page) => page.locator('.play-button')],
+  [(page) => button(page, 'Next transition')],
+  [(page) => page.getByRole('switch', { name: /^Without/ })],
+  [(page) => button(page, 'Why?')],
+  [(page) => page.getByRole('tablist', { name: 'Views' }), chooseTab],
 ]
 
 /** What a user would compare between two screens. */
@@ -46,10 +66,19 @@ for (const seed of SEEDS) {
     async ({ browser, page }) => {
       const errors = collectErrors(page)
       const [first = 0, ...numbers] = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 1 + 2 * GESTURES_PER_SEED })
-      await openLab(page, `/${catalog[first % EXERCISES]!.id}/play`)
-      for (let i = 0; i < numbers.length; i += 2)
-        await gestures[numbers[i]! % gestures.length]!(page, numbers[i + 1]! / 1000)
-      if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click()
+      await installClock(page)
+      await openAt(page, `/${labIds[first % EXERCISES]}/play`, 1000)
+      await inLockstep(page, async (clock) => {
+        await button(page, 'Play').click()
+        for (let i = 0; i < numbers.length; i += 2) {
+          const [find, use] = gestures[numbers[i]! % gestures.length]!
+          const share = numbers[i + 1]! / 1000
+          await clock.runUntil(() => find(page, share).isVisible())
+          await (use ? use(find(page, share), share) : find(page, share).click())
+          await clock.runFor(PAUSE_BETWEEN_GESTURES)
+        }
+        if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click()
+      })
       await expect.poll(async () => page.url().includes(`~${await eventOf(page)}&`)).toBe(true)
       const recipient = await (
         await browser.newContext({ viewport: page.viewportSize(), serviceWorkers: 'block' })
@@ -64,6 +93,31 @@ for (const seed of SEEDS) {
     },
   )
 }
+
+test('the same gestures give the same address, also on a slow device', async ({ page }) => {
+  await installClock(page)
+  const device = await page.context().newCDPSession(page)
+  const addresses: string[] = []
+  for (const slowdown of [1, 3]) {
+    await page.goto('about:blank')
+    await openAt(page, '/circuit-breaker/play', 2000)
+    await page.locator('.overview-diagram .d-drawing').waitFor()
+    await device.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
+    await inLockstep(page, async (clock) => {
+      await button(page, 'Play').click()
+      await clock.runFor(480)
+      await button(page, 'Take backend down').click()
+      await clock.runFor(480)
+      await dragSlider(page, 'arrivalRate', 0.5)
+      await clock.runFor(480)
+      await button(page, 'Pause').click()
+    })
+    await device.send('Emulation.setCPUThrottlingRate', { rate: 1 })
+    await expect(page).toHaveURL(new RegExp(`kill;.*arrivalRate.*~${await eventOf(page)}&`))
+    addresses.push(page.url())
+  }
+  expect(addresses[1]).toBe(addresses[0])
+})
 
 /** Replaces every text that has a word, as Chrome's translation does, and repeats that as the page changes. */
 function imitateTranslation(): void {

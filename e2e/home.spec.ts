@@ -1,4 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { labIds } from '../src/labs/catalog.ts'
+import { test } from './fixtures.ts'
 import { button, collectErrors } from './page.ts'
 
 test('a visitor breaks and restores the backend on the home page, and is told what to do next', async ({ page }) => {
@@ -14,6 +16,7 @@ test('a visitor breaks and restores the backend on the home page, and is told wh
   await expect(page.getByRole('link', { name: /^1 Circuit breaker/ }).locator('img:visible')).toBeInViewport({
     ratio: 0.5,
   })
+  for (const id of labIds) await expect(page.locator(`a[href="#/${id}/play"]`).last()).toBeVisible()
   await button(page, 'Take down (Backend)').click()
   await expect(run).toContainText('Press the backend again to restore it.')
   await page.keyboard.press('Enter')

@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, collectErrors, findViolations, openAllSettings, openAt } from './page.ts'
 
 async function openImporter(page: Page, name: string): Promise<void> {

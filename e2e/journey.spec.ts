@@ -1,21 +1,8 @@
-import { expect, test } from '@playwright/test'
-import {
-  button,
-  clockOf,
-  collectErrors,
-  eventOf,
-  openAllSettings,
-  openAt,
-  openLab,
-  pausedEventOf,
-  playPast,
-  playUntil,
-} from './page.ts'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { button, clockOf, collectErrors, eventOf, openAllSettings, openAt, openLab, playUntil } from './page.ts'
 
-test('a user watches the breaker trip, rewinds to it, reads why, and shares a link to the same run', async ({
-  page,
-  browser,
-}) => {
+test('a user watches the breaker trip, rewinds to it and reads why', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker?stop=at:12000', 1000)
   await playUntil(page, 12_000)
@@ -35,21 +22,6 @@ test('a user watches the breaker trip, rewinds to it, reads why, and shares a li
   await expect(why.getByText('Causal chain')).toBeVisible()
   await expect(why.getByTestId('account')).toContainText('Take backend down')
   await expect(why.getByText('backend down', { exact: true })).toBeVisible()
-
-  await button(page, 'Share').click()
-  const dialog = page.getByRole('dialog', { name: 'Share this run' })
-  await expect(dialog.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)
-  const digest = await dialog.getByTestId('digest').textContent()
-  const link = await dialog.getByLabel('Link').inputValue()
-  const event = await eventOf(page)
-
-  const otherContext = await browser.newContext({ baseURL: page.url().split('#')[0] ?? '' })
-  const other = await otherContext.newPage()
-  await other.goto(link)
-  await expect.poll(() => eventOf(other)).toBe(event)
-  await other.getByRole('button', { name: 'Share', exact: true }).click()
-  await expect(other.getByTestId('digest')).toHaveText(digest ?? '')
-  await otherContext.close()
   expect(errors).toEqual([])
 })
 
@@ -73,9 +45,8 @@ test('a slider change applies immediately and can be undone, redone and reset', 
 })
 
 test('an action in the past starts a branch, and the previous branch can be restored', async ({ page }) => {
-  await openLab(page)
-  await playPast(page, 5000)
-  const end = await pausedEventOf(page)
+  await openAt(page, '/circuit-breaker', 5000)
+  const end = await eventOf(page)
   await page.keyboard.press('Home')
   await expect.poll(() => eventOf(page)).toBe(0)
   await page.keyboard.press('.')

@@ -10,6 +10,7 @@ import { reportStep, withoutTermMarks } from '../src/course/model/step-text.ts'
 import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/steps.ts'
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
+import { catalog } from './catalog.ts'
 import {
   card,
   findLayoutFaults,
@@ -20,18 +21,7 @@ import {
   waitForSuccess,
 } from './lesson-page.ts'
 import { openWithinBudget } from './loading-budget.ts'
-import {
-  button,
-  catalog,
-  clockOf,
-  collectErrors,
-  eventOf,
-  expectAccessible,
-  extended,
-  labTab,
-  release,
-  tabTo,
-} from './page.ts'
+import { button, clockOf, collectErrors, eventOf, expectAccessible, extended, labTab, release, tabTo } from './page.ts'
 import {
   dragHandleTo,
   fingerOf,

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, collectErrors, expandShare, openAt, openLab, openTool, unfoldPlayback, waitForLab } from './page.ts'
 
 test('a partly invalid link applies its valid values and reports the rest', async ({ page }) => {

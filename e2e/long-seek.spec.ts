@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, openLab } from './page.ts'
 
 test('a link to a distant time shows progress, can be stopped, and plays from there', async ({ page }) => {

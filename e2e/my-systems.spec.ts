@@ -1,4 +1,5 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, openAt, openTool, startFromScratch, waitForLab } from './page.ts'
 
 const rate = (page: Page): Locator => page.getByRole('textbox', { name: /^Request rate/ })

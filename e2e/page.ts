@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs'
 import AxeBuilder from '@axe-core/playwright'
 import { type BrowserContext, expect, type Locator, type Page, type TestDetails } from '@playwright/test'
-import { loadLabsWithTools } from '../tests/labs/with-tools.ts'
-
-export const catalog = await loadLabsWithTools()
+import { labIds, loadLabCore } from '../src/labs/catalog.ts'
 
 /** Test details that move a test from `npm test` to `npm run test:extended`. */
 export const extended = { tag: '@extended' }
@@ -106,11 +104,13 @@ export function collectErrors(page: Page): readonly string[] {
   return errors
 }
 
+/** Every preset as `lab/key`. The golden runs name them all, so that no lab needs to be loaded. */
+const presets = Object.keys(JSON.parse(readFileSync('tests/golden.json', 'utf8'))).map((name) => name.split('/'))
+
 /** Marks every scenario as seen, so that runs do not stop at their pause points. */
 export async function skipPausePoints(page: Page | BrowserContext): Promise<void> {
-  const seen = Object.fromEntries(
-    catalog.map(({ id, presets }) => [id, { seen: Object.fromEntries(presets.map(({ key }) => [key, true])) }]),
-  )
+  const seenIn = (id: string) => Object.fromEntries(presets.filter(([lab]) => lab === id).map(([, key]) => [key, true]))
+  const seen = Object.fromEntries(labIds.map((id) => [id, { seen: seenIn(id) }]))
   await page.addInitScript((labs) => {
     const key = `setpoint.progress ${new URL('.', location.href).pathname}`
     if (localStorage.getItem(key) === null) localStorage.setItem(key, JSON.stringify({ labs }))
@@ -119,7 +119,7 @@ export async function skipPausePoints(page: Page | BrowserContext): Promise<void
 
 /** Waits until the workbench shows its first frame. */
 export async function waitForLab(page: Page): Promise<void> {
-  await expect(page.locator('.workbench').getByTestId('clock')).toHaveAttribute('data-event')
+  await page.locator('.workbench [data-testid="clock"][data-event]').waitFor({ state: 'attached' })
 }
 
 /**
@@ -127,10 +127,10 @@ export async function waitForLab(page: Page): Promise<void> {
  * preset, so that no lesson starts.
  */
 export async function openLab(page: Page, fragment = '/circuit-breaker'): Promise<void> {
-  const lab = catalog.find(({ id }) => fragment === `/${id}`)
+  const lab = labIds.includes(fragment.slice(1)) ? await loadLabCore(fragment.slice(1)) : undefined
   await skipPausePoints(page)
   await page.goto(`./#${lab ? `${fragment}/${lab.layout.openingPreset ?? lab.presets[0]?.key}` : fragment}`)
-  await expect(page.getByTestId('clock')).toHaveAttribute('data-event')
+  await page.locator('[data-testid="clock"][data-event]').waitFor({ state: 'attached' })
 }
 
 /** Opens a run paused at a virtual time in milliseconds, so that assertions do not depend on machine speed. */
@@ -149,26 +149,28 @@ export async function eventOf(page: Page): Promise<number> {
   return Number(await page.getByTestId('clock').getAttribute('data-event'))
 }
 
-/** The event at which a preset was paused. A step can still arrive after Pause, but not once the address has the position. */
-export async function pausedEventOf(page: Page): Promise<number> {
-  await expect(page).toHaveURL(/[?&]at=/)
-  return eventOf(page)
-}
-
-/** Plays until the clock passes a virtual time, then pauses. The overshoot depends on machine speed. */
-export async function playPast(page: Page, time: number, speed = '10'): Promise<void> {
-  await selectSpeed(page, speed)
-  await expect.poll(() => clockOf(page), { timeout: 20_000 }).toBeGreaterThan(time)
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-}
-
 /** Plays a paused run up to the breakpoint that its link sets with `stop=at:<time>`, so that it cannot overshoot. */
 export async function playUntil(page: Page, time: number, speed = '10'): Promise<void> {
   await selectSpeed(page, speed)
   await button(page, 'Play').click()
   await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(time)
   await expect(button(page, 'Play')).toBeVisible()
+}
+
+/** Drags a setting's slider to a share of its track. */
+export async function dragSlider(page: Page, name: string, to: number): Promise<void> {
+  const { x, y, width, height } = (await page.locator(`[data-param="${name}"]`).getByRole('slider').boundingBox())!
+  await page.mouse.move(x + width * 0.3, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + width * to, y + height / 2, { steps: 3 })
+  await page.mouse.up()
+}
+
+/** Opens Share and returns the digest that it shows. */
+export async function shownDigest(page: Page): Promise<string | null> {
+  await button(page, 'Share').click()
+  await expect(page.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)
+  return page.getByTestId('digest').textContent()
 }
 
 const AXE_SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
@@ -201,10 +203,14 @@ export async function expectAccessible(page: Page): Promise<void> {
 /** Presses a key until the target has the focus. A page's tab stops vary with the run, as Why has one for each cause. */
 export async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
   await target.waitFor()
+  // Finding a control by its role reads the whole page, so it is found again only if it has been replaced.
+  let element = await target.elementHandle()
   const controls = await page.locator('a[href], button, input, select, textarea, summary, [tabindex]').count()
   for (let presses = 0; presses < controls; presses += 1) {
-    if (await target.evaluate((element) => element === document.activeElement)) break
-    await page.keyboard.press(key)
+    const isFocused = await element.evaluate((each) => (each.isConnected ? each === document.activeElement : undefined))
+    if (isFocused) break
+    if (isFocused === undefined) element = await target.elementHandle()
+    else await page.keyboard.press(key)
   }
   await expect(target).toBeFocused()
 }

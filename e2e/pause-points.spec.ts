@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { backpressure } from '../src/labs/backpressure/lab.ts'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, openTool, screens, selectSpeed, suiteFor, waitForLab } from './page.ts'
 
 for (const [screen, size] of screens) {

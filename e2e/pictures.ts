@@ -2,7 +2,8 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { findViewTab, isTabInactive, repeatsOverview } from '../src/contract/display/layout.ts'
 import type { Param, ParamValues } from '../src/contract/param.ts'
 import { type MermaidSource, toMermaid } from '../src/machine/mermaid.ts'
-import { catalog, clockOf, openView } from './page.ts'
+import { catalog } from './catalog.ts'
+import { clockOf, openView } from './page.ts'
 
 export type Lab = (typeof catalog)[number]
 export type Diagram = Lab['diagrams'][number]

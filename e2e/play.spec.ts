@@ -2,24 +2,16 @@ import { expect, type Page, test } from '@playwright/test'
 import type { AnyLab } from '../src/contract/lab.ts'
 import { runDigest } from '../src/experiment/run-digest.ts'
 import { readLink } from '../src/scenario/sharing/codec.ts'
-import { drag, openPlay, watchDiagram } from '../tests/contract/play-session.ts'
+import { drag, openPlay, virtualTime, watchDiagram } from '../tests/contract/play-session.ts'
 import { startRun } from '../tests/contract/running.ts'
-import {
-  button,
-  catalog,
-  clockOf,
-  collectErrors,
-  eventOf,
-  extended,
-  findViolations,
-  openAt,
-  waitForLab,
-} from './page.ts'
+import { catalog } from './catalog.ts'
+import { inLockstep, installClock } from './lockstep.ts'
+import { button, clockOf, collectErrors, dragSlider, eventOf, findViolations, openAt, shownDigest } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
-/** The labs of the seven exercises come first in the catalog. */
-const EXERCISES = 7
+/** The second of playback at which a slider is dragged. */
+const DRAG_AT = 2
 /** How far a slider is dragged along its track. */
 const FAR = 0.8
 const MAX_CONTROLS = 50
@@ -28,19 +20,11 @@ const MAX_CONTROLS = 50
 function findReaction(lab: AnyLab) {
   const calm = watchDiagram(lab, openPlay(lab), 0.01, 30)
   for (const dial of lab.dials.toReversed()) {
-    const stressed = watchDiagram(lab, openPlay(lab, {}, [2, drag(lab, dial, FAR)]), 2, 7)
+    const stressed = watchDiagram(lab, openPlay(lab, {}, [DRAG_AT, drag(lab, dial, FAR)]), DRAG_AT, 7)
     const parts = [...stressed.keys()].filter((key) => !calm.has(key) && !key.startsWith('state '))
     if (parts.length > 0) return { dial, parts }
   }
   throw new Error(`No slider of ${lab.id} lights a new arrow.`)
-}
-
-async function dragSlider(page: Page, name: string): Promise<void> {
-  const { x, y, width, height } = (await page.locator(`[data-param="${name}"]`).getByRole('slider').boundingBox())!
-  await page.mouse.move(x + width * 0.3, y + height / 2)
-  await page.mouse.down()
-  await page.mouse.move(x + width * FAR, y + height / 2, { steps: 3 })
-  await page.mouse.up()
 }
 
 /** Counts what can be pressed or dragged outside the picture and the diagram, in view or not. */
@@ -54,62 +38,50 @@ function readAddress(page: Page) {
   return read.kind === 'lab' ? read.shared : undefined
 }
 
-async function digestOf(page: Page): Promise<string | null> {
-  await button(page, 'Share').click()
-  await expect(page.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)
-  return page.getByTestId('digest').textContent()
-}
-
+// `readme.spec.ts` opens Play from the home page, and reopens its address in another browser.
 for (const lab of catalog) {
-  const suite = lab.number <= EXERCISES ? {} : extended
-  test(
-    `${lab.id}: opens from its card, reacts to a slider, steps back and reopens`,
-    suite,
-    async ({ context, page }) => {
-      const errors = collectErrors(page)
-      const { dial, parts } = findReaction(lab)
-      const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
-      const lit = page.locator(`.overview-diagram .d-taken:is(${arrows.join()})`)
-      await page.goto('./')
-      await page.locator(`a[href="#/${lab.id}/play"]`).last().click()
-      await waitForLab(page)
-      await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
-      await expect(lit).toHaveCount(0)
+  test(`${lab.id}: reacts to a slider and steps back, and its address gives the same run`, async ({ page }) => {
+    const errors = collectErrors(page)
+    const { dial, parts } = findReaction(lab)
+    const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
+    const lit = page.locator(`.overview-diagram .d-taken:is(${arrows.join()})`)
+    await installClock(page)
+    await openAt(page, `/${lab.id}/play`, virtualTime(lab, DRAG_AT))
+    await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
+    await expect(lit).toHaveCount(0)
 
-      await dragSlider(page, dial)
-      await expect(lit.first()).toBeAttached({ timeout: 60_000 })
-      await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
+    await page.locator(`[data-param="${dial}"]`).waitFor()
+    await inLockstep(page, async (clock) => {
       await page.keyboard.press('Space')
-      await expect(button(page, 'Play')).toBeVisible()
-      expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
-      await button(page, 'Next transition').click()
-      await digestOf(page)
-      await page.keyboard.press('Escape')
-      const before = await eventOf(page)
-      await button(page, 'Previous transition').click()
-      await expect.poll(() => eventOf(page)).toBeLessThan(before)
-      const digest = await digestOf(page)
-      await expect
-        .poll(() => {
-          const { scenario, position } = readAddress(page)!
-          const run = startRun(lab, scenario)
-          run.advance(position!)
-          return runDigest(lab, run)
-        })
-        .toBe(digest)
-
-      const reopened = await context.newPage()
-      await reopened.goto(page.url())
-      await expect.poll(() => eventOf(reopened)).toBe(await eventOf(page))
-      expect(await digestOf(reopened)).toBe(digest)
-      expect(errors).toEqual([])
-    },
-  )
+      await dragSlider(page, dial, FAR)
+      await clock.runUntil(async () => (await lit.count()) > 0)
+      await page.keyboard.press('Space')
+    })
+    await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
+    await expect(button(page, 'Play')).toBeVisible()
+    expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
+    const paused = await eventOf(page)
+    await button(page, 'Next transition').click()
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(paused)
+    const before = await eventOf(page)
+    await button(page, 'Previous transition').click()
+    await expect.poll(() => eventOf(page)).toBeLessThan(before)
+    const digest = await shownDigest(page)
+    await expect
+      .poll(() => {
+        const { scenario, position } = readAddress(page)!
+        const run = startRun(lab, scenario)
+        run.advance(position!)
+        return runDigest(lab, run)
+      })
+      .toBe(digest)
+    expect(errors).toEqual([])
+  })
 }
 
 test('after a drag, Space resumes and pauses, help stays off the picture and axe passes', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play', 3000)
-  await dragSlider(page, 'connectionErrors')
+  await dragSlider(page, 'connectionErrors', FAR)
   for (const next of ['Pause', 'Play']) {
     await page.keyboard.press('Space')
     await expect(button(page, next)).toBeVisible()

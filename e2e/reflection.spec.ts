@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, eventOf, findViolations, openAt } from './page.ts'
 
 const ANSWER = 'Nobody sees the present, and no two see the same past.'

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import type { Exercise } from '../src/system/drills/exercise.ts'
 import { encodeDrill } from '../src/system/drills/link.ts'
 import drills from '../tests/compatibility/releases/96526b0e/drills.json' with { type: 'json' }
+import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible } from './page.ts'
 
 const exercise = Object.values(drills)[0]!.exercise as unknown as Exercise

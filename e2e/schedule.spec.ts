@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, findViolations, openAllSettings, openAt, unfoldPlayback } from './page.ts'
 
 test('a burst is configured before it is sent, and an outage is scheduled with a duration', async ({ page }) => {

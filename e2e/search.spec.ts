@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { clockOf, collectErrors, openAt, screens, selectSpeed, suiteFor } from './page.ts'
 
 /** Searches with Ctrl-K and selects the first result once it has the given title. */

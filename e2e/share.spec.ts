@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, openAt, openTool } from './page.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })

@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, collectErrors, openAt, playUntil } from './page.ts'
 
 const node = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}\\b.*, term`) })

@@ -1,6 +1,8 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { simulate } from '../src/cli/sim-run.ts'
-import { button, catalog, clockOf, collectErrors, findViolations, openAt, openTool } from './page.ts'
+import { catalog } from './catalog.ts'
+import { test } from './fixtures.ts'
+import { button, clockOf, collectErrors, findViolations, openAt, openTool } from './page.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 

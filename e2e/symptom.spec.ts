@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, comparedRun, findViolations, openTab, screens, suiteFor } from './page.ts'
 
 for (const [screen, size] of screens) {

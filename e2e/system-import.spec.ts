@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { traceShop } from '../tests/system/import/shop-traces.ts'
+import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, extended, findViolations, openAt, screens, suiteFor } from './page.ts'
 
 const services = (page: Page): Locator =>

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { lesson } from '../src/system/course/steps.ts'
+import { test } from './fixtures.ts'
 import { card, skipToResult } from './lesson-page.ts'
 
 test('the capstone judges a database that the learner adds on the graph, and keeps the progress', async ({ page }) => {

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { specScenario } from '../src/scenario/scenario.ts'
 import { encodeLink } from '../src/scenario/sharing/codec.ts'
 import { derive } from '../tests/system/shop.ts'
+import { test } from './fixtures.ts'
 import { button, collectErrors, findViolations, openAt } from './page.ts'
 
 const compose = 'services:\n  web: { build: ., ports: ["80:80"], depends_on: [db] }\n  db: { image: postgres }'

@@ -1,4 +1,4 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { formatNumber } from '../src/base/units.ts'
 import { measureRun } from '../src/experiment/sweep.ts'
 import { type SharedScenario, specScenario } from '../src/scenario/scenario.ts'
@@ -7,6 +7,7 @@ import { listRunIndexes, type Sweep } from '../src/scenario/sweep/sweep.ts'
 import { groupWeakPoints, planConfirmation, rankWeakPoints } from '../src/system/analysis/weak-points/report.ts'
 import { createWeakPointSearch } from '../src/system/analysis/weak-points/search.ts'
 import { shop } from '../tests/system/shop.ts'
+import { test } from './fixtures.ts'
 import {
   button,
   clockOf,

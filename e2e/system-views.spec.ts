@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
-import { clockOf, extended } from './page.ts'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { clockOf } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -14,30 +15,32 @@ test('the token bucket preset shows its flow and chart, and a query keeps the de
   await expect(page.locator('[data-param="limit"]')).toBeVisible()
 })
 
+// Neighbours differ in their times, so that the clock shows when the next lab has opened.
 const links = [
   'circuit-breaker?at=9000',
   'rate-limiting?at=5800',
   'distributed-lock/contention?at=9000',
   'backpressure/cascade?at=12000',
-  'autoscaling?at=100000',
   'gossip/death?at=9000',
+  'autoscaling?at=100000',
   'health-checks/thundering?at=9000',
   'thundering-herd?at=6000',
   'cascading-timeouts/attempts?at=9000',
 ]
 
-for (const link of links) {
-  test(`${link}: the system view fits above the diagram without scrolling`, extended, async ({ page }) => {
+test('the system view fits above the diagram without scrolling', async ({ page }) => {
+  for (const link of links) {
     await page.goto(`./#/${link}`)
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBe(Number(link.split('at=')[1]))
     await page.locator('.overview-diagram .d-drawing').waitFor({ timeout: 30_000 })
     await expect(page.locator('.overview-system :is(.system, .view-frame)').first()).toBeVisible()
-    const scrolling = await page.locator('.overview-system *').evaluateAll((elements) =>
-      elements
-        .filter((element) => /auto|scroll/.test(getComputedStyle(element).overflow))
-        .filter((element) => element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth)
-        .map((element) => element.className),
-    )
-    expect(scrolling).toEqual([])
-  })
-}
+    const listScrolling = () =>
+      page.locator('.overview-system *').evaluateAll((elements) =>
+        elements
+          .filter((element) => /auto|scroll/.test(getComputedStyle(element).overflow))
+          .filter((element) => element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth)
+          .map((element) => element.className),
+      )
+    await expect.poll(listScrolling, link).toEqual([])
+  }
+})

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { clockOf, collectErrors, openAllSettings, openAt, openView, playUntil } from './page.ts'
 
 test('request coalescing reduces an expiry to one query', async ({ page }) => {

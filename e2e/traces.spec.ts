@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, openAt, openTab } from './page.ts'
 
 test('a failed request opens as a waterfall that leads to the root cause', async ({ page }) => {

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { collectErrors, openAt, openView } from './page.ts'
 
 test('fair queueing splits the queue by connection, and a selected packet explains why it was sent', async ({

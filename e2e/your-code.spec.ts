@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, openAt } from './page.ts'
 
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code in TypeScript' })

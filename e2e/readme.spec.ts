@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { decodeFrames } from 'modern-gif'
+import { inLockstep, installClock } from './lockstep.ts'
+import { button, clockOf, collectErrors, eventOf, shownDigest } from './page.ts'
+
+test.use({ viewport: { width: 1366, height: 768 } })
+
+test('the README’s four steps: break the backend, ask why, see the run without the breaker, and share it', async ({
+  page,
+  browser,
+}) => {
+  const errors = collectErrors(page)
+  await installClock(page)
+  await page.goto('./')
+  await page.getByRole('link', { name: /^1 Circuit breaker/ }).click()
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
+
+  await inLockstep(page, async (clock) => {
+    await button(page, 'Take backend down').click()
+    await clock.runUntil(() => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
+    await clock.runFor(2000)
+    await button(page, 'Why?').click()
+  })
+  await expect(button(page, 'Play')).toBeVisible()
+  await expect(page.locator('.caption')).toContainText('opened')
+  await expect(page.getByTestId('account')).toContainText(/Take backend down.*threshold/s)
+
+  await page.getByRole('switch', { name: 'Without the breaker' }).click()
+  await expect(page.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
+
+  const digest = await shownDigest(page)
+  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  const event = await eventOf(page)
+  await page.getByRole('textbox', { name: /^From/ }).fill('0')
+  await page.getByRole('textbox', { name: /^To/ }).fill('0.5')
+  const [clip] = await Promise.all([page.waitForEvent('download'), button(page, 'Save clip').click()])
+  expect(decodeFrames(new Uint8Array(readFileSync(await clip.path())).buffer).length).toBeGreaterThan(0)
+
+  const recipient = await browser.newPage()
+  await recipient.goto(link)
+  await expect.poll(() => eventOf(recipient)).toBe(event)
+  await expect(recipient.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
+  expect(await shownDigest(recipient)).toBe(digest)
+  await recipient.close()
+  expect(errors).toEqual([])
+})
