@@ -12,6 +12,8 @@ export interface CodingTask<P extends Params = Params, World = never> extends Ta
   readonly key: 'code'
   /** What the learner writes: "Token bucket". */
   readonly title: string
+  /** Sets the estimated time. `easy` follows one rule of the lesson, and `hard` needs a design of the learner's own. */
+  readonly difficulty: 'easy' | 'medium' | 'hard'
   /** The traffic that Run plays. */
   readonly scenario: ScenarioRecipe<P>
   /** Checked in order, up to the first that fails, so list the basic rules first. */

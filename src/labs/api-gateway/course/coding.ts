@@ -79,6 +79,7 @@ const withGiven = (source: string): string =>
 export const codingTask: CodingTask<typeof params, GatewayWorld> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'medium',
   title: 'API gateway',
   problem:
     'Write an **API gateway** that authenticates, authorizes, rate limits and routes requests. A token bucket ' +

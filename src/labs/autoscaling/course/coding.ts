@@ -45,6 +45,7 @@ export class Autoscaler {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'easy',
   title: 'Autoscaler',
   problem:
     'Write an **autoscaler** with two CPU thresholds and a cooldown. The simulation calls your class at every ' +

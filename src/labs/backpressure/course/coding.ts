@@ -41,6 +41,7 @@ export class BoundedQueue<T> {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'easy',
   title: 'Bounded queue',
   problem:
     'Write a **bounded queue** with two watermarks. Producers pause unless its state is “accepting”. The skeleton grows ' +

@@ -63,6 +63,7 @@ export class CallPolicy {
 export const codingTask: CodingTask<typeof params, ChainWorld> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'hard',
   title: 'Call policy',
   problem:
     'A calls B, and B calls C. Write the **call policy** that sets each timeout, and decides when to retry or give up. ' +

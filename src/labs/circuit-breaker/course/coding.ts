@@ -54,6 +54,7 @@ export class CircuitBreaker {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'medium',
   title: 'Circuit breaker',
   problem:
     'Write a **circuit breaker**. The simulation asks your class before every call, and reports how each allowed call ' +

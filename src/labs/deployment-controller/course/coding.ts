@@ -68,6 +68,7 @@ export class DeploymentController {
 export const codingTask: CodingTask<typeof params, ReleaseWorld> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'hard',
   title: 'Deployment controller',
   problem:
     'Write a **deployment controller**. Every second it observes the stable version and the canary (the new ' +

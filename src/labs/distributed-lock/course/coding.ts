@@ -53,6 +53,7 @@ export class Lock {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'medium',
   title: 'Lock service',
   problem:
     'Write a **lock service** with expiring leases and fencing tokens. The storage rejects writes with an old token. ' +

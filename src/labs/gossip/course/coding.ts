@@ -42,6 +42,7 @@ export class SwimDetector {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'medium',
   title: 'SWIM failure detector',
   problem:
     'Write node 0’s **failure detector**. Your class gets reports about the other members, and decides which are alive, ' +

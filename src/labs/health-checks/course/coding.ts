@@ -30,6 +30,7 @@ export class Check {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'easy',
   title: 'Active health check',
   problem:
     'Write a load balancer’s **active health check**. Your class gets each probe result of one replica, and its status ' +

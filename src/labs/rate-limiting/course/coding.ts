@@ -33,6 +33,7 @@ export class TokenBucket {
 export const codingTask: CodingTask<typeof params> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'easy',
   title: 'Token bucket',
   problem:
     'Write a **token bucket** that limits each user. The simulation calls your class once for every request. ' +

@@ -64,6 +64,7 @@ export class Coordinator {
 export const codingTask: CodingTask<typeof params, ClusterWorld> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'medium',
   title: 'Coordinator',
   problem:
     'Write the two decisions of a **coordinator**: whether to grant a vote, and when a write is committed. In every run, no ' +

@@ -46,6 +46,7 @@ export class RefreshPolicy {
 export const codingTask: CodingTask<typeof params, HerdWorld> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'medium',
   title: 'Refresh policy',
   problem:
     'A cached value expires while 10,000 clients read it. Write the **refresh policy** that decides whether each reader ' +

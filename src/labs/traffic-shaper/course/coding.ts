@@ -59,6 +59,7 @@ export class TrafficShaper {
 export const codingTask: CodingTask<typeof params, ShaperWorld> = {
   kind: 'code',
   key: 'code',
+  difficulty: 'hard',
   title: 'Traffic shaper',
   problem:
     'Write a **traffic shaper** that decides which packet to send or drop, and when. The skeleton is one ' +

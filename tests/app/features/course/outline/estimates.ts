@@ -14,7 +14,9 @@ export const RATES = {
   setting: 2,
   cell: 0.5,
   diagramLine: 2,
-  codeLine: 1,
+  easy: 20,
+  medium: 40,
+  hard: 60,
 }
 
 export function estimateLesson({ steps }: Lesson): number {
@@ -31,13 +33,14 @@ const listLines = (text: string): readonly string[] =>
     .filter((line) => /\w/.test(line) && !/^(?:\/[/*]|\*|%%)/.test(line))
 
 /** Counts what the reference has and the starter lacks. */
-export function estimateTask({ kind, reference, starter }: CourseTask): number {
+export function estimateTask(task: CourseTask): number {
+  // The length of a class says little about the thought that it takes.
+  if (task.kind === 'code') return RATES[task.difficulty]
+  const { kind, reference, starter } = task
   if (kind === 'table') return Math.ceil(RATES.task + Object.keys(starter).length * RATES.cell)
   const given = listLines(designOf(starter))
   const lines = listLines(designOf(reference)).filter((line) => !given.includes(line)).length
   const settings = Object.keys(reference).filter((name) => name !== DESIGN && reference[name] !== starter[name]).length
-  // Code is last in any order, so a small edit of its reference need not change the recorded outline.
-  if (kind === 'code') return 5 * Math.round((RATES.task + lines * RATES.codeLine) / 5)
   return RATES.task + lines * RATES.diagramLine + settings * RATES.setting
 }
 
