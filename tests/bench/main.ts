@@ -17,6 +17,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --loading [route…]
        npm run bench -- --designs
        npm run bench -- --answers [jobs…]
+       npm run bench -- --classes seeds
        npm run bench -- --mutants [--mutant-seed number] [task…]
        npm run bench -- --challenges [--mutant-seed number] [--rounds number] [lab or lab/key…]
        npm run bench -- --code [lab…]
@@ -39,6 +40,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs
+  --classes the gradebook of a generated class and its course platform's download for each seed: 1001..1200
   --designs the time to read a design, hostile texts included
   --challenges the generated answers that pass each challenge, and its reference on --rounds other seeds (100)
   --mutants the verdict on every mutant of the tasks' correct answers; name a diagram task as 3.2 and a coding task by its lab
@@ -102,6 +104,7 @@ const { values, positionals } = parseArgs({
     mutants: { type: 'boolean', default: false },
     'mutant-seed': { type: 'string', default: '1' },
     answers: { type: 'boolean', default: false },
+    classes: { type: 'string' },
     designs: { type: 'boolean', default: false },
     system: { type: 'boolean', default: false },
     traces: { type: 'boolean', default: false },
@@ -145,6 +148,7 @@ else if (values.challenges)
   )
 else if (values.mutants) await (await import('./mutants.ts')).reportMutants(Number(values['mutant-seed']), positionals)
 else if (values.answers) await (await import('./answers.ts')).reportAnswers(values.quick, positionals.map(Number))
+else if (values.classes) await (await import('./classes.ts')).reportClasses(values.classes)
 else if (values.designs) (await import('./designs.ts')).reportDesigns(Number(values.rounds ?? 5))
 else if (values.system) {
   const { reportSystem } = await import('./system.ts')

@@ -205,7 +205,7 @@ describe('with a roster', () => {
     const { sheet, stderr } = await check({ ...files, 'roster.csv': ROSTER })
     expect(sheet).toHaveLength(count)
     expect(sheet).toEqual(expect.arrayContaining(['John Backus: unanswered', ABSENT]))
-    expect(stderr).toMatch(/is kept separate.*--learner-by/)
+    expect(stderr).toMatch(/is kept separate.*(--learner-by|under the heading “ID”)/)
   })
 
   test('a sender’s address that learners share joins nobody', async () => {
@@ -307,10 +307,10 @@ describe('a known class comes back whole', () => {
     'Moodle’s folders': moodle,
     'Moodle’s archive': (members) => ({ 'class.zip': zip({ ...moodle(members), '__MACOSX/a': 'x' }) }),
     'Blackboard’s receipts': folder(({ name, id, text }) => [
-      `Lab_u${id}_attempt_2026-01-05.txt`,
+      `Lab_u${id}_attempt_2026-01-05-09-00-00.txt`,
       `Name: ${name}\nSubmission Field:\n${text}`,
     ]),
-    'Brightspace’s files': folder(({ name, id, text }) => [`${id}-77 - ${name} - Jan 5 - a.txt`, text]),
+    'Brightspace’s files': folder(({ name, id, text }) => [`${id}-77 - ${name} - Jan 5, 2026 900 AM - a.txt`, text]),
   }
   const withNames: Record<string, Layout> = {
     'a list': lines('', ({ name, text }) => `${name} ${text}`),

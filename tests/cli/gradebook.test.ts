@@ -7,6 +7,7 @@ import { loadCourse, requireTask } from '../../src/api/answers/course.ts'
 import { checkAnswers, createGradebook, type GradebookRow } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { designOf } from '../../src/contract/design/design-slot.ts'
+import { encodeHandInLink } from '../../src/course/answers/hand-in-link.ts'
 import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
 import { solveTable } from '../../src/course/check/table-check.ts'
 import { listInputCells } from '../../src/course/model/table-cells.ts'
@@ -95,7 +96,7 @@ describe('a gradebook', () => {
     const namesakes = { 'form.csv': `Name,Group,Link\nAda,A,${RIGHT}\nAda,B,${WRONG}` }
     expect(await grade(namesakes)).toMatchObject({
       sheet: ['Ada (form.csv:2)|Ada|solved', 'Ada (form.csv:3)|Ada|failed'],
-      stderr: expect.stringMatching(/“Ada” has 2 rows.*--learner-by/),
+      stderr: expect.stringMatching(/form.csv:2: “Ada” may be the learner of form.csv:3.*--learner-by name/),
     })
     expect(await grade(namesakes, [...ONE, '--learner-by', 'name'])).toMatchObject({ sheet: ['Ada|Ada|solved'] })
     expect((await grade(namesakes, [...ONE, '--learner-by', 'Group'])).sheet).toEqual(['A|Ada|solved', 'B|Ada|failed'])
@@ -163,10 +164,10 @@ test.each<[string, Files, string]>([
   [
     'a login that only a roster’s column explains',
     {
-      'roster.csv': 'Last Name,First Name,Username\nLi,Bo,bli',
+      'roster.csv': 'Last Name,First Name,Campus login\nLi,Bo,bli',
       'all/Lab 1_bli_attempt_2026-01-05-10-00-00_a.txt': RIGHT,
     },
-    'Username',
+    'Campus login',
   ],
   [
     'another address than the roster’s',
@@ -174,8 +175,11 @@ test.each<[string, Files, string]>([
     'name',
   ],
   ['a number with two names', { 'form.csv': `Name,Number,Link\nAda,20261,${WRONG}\nA. King,20261,${RIGHT}` }, 'Number'],
-])('%s gives one row with the option that its warning names', async (_, files, by) => {
-  expect(await grade(files)).toMatchObject({ sheet: { length: 2 }, stderr: expect.stringContaining('--learner-by') })
+])('%s gets a warning, and one row with an option', async (_, files, by) => {
+  expect(await grade(files)).toMatchObject({
+    sheet: { length: 2 },
+    stderr: expect.stringMatching(/--learner-by|“Username”/),
+  })
   expect((await grade(files, [...ONE, '--learner-by', by])).sheet).toEqual([expect.stringMatching(/\|solved$/)])
 })
 
@@ -217,12 +221,184 @@ describe('a diagram or class that is handed in as text', () => {
     ])
   })
 
+  const breaker = requireTask(course, undefined, '1.1')
+  const flow = requireTask(course, undefined, '1.2')
+  test.each([
+    ['task-1.1.mmd', 'stateDiagram-v2\n[*] --> A', '1.1,3.2', '1.1'],
+    ['Lab 1.1_ann_attempt_2026-10-05-10-12-00_task 3_2.mmd', 'stateDiagram-v2\n[*] --> A', '1.1,3.2', '3.2'],
+    ['answer1-1.mmd', designOf(lock.task.starter), '1.1,3.2', '3.2'],
+    ['answer.mmd', 'stateDiagram-v2\n[*] --> A\nA --> B : failure\nB --> A : success', '1.1,3.2', '1.1'],
+    ['answer.mmd', designOf(breaker.task.starter), '1.1,1.2', '1.1'],
+    ['answer.mmd', designOf(flow.task.starter), '1.1,1.2', '1.2'],
+    ['mine.ts', designOf(bucket.task.starter), 'distributed-lock/code,rate-limiting/code', 'code'],
+  ])('finds its task among several: %s (%#)', async (name, text, tasks, task) => {
+    const rows = await checkAnswers([{ name, text }], { tasks: tasks.split(','), jobs: 1 })
+    expect(rows).toMatchObject([{ task, verdict: 'failed' }, { verdict: 'unanswered' }])
+  })
+
   test('is unreadable if two assigned tasks could be meant', async () => {
-    const rows = await checkAnswers([{ name: 'form', text: `Name,Answer\nAda,${cell(diagram)}` }], {
-      tasks: ['1.1', '3.2'],
-    })
+    const rows = await checkAnswers(
+      [{ name: 'form', text: `Name,Answer\nAda,${cell('stateDiagram-v2\n[*] --> A')}` }],
+      {
+        tasks: ['1.1', '3.2'],
+      },
+    )
     expect(rows).toMatchObject([{ name: 'Ada', verdict: 'unreadable', reason: expect.stringContaining('--task') }])
   })
+})
+
+describe('the evening’s link', () => {
+  const handIn = (name: string, ...tasks: readonly LabTask[]): string => {
+    const labs = tasks.map(({ lab, task }) => [
+      lab.id,
+      { tasks: { [task.key]: { version: 1, answer: task.reference } } },
+    ])
+    return `https://example.org/setpoint/#${encodeHandInLink(name, Object.fromEntries(labs))}`
+  }
+
+  test('is graded under its own name, or under the one beside it', async () => {
+    const text = `Ada ${handIn('', first, second)}\n${handIn('Bea', first)}\n${handIn('', second)}\n${handIn('', first)}`
+    const files = {
+      'links.txt': text,
+      'form.csv': `Name,Link\nCy,${handIn('C.', first)}\nDi,${handIn('Di')}\nEd,${handIn('Ed', first).slice(0, -20)}`,
+    }
+    expect((await grade(files, BOTH)).sheet).toEqual([
+      'Ada|Ada|solved|solved',
+      'Bea|Bea|solved|unanswered',
+      'links.txt:3||unanswered|solved',
+      'links.txt:4||solved|unanswered',
+      'Cy|Cy|solved|unanswered',
+      'Di|Di|unanswered|unanswered',
+      'Ed|Ed|unreadable|unreadable',
+    ])
+  })
+
+  test('as an argument reports the assigned tasks that it lacks', async () => {
+    expect(await runSimCommand(['--check', handIn('Ada', first), ...BOTH])).toMatchObject({
+      status: 5,
+      stdout: expect.stringContaining('1 solved, 1 unanswered.'),
+    })
+  })
+})
+
+describe('Blackboard', () => {
+  const files = (title: string, ...logins: readonly string[]): Files =>
+    Object.fromEntries(
+      logins.map((login, at) => [
+        `${title}/${title}_${login}_attempt_2026-10-05-10-12-00_a.txt`,
+        at === 0 ? RIGHT : WRONG,
+      ]),
+    )
+
+  test.each([
+    ['Lab 1', 'ann_lee', 'bo_lee'],
+    ['Lab_1', 'ann_lee', 'ann_kay'],
+    ['week_two', 'ann_lee', 'bo_lee', 'lee'],
+  ])('logins with underscores stay whole after the title %s, even without receipts', async (title, ...logins) => {
+    expect(await grade(files(title, ...logins))).toMatchObject({
+      sheet: expect.arrayContaining(logins.map((login, at) => `${login}|${login}|${at === 0 ? 'solved' : 'failed'}`)),
+      status: 5,
+    })
+  })
+
+  test('a login is not the listed one that it ends with', async () => {
+    const { sheet, stderr } = await grade({
+      'roster.csv': 'Name,Username\nKim Lee,lee\nBo Li,bo',
+      ...files('Lab', 'ann_lee', 'bo'),
+    })
+    expect(sheet).toEqual(['lee|Kim Lee|unanswered', 'bo|Bo Li|failed', 'ann_lee|ann_lee|solved'])
+    expect(stderr).toContain('“ann_lee” matches nobody in the roster')
+  })
+})
+
+describe('Moodle', () => {
+  const WORKSHEET =
+    'Identifier,Full name,Email address\nParticipant 101,Al One,a@example.org\nParticipant 102,Al One,b@example.org\nParticipant 103,Bo Two,c@example.org'
+  const files = {
+    'all/Al One_101_assignsubmission_file/a.txt': RIGHT,
+    'all/Al One_102_assignsubmission_file/a.txt': WRONG,
+  }
+  const SHEET = ['101|Al One|solved', '102|Al One|failed', '103|Bo Two|unanswered']
+
+  test.each([[[]], [['--learner-by', 'name']]])(
+    'folders join the worksheet by participant number, with the options %j',
+    async (options) => {
+      const { sheet, stderr } = await grade({ 'worksheet.csv': WORKSHEET, ...files }, [...ONE, ...options])
+      expect(sheet.map((row) => row.split('|').slice(1))).toEqual(SHEET.map((row) => row.split('|').slice(1)))
+      expect(stderr).not.toMatch(/--learner-by|kept separate/)
+    },
+  )
+
+  test('every row has the same kind of key', async () => {
+    expect((await grade({ 'worksheet.csv': WORKSHEET, ...files })).sheet).toEqual(SHEET)
+    const roster = 'Name,Email\nAl One,a@example.org\nBo Two,c@example.org'
+    const { sheet } = await grade({ 'roster.csv': roster, 'all/Al One_101_assignsubmission_file/a.txt': RIGHT })
+    expect(sheet).toEqual(['a@example.org|Al One|solved', 'c@example.org|Bo Two|unanswered'])
+  })
+
+  test('another assignment has other numbers for the same learners', async () => {
+    const later = { 'later/Bo Two_203_assignsubmission_file/a.txt': RIGHT }
+    expect((await grade({ 'worksheet.csv': WORKSHEET, ...files, ...later })).sheet).toEqual(
+      SHEET.with(2, '103|Bo Two|solved'),
+    )
+  })
+
+  test('an anonymous worksheet has one row per participant', async () => {
+    const worksheet = 'Identifier,Status,Grade\nParticipant 101,Submitted for grading,\nParticipant 102,No submission,'
+    const { sheet } = await grade({
+      'worksheet.csv': worksheet,
+      'all/Participant_101_assignsubmission_file/a.txt': RIGHT,
+    })
+    expect(sheet).toEqual(['101|Participant 101|solved', '102|Participant 102|unanswered'])
+  })
+
+  test('namesakes without a worksheet are not advised to be joined, and are reported if the teacher joins them', async () => {
+    expect((await grade(files)).stderr).toMatch(/^[^\n]*also pass the assignment’s grading worksheet[^\n]*\n$/)
+    expect((await grade(files, [...ONE, '--learner-by', 'name'])).stderr).toContain('although their IDs differ')
+  })
+})
+
+describe('Brightspace', () => {
+  const files = {
+    'all/7001-88 - Al One - Oct 5, 2026 1012 AM/a.txt': RIGHT,
+    'all/index.html': '<html><p>One, Al</p><p>a.txt</p></html>',
+  }
+
+  test('the index is no learner', async () => {
+    expect(await grade(files)).toMatchObject({
+      sheet: ['7001|Al One|solved'],
+      status: 0,
+      stderr: expect.stringContaining('index.html: Skipped'),
+    })
+  })
+
+  test('listed namesakes are not unanswered while one’s work is in doubt, and the advice settles it', async () => {
+    const roster = (id: string): string => `Name,Email,UserId\nAl One,a@example.org,\nAl One,b@example.org,${id}`
+    expect(await grade({ 'roster.csv': roster(''), ...files })).toMatchObject({
+      sheet: ['a@example.org|Al One|unreadable', 'b@example.org|Al One|unreadable', '7001|Al One|solved'],
+      status: 5,
+      stderr: expect.stringMatching(/write “7001” in the learner’s row.*“UserId”/),
+    })
+    expect((await grade({ 'roster.csv': roster('7001'), ...files })).sheet).toEqual([
+      'a@example.org|Al One|unanswered',
+      'b@example.org|Al One|solved',
+    ])
+  })
+})
+
+test.each([
+  ['all/ada_1_2026_lab.txt', 'all/bea_1_2026_lab.txt'],
+  ['all/lab_1_2026_ada.txt', 'all/lab_1_2026_bea.txt'],
+  ['2026-10 - Lab 1 - submissions/ada.txt', '2026-10 - Lab 1 - submissions/bea.txt'],
+])('%s only looks like a platform’s file, and is not joined with %s', async (one, other) => {
+  const { sheet } = await grade({ [one]: RIGHT, [other]: WRONG })
+  expect(sheet.map((row) => row.split('|')[2])).toEqual(['solved', 'failed'])
+})
+
+test('joining by name is not advised if it would also join namesakes with different addresses', async () => {
+  const form = `Name,Email,Group,Link\nAda,a@example.org,A,${RIGHT}\nAda,b@example.org,A,${WRONG}\nBea,,A,${RIGHT}\nBea,,B,${WRONG}`
+  const { stderr } = await grade({ 'form.csv': form })
+  expect(stderr).toMatch(/“Bea” may be the learner of form.csv:5.*same email address/)
 })
 
 describe('Canvas', () => {
@@ -246,6 +422,13 @@ describe('Canvas', () => {
       '102|Kay, Alan|failed',
       '103|Kay, Alan|solved',
     ])
+  })
+
+  test('namesakes get no advice, and joining by name does not merge them', async () => {
+    const files = { 'grades.csv': GRADEBOOK, 'all/kayalan_102_5004_a.txt': RIGHT, 'all/kayalan_103_5005_a.txt': WRONG }
+    expect((await grade(files)).stderr).not.toMatch(/--learner-by|has the address/)
+    const { sheet } = await grade(files, [...ONE, '--learner-by', 'name'])
+    expect(sheet.slice(1)).toEqual(['102|Kay, Alan|solved', '103|Kay, Alan|failed'])
   })
 
   test('anonymous files are one learner’s, who is reported as not in the roster', async () => {

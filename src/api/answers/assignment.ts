@@ -14,7 +14,7 @@ function readAssignedDrill(name: string): DrillIdentity {
   if (!isLink(name)) return { id: name.slice(-8) }
   if (!name.includes(`/${DRILL}?`))
     throw new SetpointError('Only a drill is assigned by its link. Name a task by its key.')
-  const { drill, note } = readLink([], { source: '', name: '' }, name)
+  const { drill, note } = readLink([], { source: '', name: '' }, name)[0]!
   if (!drill) throw new SetpointError(`The assigned drill cannot be read. ${note}`)
   return { id: drill.id, exercise: drill.exercise }
 }

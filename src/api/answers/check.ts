@@ -3,13 +3,15 @@ import { DRILL } from '../../course/answers/drill-work.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { Course } from '../../course/model/task-kinds.ts'
 import { applyAssignment, type Item } from '../../course/submissions/assignment.ts'
+import { settleDownloads } from '../../course/submissions/downloads.ts'
 import { type FileContext, readFile } from '../../course/submissions/file.ts'
-import { assignOwners, findPlatformOwner } from '../../course/submissions/folders.ts'
+import { assignOwners } from '../../course/submissions/folders.ts'
 import { identifyLearners, type Learner, labelRow } from '../../course/submissions/learners.ts'
 import { readLink } from '../../course/submissions/links.ts'
+import { findPlace } from '../../course/submissions/platforms.ts'
+import { linkRosters } from '../../course/submissions/rosters.ts'
 import {
   createCopyFinder,
-  isBlank,
   normalizeName,
   readWrittenAnswer,
   type Source,
@@ -36,35 +38,28 @@ type Input = AnswerSource | FoundFile
 /** The values of `learnerBy` that are not the heading of a column. */
 const UNITS = ['file', 'folder']
 
-function readSource(context: Omit<FileContext, 'isOneLearner'>, input: Input, index: number, unit?: string): Source {
+function readSource(
+  context: Omit<FileContext, 'isOneLearner' | 'place'>,
+  input: Input,
+  index: number,
+  unit?: string,
+): Source {
   const { course } = context
   const source = typeof input === 'string' ? `link ${index + 1}` : (input.name ?? `answer ${index + 1}`)
   const origin = { source, name: '' }
-  if (typeof input === 'string') return { source, isFile: false, submissions: [readLink(course, origin, input)] }
+  if (typeof input === 'string') return { source, isFile: false, submissions: readLink(course, origin, input) }
   if ('task' in input) {
     const about = requireTask(course, input.lab, input.task)
     return { source, isFile: false, submissions: [readWrittenAnswer(about, source, input.answer)] }
   }
   const folder = 'folder' in input ? input.folder : undefined
-  const isOneLearner = unit || findPlatformOwner(source) ? 'yes' : folder === undefined ? 'unknown' : 'probably'
+  const place = findPlace(source, 'text' in input ? input.text : '')
+  const isOneLearner = unit || place ? 'yes' : folder === undefined ? 'unknown' : 'probably'
   const submissions =
     'problem' in input
       ? [unreadable(origin, input.problem)]
-      : readFile({ ...context, isOneLearner }, source, input.text)
-  return { source, isFile: true, folder, submissions }
-}
-
-/** Work that matches nobody in a roster may be that of a listed learner who seems to have none. */
-function describeUnlisted(learners: readonly Learner[]): readonly string[] {
-  if (!learners.some(({ isInRoster, submissions }) => isInRoster && submissions.every(isBlank))) return []
-  return learners.flatMap(({ isInRoster, name, submissions }) => {
-    const work = submissions.find((each) => !isBlank(each))
-    if (isInRoster || !work) return []
-    const subject = name === '' ? 'This work has no name, so it' : quoteUntrusted(name)
-    const advice =
-      name === '' ? '' : ' If a column of the roster identifies this learner, give its heading to --learner-by.'
-    return `${work.source}: ${subject} matches nobody in the roster, and may belong to a listed learner without answers.${advice}`
-  })
+      : readFile({ ...context, isOneLearner, place }, source, input.text)
+  return { source, isFile: true, folder, place, submissions }
 }
 
 /** Returns one submission for each row of the result, and reports what it skips. */
@@ -75,10 +70,8 @@ async function readClass(tasks: Course, inputs: readonly Input[], options: Check
   const columns = by.filter((word) => word !== unit)
   const assigned = assignment.items.flatMap(({ about }) => about ?? [])
   const context = { course: [...new Set([...tasks, ...assignment.checked])], assigned, columns }
-  const sources = assignOwners(
-    inputs.map((input, index) => readSource(context, input, index, unit)),
-    unit,
-  )
+  const read = inputs.map((input, index) => readSource(context, input, index, unit))
+  const sources = linkRosters(assignOwners(settleDownloads(read), unit), columns)
   const heading = columns.find((word) => word !== 'name')
   if (heading !== undefined && !sources.some(({ submissions }) => submissions.some(({ key }) => key)))
     throw new SetpointError(
@@ -87,8 +80,7 @@ async function readClass(tasks: Course, inputs: readonly Input[], options: Check
   const { learners, warnings } = identifyLearners(sources, columns.length > 0 && heading === undefined)
   const all = applyAssignment(sources, learners, assignment)
   for (const { source, warning } of sources) if (warning) options.onWarning?.(toPlainText(`${source}: ${warning}`))
-  for (const warning of [...warnings, ...describeUnlisted([...new Set(learners.values())])])
-    options.onWarning?.(toPlainText(warning))
+  for (const warning of warnings) options.onWarning?.(toPlainText(warning))
   for (const { source, note, isSkipped } of all)
     if (isSkipped) options.onWarning?.(toPlainText(`${source}: Skipped. ${note}`))
   return { items: assignment.items, learners, submissions: all.filter(({ isSkipped }) => !isSkipped) }

@@ -2,10 +2,10 @@
 import { groupBy } from '../../base/group-by.ts'
 import { DRILL } from '../../course/answers/drill-work.ts'
 import { answers, type Item, isUnknown } from '../../course/submissions/assignment.ts'
-import { type Learner, SETTLE_NAMESAKES } from '../../course/submissions/learners.ts'
+import type { Learner } from '../../course/submissions/learners.ts'
+import { PLATFORMS } from '../../course/submissions/platforms.ts'
 import { normalizeName, type Submission } from '../../course/submissions/submission.ts'
-import { quoteUntrusted } from '../../scenario/notice.ts'
-import type { CheckedAnswer, CheckOptions, GradebookRow } from '../answer-types.ts'
+import type { CheckedAnswer, GradebookRow } from '../answer-types.ts'
 import { type CheckedClass, toPlainName, toPlainText } from './check.ts'
 
 type Verdict = CheckedAnswer['verdict']
@@ -32,44 +32,50 @@ function findId({ ids, submissions }: Learner, test: (id: string) => boolean): s
 
 const emailOf = (learner: Learner): string | undefined => findId(learner, (id) => id.includes('@'))
 
-function keyOf(learner: Learner): string {
-  const { name, submissions } = learner
-  const chosen = submissions.find(({ key }) => key)?.key
-  // A roster's ID exists for every learner, and Moodle's only for those who handed something in.
-  const listed = submissions.find(({ platformId, isRow }) => platformId && isRow)
-  const platformId = (listed ?? submissions.find((each) => each.platformId))?.platformId
-  return (
-    chosen ??
-    platformId ??
-    emailOf(learner) ??
-    findId(learner, Boolean) ??
-    (toPlainName(name) || submissions[0]!.source)
-  )
+const numberOf = (learner: Learner): string | undefined => findId(learner, Boolean)
+
+/** What a roster may identify its learners by, in order of preference. */
+const KEY_KINDS: readonly ((learner: Learner) => string | undefined)[] = [
+  ...PLATFORMS.map(
+    (platform) =>
+      ({ listings }: Learner) =>
+        listings.flatMap(({ accounts = [] }) => accounts).find((each) => each.platform === platform)?.id,
+  ),
+  ({ listings }) => listings.map(({ cells }) => cells?.get('id')).find(Boolean),
+  emailOf,
+  numberOf,
+]
+
+/** Returns a function that gives a learner's key. All learners of a roster get the same kind, if all have one. */
+function chooseKey(learners: readonly Learner[]): (learner: Learner) => string {
+  const listed = learners.filter(({ listings }) => listings.length > 0)
+  const readShared = KEY_KINDS.find((read) => listed.every((learner) => read(learner)))
+  return (learner) => {
+    const { name, submissions, listings } = learner
+    const chosen = submissions.find(({ key }) => key)?.key
+    const own =
+      listings.length > 0 ? readShared?.(learner) : submissions.flatMap(({ accounts = [] }) => accounts)[0]?.id
+    return chosen ?? own ?? emailOf(learner) ?? numberOf(learner) ?? (toPlainName(name) || submissions[0]!.source)
+  }
 }
 
-function findBestVerdict({ submissions }: Learner, item: Item, verdicts: ReadonlyMap<Submission, Verdict>): Verdict {
+/** An item is not `unanswered` if it may be in a file that cannot be read, or in work that may be this listed learner's. */
+function findBestVerdict(learner: Learner, item: Item, verdicts: ReadonlyMap<Submission, Verdict>): Verdict {
+  const { submissions, listings, doubt } = learner
   const attempts = submissions.filter((each) => answers(each, item)).map((each) => verdicts.get(each))
-  if (submissions.some(isUnknown)) attempts.push('unreadable')
+  const doubtful = listings.length > 0 ? (doubt?.unlisted ?? []) : []
+  const isHandedIn = (each: Submission): boolean => answers(each, item) && verdicts.get(each) !== 'unanswered'
+  if ([...submissions, ...doubtful].some(isUnknown) || doubtful.some(isHandedIn)) attempts.push('unreadable')
   return RANKING.find((verdict) => attempts.includes(verdict)) ?? 'unanswered'
 }
 
-/** A roster that lists two learners of one name leaves no doubt. */
-function describeNamesakes(learners: readonly Learner[]): readonly string[] {
-  const byName = groupBy(learners, ({ name }) => normalizeName(name))
-  return [...byName].flatMap(([name, namesakes]) => {
-    if (name === '' || namesakes.length < 2 || namesakes.every(({ isInRoster }) => isInRoster)) return []
-    const places = namesakes.map(({ submissions }) => submissions[0]!.source).join(' and ')
-    return `${places}: ${quoteUntrusted(namesakes[0]!.name)} has ${namesakes.length} rows. ${SETTLE_NAMESAKES}`
-  })
-}
-
-/** Lists the learners in the order in which the inputs first name them, and warns about rows that may be one learner's. */
-export function toGradebook(checked: CheckedClass, { onWarning }: CheckOptions): GradebookRow[] {
+/** Lists the learners in the order in which the inputs first name them. */
+export function toGradebook(checked: CheckedClass): GradebookRow[] {
   const verdicts = new Map(checked.submissions.map((each, index) => [each, checked.rows[index]!.verdict]))
   const columns = listColumns(checked)
   const learners = [...new Set(checked.learners.values())]
+  const keyOf = chooseKey(learners)
   const byKey = groupBy(learners, (learner) => normalizeName(keyOf(learner)))
-  for (const warning of describeNamesakes(learners)) onWarning?.(toPlainText(warning))
   return learners.map((learner) => {
     const key = keyOf(learner)
     const isUnique = byKey.get(normalizeName(key))!.length === 1

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { formatNumber } from '../../base/units.ts'
 import type { Course } from '../model/task-kinds.ts'
-import { type Learner, labelRow, SETTLE_NAMESAKES } from './learners.ts'
+import { type Learner, labelRow } from './learners.ts'
 import { isBlank, type Source, type Submission, skipped } from './submission.ts'
 
 /** A task, or a drill. A drill with an empty ID stands for any drill. */
@@ -23,8 +23,6 @@ export function answers({ about, drill }: Submission, item: Item): boolean {
 /** Whether something was handed in that may answer any task. */
 export const isUnknown = (each: Submission): boolean =>
   !!each.isUnreadable && !each.about && !each.isUnassignedChallenge
-
-const NAMESAKE = `Another row or file has the same name. ${SETTLE_NAMESAKES}`
 
 /** Returns the name of a learner's row without an answer, and the details of all of the learner's entries. */
 function labelLearner(learner: Learner, entry: Submission): Pick<Submission, 'name' | 'details'> {
@@ -80,8 +78,8 @@ export function applyAssignment(
 ): readonly Submission[] {
   const isAssigned = (each: Submission): boolean =>
     each.about ? checked.includes(each.about) : items.length === 0 || items.some((item) => answers(each, item))
-  const explain = (each: Submission, { hasNamesake }: Learner): Submission =>
-    hasNamesake ? { ...each, note: `${each.note} ${NAMESAKE}` } : each
+  const explain = (each: Submission, { doubt }: Learner): Submission =>
+    doubt ? { ...each, note: `${each.note} Another row or file may be this learner’s. ${doubt.advice}` } : each
 
   function select(each: Submission): Submission | [] {
     const learner = learners.get(each)
@@ -110,8 +108,8 @@ export function applyAssignment(
     // An unreadable file may hold any answer, and already has a row.
     const handedIn = own.filter((each) => !isBlank(each))
     if (handedIn.length > 0 && handedIn.every(isUnknown)) return []
-    // A link or a written answer is about one task, so it leaves out no other.
-    if (!last.isFile && items.length !== 1) return []
+    // A task's link or a written answer is about one task, so it leaves out no other.
+    if (!last.isFile && !own.some(({ isFromBackup }) => isFromBackup) && items.length !== 1) return []
     const missing = items.filter((item) => !own.some((each) => answers(each, item)))
     const hasNoRow = items.length === 0 && own.flatMap(select).every(({ isSkipped }) => isSkipped)
     return (hasNoRow ? [{}] : missing).map((item) => explain(reportMissing(learner, item), learner))

@@ -1,4 +1,5 @@
 // Reads a list of names and links. A line is a learner unless it is clearly something else, and is then reported as skipped.
+import { EVENING } from '../answers/hand-in-link.ts'
 import { UNFENCED } from './designs.ts'
 import { hasMark, type MarkedText, splitAtMarks } from './link-text.ts'
 import { removeRemark } from './names.ts'
@@ -68,7 +69,8 @@ export function readRecords({ text, linksIn }: MarkedText): readonly Entry[] | u
   })
 }
 
-const itemOf = (link: string): string => link.split(/&|\?d=/)[0]!
+const itemOf = (link: string): string => link.split(/&|\?(?:d|answer)=/)[0]!
+const isHandIn = (link: string): boolean => itemOf(link) === `#/${EVENING}`
 
 /** Whether two of these links answer the same task, which suggests two learners. */
 export const repeatsTask = (links: readonly string[]): boolean => new Set(links.map(itemOf)).size < links.length
@@ -91,8 +93,10 @@ export function readClassList({ text, linksIn }: MarkedText): readonly Entry[] {
   const entries: Entry[] = []
   for (const entry of areNamesBelow ? listed.toReversed() : listed) {
     const previous = entries.at(-1)
-    if (entry.name === '' && previous?.name && previous.links.length === 0) entries.pop()
-    entries.push(entry.name === '' && previous?.name ? { ...previous, line: entry.line, links: entry.links } : entry)
+    // The evening's link holds all of a learner's work, so it does not continue the links above it.
+    const continues = entry.name === '' && previous?.name && !(previous.links.length > 0 && entry.links.some(isHandIn))
+    if (continues && previous.links.length === 0) entries.pop()
+    entries.push(continues ? { ...previous, line: entry.line, links: entry.links } : entry)
   }
   const areSeveral = repeatsTask(entries.flatMap(({ name, links }) => (name === '' ? links : [])))
   return [

@@ -2,6 +2,7 @@
 import { parseDelimited, type NumberedRow as Row } from '../../formats/syntax/table.ts'
 import { hasMark, type MarkedText, splitAtMarks } from './link-text.ts'
 import { sortWords } from './names.ts'
+import { isBelowHeader, PLATFORMS } from './platforms.ts'
 import { type Entry, normalizeName } from './submission.ts'
 
 const NAME_HEADING =
@@ -9,7 +10,7 @@ const NAME_HEADING =
 const PERSON_HEADING = /^(student|learner|participant|first|last)s?$/
 const OTHER_NAME = /\b(file|user|task|lab|course|assignment|group|team|teacher|tutor)('s)? name/
 const LINK_HEADING = /^((your|answer|task) )?(link\w*|url|answer|enlace|lien)( [\d.]+)?$/
-const CANVAS_HEADER = /\bsis login id\b|^student,id,section/
+const ID_HEADINGS = PLATFORMS.map(({ idHeading }) => normalizeName(idHeading))
 /** Columns that differ between two responses of one learner. */
 const REMARK_HEADING = /\b(comments?|notes?|remarks?|feedback|task|assignment|attempt)\b/
 
@@ -55,7 +56,9 @@ function findHeader(rows: readonly Row[], chosen: readonly string[]): Row | unde
     if (widthOf(row) < 2 || shaped.some((heading) => shapeOf(heading) !== 'text')) return false
     const aboveLink = headings[linkColumn] ?? ''
     const namesLinks = LINK_HEADING.test(aboveLink) || (aboveLink !== '' && shaped.length > 0)
-    return namesLinks || headings.some((heading) => chosen.includes(heading) || isNameHeading(heading))
+    // A roster for anonymous grading has only IDs.
+    const known = sample ? chosen : [...chosen, ...ID_HEADINGS]
+    return namesLinks || headings.some((heading) => known.includes(heading) || isNameHeading(heading))
   })
   return candidates.toSorted((a, b) => widthOf(b) - widthOf(a))[0]
 }
@@ -80,7 +83,13 @@ function classifyColumns(data: readonly Row[], headings: readonly string[], chos
   const keys = chosen.every((each) => headings.includes(each)) ? select(({ heading }) => chosen.includes(heading)) : []
   const firstLink = data.find(isLinked)?.cells.findIndex(hasMark) ?? width
   const texts = select(({ isMostly, isRemark }) => !isRemark && isMostly((cell) => shapeOf(cell) === 'text'))
-  const names = [headed, keys, texts.filter((column) => column < firstLink)].find(({ length }) => length > 0) ?? texts
+  const accounts = select(
+    ({ heading, isMostly }) => ID_HEADINGS.includes(heading) && isMostly((cell) => shapeOf(cell) === 'text'),
+  )
+  const leading = texts.filter((column) => column < firstLink)
+  const names =
+    [headed, keys, leading.filter((column) => accounts.includes(column)), leading].find(({ length }) => length > 0) ??
+    texts
   const countDistinct = (rows: readonly Row[], of: readonly number[]): number =>
     new Set(rows.map((row) => sortWords(joinCells(row, of)))).size
   const addressed = (column: number) => data.filter(({ cells }) => shapeOf(cells[column] ?? '') === 'email')
@@ -106,12 +115,10 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
   const start = header ? rows.indexOf(header) + 1 : 0
   const hasColumns = (linked.length > 0 ? linked : rows.slice(start)).some(({ cells }) => cells.length > 1)
   if (!hasColumns || (!header && (linked.length === 0 || !linked.every(hasLinkCell)))) return undefined
-  // In a form's responses, `ID` only counts the rows. Canvas's gradebook has further header rows, which have no ID.
+  // In a form's responses, `ID` only counts the rows.
   const idColumn = linked.length === 0 ? headings.indexOf('id') : -1
   const isData = (row: Row): boolean =>
-    !isAside(row) &&
-    `${headingsOf(row)}` !== `${headings}` &&
-    !(CANVAS_HEADER.test(`${headings}`) && row.cells[idColumn] === '')
+    !isAside(row) && `${headingsOf(row)}` !== `${headings}` && (isLinked(row) || !isBelowHeader(headings, row.cells))
   const data = new Set(rows.slice(start).filter(isData))
   const { names, keys, own, others } = classifyColumns([...data], headings, chosen)
   return rows.flatMap((row): Entry | [] => {
@@ -120,9 +127,12 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
     if (!data.has(row)) return { line, name: '', links: [], skipped: cells.filter(Boolean).join(', ') }
     const links = linksIn(cells.join(' '))
     const key = joinCells(row, keys)
-    const platformId = cells[idColumn] ?? ''
     const address = shapeOf(cells[own] ?? '') === 'email' ? cells[own]! : ''
-    const ids = [platformId, address, ...cells.filter((cell, column) => others.includes(column) && isId(cell))]
+    const ids = [
+      cells[idColumn] ?? '',
+      address,
+      ...cells.filter((cell, column) => others.includes(column) && isId(cell)),
+    ]
     const name = joinCells(row, names) || key || ids.find(Boolean) || joinCells(row, others)
     const details = cells.flatMap((cell, column) =>
       cell === '' || hasMark(cell) || names.includes(column)
@@ -131,7 +141,19 @@ export function readClassTable({ text, linksIn }: MarkedText, chosen: readonly s
     )
     // Only an identifier can show that a row without a link belongs to the learner of another row.
     const variant = name !== '' && links.length > 0 ? joinCells(row, others) : `line ${line}`
-    const identity = { key, id: key || address, ids, platformId, variant }
-    return { ...identity, line, name, links, isRow: true, details: details.join('; ') }
+    const byHeading = cells.flatMap((cell, column) =>
+      cell === '' || hasMark(cell) || (names.length > 1 && names.includes(column)) || column >= MAX_COLUMNS
+        ? []
+        : [[headings[column] || `${column}`, cell] as const],
+    )
+    const identity = {
+      key,
+      id: key || address,
+      ids,
+      variant,
+      cells: new Map(byHeading),
+      hasSplitName: names.length > 1,
+    }
+    return { ...identity, line, name, links, details: details.join('; ') }
   })
 }

@@ -1,7 +1,17 @@
 // Reads the diagrams and code that learners hand in as text instead of a link.
+import { groupBy } from '../../base/group-by.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { Course, LabTask } from '../model/task-kinds.ts'
-import { listFencedBlocks, type Origin, readWrittenAnswer, type Submission, skipped, unreadable } from './submission.ts'
+import { chooseTask } from './design-task.ts'
+import {
+  asPasted,
+  listFencedBlocks,
+  type Origin,
+  readWrittenAnswer,
+  type Submission,
+  skipped,
+  unreadable,
+} from './submission.ts'
 
 const DIAGRAM = /stateDiagram|(?:flowchart|graph) +(?:T[DB]|BT|LR|RL)\b|\[\*\] *-->/.source
 const CODE = /export +(?:default +)?class |class +\w+[^\n{]{0,100}\{/.source
@@ -18,9 +28,25 @@ const MIXED = 'A diagram or code is mixed with other text. Ask for its link, or 
 const kindsOf = (text: string): readonly string[] =>
   STARTS.code.test(text) ? ['code', ...(STARTS.diagram.test(text) ? ['diagram'] : [])] : ['diagram']
 
-/** Each diagram or class answers the one assigned task of its kind. Several of a kind are attempts at that task. */
-export function readDesigns(assigned: Course, origin: Origin, texts: string[], hasLinks = false): Submission[] {
+interface DesignOptions {
+  /** The name that the learner gave the file, if it holds nothing else. */
+  readonly fileName?: string
+  readonly hasLinks?: boolean
+}
+
+const UNASSIGNED = 'To check a diagram or code, name its task with --task.'
+const AMBIGUOUS =
+  'This may answer several of the assigned tasks. Put the task’s number in the file’s name, or name one task with --task.'
+
+/** Each diagram or class answers an assigned task of its kind. Several for one task are attempts at it. */
+export function readDesigns(
+  assigned: Course,
+  origin: Origin,
+  texts: readonly string[],
+  options: DesignOptions,
+): Submission[] {
   if (texts.includes(UNFENCED)) return [unreadable(origin, MIXED)]
+  const { fileName = '', hasLinks = false } = options
   const designs = texts.flatMap((text) => {
     const blocks = listFencedBlocks(text, DESIGN_START)
     return blocks.length > 0 ? blocks : text
@@ -29,12 +55,21 @@ export function readDesigns(assigned: Course, origin: Origin, texts: string[], h
   const listTasks = (kind: string): readonly LabTask[] =>
     assigned.filter(({ task }) => task.kind === kind || (assigned.length === 1 && kinds.length === 1 && !hasLinks))
   const hasOtherAnswer = hasLinks || kinds.some((kind) => listTasks(kind).length > 0)
-  return kinds.map((kind) => {
-    const [about, ...others] = listTasks(kind)
-    const note = 'To check a diagram or code, name its one task with --task.'
-    if (!about || others.length > 0) return !about && hasOtherAnswer ? skipped(origin, note) : unreadable(origin, note)
+  return kinds.flatMap((kind) => {
+    const tasks = listTasks(kind)
+    const [first] = tasks
+    if (!first) return hasOtherAnswer ? skipped(origin, UNASSIGNED) : unreadable(origin, UNASSIGNED)
     const own = designs.filter((design) => kindsOf(design).includes(kind))
-    const attempts = own.map((design) => readWrittenAnswer(about, origin.source, { [DESIGN]: design }))
-    return { ...attempts[0]!, ...origin, candidates: attempts.flatMap(({ candidates }) => candidates) }
+    const choose = (design: string) =>
+      tasks.length === 1
+        ? { about: first }
+        : chooseTask(tasks, asPasted(first, design), own.length === 1 ? fileName : '')
+    const choices = own.map((design) => ({ design, choice: choose(design) }))
+    return [...groupBy(choices, ({ choice }) => choice?.about)].map(([about, chosen]) => {
+      if (!about) return unreadable(origin, AMBIGUOUS)
+      const attempts = chosen.map(({ design }) => readWrittenAnswer(about, origin.source, { [DESIGN]: design }))
+      const candidates = attempts.flatMap((attempt) => attempt.candidates)
+      return { ...chosen[0]!.choice, ...attempts[0]!, ...origin, candidates }
+    })
   })
 }

@@ -8,6 +8,7 @@ import { readClassTable } from './class-table.ts'
 import { DESIGN_START, readDesigns, UNFENCED } from './designs.ts'
 import { hasMark, type MarkedText, markLinks, toPlainText } from './link-text.ts'
 import { readLink } from './links.ts'
+import { type Place, splitPath } from './platforms.ts'
 import { type Entry, listFencedBlocks, type Submission, skipped, unreadable } from './submission.ts'
 
 /** Enough for a thousand learners with twenty lines each. */
@@ -26,6 +27,7 @@ export interface FileContext {
   readonly columns: readonly string[]
   /** Whether the file is one learner's, as far as its place shows. */
   readonly isOneLearner: 'yes' | 'probably' | 'unknown'
+  readonly place: Place | undefined
 }
 
 function describeBinary(text: string): string | undefined {
@@ -63,7 +65,10 @@ export function readFile(context: FileContext, file: string, text: string): read
   const fail = (note: string): readonly Submission[] => [unreadable({ source: file, name: '' }, note)]
   const binary = describeBinary(text)
   if (binary) return fail(binary)
-  if (DESIGN_FILE.test(file)) return readDesigns(context.assigned, { source: file, name: '' }, [text])
+  const fileName = context.place?.ownPath ?? splitPath(file).at(-1) ?? ''
+  const readDesign = (design: string): readonly Submission[] =>
+    readDesigns(context.assigned, { source: file, name: '' }, [design], { fileName })
+  if (DESIGN_FILE.test(file)) return readDesign(text)
   // A rich-text file also starts with a brace.
   const backup = /^\s*\{(?!\\)/.test(text) ? text : listFencedBlocks(text, /"setpointBackup"/)[0]
   if (backup !== undefined) return readBackup(context.course, file, backup)
@@ -73,8 +78,11 @@ export function readFile(context: FileContext, file: string, text: string): read
     return fail('This file is too long for a roster, and has no link to an answer.')
   const marked = markLinks(text)
   const hasAnswer = marked.linksIn(marked.text).some((link) => /[?&](answer|d)=/.test(link))
-  if (!hasAnswer && marked.hasOwnDesign && !readRecords(marked)?.[1])
-    return readDesigns(context.assigned, { source: file, name: '' }, [/^\s*[<{]/.test(text) ? toPlainText(text) : text])
+  if (!hasAnswer && marked.hasOwnDesign && !readRecords(marked)?.[1]) {
+    const typed = context.place?.platform.typedText?.exec(text)?.[1]
+    const design = typed ?? text
+    return readDesign(typed !== undefined || /^\s*[<{]/.test(text) ? toPlainText(design) : design)
+  }
   const isRedirect = /<meta http-equiv="?refresh/i.test(text)
   const entries = listEntries(marked, isRedirect ? { ...context, isOneLearner: 'yes' } : context)
   if (entries.every((entry) => entry.skipped !== undefined))
@@ -85,7 +93,9 @@ export function readFile(context: FileContext, file: string, text: string): read
     if (links.length === 0)
       return { ...origin, candidates: [], note: `This ${line > 0 ? 'line' : 'file'} has no link.` }
     const designs = links.filter((link) => link === UNFENCED || DESIGN_START.test(link))
-    const linked = links.filter((link) => !designs.includes(link)).map((link) => readLink(context.course, origin, link))
-    return [...linked, ...readDesigns(context.assigned, origin, designs, linked.length > 0)]
+    const linked = links
+      .filter((link) => !designs.includes(link))
+      .flatMap((link) => readLink(context.course, origin, link))
+    return [...linked, ...readDesigns(context.assigned, origin, designs, { hasLinks: linked.length > 0 })]
   })
 }

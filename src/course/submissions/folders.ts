@@ -1,15 +1,8 @@
 // Says whose each file is, from its place in a folder of submissions.
 import { groupBy } from '../../base/group-by.ts'
-import { isBlank, normalizeName, type Source, type Submission } from './submission.ts'
-
-/** How course platforms name a submission's file or folder. A `login` stands in for a name that the files lack. */
-const PLATFORM_PATHS = Object.values({
-  moodle: /^(?<name>.+)_(?<id>\d+)_assignsubmission_/,
-  brightspace: /^(?<id>\d+)-\d+ - (?<name>.+?) ?- /,
-  blackboard: /_(?<login>[^_]+)_attempt_\d{4}-/,
-  canvasAnonymous: /^(?:LATE_)?(?<login>anon_[^\W_]{5})_(?:\d+_|link\.html|text\.html)/,
-  canvas: /^(?<login>[^\p{Lu}\s.]+?)_(?:LATE_|late_)?(?<id>\d+)_(?:\d{3,}_[^/]*(?:\.zip\/)?|link\.html|text\.html)$/u,
-})
+import { removeRemark } from './names.ts'
+import { type Place, splitPath } from './platforms.ts'
+import { isBlank, listRead, normalizeName, repeatsItem, type Source, type Submission } from './submission.ts'
 
 interface Owner {
   /** Owners in one scope are different learners, even if they have the same name. */
@@ -18,28 +11,18 @@ interface Owner {
   /** A name that overrides those in the files, and one for files that have none. */
   readonly name?: string | undefined
   readonly fallback: string
-  readonly identity?: Pick<Submission, 'login' | 'id' | 'platformId'>
+  readonly identity?: Pick<Submission, 'login' | 'accounts'>
   /** Whether the folder could also hold the files of several learners. */
   readonly isGuess?: boolean
 }
 
-const splitPath = (path: string): readonly string[] => path.split(/[\\/]/).filter(Boolean)
-
-export function findPlatformOwner(path: string): Owner | undefined {
-  const parts = splitPath(path)
-  for (const [depth, part] of parts.entries()) {
-    const entry = depth < parts.length - 1 ? `${part}/` : part
-    const { name, login, id = login } = PLATFORM_PATHS.map((pattern) => pattern.exec(entry)).find(Boolean)?.groups ?? {}
-    // Moodle's and Brightspace's numbers appear in no roster, where they could match somebody else's.
-    const identity = { login, id: login && id, platformId: id }
-    const scope = parts.slice(0, depth).join('/')
-    if (id) return { scope, variant: `${name ?? login} ${id}`, name, fallback: login ?? '', identity }
-  }
-  return undefined
-}
-
-const listRead = (files: readonly Source[]): readonly Submission[] =>
-  files.flatMap(({ submissions }) => submissions.filter(({ isSkipped }) => !isSkipped))
+const toOwner = ({ platform, download, id, name, login }: Place): Owner => ({
+  scope: download,
+  variant: id,
+  name,
+  fallback: login ?? id,
+  identity: { login, accounts: [{ platform, id, download }] },
+})
 
 const listNames = (files: readonly Source[]): readonly string[] =>
   [...groupBy(listRead(files), ({ name }) => normalizeName(name)).values()].flatMap(([first]) => first!.name || [])
@@ -49,13 +32,8 @@ const isClassList = (file: Source): boolean =>
 
 /** A folder is not one learner's if it has several names or subfolders, or two files that answer the same task. */
 function holdsSeveral(files: readonly Source[], depth: number): boolean {
-  const items = files
-    .flatMap((file) => [...new Set(listRead([file]).map(({ about, drill }) => about ?? drill?.id))])
-    .filter(Boolean)
   const subfolders = new Set(files.flatMap(({ source }) => splitPath(source).slice(0, -1)[depth] ?? []))
-  return (
-    listNames(files).length > 1 || subfolders.size > 1 || new Set(items).size < items.length || files.some(isClassList)
-  )
+  return listNames(files).length > 1 || subfolders.size > 1 || repeatsItem(files) || files.some(isClassList)
 }
 
 /** Divides the files of the folder at a depth among their owners. A class list has none. */
@@ -92,11 +70,11 @@ const GUESS = 'Its folder is read as one learner’s. Use --learner-by folder to
 
 /** Gives the submissions in folders their owners. `unit` is `file` or `folder` if the teacher says what a learner is. */
 export function assignOwners(sources: readonly Source[], unit: string | undefined): readonly Source[] {
-  const owners = new Map(sources.map((file) => [file, file.isFile ? findPlatformOwner(file.source) : undefined]))
-  const others = sources.filter((file) => file.folder !== undefined && !owners.get(file))
+  const owners = new Map(sources.map((file) => [file, file.place && toOwner(file.place)]))
+  const others = sources.filter((file) => file.folder !== undefined && !file.place && listRead([file]).length > 0)
   for (const [folder, files] of groupBy(others, (file) => file.folder!))
     for (const [file, owner] of divide(files, splitPath(folder).length, unit)) owners.set(file, owner)
-  const keyOf = (file: Source): string => JSON.stringify(owners.get(file) ?? '')
+  const keyOf = (file: Source): string => JSON.stringify([owners.get(file)?.scope, owners.get(file)?.variant])
   const filesByOwner = groupBy(sources, keyOf)
   return sources.map((file) => {
     const owner = owners.get(file)
@@ -110,7 +88,8 @@ export function assignOwners(sources: readonly Source[], unit: string | undefine
       scope,
       variant,
       ...identity,
-      ...(each.name !== '' && each.name !== name && { details: `Name in the file: ${each.name}` }),
+      ...(each.name !== '' &&
+        ![each.name, removeRemark(each.name)].includes(name) && { details: `Name in the file: ${each.name}` }),
       // It may be all that another learner handed in.
       ...(isGuess && isBlank(each) && { isUnreadable: true, note: `${each.note} ${GUESS}` }),
     }))

@@ -31,7 +31,7 @@ const undoUrlDefense = (text: string): string =>
 
 function decodeQuotedPrintable(text: string): string {
   const joined = text.replaceAll('=\n', '')
-  if (!/\?(task|challenge|d|url)=3D/.test(joined)) return text
+  if (!/\?(task|challenge|answer|d|url)=3D/.test(joined)) return text
   return joined.replace(/(?:=[\dA-F]{2}){1,600}/g, (codes) =>
     decodeText(Uint8Array.from(codes.slice(1).split('='), (code) => Number.parseInt(code, 16))),
   )

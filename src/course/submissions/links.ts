@@ -1,19 +1,36 @@
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import { DRILL } from '../answers/drill-work.ts'
+import { EVENING, unpackHandIn } from '../answers/hand-in-link.ts'
 import { decodeAnswer, isAfterReference } from '../answers/task-link.ts'
 import { challengeTaskKey } from '../model/challenge-key.ts'
 import type { Course } from '../model/task-kinds.ts'
+import { readBackup } from './backup.ts'
 import { readDrill } from './drills.ts'
 import { unwrap } from './link-text.ts'
 import { describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
 const TASK_LINK = /(?:#\/?|^\/)([\w-]+)\/?\?(.*)/
 
-/** Reads one link. `course` has only those challenges that are assigned. */
-export function readLink(course: Course, origin: Origin, link: string): Submission {
+/** The evening's link holds a small backup. A name beside the link overrides the one in it. */
+function readHandIn(course: Course, origin: Origin, packed: string): readonly Submission[] {
+  const { backup, problem } = unpackHandIn(packed)
+  if (backup === undefined) return [unreadable(origin, `The answers in this link cannot be opened. ${problem}`)]
+  return readBackup(course, origin.source, backup).map((each) => ({
+    ...each,
+    ...origin,
+    name: origin.name || each.name,
+  }))
+}
+
+/** Returns a submission for each answer in a link, and at least one. `course` has only those challenges that are assigned. */
+export function readLink(course: Course, origin: Origin, link: string): readonly Submission[] {
   const [, id = '', rest] = TASK_LINK.exec(unwrap(link)) ?? []
   const query = new URLSearchParams(rest)
-  if (id === DRILL) return readDrill(origin, query.get('d') ?? '')
+  if (id === EVENING && query.has('answer')) return readHandIn(course, origin, query.get('answer')!)
+  return [id === DRILL ? readDrill(origin, query.get('d') ?? '') : readTaskLink(course, origin, id, query)]
+}
+
+function readTaskLink(course: Course, origin: Origin, id: string, query: URLSearchParams): Submission {
   const challenge = query.get('challenge')
   const key = challenge === null ? query.get('task') : challengeTaskKey(challenge)
   if (key === null)

@@ -12,9 +12,14 @@ export const removeRemark = (name: string): string => name.replace(/ \([^()]*\)$
 /** A longer text is not a name. */
 const MAX_WORDS = 10
 
-/** Writes a name from each of its words onward, without spaces or accents, so that `Kay, Alan` and `kayalan` match `Alan Kay`. */
+const rotate = (words: readonly string[], separator: string): readonly string[] =>
+  words.slice(0, MAX_WORDS).map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(separator))
+
+/** Writes a name from each of its words onward, so that `Kay Alan` matches `Alan Kay`. */
+export const listOrders = (name: string): readonly string[] => rotate(name.split(' ').filter(Boolean), ' ')
+
+/** Does the same without spaces or accents, so that `Kay, Alan` and `kayalan` match `Alan Kay`. */
 export function listSpellings(name: string): readonly string[] {
   const unaccented = name.normalize('NFKD').replace(/[\u0300-\u036F]/g, '')
-  const words = listWords(removeRemark(unaccented)).slice(0, MAX_WORDS)
-  return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(''))
+  return rotate(listWords(removeRemark(unaccented)).slice(0, MAX_WORDS), '')
 }

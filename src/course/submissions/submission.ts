@@ -5,6 +5,10 @@ import { readSavedValues } from '../answers/saved-answer.ts'
 import { validateAnswer } from '../answers/task-link.ts'
 import type { TaskAnswer } from '../model/course-task.ts'
 import type { LabTask } from '../model/task-kinds.ts'
+import type { Place } from './platforms.ts'
+
+/** A learner's ID on a course platform, with the download that has it or that the roster belongs to. */
+export type Account = Pick<Place, 'platform' | 'id' | 'download'>
 
 /** Where an answer was found, and what is known about its learner. */
 export interface Origin {
@@ -14,17 +18,21 @@ export interface Origin {
   readonly details?: string
   /** The cells that the teacher chose to identify a learner by, whatever the name. */
   readonly key?: string
-  /** The key, a platform's user ID or the learner's own email address. It holds under any spelling of the name. */
+  /** The key, or else the learner's own email address. It holds under any spelling of the name. */
   readonly id?: string | undefined
   /** Addresses and numbers that may also be those of a tutor or a course. */
   readonly ids?: readonly string[]
-  readonly platformId?: string | undefined
-  readonly isRow?: boolean
+  readonly accounts?: readonly Account[]
+  /** For a table's row: the cells other than links and the parts of a name, by heading in lower case. */
+  readonly cells?: ReadonlyMap<string, string>
+  /** Whether the name was joined from several columns. */
+  readonly hasSplitName?: boolean
   /** What a course platform put in the file's name instead of the learner's. */
   readonly login?: string | undefined
   /** Tells namesakes apart within a scope, which is the source unless it is set. */
   readonly variant?: string
   readonly scope?: string
+  /** Whether it comes with all of a learner's work, as in a backup or the evening's link. */
   readonly isFromBackup?: boolean
 }
 
@@ -42,6 +50,7 @@ export interface Source {
   readonly isFile: boolean
   /** The folder or archive of submissions in which the file was found. */
   readonly folder?: string | undefined
+  readonly place?: Place | undefined
   readonly submissions: readonly Submission[]
   readonly warning?: string
 }
@@ -87,6 +96,18 @@ export const skipped = ({ source }: Origin, note: string): Submission => ({
 export const isBlank = ({ about, drill, isUnreadable, isSkipped }: Submission): boolean =>
   !about && !drill && !isUnreadable && !isSkipped
 
+/** Lists the submissions of some sources, except those that are skipped. */
+export const listRead = (sources: readonly Source[]): readonly Submission[] =>
+  sources.flatMap(({ submissions }) => submissions.filter(({ isSkipped }) => !isSkipped))
+
+/** Whether two of these files answer the same task or drill, which suggests two learners. */
+export function repeatsItem(files: readonly Source[]): boolean {
+  const items = files
+    .flatMap((file) => [...new Set(listRead([file]).map(({ about, drill }) => about ?? drill?.id))])
+    .filter(Boolean)
+  return new Set(items).size < items.length
+}
+
 export const normalizeName = (name: string): string => name.normalize('NFKC').replace(/\s+/g, ' ').trim().toLowerCase()
 
 export const FENCED_BLOCK = /^ {0,3}(?:```|~~~).*$([\s\S]*?)(?:^ {0,3}(?:```|~~~).*$|(?![\s\S]))/gm
@@ -109,7 +130,7 @@ export const describeUnknownTask = (lab: string, task: string): string =>
   `This version of Setpoint has no task ${quoteUntrusted(task)} in the lab ${quoteUntrusted(lab)}.`
 
 /** Reads a source as the page's editor does when it is pasted. The marker comes last, so that line numbers stay. */
-function asPasted({ task }: LabTask, source: string): string {
+export function asPasted({ task }: LabTask, source: string): string {
   const whole = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   const start = task.kind === 'code' ? /\bclass / : /^[ \t]*(stateDiagram|flowchart|graph)\b/m
   const [text = whole] = listFencedBlocks(whole, start)

@@ -1,0 +1,80 @@
+// Joins the mentions of one learner: by the platform's ID, else by email address or number, else by name.
+import {
+  areApartInDownload,
+  areCertainlyApart,
+  areListedApart,
+  differ,
+  haveOtherIds,
+  indexBy,
+  type Mention,
+  type Person,
+} from './mentions.ts'
+import { listOrders, listSpellings } from './names.ts'
+import { normalizeName } from './submission.ts'
+
+export interface People {
+  readonly personOf: ReadonlyMap<Mention, Person>
+  /** The groups of people who share an ID or a name, but were kept apart. */
+  readonly refused: readonly (readonly Person[])[]
+  /** The groups of mentions with different IDs that only the teacher's choice of the name has joined. */
+  readonly forced: readonly (readonly Mention[])[]
+}
+
+/** Returns a test of whether table rows or messages have the names of two learners of one roster. */
+function createClassmateTest(mentions: readonly Mention[]): (people: readonly Person[]) => boolean {
+  const rosters = indexBy(mentions, ({ isInRoster, scope }) => (isInRoster ? [`${scope}`] : []))
+  const rosterNames = rosters.map(({ holders }) => new Set(holders.map(({ words }) => words)))
+  // A learner may type a classmate's address, but cannot hand in under a classmate's account.
+  return (people) => {
+    const typed = people.flat().filter(({ source }) => !source.place)
+    return rosterNames.some((names) => differ(typed, ({ words }) => names.has(words) && words))
+  }
+}
+
+/** `isByName` is the teacher's word that one name is one learner. A group is joined whole or not at all. */
+export function findPeople(mentions: readonly Mention[], isByName: boolean): People {
+  const personOf = new Map<Mention, Person>(mentions.map((mention) => [mention, [mention]]))
+  const peopleOf = (holders: readonly Mention[]) => [...new Set(holders.map((mention) => personOf.get(mention)!))]
+  const refused: (readonly Mention[])[] = []
+  const forced: (readonly Mention[])[] = []
+  function join(
+    textsOf: (mention: Mention) => readonly string[],
+    canJoin: (people: readonly Person[]) => boolean,
+  ): void {
+    for (const { holders } of indexBy(mentions, textsOf)) {
+      const people = peopleOf(holders)
+      if (people.length === 1) continue
+      const joined = people.flat()
+      if (canJoin(people)) for (const mention of joined) personOf.set(mention, joined)
+      else refused.push(holders)
+    }
+  }
+
+  const areClassmates = createClassmateTest(mentions)
+  const canJoinById = (people: readonly Person[]): boolean =>
+    !areCertainlyApart(people) && !haveOtherIds(people) && !areClassmates(people)
+  function canJoinNamesakes(people: readonly Person[]): boolean {
+    if (areCertainlyApart(people)) return false
+    if (haveOtherIds(people) || areApartInDownload(people)) forced.push(people.flat())
+    return true
+  }
+  const canJoinByKey = (people: readonly Person[]): boolean =>
+    people.flat().some(({ key, name }) => key !== name) || canJoinNamesakes(people)
+  const canJoinByName = (people: readonly Person[]): boolean =>
+    isByName
+      ? canJoinNamesakes(people)
+      : ![areCertainlyApart, haveOtherIds, areApartInDownload, areListedApart].some((areApart) => areApart(people))
+
+  // The answers of one row or file. Those without a name belong together only in their source.
+  join(
+    ({ name, scope, variant, ids, accounts }) => [JSON.stringify([name || scope, variant, ids, accounts[0]?.id])],
+    () => true,
+  )
+  join(({ key }) => (key ? [key] : []), canJoinByKey)
+  join(({ accounts }) => accounts.map(({ platform, id }) => `${platform.idHeading} ${normalizeName(id)}`), canJoinById)
+  join(({ ids }) => ids, canJoinById)
+  // A name from several columns may be in either order, so “Lee Ann” can be Ann Lee's row.
+  join(({ name, submission }) => (submission.hasSplitName ? listOrders(name) : name ? [name] : []), canJoinByName)
+  join(({ name }) => listSpellings(name), canJoinByName)
+  return { personOf, refused: refused.map(peopleOf).filter(({ length }) => length > 1), forced }
+}
