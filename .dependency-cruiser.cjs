@@ -153,6 +153,7 @@ const featureImports = {
   'builder/traces': ['play/inspect'],
   'builder/weak-points': ['play/sweep'],
   'course/backup': ['builder/system', 'course/notebook', 'sharing/present'],
+  'course/evening': ['course/outline', 'play/design', 'site/navigation'],
   'course/learn': ['course/outline', 'play/parameters', 'play/summary', 'site/catalog', 'site/glossary'],
   'course/notebook': ['play/stage', 'site/catalog', 'site/navigation'],
   'course/practice': [

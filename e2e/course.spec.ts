@@ -108,7 +108,9 @@ test('"Start here" and the course continue at the first unfinished lesson or tas
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify({ labs }))
   })
   await page.goto('./')
-  await expect(link(page, 'Start here')).toHaveAttribute('href', '#/rate-limiting')
+  await link(page, 'Start here').click()
+  await expect(page).toHaveURL(/#\/rate-limiting\?lesson=1$/)
+  await page.goBack()
   await page.getByRole('link', { name: 'Course', exact: true }).first().click()
   // The course lists the reflection after the catalog's labs.
   await expect(page.getByText(`1 of ${labIds.length + 1} labs finished`)).toBeVisible()
@@ -125,7 +127,7 @@ test('"Start here" and the course continue at the first unfinished lesson or tas
 
 test('the course leads with one evening, and Back reopens the folded challenges', async ({ page }) => {
   await page.goto('./#/course')
-  await expect(page.getByRole('region', { name: 'One evening' }).getByRole('link')).toHaveCount(8)
+  await expect(page.getByRole('region', { name: 'One evening' }).getByRole('listitem')).toHaveCount(8)
   const challenge = link(page, /Survive a 30 s outage/)
   await expect(challenge).toBeHidden()
   await page.getByRole('article').first().getByText('5 optional challenges').click()

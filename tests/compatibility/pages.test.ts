@@ -16,7 +16,7 @@ import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 
 const current = {
-  routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/drill'].filter(
+  routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/evening', '/drill'].filter(
     (route) => readLink(route, []).kind === 'page',
   ),
   embedPrefix: EMBED_PREFIX,

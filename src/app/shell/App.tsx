@@ -43,6 +43,7 @@ const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.t
 const DrillPage = lazyComponent('This drill', () => import('./workbench/DrillPage.tsx'), page)
 const Glossary = lazyComponent('The glossary', () => import('../features/site/glossary/Glossary.tsx'), page)
 const Course = lazyComponent('The course', () => import('../features/course/practice/CoursePage.tsx'), page)
+const Evening = lazyComponent('The evening', () => import('../features/course/evening/EveningPage.tsx'), page)
 const Reflection = lazyComponent(
   'This page',
   () => import('../features/course/notebook/reflection/Reflection.tsx'),
@@ -133,6 +134,8 @@ function CurrentPage({ page }: { readonly page: Page }) {
       return <Reflection key={getHistoryEntryId()} />
     case 'course':
       return <Course key={getHistoryEntryId()} />
+    case 'evening':
+      return <Evening key={getHistoryEntryId()} />
     case 'drill':
       return <DrillPage key={getHistoryEntryId()} />
     case 'about':
@@ -183,6 +186,7 @@ const titles: Readonly<Record<Page['kind'], string>> = {
   lab: 'Setpoint',
   task: 'Task · Setpoint',
   course: 'Course · Setpoint',
+  evening: 'One evening · Setpoint',
   drill: 'On-call drill · Setpoint',
   glossary: 'Glossary · Setpoint',
   reflection: 'Reflection · Setpoint',

@@ -2,7 +2,7 @@ import { ArrowRight, History } from 'lucide-react'
 import { formatTimestamp } from '../../../base/units.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import type { ListedLab } from '../../features/site/catalog/lab-list.ts'
-import { lessonLink } from '../../state/page/lab-links.ts'
+import { EVENING_LINK } from '../../state/page/evening.ts'
 import { resumeRun } from '../../state/routing/navigation.ts'
 import { useSession } from '../../state/session/session.ts'
 import { SYSTEM } from '../../state/session/system.ts'
@@ -16,7 +16,6 @@ const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'), { fal
 export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
   // The previous page's lab stays in the session until the first lab has loaded.
   const lab = useSession(({ lab }) => (lab?.id === labIds[0] ? lab : undefined))
-  const next = useProgress(({ labs }) => labIds.find((id) => !labs[id]?.tourDone))
   return (
     <section className="hero">
       <div className="hero-words">
@@ -25,7 +24,7 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
           Break a running system, and watch circuit breakers, locks and autoscalers respond in live diagrams. Then write
           your own in TypeScript.
         </p>
-        <a className="button primary large start-here" href={next ? lessonLink(next) : '#/course'}>
+        <a className="button primary large start-here" href={EVENING_LINK}>
           Start here <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
         </a>
         <p className="hero-drill">

@@ -6,6 +6,7 @@ import { Brand } from '../../features/site/navigation/Brand.tsx'
 import { SwitcherButton } from '../../features/site/navigation/SwitcherButton.tsx'
 import { switchTheme, ThemeButton } from '../../features/site/navigation/ThemeButton.tsx'
 import { openDialog } from '../../state/page/dialogs.ts'
+import { ENDING_LINK, EVENING_STOPS, leaveEvening, useEveningStop } from '../../state/page/evening.ts'
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
 import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
@@ -69,16 +70,19 @@ export function LabBar({
   const theme = { key: 'theme', label: isDarkTheme() ? 'Light theme' : 'Dark theme', onSelect: switchTheme }
   const course = `#/course?item=${place?.kind === 'task' ? place.key : lab.id}`
   const inCourse = tab !== 'play'
+  const stop = useEveningStop(lab.id, tab === 'lesson' ? '' : place?.key)
   const items = [
     ...(compact ? [...buttons, ...tools, theme] : tools),
     ...(inCourse ? [] : [{ key: 'course', label: 'Course', onSelect: () => location.assign(course) }]),
+    ...(stop === undefined ? [] : eveningTools),
     { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
   ]
   return (
     <header className="top-bar lab-bar">
       <div className="lab-bar-start">
         {!(inCourse && compact) && <Brand />}
-        {inCourse && (
+        {stop !== undefined && <EveningLink stop={stop} compact={compact} />}
+        {inCourse && stop === undefined && (
           <a className={compact ? 'icon-button' : 'button plain'} href={course} aria-label="Course">
             {compact ? <ChevronLeft size={20} strokeWidth={1.75} aria-hidden /> : 'Course'}
           </a>
@@ -122,6 +126,22 @@ export function LabBar({
       </div>
       {compact && beside && <div className="lab-bar-row">{beside}</div>}
     </header>
+  )
+}
+
+const eveningTools: readonly MenuItem[] = [
+  { key: 'hand-in', label: 'Hand in the evening', onSelect: () => location.assign(ENDING_LINK) },
+  { key: 'leave', label: 'Leave the evening', onSelect: leaveEvening },
+]
+
+/** The learner's place on the evening's path. It leads to the whole path on the course page. */
+function EveningLink({ stop, compact }: { readonly stop: number; readonly compact: boolean }) {
+  const position = `${stop + 1} of ${EVENING_STOPS.length}`
+  return (
+    <a className="button plain evening-link" href="#/course?item=evening" aria-label={`Evening, ${position}`}>
+      {!compact && 'Evening, '}
+      {position}
+    </a>
   )
 }
 

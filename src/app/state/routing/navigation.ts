@@ -52,6 +52,7 @@ export type Page =
   | { readonly kind: 'glossary' }
   | { readonly kind: 'about' }
   | { readonly kind: 'course' }
+  | { readonly kind: 'evening' }
   | { readonly kind: 'drill' }
   | { readonly kind: 'symptom'; readonly name: SymptomKey | undefined }
   | { readonly kind: 'reflection' }
@@ -97,6 +98,12 @@ export function pushHistoryEntry(): void {
 export function resumeRun(lab: string, run: SavedRun): void {
   history.pushState(null, '', `#/${lab}`)
   saveRunForEntry(getHistoryEntryId(), run)
+  dispatchEvent(new PopStateEvent('popstate'))
+}
+
+/** Shows another address in place of this history entry, so that Back does not return to it. */
+export function replaceRoute(link: string): void {
+  history.replaceState(null, '', link)
   dispatchEvent(new PopStateEvent('popstate'))
 }
 

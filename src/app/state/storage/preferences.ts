@@ -27,6 +27,8 @@ export interface Preferences {
   readonly guideTab: GuideTab
   /** Stored by earlier releases. A lab's bare address then opens Play, until the user opens a lesson. */
   readonly fullWorkbench?: boolean
+  /** Whether the main buttons follow the evening's path. */
+  readonly evening?: boolean
   readonly sideBySide: boolean
   readonly counts: boolean
   /** Whether single-key shortcuts are enabled. */
@@ -57,6 +59,7 @@ const stored = optionalFields<Preferences>({
   resultsTab: v.picklist(resultsTabs),
   guideTab: v.picklist(guideTabs),
   fullWorkbench: v.boolean(),
+  evening: v.boolean(),
   sideBySide: v.boolean(),
   counts: v.boolean(),
   singleKeys: v.boolean(),

@@ -9,10 +9,12 @@ import {
   resumeStep,
   skipToResult,
 } from '../../../state/lesson/lesson-player.ts'
+import { useEveningStop } from '../../../state/page/evening.ts'
 import { continueInPlay } from '../../../state/routing/lab-tabs.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
+import { findEveningStep } from '../outline/evening.ts'
 import { findNextLab, findNextStep, LESSON } from '../outline/outline.ts'
 import { focusStepTitle } from './focus.ts'
 import { ResultCue } from './ResultCue.tsx'
@@ -28,15 +30,19 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
   focusStepTitle()
 }
 
-/** Returns the action that follows the lesson: the first open task or challenge, or the builder's own tools. */
-function getFollowUp(lab: AnyLab): { label: string; run: () => void } {
+/** Returns the action that follows the lesson: the evening's next item, the first open task or challenge, or the builder's own tools. */
+function getFollowUp(lab: AnyLab, stop: number | undefined): { label: string; run: () => void } {
   if (isSystem(lab)) return { label: 'Open in the builder', run: continueInPlay }
-  const { label, link } = findNextStep(lab.id, useProgress.getState(), LESSON)
+  const progress = useProgress.getState()
+  const { label, link } = stop === undefined ? findNextStep(lab.id, progress, LESSON) : findEveningStep(progress, stop)
   return { label, run: () => location.assign(link) }
 }
 
 /** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
-function getMainAction(props: StepProps): { label: string; run: () => void; primary?: boolean | undefined } {
+function getMainAction(
+  props: StepProps,
+  stop: number | undefined,
+): { label: string; run: () => void; primary?: boolean | undefined } {
   const { lab, active } = props
   if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
   if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
@@ -46,7 +52,7 @@ function getMainAction(props: StepProps): { label: string; run: () => void; prim
   // An open goal does not block the lesson, but the button stands out only once it is met.
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
   if (!isLastStep(active)) return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
-  const { label, run } = getFollowUp(lab)
+  const { label, run } = getFollowUp(lab, stop)
   // On a phone, the next task's long title would cover the controls of an open goal.
   return { label: primary || isSystem(lab) ? label : 'Next', run, primary }
 }
@@ -56,7 +62,8 @@ const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.
 /** The buttons that continue, go back or replay. */
 export function StepButtons(props: StepProps) {
   const { lab, active } = props
-  const { label, run, primary } = getMainAction(props)
+  const stop = useEveningStop(lab.id, LESSON.key)
+  const { label, run, primary } = getMainAction(props, stop)
   const nextLab = findNextLab(lab.id)
   return (
     <footer>
@@ -71,7 +78,7 @@ export function StepButtons(props: StepProps) {
         onClick={() => goToStep(props, active.index - 1)}
       />
       <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
-      {isLastStep(active) && active.reached && primary && (
+      {isLastStep(active) && active.reached && primary && stop === undefined && (
         <nav aria-label="Course">
           {label !== nextLab.label && (
             <a className="button" href={nextLab.link}>

@@ -1,5 +1,7 @@
 import './outline.css'
+import { useEveningStop } from '../../../state/page/evening.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
+import { findEveningStep } from './evening.ts'
 import { describeItem, findNextStep, type OutlineItem, type OutlinePlace } from './outline.ts'
 
 interface OutlineProps {
@@ -20,7 +22,9 @@ export function OutlineBar({ items }: { readonly items: readonly OutlineItem[] }
 
 /** The link to what follows a finished item. */
 export function NextStepLink({ lab, place }: OutlineProps) {
-  const { label, link } = findNextStep(lab, useProgress(), place)
+  const progress = useProgress()
+  const stop = useEveningStop(lab, place.key)
+  const { label, link } = stop === undefined ? findNextStep(lab, progress, place) : findEveningStep(progress, stop)
   return (
     <a className="button primary outline-next" href={link}>
       {label}

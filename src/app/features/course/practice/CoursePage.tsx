@@ -2,6 +2,7 @@ import { BackupOffer } from '../backup/Backup.tsx'
 import './course.css'
 import { ArrowRight } from 'lucide-react'
 import { useEffect } from 'react'
+import { ENDING_LINK, EVENING_LINK, leaveEvening } from '../../../state/page/evening.ts'
 import { getHashQuery } from '../../../state/routing/navigation.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { SYSTEM } from '../../../state/session/system.ts'
@@ -84,7 +85,8 @@ export default function CoursePage() {
 /** The short path through the course, and how its times are estimated. */
 function Evening() {
   const items = listEvening(useProgress())
-  const next = items.find(({ done }) => !done)
+  const next = items.find(({ isPassed }) => !isPassed)
+  const isStarted = items.some(({ started, done }) => started || done)
   return (
     <section id={elementIdOf('evening')} className="course-lab course-evening" aria-label="One evening">
       <header>
@@ -101,15 +103,27 @@ function Evening() {
             key={item.link}
             item={item}
             isNext={item === next}
-            heading={labs.find(({ id }) => id === item.lab)!.title}
+            heading={item.labTitle}
             title={item.heading}
             place="evening"
           />
         ))}
       </ol>
+      <div className="course-evening-buttons">
+        {next && (
+          <a className="button primary" href={EVENING_LINK}>
+            {isStarted ? 'Continue' : 'Start'} the evening
+          </a>
+        )}
+        {isStarted && (
+          <a className="button" href={ENDING_LINK}>
+            Review and hand in
+          </a>
+        )}
+      </div>
       <p className="course-method">
         Times are estimates, not measurements of learners. They count a lesson’s steps, predictions and goals, and the
-        lines, settings or cells that an answer needs.
+        lines, settings or cells that an answer needs. Those for code follow its difficulty.
       </p>
     </section>
   )
@@ -146,7 +160,7 @@ function Overview({ statusOf }: { readonly statusOf: (lab: ListedLab) => LabStat
   return (
     <div className="course-overview">
       {next && (
-        <a className="button primary large" href={item?.link ?? `#/${next.id}`}>
+        <a className="button primary large" href={item?.link ?? `#/${next.id}`} onClick={leaveEvening}>
           {started ? 'Continue' : 'Start'} with{' '}
           {item?.kind === 'task' ? `task ${item.key}: ${item.title}` : `lab ${next.number}: ${next.title}`}
           <ArrowRight size={16} strokeWidth={1.75} aria-hidden />

@@ -1,5 +1,6 @@
 import { Check } from 'lucide-react'
 import { formatCount } from '../../../../base/units.ts'
+import { enterEvening, leaveEvening } from '../../../state/page/evening.ts'
 import type { ListedLab } from '../../site/catalog/lab-list.ts'
 import { OutlineBar } from '../outline/OutlineProgress.tsx'
 import { describeItem, describeOutline, describeTime, isRequired, type OutlineItem } from '../outline/outline.ts'
@@ -8,6 +9,13 @@ import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
 import { elementIdOf, rememberCourseItem } from './position.ts'
 import { type LabStatus, reflectionPrompts } from './progress.ts'
+
+/** An item that is opened from the evening continues along that path, and one from a lab continues in its lab. */
+function openFrom(place: string): void {
+  rememberCourseItem(place)
+  if (place === 'evening') enterEvening()
+  else leaveEvening()
+}
 
 /** One lab of the course: its number, goal and progress, followed by its outline and questions. */
 export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly status: LabStatus }) {
@@ -18,7 +26,7 @@ export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly st
     <article id={elementId} className="course-lab" data-stage={status.stage}>
       <header>
         <h3>
-          <a href={`#/${id}`} onClick={() => rememberCourseItem(id)}>
+          <a href={`#/${id}`} onClick={() => openFrom(id)}>
             <span className="course-number">{number}</span> {title}
           </a>
         </h3>
@@ -60,7 +68,7 @@ export function Tile({ item, isNext = false, heading = item.heading, title = ite
   const note = describeItem(item) ?? (isNext && 'Next')
   return (
     <li id={id} data-state={item.done ? 'done' : isNext ? 'next' : undefined}>
-      <a href={item.link} onClick={() => rememberCourseItem(place)}>
+      <a href={item.link} onClick={() => openFrom(place)}>
         <b>
           {heading}
           {note && <span className="course-state"> {note}</span>}

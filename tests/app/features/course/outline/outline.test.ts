@@ -1,14 +1,16 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { listEvening } from '../../../../../src/app/features/course/outline/evening.ts'
+import { findEveningStep, listEvening } from '../../../../../src/app/features/course/outline/evening.ts'
 import { listOutline, type OutlineEntry, sumMinutes } from '../../../../../src/app/features/course/outline/outline.ts'
 import { tasks as titles } from '../../../../../src/app/features/course/practice/tasks.ts'
+import { EVENING_STOPS } from '../../../../../src/app/state/page/evening.ts'
 import { designOf } from '../../../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../../src/course/check/task-check.ts'
 import { withDesignChallenges } from '../../../../../src/course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../../src/course/model/task-kinds.ts'
 import { loadAllTasks } from '../../../../../src/labs/task-catalog.ts'
+import { readLink } from '../../../../../src/scenario/sharing/codec.ts'
 import { testDerivedFile } from '../../../../derived-files.ts'
 import { loadAllLabsWithTools } from '../../../../labs/with-tools.ts'
 import { loadLesson } from '../../../../lessons/load.ts'
@@ -103,7 +105,33 @@ test('a challenge that asks for less than a numbered task comes before it', () =
 test('the evening’s path has every item that it names, and takes at most two hours', () => {
   const items = listEvening(NO_PROGRESS)
   expect(items.map(({ kind }) => kind)).toEqual(Array.from({ length: 4 }, () => ['lesson', 'task']).flat())
+  expect(items).toMatchObject(EVENING_STOPS)
+  expect(items.map(({ labTitle }) => labTitle)).toEqual(
+    items.map((item) => labs.find(({ lab }) => lab.id === item.lab)!.lab.title),
+  )
   expect(sumMinutes(items)).toBeLessThanOrEqual(120)
+})
+
+test('the evening leads from each item to the next, passes over what is behind the learner, and ends', () => {
+  expect(EVENING_STOPS.map((_, stop) => findEveningStep(NO_PROGRESS, stop).link)).toEqual([
+    ...listEvening(NO_PROGRESS)
+      .slice(1)
+      .map(({ link }) => link),
+    '#/evening?end',
+  ])
+  const solved = { version: 1, answer: {}, solution: {} }
+  const labs = { 'rate-limiting': { tourDone: true, openGoal: 2, tasks: { '2.2': solved } } }
+  expect(findEveningStep({ ...NO_PROGRESS, labs }, 1)).toEqual({
+    label: 'Next lesson: Distributed lock',
+    link: '#/distributed-lock',
+  })
+})
+
+test('the times for code rise from the health check over the coordinator to the call policy', () => {
+  const minutes = ['health-checks', 'split-brain', 'cascading-timeouts'].map(
+    (lab) => listOutline(lab, NO_PROGRESS).at(-1)!.minutes,
+  )
+  expect(minutes).toEqual([RATES.easy, RATES.medium, RATES.hard])
 })
 
 test('the guide states the rates of the estimates', () => {
@@ -119,5 +147,22 @@ test('the plan for a class gives each item at least its estimated time', () => {
   for (const [, from, to, link, lab] of rows) {
     const item = listOutline(lab!, NO_PROGRESS).find((each) => link!.startsWith(each.link))
     expect(Number(to) - Number(from), link).toBeGreaterThanOrEqual(item!.minutes)
+  }
+})
+
+test('each address in the plan for a class opens what its activity names', () => {
+  const guide = readFileSync('docs/guides/teaching.md', 'utf8')
+  const rows = [...guide.matchAll(/^\| \d+ to \d+ +\|(.*)\| `(#\/([\w-]+)(.*))` +\|$/gm)]
+  expect(rows).toHaveLength(5)
+  for (const [, activity = '', link = '', id, rest] of rows) {
+    const task = /task (\d\.\d)/.exec(activity)?.[1]
+    expect(rest, activity).toBe(task ? `?task=${task}` : activity.includes('in Play') ? '/play' : '?lesson=1')
+    expect(
+      readLink(
+        link,
+        labs.map(({ lab }) => lab),
+      ),
+    ).toMatchObject({ shared: { scenario: { lab: id } } })
+    if (task) expect(titles).toContainEqual(expect.objectContaining({ lab: id, number: task }))
   }
 })

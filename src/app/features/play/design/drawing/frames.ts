@@ -1,18 +1,18 @@
 import { DESIGN, designOf } from '../../../../../contract/design/design-slot.ts'
 import { withoutTaskMarker } from '../../../../../contract/design/task-marker.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
-import { defaults } from '../../../../../contract/param.ts'
+import { defaults, type ParamValues } from '../../../../../contract/param.ts'
 import type { DiagramFrame } from '../../../../diagram/diagram-frame.ts'
 import type { DiagramProps } from '../../../../diagram/diagram-props.ts'
 import { withValues } from '../../../../diagram/source.ts'
 import { useSession } from '../../../../state/session/session.ts'
 
 /** Returns a frame in which nothing has happened, and each state shows its rules. */
-function createStillFrame(lab: AnyLab, text: string): DiagramFrame {
+export function createStillFrame(lab: AnyLab, text: string, settings: ParamValues | undefined): DiagramFrame {
   const { parts } = lab.designSlot!.review(text)
   const zeros = new Float64Array(lab.partRegistry.names.length)
   const noted = parts?.kind === 'states' ? parts.nodes.filter(({ key }) => key !== undefined) : []
-  const params = { ...defaults(lab.params), ...useSession.getState().frame?.params }
+  const params = { ...defaults(lab.params), ...settings }
   return {
     position: { time: 0, event: 0 },
     params,
@@ -34,7 +34,7 @@ function createStillFrame(lab: AnyLab, text: string): DiagramFrame {
  * So the drawing stays in place, with its focus, when the run starts. `lab` has the design installed.
  */
 export function createDesignFrames(lab: AnyLab, text: string): DiagramProps['subscribe'] {
-  const still = createStillFrame(lab, text)
+  const still = createStillFrame(lab, text, useSession.getState().frame?.params)
   return (listener) => {
     const show = (): void => {
       const { frame } = useSession.getState()

@@ -1,0 +1,75 @@
+import { expect, type Page, test } from '@playwright/test'
+import { createGradebook } from '../src/api/index.ts'
+import { loadTasks } from '../src/labs/task-catalog.ts'
+import { collectErrors } from './page.ts'
+
+const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
+
+const position = (page: Page) => page.getByRole('link', { name: /^Evening, / })
+
+/** Saves a right but unchecked answer to each task, because drawing is no press of the main button. */
+async function saveAnswers(page: Page): Promise<void> {
+  const labs = await Promise.all(
+    Object.entries(TASKS).map(async ([lab, key]) => {
+      const { reference } = (await loadTasks(lab)).find((task) => task.key === key)!
+      return [lab, { tasks: { [key]: { version: 1, answer: reference } } }]
+    }),
+  )
+  await page.addInitScript(
+    (progress) => {
+      localStorage[`setpoint.progress ${new URL('.', location.href).pathname}`] ??= progress
+    },
+    JSON.stringify({ labs: Object.fromEntries(labs) }),
+  )
+}
+
+/** Presses a lesson's main button until another page opens. A click inside the page does not wait for animations. */
+const pressThroughLesson = (page: Page) =>
+  page.waitForFunction(
+    () => {
+      if (!location.hash.includes('task=')) document.querySelector<HTMLElement>('.step-action')?.click()
+      return location.hash.includes('task=')
+    },
+    undefined,
+    { polling: 200, timeout: 120_000 },
+  )
+
+test('the main button leads from the home page through the evening to a link that is graded', async ({ page }) => {
+  const errors = collectErrors(page)
+  await saveAnswers(page)
+  await page.goto('./')
+  await page.getByRole('link', { name: 'Start here' }).click()
+  const main = page.locator('.task-check .primary')
+  for (const [index, [lab, task]] of Object.entries(TASKS).entries()) {
+    await expect(page).toHaveURL(new RegExp(`#/${lab}\\?lesson=1$`))
+    await expect(position(page)).toHaveText(`Evening, ${2 * index + 1} of 8`)
+    await pressThroughLesson(page)
+    await expect(page).toHaveURL(new RegExp(`#/${lab}\\?task=${task}$`))
+    await expect(position(page)).toHaveText(`Evening, ${2 * index + 2} of 8`)
+    await main.filter({ hasText: 'Check' }).click()
+    await main.filter({ hasNotText: /^(Check|Cancel)$/ }).click()
+  }
+  await expect(page.getByRole('heading', { name: 'You finished the evening' })).toBeFocused()
+  await expect(page.locator('.ending-built .d-drawing')).toHaveCount(4)
+  await page.getByLabel('Your name').fill('Zoë O’Neil')
+  const link = await page.getByLabel('Link to hand in').inputValue()
+  const sheet = await createGradebook([link], { tasks: Object.values(TASKS), jobs: 1 })
+  expect(sheet).toMatchObject([{ name: 'Zoë O’Neil', total: 4 }])
+
+  await page.goto(link)
+  await expect(page.getByRole('heading', { name: 'The evening’s answers of Zoë O’Neil' })).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Open task 3.2' })).toHaveAttribute('href', /task=3\.2&answer=/)
+  expect(errors).toEqual([])
+})
+
+test('a learner leaves the evening and returns to it', async ({ page }) => {
+  await page.goto('./#/evening')
+  await expect(position(page)).toHaveText('Evening, 1 of 8')
+  await page.reload()
+  await expect(position(page)).toBeVisible()
+  await page.getByRole('button', { name: 'Tools' }).click()
+  await page.getByText('Leave the evening').click()
+  await page.getByRole('link', { name: 'Course', exact: true }).click()
+  await page.getByRole('link', { name: 'Continue the evening' }).click()
+  await expect(position(page)).toHaveText('Evening, 1 of 8')
+})

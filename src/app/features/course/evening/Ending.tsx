@@ -1,0 +1,188 @@
+import './ending.css'
+import { useEffect, useMemo, useRef } from 'react'
+import * as v from 'valibot'
+import { tryParseJson } from '../../../../base/json.ts'
+import { salvage } from '../../../../base/salvage.ts'
+import { encodeHandInLink, unpackHandIn } from '../../../../course/answers/hand-in-link.ts'
+import type { Progress } from '../../../../course/answers/progress.ts'
+import { answersSchema } from '../../../../course/answers/stored-progress.ts'
+import { MAX_NAME_LENGTH } from '../../../../course/answers/task-work.ts'
+import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
+import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { EVENING_LABS, EVENING_LINK, leaveEvening } from '../../../state/page/evening.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { CopyField } from '../../../ui/CopyField.tsx'
+import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { PageBar } from '../../site/navigation/PageBar.tsx'
+import { listEvening, selectEveningWork } from '../outline/evening.ts'
+import { describeTime, listOutline } from '../outline/outline.ts'
+
+const BuiltDiagram = lazyComponent('This diagram', () => import('./BuiltDiagram.tsx'), {
+  fallback: <p className="ending-diagram">Loading…</p>,
+})
+
+/** The evening's last page. `packed` is the `answer` of a link that was handed in, whose work is then shown instead. */
+export default function Ending({ packed }: { readonly packed: string | null }) {
+  const main = useRef<HTMLElement>(null)
+  useEffect(() => {
+    // The previous run is no longer visible.
+    useSession.setState({ playing: false })
+    scrollTo(0, 0)
+    main.current?.querySelector('h1')?.focus({ preventScroll: true })
+  }, [])
+  return (
+    <div className="page">
+      <PageBar />
+      <main ref={main} id="main" className="ending" tabIndex={-1}>
+        {packed === null ? <OwnEvening /> : <HandedIn packed={packed} />}
+      </main>
+    </div>
+  )
+}
+
+function OwnEvening() {
+  const progress = useProgress()
+  const open = listEvening(progress).filter(({ isPassed }) => !isPassed)
+  const isFinished = open.length === 0
+  useEffect(() => {
+    if (isFinished) leaveEvening()
+  }, [isFinished])
+  return (
+    <>
+      <h1 tabIndex={-1}>{isFinished ? 'You finished the evening' : 'Your evening so far'}</h1>
+      <p>
+        {isFinished
+          ? 'You drew four mechanisms that most services need, and each of them passed its checks.'
+          : `What remains takes ${describeTime(open)}. You can already hand in what you have.`}
+      </p>
+      {!isFinished && (
+        <a className="button primary large" href={EVENING_LINK}>
+          Continue the evening
+        </a>
+      )}
+      <h2>What you built</h2>
+      <Built progress={progress} isOwn />
+      <HandIn progress={progress} />
+      <WhereNext progress={progress} />
+    </>
+  )
+}
+
+const handInSchema = v.object({ name: v.optional(v.string(), ''), progress: answersSchema })
+
+function HandedIn({ packed }: { readonly packed: string }) {
+  const { name, progress, problem } = useMemo(() => {
+    const { backup = '', problem = 'It is damaged.' } = unpackHandIn(packed)
+    const { value } = salvage(handInSchema, tryParseJson(backup))
+    const labs = value?.progress?.labs
+    return {
+      name: value?.name?.slice(0, MAX_NAME_LENGTH),
+      progress: labs && { ...useProgress.getInitialState(), labs },
+      problem,
+    }
+  }, [packed])
+  if (!progress) {
+    return (
+      <>
+        <h1 tabIndex={-1}>The answers in this link cannot be opened</h1>
+        <p>{problem} Ask for the link again.</p>
+      </>
+    )
+  }
+  return (
+    <>
+      <h1 tabIndex={-1}>{name ? `The evening’s answers of ${name}` : 'The evening’s answers'}</h1>
+      <p>These answers came with the link. Open one to check it. Your own saved work stays as it is.</p>
+      <Built progress={progress} isOwn={false} />
+    </>
+  )
+}
+
+function Built({ progress, isOwn }: { readonly progress: Progress; readonly isOwn: boolean }) {
+  const tasks = listEvening(progress).filter(({ kind }) => kind === 'task')
+  return (
+    <ol className="ending-built">
+      {tasks.map(({ lab, key, label, link, done, started }) => (
+        <li key={key} className="card">
+          <header>
+            <strong>{label}</strong>
+            {isOwn && <span data-solved={done}>{done ? 'Solved' : 'Not solved yet'}</span>}
+          </header>
+          {done || started ? (
+            <BuiltDiagram lab={lab} task={key} work={progress.labs[lab]!} ownLink={isOwn ? link : undefined} />
+          ) : (
+            <p className="ending-diagram">There is no answer to this task.</p>
+          )}
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function HandIn({ progress }: { readonly progress: Progress }) {
+  const { name = '' } = progress
+  const link = encodeHandInLink(name, selectEveningWork(progress))
+  return (
+    <section className="ending-hand-in">
+      <h2>Hand it in</h2>
+      <p>
+        This link holds your name and your answers to these tasks, and nothing else. Copy it again after any change.
+      </p>
+      <label>
+        Your name
+        <input
+          autoComplete="name"
+          maxLength={MAX_NAME_LENGTH}
+          value={name}
+          onChange={({ target }) => useProgress.setState({ name: target.value })}
+        />
+      </label>
+      {link.length > MAX_LINK_LENGTH ? (
+        <p role="status">
+          Your answers are too long for a link. Save a backup on the <a href="#/about">About page</a> instead.
+        </p>
+      ) : (
+        <>
+          <LocalLinkNote url={toAbsoluteUrl(link)} alternative="A teacher can still grade it." />
+          <CopyField label="Link to hand in" text={toAbsoluteUrl(link)} main />
+        </>
+      )}
+    </section>
+  )
+}
+
+function WhereNext({ progress }: { readonly progress: Progress }) {
+  const code = EVENING_LABS.flatMap(({ lab }) => listOutline(lab, progress))
+    .filter(({ kind, done }) => kind === 'code' && !done)
+    .toSorted((a, b) => a.minutes - b.minutes)[0]
+  const places = [
+    ...(code ? [{ ...code, note: `Write a mechanism that you drew in TypeScript, in ${describeTime([code])}.` }] : []),
+    {
+      label: 'Take an on-call drill',
+      link: '#/drill',
+      note: 'Find the cause of an incident from its evidence, and fix it.',
+    },
+    { label: 'Build a system', link: '#/system', note: 'Combine the mechanisms, and see how they interact.' },
+    {
+      label: 'Continue the course',
+      link: '#/course',
+      note: 'It has more tasks on these mechanisms, and the other labs.',
+    },
+  ]
+  return (
+    <nav aria-label="Where to go next">
+      <h2>Where to go next</h2>
+      <ul className="ending-next">
+        {places.map(({ label, link, note }) => (
+          <li key={link}>
+            <a className="card" href={link} onClick={leaveEvening}>
+              <strong>{label}</strong> {note}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  )
+}
