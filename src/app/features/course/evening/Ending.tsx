@@ -158,7 +158,7 @@ function WhereNext({ progress }: { readonly progress: Progress }) {
     .filter(({ kind, done }) => kind === 'code' && !done)
     .toSorted((a, b) => a.minutes - b.minutes)[0]
   const places = [
-    ...(code ? [{ ...code, note: `Write a mechanism that you drew in TypeScript, in ${describeTime([code])}.` }] : []),
+    ...(code ? [{ ...code, note: `Turn your diagram into a TypeScript class, in ${describeTime([code])}.` }] : []),
     {
       label: 'Take an on-call drill',
       link: '#/drill',
