@@ -37,7 +37,7 @@ export interface ClientSpec extends Guessable {
   readonly timeout: Millis
   /** One-way network delay. */
   readonly latency: Millis
-  readonly balancer: 'round-robin' | 'random' | 'least-connections' | 'two-choices' | 'peak-ewma'
+  readonly balancer: 'round-robin' | 'random' | 'least-connections' | 'two-choices' | 'peak-ewma' | 'least-request'
   readonly cancelOnTimeout: boolean
   readonly rateLimitResponse: 'failure' | 'client-error'
   readonly propagateDeadline: boolean

@@ -98,6 +98,7 @@ const algorithms: Readonly<Record<ClientSpec['balancer'], BalanceConfig['balance
   'least-connections': 'leastConnections',
   'two-choices': 'twoChoices',
   'peak-ewma': 'peakEwma',
+  'least-request': 'leastRequest',
 }
 
 const backoffKinds = { none: 'exponential', equal: 'equalJitter', full: 'fullJitter' } as const

@@ -141,7 +141,11 @@ describe('retries', () => {
 test.each([
   ['retry.envoy', 'random', 'lb_policy: RANDOM', 0],
   ['retry.envoy', 'least-connections', 'lb_policy: LEAST_REQUEST', 1],
-  ['retry.istio', 'two-choices', 'simple: LEAST_REQUEST', 0],
+  ['retry.envoy', 'least-request', 'lb_policy: LEAST_REQUEST', 0],
+  ['retry.istio', 'least-request', 'simple: LEAST_REQUEST', 0],
+  ['retry.istio', 'two-choices', 'simple: LEAST_REQUEST', 1],
+  ['retry.nginx', 'two-choices', 'random two least_conn;', 0],
+  ['retry.nginx', 'least-request', 'random two least_conn;', 1],
   ['retry.nginx', 'least-connections', 'least_conn;', 0],
   ['retry.nginx', 'peak-ewma', 'random two least_conn;', 1],
 ])('%s exports the %s balancer', (format, balancer, line, limitationCount) => {

@@ -178,6 +178,17 @@ describe('calls', () => {
     expect(latency('peak-ewma')).toBeLessThan(0.8 * random)
   })
 
+  test('least request sends a hung replica the ninth of the calls that draw it twice, and two choices none', () => {
+    const callsToHung = (balancer: string): number => {
+      const run = start(`traffic: { to: a, rate: 90, timeout: 0, balancer: ${balancer} }
+services: { a: { replicas: 3, serviceTime: 10ms, distribution: constant } }
+faults: [{ at: 0, service: a, slow: 1000, replicas: 1 }]`).until(9000)
+      return run.read('inFlight') / run.read('requests')
+    }
+    expect(callsToHung('least-request')).toBeCloseTo(1 / 9, 1)
+    expect(callsToHung('two-choices')).toBeLessThan(0.01)
+  })
+
   test('a cache misses once per key and TTL', () => {
     const spec = pair({ cache: { ttl: '10s', keys: 100 } }, constant(0), { traffic: { rate: 100 } })
     const [misses] = start(spec).during(50_000, 160_000, 'b.requests')

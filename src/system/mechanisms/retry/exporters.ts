@@ -1,7 +1,7 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import { exponentialDelay } from '../../../engines/backoff.ts'
 import { applicable } from '../../../formats/export.ts'
-import { isApproximated } from '../../../kits/exporters/balancer.ts'
+import { describeSubstitute } from '../../../kits/exporters/balancer.ts'
 import { retryExporters } from '../../../kits/exporters/retry/index.ts'
 import { istioBackoff } from '../../../kits/exporters/retry/mesh.ts'
 import {
@@ -127,8 +127,7 @@ export function routingLimitations(plan: Plan, edge: Edge, format: string): read
   const { autoscaler, replicas } = spec.services[edge.to]!
   return applicable(
     Math.max(replicas, autoscaler?.max ?? 0) > 1 &&
-      isApproximated(balancer, format === 'nginx' ? 'nginx' : 'envoy') &&
-      `The ${balancer} balancer is exported as the less busy of two random replicas.`,
+      describeSubstitute(balancer, format === 'nginx' ? 'nginx' : 'envoy'),
     format === 'nginx' && autoscaler && 'The list of servers is static and does not follow the autoscaler.',
     balancePer === 'connection' && 'This proxy balances each request, whereas the simulation balanced each connection.',
     ...clusterLimitations(plan, edge, format),
