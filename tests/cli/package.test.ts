@@ -64,6 +64,7 @@ test('the package contains the bundled command and has no dependencies', () => {
     'lines-and-columns',
     'sucrase',
     'ts-interface-checker',
+    'unbash',
     'valibot',
     'workerpool',
     'yaml',

@@ -1,7 +1,8 @@
 import type { Millis } from '../../base/units.ts'
 import { describeIgnored } from '../syntax/accounting.ts'
-import { findDirectiveOwner, type NginxBlock, NginxScope, parseDirectiveOptions } from '../syntax/nginx.ts'
+import { findDirectiveOwner, NginxScope, parseDirectiveOptions } from '../syntax/nginx.ts'
 import type { Notice } from '../syntax/notice.ts'
+import { NginxLocations, type Reach } from './nginx-locations.ts'
 import { findNginxRoutes, isInStream, type NginxRoute, readNextUpstream } from './nginx-routes.ts'
 
 export interface NginxFile {
@@ -28,8 +29,7 @@ export interface ProxiedLocation {
   readonly failsOver: boolean
   /** Undefined if it is invalid, and for a stream, which has no requests. */
   readonly readTimeout: Millis | undefined
-  /** Whether it gets the requests that match no other path. */
-  readonly isRoot: boolean
+  readonly reach: Reach
   /** The location that must allow each request first, from `auth_request`. */
   readonly guard: ProxiedLocation | undefined
 }
@@ -78,21 +78,6 @@ function inlineIncludes(files: readonly NginxFile[]): string {
     .join('\n')
 }
 
-const pathOf = ({ name }: NginxBlock): string | undefined => /^location (?:[=~^*]+ ?)?(.*)/.exec(name)?.[1]
-
-const serverOf = (block: NginxBlock | undefined): NginxBlock | undefined =>
-  block === undefined || block.name === 'server' ? block : serverOf(block.parent)
-
-/** Finds the location of the same server to which `auth_request` sends its subrequest: the longest matching prefix. */
-function findGuard({ block }: NginxRoute, routes: readonly NginxRoute[]): NginxRoute | undefined {
-  const uri = findDirectiveOwner(block, 'auth_request')?.set.get('auth_request')?.[0]
-  const matching = routes.filter(
-    (other) => uri?.startsWith(pathOf(other.block) ?? ' ') && serverOf(other.block) === serverOf(block),
-  )
-  const [guard] = matching.sort((a, b) => pathOf(b.block)!.length - pathOf(a.block)!.length)
-  return guard?.block === block ? undefined : guard
-}
-
 function readServers({ host, upstream }: NginxRoute) {
   return (upstream?.set.get('server') ?? [host]).map((line) => {
     const [address = '', ...rest] = line.split(' ')
@@ -102,13 +87,13 @@ function readServers({ host, upstream }: NginxRoute) {
 
 function readLocation(
   route: NginxRoute,
+  reach: Reach,
   guard: ProxiedLocation | undefined,
 ): ProxiedLocation & { notices: readonly Notice[] } {
   const { block, host, name } = route
   const scope = new NginxScope(block)
   const { readTimeout, tries } = readNextUpstream(scope, route)
   const servers = readServers(route)
-  const path = pathOf(block)
   return {
     name,
     upstream: host,
@@ -122,7 +107,7 @@ function readLocation(
     // Even without a second try, `max_fails` takes a failed server out of rotation.
     failsOver: tries !== 1 || servers.some(({ options }) => options['max_fails'] !== '0'),
     readTimeout: isInStream(block) ? undefined : readTimeout,
-    isRoot: path === undefined || path === '/' || path.startsWith('@'),
+    reach,
     guard,
     notices: scope.finish().filter((notice) => typeof notice === 'string' || notice.kind !== 'ignored'),
   }
@@ -142,11 +127,17 @@ export function readNginxProxy(files: readonly NginxFile[]): {
 } {
   const { blocks, routes: all } = findNginxRoutes({ text: inlineIncludes(files.slice(0, MAX_FILES)), documents: [] })
   const routes = all.slice(0, MAX_FILES)
-  const guards = routes.map((route) => findGuard(route, routes))
+  const selection = new NginxLocations(blocks, (block) => routes.some((route) => route.block === block))
+  const guards = routes.map(({ block }) => {
+    const uri = findDirectiveOwner(block, 'auth_request')?.set.get('auth_request')?.[0]
+    const target = uri === undefined ? undefined : selection.match(block, uri)
+    return target === block ? undefined : routes.find((route) => route.block === target)
+  })
   const locations = routes.flatMap((route, index) => {
     const guard = guards[index]
-    const isSubrequest = route.block.set.has('internal') && guards.includes(route)
-    return isSubrequest ? [] : readLocation(route, guard && readLocation(guard, undefined))
+    const reach = selection.reachOf(route.block)
+    const isSubrequest = reach === 'none' && guards.includes(route)
+    return isSubrequest ? [] : readLocation(route, reach, guard && readLocation(guard, 'none', undefined))
   })
   const directives = blocks
     .filter(({ name }) => !/^(?:map|geo|types|split_clients)\b/.test(name))

@@ -171,12 +171,14 @@ export const serviceSection: Section = {
   otherKeys: {
     label: 'Text to display instead of the name.',
     kind:
-      '`service`, or for one that holds state `database`, `cache` or `broker`. It decides the shape in the graph and the ' +
-      'remedies, and has no effect on a run. Without it, the name decides.',
+      '`service`, `proxy`, or for one that holds state `database`, `cache` or `broker`. It decides the shape in the graph, the ' +
+      'remedies and a review’s questions, and has no effect on a run. Without it, the name decides.',
     hostPort: 'A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run.',
     external: `\`true\` or \`false\`. ${externalFlag.help} It has no effect on a run.`,
     unusedLimits:
       'Text that names the limits that an import read but cannot simulate. A review quotes it. It has no effect on a run.',
+    workersNote:
+      'Text that says where the real value of guessed `workers` probably is. A review quotes it. It has no effect on a run.',
     guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
     patterns:
@@ -280,7 +282,7 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external' | 'unusedLimits'>>
+} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external' | 'unusedLimits' | 'workersNote'>>
 
 export const faultSection: Section = {
   label: 'Fault',

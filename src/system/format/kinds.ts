@@ -31,6 +31,14 @@ export const namesClient = (name: string): boolean => CLIENT_WORDS.test(name)
 export const storeKindOfName = (name: string): StoreKind | undefined =>
   namesClient(name) ? undefined : storeNames.find(([, pattern]) => pattern.test(name))?.[0]
 
+const PROXY_WORDS = anyWord('nginx haproxy traefik envoy caddy varnish proxy ingress')
+
+export const namesProxy = (name: string): boolean => PROXY_WORDS.test(name)
+
+/** Whether a service only forwards requests. Without a `kind`, it does if it has only a route, or a proxy's name. */
+export const isProxy = ({ calls, kind, name }: ServiceSpec): boolean =>
+  calls.length > 0 && (kind ? kind === 'proxy' : namesProxy(name) || calls.every(({ weight }) => weight !== undefined))
+
 /**
  * Returns the kind of store that each service is, or undefined for a stateless one. A declared `kind` wins. Otherwise a
  * cache server is a cache, and the name and label decide for a service that makes no calls.
@@ -40,7 +48,7 @@ export function inferStores({ services }: SystemSpec): readonly (StoreKind | und
   const servers = new Set(services.flatMap(callsOf).map(({ cache }) => cache?.server))
   return services.map((service) => {
     const { kind, label = '', name } = service
-    if (kind) return kind === 'service' ? undefined : kind
+    if (kind) return kind === 'service' || kind === 'proxy' ? undefined : kind
     if (servers.has(name)) return 'cache'
     return callsOf(service).length > 0 ? undefined : (storeKindOfName(name) ?? storeKindOfName(label))
   })

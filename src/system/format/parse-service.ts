@@ -27,10 +27,11 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   if (problem) reader.report(entry, problem)
   const mapping = reader.section(entry, serviceSection, `service ${quote(name)}`)
   const label = readLabel(reader, mapping.entries.get('label'))
-  const kind = readWord(reader, mapping.entries.get('kind'), ['service', 'database', 'cache', 'broker'])
+  const kind = readWord(reader, mapping.entries.get('kind'), ['service', 'proxy', 'database', 'cache', 'broker'])
   const hostPort = readPort(reader, mapping.entries.get('hostPort'))
   const isExternal = readExternal(reader, mapping.entries.get('external'))
   const unusedLimits = readLabel(reader, mapping.entries.get('unusedLimits'))
+  const workersNote = readLabel(reader, mapping.entries.get('workersNote'))
   const calls = readCalls(reader, entry, mapping, name, names)
   const publishes = readPublishes(reader, mapping)
   const named = readOperations(reader, name, mapping, names)
@@ -45,6 +46,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     ...(hostPort && { hostPort }),
     ...(isExternal && { external: true }),
     ...(unusedLimits && { unusedLimits }),
+    ...(workersNote && { workersNote }),
     ...mapping.values,
     ...(pools && { pools: readPools(reader, pools, name, names) }),
     calls: calls.map((call) => call.spec),

@@ -157,14 +157,16 @@ export interface ServiceSpec extends Guessable {
   readonly name: string
   /** Free text to display instead of the name. */
   readonly label?: string
-  /** Whether it holds state, and how the graph draws it. It has no effect on a run. */
-  readonly kind?: 'service' | StoreKind
+  /** Whether it holds state or only forwards requests, and how the graph draws it. It has no effect on a run. */
+  readonly kind?: 'service' | 'proxy' | StoreKind
   /** A fixed port that it publishes on its host, which only one replica can bind. It has no effect on a run. */
   readonly hostPort?: number
   /** Someone else runs it, so no fix may change it. It has no effect on a run. */
   readonly external?: true
   /** The limits that an import read but cannot simulate, such as `--timeout 20`. It has no effect on a run. */
   readonly unusedLimits?: string
+  /** Where guessed `workers` come from, and where the real value probably is. It has no effect on a run. */
+  readonly workersNote?: string
   readonly replicas: number
   /** Per replica, like `queue`. `UNLIMITED` unless declared. */
   readonly workers: number

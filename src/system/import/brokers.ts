@@ -6,6 +6,8 @@ import type { WorkloadRole } from './roles.ts'
 export interface Setting {
   readonly key: string
   readonly text: string
+  /** The arguments of a command line that is written as a list. */
+  readonly words?: readonly string[] | undefined
 }
 
 interface ConfiguredWorkload {

@@ -1,23 +1,10 @@
 import { formatList } from '../../base/word-list.ts'
 import { MAX_LABEL_LENGTH, UNLIMITED } from '../format/limits.ts'
-import { commandLineOf, type Setting } from './brokers.ts'
+import type { Setting } from './brokers.ts'
+import { isUnresolved, listCommands, type SimpleCommand, splitWords } from './commands.ts'
+import type { GuessedWorkers } from './graph.ts'
+import { afterWrapper, anyWorker, type Option, type Server, servers, type Work } from './servers.ts'
 import { listNames } from './topology.ts'
-
-/** A number that a flag or variable gives, with the text that notices quote. */
-interface Count {
-  readonly value: number
-  readonly source: string
-}
-
-/** Where a count can be stated. A flag wins over a variable. */
-interface Factor {
-  /** A pattern for the flag's names. */
-  readonly flags?: string
-  readonly variable?: RegExp
-}
-
-/** What a container handles. */
-type Work = 'requests' | 'jobs'
 
 /** A background container that takes no jobs runs on a schedule, and has no workers. */
 export function workOf(isBackground: boolean, takesJobs: boolean): Work | undefined {
@@ -25,138 +12,121 @@ export function workOf(isBackground: boolean, takesJobs: boolean): Work | undefi
   return isBackground ? undefined : 'requests'
 }
 
-/** A server that handles one request or job for each of its threads. Their number is the product of its factors. */
-interface Server {
-  readonly name: string
-  readonly command: RegExp
-  /** Variables that identify it if the command is in the image. */
-  readonly marker?: RegExp
-  /** Default: requests. */
-  readonly work?: Work
-  readonly factors: readonly Factor[]
-  /** The count of an omitted factor, where that is not 1. */
-  readonly defaults?: readonly number[]
-  /** Settings with which a process serves many requests at once. */
-  readonly async?: RegExp
+/** A server, with its own arguments as `words`. */
+interface Invocation extends SimpleCommand {
+  readonly server: Server
 }
 
-const program = (name: string): RegExp => new RegExp(String.raw`(?:^|[\s/"'])(?:${name})(?:[\s"']|$)`)
+/** The value of an option, with the flag or variable that gave it. */
+interface Reading {
+  readonly source: string
+  readonly text: string
+}
 
-const servers: readonly Server[] = [
-  {
-    name: 'Gunicorn',
-    command: program('gunicorn'),
-    marker: /GUNICORN_/,
-    factors: [
-      { flags: '--workers|-w', variable: /GUNICORN_(?:NUM_)?(?:WORKERS|PROCESSES)$|^WEB_CONCURRENCY$/ },
-      { flags: '--threads', variable: /GUNICORN_(?:NUM_)?THREADS$/ },
-    ],
-    async: /(?:-k|worker.class)[\s="']*\S*(?:gevent|eventlet|uvicorn|tornado|aiohttp|meinheld)/i,
-  },
-  {
-    name: 'uWSGI',
-    command: program('uwsgi'),
-    marker: /^UWSGI_/,
-    factors: [
-      { flags: '--processes|--workers|-p', variable: /^UWSGI_(?:PROCESSES|WORKERS)$/ },
-      { flags: '--threads', variable: /^UWSGI_THREADS$/ },
-    ],
-    async: /--(?:gevent|async)\b|UWSGI_GEVENT/,
-  },
-  { name: 'Waitress', command: program('waitress-serve'), factors: [{ flags: '--threads' }] },
-  {
-    name: 'Celery',
-    command: /celery\b.*\sworker\b/,
-    marker: /^CELERYD?_(?:WORKER_)?CONCURRENCY$/,
-    work: 'jobs',
-    factors: [{ flags: '--autoscale|--concurrency|-c', variable: /^CELERYD?_(?:WORKER_)?CONCURRENCY$/ }],
-  },
-  {
-    name: 'Sidekiq',
-    command: program('sidekiq'),
-    marker: /^SIDEKIQ_CONCURRENCY$/,
-    work: 'jobs',
-    factors: [{ flags: '--concurrency|-c', variable: /^(?:SIDEKIQ_CONCURRENCY|RAILS_MAX_THREADS)$/ }],
-  },
-  {
-    name: 'Puma',
-    command: program('puma|rails s|rails server'),
-    marker: /^(?:PUMA_|RAILS_MAX_THREADS)/,
-    factors: [
-      { flags: '--workers|-w', variable: /^(?:WEB_CONCURRENCY|PUMA_WORKERS)$/ },
-      { flags: '--threads|-t', variable: /^(?:(?:PUMA_|RAILS_)?MAX_THREADS|PUMA_THREADS)$/ },
-    ],
-    defaults: [1, 5],
-  },
-  {
-    name: 'Tomcat',
-    command: /server\.tomcat\./,
-    marker: /^SERVER_TOMCAT_/,
-    factors: [
-      {
-        flags: String.raw`(?:--|-D)server\.tomcat\.(?:threads\.max|max-threads)`,
-        variable: /^SERVER_TOMCAT_(?:THREADS_MAX|MAX_?THREADS)$/,
-      },
-    ],
-    async: /threads.virtual.enabled[\s=]+true/i,
-  },
-  {
-    name: 'PHP-FPM',
-    command: program(String.raw`php-fpm[\d.]*`),
-    marker: /MAX_CHILDREN$/,
-    factors: [{ variable: /(?:PM|FPM)_MAX_CHILDREN$/ }],
-  },
-]
+/** What the files say about a server's workers. */
+interface Workers {
+  /** Absent if there is no count and no default. */
+  readonly count: number | undefined
+  readonly isStated: boolean
+  readonly read: readonly Reading[]
+  /** An option that is set to something other than a number. */
+  readonly unknown?: string | undefined
+}
 
-const anyWorker: Server = { name: 'the worker', command: /worker\b/, factors: [{ flags: '--concurrency' }] }
-
-/** Variables that hold further options of a command. */
-const OPTIONS = /^(?:GUNICORN_CMD_ARGS|JAVA(?:_TOOL)?_OPT(?:ION)?S|JDK_JAVA_OPTIONS|CATALINA_OPTS)$/
 const LIMIT_VARIABLE =
   /(?:WORKERS?|THREADS|CONCURRENCY|PROCESSES|MAX_CHILDREN|TIMEOUT|POOL(?:_SIZE)?)(?:_(?:MS|SEC|SECONDS|COUNT|AMOUNT|MAX))?$/
-const LIMIT_FLAG =
-  /(?<![^\s"'])(--[\w.-]{0,40}(?:workers|threads|concurrency|processes|timeout|backlog|harakiri|connections))[= ](\d[\w.]*)/g
-const CONFIGURATION_FILE = /\s(?:-[cC]|--config|--ini)[= ]\S*[./:]\w/
-const MAX_OPTIONS_LENGTH = 5000
+const LIMIT_FLAG = /^--[\w.-]{0,40}(?:workers|threads|concurrency|processes|timeout|backlog|harakiri|connections)(?==|$)/
 const MAX_QUOTED_LIMITS = 6
+/** A plain path, which a note may quote. */
+const FILE_NAME = /^[\w./:-]{1,45}$/
+const SCRIPT = /\.(?:ba)?sh$/
 
-/** Returns the command line, with the variables that its shell would expand. */
-function commandOf(configuration: readonly Setting[], variables: ReadonlyMap<string, string>): string {
-  const options = configuration.flatMap(({ key, text }) => (OPTIONS.test(key) ? text.slice(0, MAX_OPTIONS_LENGTH) : []))
-  return (
-    [...options, commandLineOf(configuration)]
-      .join(' ')
-      .replace(/\$\{(\w+):?-(\w+)\}|\$\{?(\w+)\}?/g, (whole, key: string, fallback: string, bare: string) =>
-        (variables.get(key ?? bare) || fallback || whole).slice(0, 100),
-      )
-      .replace(/\\?\s+/g, ' ')
-      // The option of a shell is not that of the server.
-      .replace(/sh -\w*c /g, 'sh ')
+function readOption({ variables, words }: SimpleCommand, { flags = [], variable }: Option = {}): Reading | undefined {
+  const given = words.flatMap((word, index) =>
+    flags.flatMap((source) => {
+      if (word === source) return { source, text: words[index + 1] ?? '' }
+      const isAttached = word.startsWith(source.length === 2 ? source : `${source}=`)
+      return isAttached ? { source, text: word.slice(source.length).replace(/^=/, '') } : []
+    }),
   )
+  const found = [...variables].find(([key]) => variable?.test(key))
+  return given.at(-1) ?? (found && { source: found[0], text: found[1] })
 }
 
-function findCount(
-  { flags, variable }: Factor,
-  command: string,
-  variables: ReadonlyMap<string, string>,
-): Count | undefined {
-  // Puma's threads are `min:max`.
-  const pattern = new RegExp(String.raw`(?<![^\s"'])(${flags})[= ]?["']?(?:\d+:)?(\d+)\b`, 'g')
-  const flag = flags === undefined ? undefined : [...command.matchAll(pattern)].at(-1)
-  if (flag) return { value: Number(flag[2]), source: flag[1]! }
-  const found = [...variables].find(([key, text]) => variable?.test(key) && /^\d+$/.test(text))
-  return found && { value: Number(found[1]), source: found[0] }
+function isSet(command: SimpleCommand, option: Server['async']): boolean {
+  const text = readOption(command, option)?.text
+  return text !== undefined && !isUnresolved(text) && option!.value.test(text)
+}
+
+/** Takes the maximum from Puma's `min:max` and Celery's `max,min`. 0 worker processes means a single one. */
+function toCount({ text }: Reading): number | undefined {
+  const digits = /^(?:\d+:)?(\d+)(?:,\d+)?$/.exec(text)?.[1]
+  return digits === undefined ? undefined : Number(digits) || 1
+}
+
+const findFile = (invocation: Invocation): string | undefined =>
+  readOption(invocation, invocation.server.file)?.text ?? invocation.words.find((word) => /^[^-].*\.ini$/.test(word))
+
+/** Multiplies a server's factors. The product is a fact only if nothing that the import cannot read may change it. */
+function countWorkers(invocation: Invocation): Workers {
+  const { server, words } = invocation
+  if (isSet(invocation, server.serial)) return { count: 1, isStated: true, read: [readOption(invocation, server.serial)!] }
+  const readings = server.factors.map((factor) => readOption(invocation, factor.override) ?? readOption(invocation, factor))
+  const counts = readings.map((reading) => reading && toCount(reading))
+  const read = readings.filter((reading, index): reading is Reading => counts[index] !== undefined)
+  const mode = [server.async, server.serial].map((option) => readOption(invocation, option))
+  const unknown =
+    readings.find((reading) => reading && !read.includes(reading)) ?? mode.find((own) => own && isUnresolved(own.text))
+  const hasUnread =
+    findFile(invocation) !== undefined ||
+    server.factors.some(({ isInFile }, index) => isInFile && !readings[index]) ||
+    words.some((word, index) => /^[$`]/.test(word) && !/^-[^=]*$/.test(words[index - 1] ?? ''))
+  const product = server.factors.reduce((all, factor, index) => all * (counts[index] ?? factor.default ?? NaN), 1)
+  return {
+    count: Number.isNaN(product) ? undefined : Math.min(UNLIMITED, product),
+    isStated: read.length > 0 && !unknown && (read.length === readings.length || !hasUnread),
+    read,
+    unknown: unknown?.source,
+  }
+}
+
+function invoke(server: Server, { variables }: SimpleCommand, own: readonly string[]): Invocation {
+  const more = [...variables].flatMap(([key, text]) => (server.moreArguments?.test(key) ? splitWords(text).flat() : []))
+  return { server, variables, words: [...more, ...own] }
+}
+
+/**
+ * Finds where a container starts its server, which a script may do in several branches. Containers often share an
+ * environment, so variables alone identify only a server for the container's kind of `work`.
+ */
+function findInvocations(commands: readonly SimpleCommand[], last: SimpleCommand, work: Work | undefined): readonly Invocation[] {
+  const started = (server: Server, command: SimpleCommand): readonly Invocation[] => {
+    const own = server.findArguments(command.words)
+    return own ? [invoke(server, command, own)] : []
+  }
+  const suits = (server: Server): boolean => (server.work ?? 'requests') === work
+  const named = commands.flatMap((command) => servers.flatMap((server) => started(server, command)).slice(0, 1))
+  if (named[0]) return named.some(({ server }) => suits(server)) ? named.filter(({ server }) => suits(server)) : named
+  const settings = [...last.variables].map(([key, text]) => `${key.slice(-100)}=${text.slice(0, 1000)}`)
+  const marked = servers.find((server) => suits(server) && settings.some((setting) => server.marker?.test(setting)))
+  // Without a program, the words are arguments of the image's entry point.
+  if (marked) return [invoke(marked, last, last.words[0]?.startsWith('-') ? last.words : [])]
+  return commands.flatMap((command) => started(anyWorker, command)).filter((own) => countWorkers(own).read[0])
 }
 
 /** Lists the flags and variables that look like limits, with their values. Nothing else of a variable is quoted. */
-const findLimits = (command: string, variables: ReadonlyMap<string, string>): ReadonlyMap<string, string> =>
-  new Map([
-    ...[...command.matchAll(LIMIT_FLAG)].map(([, flag, value]) => [flag!, value!] as const),
-    ...[...variables].flatMap(([key, text]) => {
-      const value = LIMIT_VARIABLE.test(key.slice(-100)) && /^\d[\d.]*[a-z]{0,3}/.exec(text)?.[0]
-      return value ? [[key, value] as const] : []
-    }),
-  ])
+function findLimits(command: SimpleCommand): readonly Reading[] {
+  const flags = new Set(command.words.flatMap((word) => LIMIT_FLAG.exec(word)?.[0] ?? []))
+  return [
+    ...[...flags].map((flag) => readOption(command, { flags: [flag] })!),
+    ...[...command.variables].flatMap(([source, text]) => (LIMIT_VARIABLE.test(source.slice(-100)) ? { source, text } : [])),
+  ].flatMap(({ source, text }) => {
+    const value = /^\d[\d.]*[a-z]{0,3}/.exec(text)?.[0]
+    return value ? { source, text: value } : []
+  })
+}
+
+const quote = ({ source, text }: Reading): string => `${source} ${text}`
 
 /** Joins as many limits as fit in a label, and counts the rest. */
 function joinLimits(limits: readonly string[]): string {
@@ -165,41 +135,59 @@ function joinLimits(limits: readonly string[]): string {
   return formatList(limits, count).slice(0, MAX_LABEL_LENGTH)
 }
 
-/**
- * Reads how many requests or jobs a replica handles at a time from the command and environment of a common server.
- * Containers often share an environment, so variables alone identify only a server for the container's kind of `work`.
- */
+/** Finds the script that starts a server which the command does not name. */
+function findStartScript({ words }: SimpleCommand): string | undefined {
+  const own = afterWrapper(words)
+  const script = own.findLast((word) => SCRIPT.test(word)) ?? (own.length === 1 && /^\.?\//.test(own[0]!) && own[0])
+  return script && FILE_NAME.test(script) ? script : undefined
+}
+
+/** Says where a guess comes from, and where the real value probably is. */
+function explainGuess(invocation: Invocation, { count, read, unknown }: Workers, script: string | undefined): string {
+  const { name, usualFile } = invocation.server
+  const file = findFile(invocation)
+  const place = file !== undefined && FILE_NAME.test(file) ? file : (script ?? usualFile)
+  const basis = unknown
+    ? `The files give no value for ${unknown}.`
+    : read[0]
+      ? `The files give only ${formatList(read.map(quote))}.`
+      : `${name}’s default is ${count ?? 'the number of CPUs'}.`
+  return (place && !unknown ? `${basis} Look in ${place}.` : basis).slice(0, MAX_LABEL_LENGTH)
+}
+
+/** Reads how many requests or jobs a replica handles at a time from the command and environment of a common server. */
 export function readWorkers(
   configuration: readonly Setting[],
   work: Work | undefined,
   notify: (notice: string) => void,
-): { readonly workers?: number; readonly unusedLimits?: string } {
-  const variables = new Map(configuration.map(({ key, text }) => [key, text]))
-  const command = commandOf(configuration, variables)
-  const keys = [...variables.keys()]
-  const server =
-    servers.find((own) => own.command.test(command)) ??
-    servers.find((own) => (own.work ?? 'requests') === work && keys.some((key) => own.marker?.test(key))) ??
-    (anyWorker.command.test(command) ? anyWorker : undefined)
-  const settings = [command, ...configuration.map(({ key, text }) => `${key}=${text.slice(0, 100)}`)]
-  const isAsync = settings.some((text) => server?.async?.test(text))
-  const counts = isAsync ? [] : (server?.factors ?? []).map((factor) => findCount(factor, command, variables))
-  const stated = counts.filter((count) => count !== undefined)
-  const unused = [...findLimits(command, variables)].filter(([name]) => !stated.some(({ source }) => source === name))
-  if (unused[0]) notify(`These limits were read but not used: ${listNames(unused.map(([name]) => name))}.`)
-  const omitted = unused[0] ? { unusedLimits: joinLimits(unused.map((limit) => limit.join(' '))) } : {}
-  if (isAsync) notify(`${server!.name} serves many requests in each process here, so “workers” is guessed.`)
-  if (!server || stated.length === 0) return omitted
-  // 0 worker processes means a single one.
-  const product = counts.reduce(
-    (all, count, index) => all * (count ? count.value || 1 : (server.defaults?.[index] ?? 1)),
-    1,
+): { readonly workers?: number; readonly guessedWorkers?: GuessedWorkers; readonly unusedLimits?: string } {
+  const commands = listCommands(configuration)
+  const last = commands.at(-1) ?? { words: [], variables: new Map(configuration.map(({ key, text }) => [key, text])) }
+  const invocations = findInvocations(commands, last, work)
+  const main = invocations.at(-1)
+  const isAsync = (own: Invocation): boolean => own.server.factors.length === 0 || isSet(own, own.server.async)
+  const counted = main && !isAsync(main) ? countWorkers(main) : undefined
+  const unused = findLimits(main ?? { ...last, words: afterWrapper(last.words) }).filter(
+    ({ source }) => !counted?.read.some((own) => own.source === source),
   )
-  const workers = Math.min(UNLIMITED, product)
-  const mayDiffer = stated.length < counts.length && (CONFIGURATION_FILE.test(command) || !server.command.test(command))
-  notify(
-    `“workers” is ${workers}, from ${stated.map(({ source, value }) => `${source} ${value}`).join(' and ')} of ${server.name}.` +
-      (mayDiffer ? ' Its other settings are assumed to be the defaults.' : ''),
-  )
-  return { workers, ...omitted }
+  if (unused[0]) notify(`These limits were read but not used: ${listNames(unused.map(({ source }) => source))}.`)
+  const omitted = unused[0] ? { unusedLimits: joinLimits(unused.map(quote)) } : {}
+  const script = findStartScript(last)
+  if (!main) return { ...omitted, ...(script && work && { guessedWorkers: { note: `Look in ${script}.` } }) }
+  if (!counted) {
+    notify(`${main.server.name} serves many requests in each process here, so “workers” is guessed.`)
+    return omitted
+  }
+  const { count, isStated, read } = counted
+  const isAgreed = invocations.every((own) => !isAsync(own) && countWorkers(own).count === count)
+  if (count !== undefined && isStated && isAgreed) {
+    notify(
+      `“workers” is ${count}, from ${formatList(read.map(quote))} of ${main.server.name}.` +
+        (read.length < main.server.factors.length ? ' Its other settings are assumed to be the defaults.' : ''),
+    )
+    return { workers: count, ...omitted }
+  }
+  const note = isAgreed ? explainGuess(main, counted, script) : 'Its command can start servers with different numbers of workers.'
+  notify(`“workers” is guessed. ${note}`)
+  return { ...omitted, guessedWorkers: { count, note } }
 }

@@ -22,6 +22,8 @@ export interface Dependency {
   readonly isShared?: boolean
   /** The caller is a proxy, which sends each request to only one of its backends. */
   readonly isBackend: boolean
+  /** The backend gets the requests that match no other path. */
+  readonly isDefault?: boolean
 }
 
 interface Party {
@@ -72,6 +74,9 @@ const targetsOf = ({ shares }: Dependency): string => shares.map(({ to }) => to)
 /** The settings that have the address of a job queue's broker, such as `CELERY_BROKER_URL`. */
 const BROKER_KEY = /BROKER|QUEUE|SIDEKIQ/i
 
+/** The guessed weight that the other backends of a proxy divide among them, beside the 1 of a default backend. */
+const OTHER_PATHS = 0.25
+
 function callsOfService(
   all: readonly Dependency[],
   notices: ServiceNotices,
@@ -87,9 +92,12 @@ function callsOfService(
   const isProxy = backends.length > 1
   // The format allows only one `route` per operation, so any further traffic splits become call probabilities.
   const routed = isProxy ? backends : [...backends, ...certain].filter(({ shares }) => shares.length > 1).slice(0, 1)
+  const others = backends.filter(({ isDefault }) => !isDefault)
+  const otherWeight = others.length < backends.length ? OTHER_PATHS / others.length : 1
   return distinct.flatMap((dependency) => {
     const { from, isBackend, isWeak, key, settings, shares } = dependency
     const total = shares.reduce((sum, { weight }) => sum + weight, 0)
+    const portion = dependency.isDefault ? 1 : otherWeight
     const isRouted = routed.includes(dependency)
     if (isRouted && !isProxy && !settings['failover'])
       notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
@@ -104,7 +112,7 @@ function callsOfService(
         comment: `assumed from ${key}`,
         settings: isRouted || shares.length === 1 ? settings : { ...settings, probability },
         ...(isRouted && { weight: isProxy && weight > 0 ? 'guessed' : weight }),
-        ...(isRouted && isProxy && { guessedWeight: Number((weight / total).toPrecision(2)) }),
+        ...(isRouted && isProxy && { guessedWeight: Number(((portion * weight) / total).toPrecision(2)) }),
         ...(isWeak && isBackend && shares.length === 1 && backends.length !== 1 && { weight: 'guessed' }),
         ...(isBackend && { isProxied: true }),
         ...(brokers.includes(targetsOf(dependency)) && { isOwnBroker: true }),

@@ -17,7 +17,7 @@ interface Entry extends Setting {
 }
 
 /** An address in the configuration of a container. */
-export interface Mention extends Address, Omit<Entry, 'text'> {
+export interface Mention extends Address, Pick<Entry, 'key' | 'list'> {
   /** Whether the address appears in the configuration of a reverse proxy. */
   readonly isProxied: boolean
 }
@@ -119,9 +119,10 @@ export function readEnvironment(workload: Fields, container: unknown, configMaps
     return { ...entry, text }
   }
   const variables = readVariables(container, findMap)
-  const commands = ['command', 'args'].map(
-    (key): Entry => ({ key, text: expand(listOf(container, key).map(textOf).join(' '), variables) }),
-  )
+  const commands = ['command', 'args'].map((key): Entry => {
+    const words = listOf(container, key).map((word) => expand(textOf(word), variables))
+    return { key, text: words.join(' ').slice(0, MAX_VALUE_LENGTH), words }
+  })
   const ownFirst = [...variables.values()].sort((a, b) => Number(!!a.list) - Number(!!b.list))
   const configuration = [...ownFirst, ...commands].map(inOwnNamespace)
   const files = listMountedFiles(podSpecOf(workload), container, findMap).map(inOwnNamespace)

@@ -1,7 +1,7 @@
 import type { Setting } from './brokers.ts'
 import { type Dependency, groupBy, toDependency } from './dependencies.ts'
 import { findHosts, isAddressKey } from './hosts.ts'
-import { holdsData, isSupportSetting, type WorkloadRole } from './roles.ts'
+import { findDisabled, holdsData, isSupportSetting, type WorkloadRole } from './roles.ts'
 import { listNames } from './topology.ts'
 
 /** A service of a Compose file or of manifests. */
@@ -22,8 +22,9 @@ export function listUnresolved(
   isKnown: (host: string) => boolean,
 ): readonly string[] {
   if (holdsData(role) || role === 'load') return []
+  const isDisabled = findDisabled(configuration)
   return configuration
-    .filter(({ key, text }) => isAddressKey(key) && !isSupportSetting(key) && !NOT_REMOTE.test(text))
+    .filter(({ key, text }) => isAddressKey(key) && !isSupportSetting(key) && !isDisabled(key) && !NOT_REMOTE.test(text))
     .filter(({ key, text }) => !findHosts(key, text).some(isKnown))
     .map(({ key }) => key)
 }

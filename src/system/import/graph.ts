@@ -15,6 +15,14 @@ export interface ImportedOperation {
   readonly settings: Settings
 }
 
+/** What a source suggests about workers that it does not state. */
+export interface GuessedWorkers {
+  /** The guess, such as the server's default. */
+  readonly count?: number | undefined
+  /** The service's `workersNote`. */
+  readonly note: string
+}
+
 export interface ImportedService {
   /** A valid name, unique among the services and queues of its graph. */
   readonly name: string
@@ -27,6 +35,7 @@ export interface ImportedService {
   readonly defaulted?: readonly string[]
   /** What the source does not give. A key that is also in `settings` is not guessed. */
   readonly placeholders: readonly GuessKey[]
+  readonly guessedWorkers?: GuessedWorkers | undefined
   readonly operations?: readonly ImportedOperation[]
 }
 

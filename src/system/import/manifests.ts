@@ -212,7 +212,7 @@ class ClusterReader {
       }
     }
     const work = workOf(isBackground(name, commandLineOf(configuration)), takesJobs(name, commandLineOf(configuration)))
-    const server = role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : {}
+    const { guessedWorkers, ...server } = role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : {}
     for (const notice of noticeTexts(notices)) this.#notices.add(name, notice)
     const original = getObjectName(object)
     return {
@@ -224,6 +224,7 @@ class ClusterReader {
         ...settings,
         ...server,
       },
+      guessedWorkers,
       // With an HPA, the replica count follows from its range, so it no longer counts as a default.
       defaulted: workload.defaulted.filter((key) => !(autoscaler && key === 'replicas')),
       placeholders: [

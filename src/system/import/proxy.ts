@@ -101,13 +101,22 @@ export function applyProxyConfiguration(
       },
       isWeak: false,
       isBackend,
+      isDefault: location.reach === 'root',
     }
   }
 
-  const known = locations.filter((location) => targetsOf(location) !== '')
+  const resolved = locations.filter((location) => targetsOf(location) !== '')
+  const known = resolved.filter(({ reach }) => reach !== 'none')
+  const hidden = resolved.filter(({ reach }) => reach === 'none')
+  if (hidden[0])
+    notices.add(
+      from,
+      `Clients cannot reach ${listNames(hidden.map(({ name }) => name))}. ` +
+        'Error pages, mirrors and redirects by a backend are not simulated.',
+    )
   // A system has one call between two services, so a service that serves the site stays a backend.
   const isOnlyGuard = (guard: ProxiedLocation): boolean =>
-    targetsOf(guard) !== '' && !known.some((own) => own.isRoot && targetsOf(own) === targetsOf(guard))
+    targetsOf(guard) !== '' && !known.some((own) => own.reach === 'root' && targetsOf(own) === targetsOf(guard))
   const allGuards = groupBy(
     known.flatMap(({ guard }) => guard ?? []),
     targetsOf,
@@ -121,7 +130,7 @@ export function applyProxyConfiguration(
     return toDependency(guard, { optional: false, ...(guardsAll && { probability: '100%' }) }, false)
   })
   const backends = groupBy(served, targetsOf).map((own) => {
-    const main = own.find(({ isRoot }) => isRoot) ?? own[0]!
+    const main = own.find(({ reach }) => reach === 'root') ?? own[0]!
     const differing = own.flatMap(({ name, readTimeout }) =>
       readTimeout && readTimeout !== main.readTimeout ? `${name} (${formatDuration(readTimeout)})` : [],
     )
@@ -134,6 +143,6 @@ export function applyProxyConfiguration(
   })
   const stated = [...checks, ...backends]
   const down = locations.flatMap((location) => location.down.flatMap(resolve))
-  const settled = new Set([...stated.flatMap(({ shares }) => shares), ...down].map(({ to }) => to))
+  const settled = new Set([...stated.flatMap(({ shares }) => shares), ...down, ...hidden.flatMap(sharesOf)].map(({ to }) => to))
   return [...stated, ...suggested.filter(({ shares }) => !shares.every(({ to }) => settled.has(to)))]
 }

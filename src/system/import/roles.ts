@@ -1,4 +1,4 @@
-import { namesClient, STATEFUL_PRODUCTS, storeKindOfName } from '../format/kinds.ts'
+import { namesClient, namesProxy, STATEFUL_PRODUCTS, storeKindOfName } from '../format/kinds.ts'
 import type { Settings } from './topology.ts'
 
 /** What a workload does, as far as its name and image show. `support` is outside the request path. */
@@ -94,8 +94,9 @@ export function roleOf(name: string, image: unknown, isUsed = false): WorkloadRo
   return patterns.find(hasRole)?.[0] ?? (isMonitoring ? 'support' : 'application')
 }
 
-/** Declares the `kind` of a store whose image says more than its name, as in `jobs: { image: valkey }`. */
+/** Declares the `kind` of a store or proxy whose image says more than its name, as in `jobs: { image: valkey }`. */
 export function declareKind(name: string, image: unknown, role: WorkloadRole): Settings {
+  if (role === 'proxy') return namesProxy(name) ? {} : { kind: 'proxy' }
   const kind = holdsData(role) ? storeKindOfName(namesOf(name, image)[1]!) : undefined
   return kind && kind !== storeKindOfName(name) ? { kind } : {}
 }
@@ -122,7 +123,7 @@ export const holdsData = (role: WorkloadRole): boolean => role === 'store' || ro
 
 /** Whether a setting holds the address to which telemetry is sent, or at which a service registers. */
 export const isSupportSetting = (key: string): boolean =>
-  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_|DATADOG|NEW_?RELIC|INSTANA|XRAY|(?:^|_)APM_/i.test(
+  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_|DATADOG|NEW_?RELIC|INSTANA|XRAY|PROMETHEUS_EXPORTER|(?:^|_)APM_/i.test(
     key,
   )
 
@@ -135,5 +136,23 @@ export const roleNotices: Readonly<Partial<Record<WorkloadRole, string>>> = {
   support:
     'Left out, because telemetry, dashboards, sidecars, maintenance tools and service registries are not in the request path.',
 }
+
+const SWITCHES: readonly (readonly [key: RegExp, offValue: RegExp])[] = [
+  [/^(?:(?:ENABLE|USE)_(\w+)|(\w+)_ENABLED?)$/i, /^(?:false|0|no|off)$/i],
+  [/^(?:DISABLE_(\w+)|(\w+)_DISABLED?)$/i, /^(?:true|1|yes|on)$/i],
+]
+
+/** Returns a test for the settings of features that are turned off, as `SEARCH_URL` is by `SEARCH_ENABLED=false`. */
+export function findDisabled(configuration: readonly { readonly key: string; readonly text: string }[]): (key: string) => boolean {
+  const prefixes = configuration.flatMap(({ key, text }) =>
+    SWITCHES.flatMap(([pattern, offValue]) => {
+      const match = offValue.test(text) && pattern.exec(key.slice(0, 200))
+      return match ? `${match[1] ?? match[2]}_` : []
+    }),
+  )
+  return (key) => prefixes.some((prefix) => key.startsWith(prefix))
+}
+
+export const DISABLED_SETTING_NOTICE = 'The address of a feature that a variable turns off is not read as a call.'
 
 export const SUPPORT_SETTING_NOTICE = 'The address for telemetry or service discovery is not read as a call.'

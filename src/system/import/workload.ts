@@ -36,16 +36,36 @@ export function mainContainerOf(workload: Fields): unknown {
   )
 }
 
-/** Resolves a port's name to its number. */
-function portNumber(container: unknown, port: unknown): string | undefined {
-  const named = itemsOf(fieldOf(container, 'ports')).find((item) => fieldOf(item, 'name') === port)
-  return scalarText(fieldOf(named, 'containerPort') ?? port)
+const portsOf = (container: unknown): readonly unknown[] => itemsOf(fieldOf(container, 'ports'))
+
+const numberOf = (port: unknown): string | undefined => scalarText(fieldOf(port, 'containerPort'))
+
+/** Resolves a port, which may be the name of one of the `declared` ports, to its number. */
+function resolvePort(port: unknown, declared: readonly unknown[]): string | undefined {
+  const text = scalarText(port) ?? ''
+  return /^\d+$/.test(text) ? text : numberOf(declared.find((item) => fieldOf(item, 'name') === text))
+}
+
+/**
+ * Lists the ports on which a container gets requests, or none if they are unknown. Kubernetes looks up the name of a
+ * Service's target port in every container of the pod, including sidecars that are init containers.
+ */
+function findServedPorts(workload: Fields, container: unknown, targetPorts: readonly unknown[]): readonly string[] {
+  const pod = podSpecOf(workload)
+  const sidecars = itemsOf(pod?.['initContainers']).filter((own) => fieldOf(own, 'restartPolicy') === 'Always')
+  const declared = [...itemsOf(pod?.['containers']), ...sidecars].flatMap(portsOf)
+  const targets = targetPorts.flatMap((port) => resolvePort(port, declared) ?? [])
+  const own = portsOf(container).flatMap((port) => numberOf(port) ?? [])
+  const isOfOther = (port: string): boolean => !own.includes(port) && declared.some((item) => numberOf(item) === port)
+  if (targets.length === 0 || !targets.every(isOfOther)) return targets
+  // Another container may be a proxy in front of this one, which then serves on a port that no Service names.
+  return own[0] === undefined ? [] : [...targets, own[0]]
 }
 
 function readProbe(
   container: unknown,
   key: 'startupProbe' | 'readinessProbe' | 'livenessProbe',
-  servicePorts: readonly unknown[],
+  served: readonly string[],
   manifest: ManifestReader,
 ): Settings | undefined {
   const fields = fieldOf(container, key)
@@ -56,9 +76,9 @@ function readProbe(
   const count = (name: string, value: number) => probe.integer(name, 0) || probe.defaultFor(name, value)
   const handler = ['httpGet', 'grpc', 'tcpSocket', 'exec'].find((name) => probe.has(name)) ?? ''
   recordUsage(fields, handler, 'handled')
-  const port = fieldOf(probe.take(handler), 'port')
-  const served = servicePorts.map((other) => portNumber(container, other))
-  const isOtherPort = port !== undefined && served.length > 0 && !served.includes(portNumber(container, port))
+  // A probe can name only a port of its own container.
+  const port = resolvePort(fieldOf(probe.take(handler), 'port'), portsOf(container))
+  const isOtherPort = port !== undefined && served.length > 0 && !served.includes(port)
   if (handler === 'exec') manifest.addNotice(`The command of ${key} is assumed to wait for a worker, like a request.`)
   else if (handler === 'tcpSocket') manifest.addNotice(`${key} only opens a connection, so it needs no worker.`)
   else if (isOtherPort)
@@ -188,12 +208,13 @@ export function readWorkload(workload: Fields, servicePorts: readonly unknown[])
       `The container ${scalarText(fieldOf(other, 'name'))} was ignored. Only the main one is simulated.`,
     )
   const cpu = readCpu(container, manifest)
+  const served = findServedPorts(workload, container, servicePorts)
   const sections = {
-    readinessProbe: readProbe(container, 'readinessProbe', servicePorts, manifest),
-    livenessProbe: readProbe(container, 'livenessProbe', servicePorts, manifest),
+    readinessProbe: readProbe(container, 'readinessProbe', served, manifest),
+    livenessProbe: readProbe(container, 'livenessProbe', served, manifest),
     rollingUpdate: readRollingUpdate(workload, manifest),
   }
-  const startupProbe = readProbe(container, 'startupProbe', servicePorts, manifest) ?? false
+  const startupProbe = readProbe(container, 'startupProbe', served, manifest) ?? false
   if (!startupProbe && sections.livenessProbe)
     manifest.addNotice('There is no startupProbe, so the liveness probe runs during startup. Check “startupTime”.')
   const replicas = spec.integer('replicas', 1) ?? spec.defaultFor('replicas', 1)

@@ -141,10 +141,55 @@ server {
     const { service } = await importProxy(files, ['a', 'b', 'web', 'sso'], 'environment: { WEB: web }')
     expect(service('edge').calls.map(({ guessed, timeout, to, weight }) => [to, weight, timeout, guessed])).toEqual([
       ['sso', undefined, 60_000, ['probability']],
-      ['a', 0.75, 86_400_000, ['weight']],
-      ['b', 0.25, 86_400_000, ['weight']],
+      ['a', 0.19, 86_400_000, ['weight']],
+      ['b', 0.063, 86_400_000, ['weight']],
       ['web', 1, 60_000, ['weight']],
     ])
+  })
+
+  test('named, internal and exact locations are no backends, and a pattern can be the guard', async () => {
+    const conf = `server {
+  location = / { proxy_pass http://app; proxy_read_timeout 1s; }
+  location / { auth_request /check; mirror /copy; proxy_pass http://app; proxy_read_timeout 30s; error_page 502 504 = @sorry; }
+  location @sorry { proxy_pass http://sorry; }
+  location = /copy { internal; proxy_pass http://shadow; }
+  location ~ ^/check$ { internal; proxy_pass http://gate; }
+}`
+    const { report, service, text, traffic } = await importProxy({ 'site.conf': conf }, ['app', 'sorry', 'shadow', 'gate'])
+    expect(traffic).toEqual(['edge'])
+    expect(service('edge').calls.map(({ timeout, to, weight }) => [to, weight, timeout])).toEqual([
+      ['gate', undefined, 60_000],
+      ['app', undefined, 30_000],
+    ])
+    expect([failuresWithout(text, 'gate'), failuresWithout(text, 'sorry', 'shadow')]).toEqual([1, 0])
+    expect(report).toMatch(/Clients cannot reach location @sorry.* location = \/copy\./)
+  })
+
+  test.each([
+    'location / { proxy_pass http://app; }',
+    'location / { try_files $uri @app; } location @app { proxy_pass http://app; }',
+    'try_files $uri @app; location @app { proxy_pass http://app; }',
+    'location / { error_page 404 = @app; } location @app { proxy_pass http://app; }',
+    'location / { if (!-f $request_filename) { proxy_pass http://app; } }',
+    'location / { try_files $uri /index.php$is_args$args; } location ~ ^/index\\.php(/|$) { internal; fastcgi_pass app:9000; }',
+  ])('most requests go where “%s” leads', async (locations) => {
+    const conf = `server { location /flower/ { proxy_pass http://dashboard; } ${locations} }`
+    const { service } = await importProxy({ 'site.conf': conf }, ['app', 'dashboard'])
+    expect(service('edge').calls.map(({ to, weight }) => [to, weight])).toEqual([
+      ['dashboard', 0.25],
+      ['app', 1],
+    ])
+  })
+
+  test.each([
+    ['= /auth/user', 'b'],
+    ['^~ /auth/', 'b'],
+    ['/auth/', 'a'],
+    ['= /auth', 'a'],
+  ])('beside a matching pattern to a, location %s to b makes %s the guard', async (match, guard) => {
+    const conf = `server { location / { auth_request /auth/user; proxy_pass http://app; }
+  location ~* /AUTH/ { internal; proxy_pass http://a; } location ${match} { internal; proxy_pass http://b; } }`
+    expect((await importProxy({ 'site.conf': conf }, ['app', 'a', 'b'])).calls).toEqual([`edge>${guard}`, 'edge>app'])
   })
 
   test('an included file needs no extension', async () => {
@@ -245,9 +290,49 @@ describe('the workers of a server', () => {
     ['environment: { SERVER_TOMCAT_THREADS_MAX: 50 }', 50],
     ['environment: { JAVA_OPTS: -Dserver.tomcat.threads.max=20 }', 20],
     ['environment: { PHP_FPM_PM_MAX_CHILDREN: 12 }', 12],
+    ['command: celery -A shop worker --pool=solo --concurrency=8', 1],
+    ['command: "celery -A shop worker --autoscale=10,3 --concurrency=3"', 10],
+    ['command: "sh -c \'pg_isready -p 5432 && uwsgi -p 3; sleep -w 9\'"', 3],
+    ['command: [bash, -ec, "N=3\\nuntil nc -w 9 db; do sleep 1; done\\nexec gunicorn -w $$N shop # -w 7"]', 3],
+    ['command: [sh, -c, "gunicorn $$OPTIONS shop"], environment: { OPTIONS: -w 2 --threads 3 }', 6],
+    ['command: [sh, -c, "WEB_CONCURRENCY=$${N:-7} gunicorn shop"]', 7],
+    ['entrypoint: [sh, -c, \'migrate && exec "$$@"\', --], command: gunicorn -w 2 shop', 2],
+    ['command: "gunicorn shop\\n  --workers 3"', 3],
   ])('%s gives %i', async (settings, workers) => {
     const app = (await importApp(settings)).service('app')
     expect([app.workers, app.guessed?.includes('workers')]).toEqual([workers, false])
+  })
+
+  test.each([
+    ['command: "sh -c \'pg_isready -h db -p 5432 && uwsgi --ini app.ini\'"', 1, 'uWSGI’s default is 1. Look in app.ini.'],
+    ['entrypoint: [wait-for, "db:5432", -t, "60", --], command: bin/rails server', 5, 'Puma’s default is 5. Look in config/puma.rb.'],
+    ['command: "gunicorn shop.wsgi -b :8000"', 1, 'Gunicorn’s default is 1. Look in gunicorn.conf.py.'],
+    ['command: waitress-serve shop:app', 4, 'Waitress’s default is 4.'],
+    ['command: rq worker mail', 1, 'RQ’s default is 1.'],
+    ['command: "sh -c \'gunicorn shop.wsgi --workers $$N --threads 4\'"', 4, 'The files give no value for --workers.'],
+    ['command: [sh, -c, "gunicorn -w $$(nproc --ignore 2) shop"]', 1, 'The files give no value for -w.'],
+    ['command: [sh, -c, "N=2; if test -f big; then N=8; fi; gunicorn --workers $$N"]', 1, 'The files give no value for --workers.'],
+    ['command: gunicorn -w 3 -c deploy/web.py shop', 3, 'The files give only -w 3. Look in deploy/web.py.'],
+    ['command: [sh, -c, "if true; then gunicorn -w 2; else gunicorn -w 3; fi"]', 3, 'Its command can start servers with different numbers of workers.'],
+    ['command: [sh, -c, "echo gunicorn -w 9; ./start.sh"]', 64, 'Look in ./start.sh.'],
+    ['command: "gunicorn shop:app -w 2 -k asgi"', 64, undefined],
+  ])('%s guesses %i', async (settings, workers, note) => {
+    const app = (await importApp(settings)).service('app')
+    expect([app.workers, app.guessed?.includes('workers'), app.workersNote]).toEqual([workers, true, note])
+  })
+
+  test('a default lowers a guessed rate, and gives way to a known one', async () => {
+    const compose = 'services:\n  app: { build: ., ports: ["80:80"], command: gunicorn shop }'
+    const fresh = await imported(importTopology(compose))
+    expect([fresh.service('app').workers, fresh.spec.traffic[0]!.rate]).toEqual([1, 25])
+    const busy = 'traffic: { to: app, rate: 200 }\nservices: { app: { workers: 64, guessed: { workers: 64 } } }'
+    expect((await imported(importTopology(compose, busy))).service('app').workers).toBe(8)
+  })
+
+  test('a command that multiplies its own script ends', async () => {
+    const script = 'sh -c "$$S"; '.repeat(300)
+    const { service } = await importApp(`command: [sh, -c, '${script}'], environment: { S: '${script}' }`)
+    expect(service('app').guessed).toContain('workers')
   })
 
   test.each([
@@ -315,6 +400,45 @@ services:
     // A request holds the worker for 20 ms, and may use a quarter of its time.
     expect(spec.traffic).toMatchObject([{ rate: 12, guessed: ['rate'] }])
   })
+})
+
+describe('the port of a probe', () => {
+  const sidecar = (port: number): string => `{ name: front, ports: [{ name: app, containerPort: ${port} }] }`
+  test.each([
+    ['the named port of another container', `containers: [${sidecar(8080)}, MAIN]`, '', false],
+    ['the port behind a proxy in the pod', `containers: [${sidecar(80)}, MAIN]`, 'ports: [{ containerPort: 8080 }]', false],
+    ['a second port behind that proxy', `containers: [${sidecar(80)}, MAIN]`, 'ports: [{ containerPort: 8000 }]', true],
+    [
+      'a port other than that of a native sidecar',
+      `initContainers: [${sidecar(80).replace('name: front', 'restartPolicy: Always')}], containers: [MAIN]`,
+      'ports: [{ containerPort: 8000 }]',
+      true,
+    ],
+    ['a port beside a name that no container has', 'containers: [MAIN]', '', false],
+  ])('%s', async (_, pod, ports, isSeparate) => {
+    const main = `{ name: shop, livenessProbe: { httpGet: { path: /, port: 8080 } }, ${ports} }`
+    const { report, service } = await imported(
+      importTopology(`apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop }
+spec: { template: { metadata: { labels: { app: shop } }, spec: { ${pod.replace('MAIN', main)} } } }
+---
+{ apiVersion: v1, kind: Service, metadata: { name: shop }, spec: { selector: { app: shop }, ports: [{ port: 80, targetPort: app }] } }`),
+    )
+    expect([service('shop').livenessProbe!.separatePort, report.includes('no Service exposes')]).toEqual([isSeparate, isSeparate])
+  })
+})
+
+test.each([
+  ['PROMETHEUS_EXPORTER_ENABLED: "false", PROMETHEUS_EXPORTER_HOST: other', []],
+  ['USE_SEARCH: 0, SEARCH_URL: "http://other"', []],
+  ['SEARCH_DISABLED: true, SEARCH_URL: "http://other"', []],
+  ['SEARCH_TLS_ENABLED: false, SEARCH_URL: "http://other"', ['app>other']],
+])('a feature that is turned off makes no call: %s', async (variables, calls) => {
+  const compose = `services:\n  app: { build: ., environment: { ${variables} } }\n  other: { build: . }`
+  const settings = `{ apiVersion: v1, kind: ConfigMap, metadata: { name: own }, data: { ${variables.replace(/: (true|false)/, ': "$1"')} } }`
+  const manifests = `${workload('app', 'envFrom: [{ configMapRef: { name: own } }]')}${workload('other')}---\n${settings}`
+  for (const text of [compose, manifests]) expect((await imported(importTopology(text))).calls).toEqual(calls)
 })
 
 describe('shared configuration', () => {

@@ -90,7 +90,11 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
   )
   const configuration = [
     ...Object.entries(mappingOf(fields['environment'])).map(([name, value]) => ({ key: name, text: textOf(value) })),
-    ...['entrypoint', 'command'].map((name) => ({ key: name, text: wordsOf(fields[name]) })),
+    ...['entrypoint', 'command'].map((name) => ({
+      key: name,
+      text: wordsOf(fields[name]),
+      words: Array.isArray(fields[name]) ? fields[name].map(textOf) : undefined,
+    })),
   ]
   const isProxy = roleOf(key, fields['image']) === 'proxy'
   const volumes = itemsOf(fields['volumes']).filter(

@@ -11,7 +11,7 @@ import {
 import { describeUnresolved, listUnresolved, suggestDependencies } from '../evidence.ts'
 import type { ImportedGraph } from '../graph.ts'
 import { applyProxyConfiguration } from '../proxy.ts'
-import { holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE } from '../roles.ts'
+import { DISABLED_SETTING_NOTICE, findDisabled, holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE } from '../roles.ts'
 import { findReachable, listNames } from '../topology.ts'
 import { type Container, START_ORDER } from './containers.ts'
 import { mappingOf, textOf } from './merge.ts'
@@ -141,14 +141,15 @@ export class Wiring {
       const other = this.#resolve(host)
       return other !== caller && other?.role === 'application' && !other.omission && !other.isBackground
     })
+    const isDisabled = findDisabled(caller.configuration)
     const mentioned = caller.mentions.flatMap(({ host, key }) => {
       const callee = this.#resolve(host)
       if (!callee || callee === caller) return []
       const indirect = key === START_ORDER && caller.role === 'application' ? this.#findIndirect(callee) : []
       const found = indirect.map((other) => toDependency(caller, other, key, callee.isJob && hasBackend))
       if (!this.#kept.includes(callee)) return found
-      if (isSupportSetting(key)) {
-        this.#notices.add(caller.name, SUPPORT_SETTING_NOTICE)
+      if (isSupportSetting(key) || isDisabled(key)) {
+        this.#notices.add(caller.name, isDisabled(key) ? DISABLED_SETTING_NOTICE : SUPPORT_SETTING_NOTICE)
         return []
       }
       const isWebStore = key === START_ORDER && caller.role === 'proxy' && WEB_STORE.test(productOf(callee))

@@ -74,11 +74,11 @@ const largestBurst = (calls: readonly LocatedCall[], service: string): number =>
       .map(({ call, operation }) => call.batch ?? (operation.parallel ? mostRepeats(call) : 1)),
   )
 
-/** Lowers each guessed rate that would use more than a part of the workers that a file states. */
+/** Lowers each guessed rate that would use more than a part of the workers that a file states or suggests. */
 function fitRates(draft: Draft, spec: SystemSpec): void {
   const { queues = [], services, traffic } = spec
   const limited = services.filter(
-    ({ guessed, workers }) => guessed && !guessed.includes('workers') && workers < UNLIMITED,
+    ({ guessed, workers, workersNote }) => guessed && (workersNote || !guessed.includes('workers')) && workers < UNLIMITED,
   )
   if (limited.length === 0) return
   const { latencies, rates } = estimateLoad(spec)
@@ -101,6 +101,15 @@ function fitRates(draft: Draft, spec: SystemSpec): void {
   }
 }
 
+/** Lists the services that get work at a rate that is not guessed. */
+function listLoaded(draft: Draft, { queues = [], traffic }: SystemSpec): readonly string[] {
+  const known = [
+    ...traffic.filter(({ guessed }) => !guessed?.includes('rate')).map(targetKey),
+    ...queues.filter(({ guessed, rate }) => rate > 0 && !guessed?.includes('rate')).map(({ name }) => name),
+  ]
+  return [...reach(draft.links(), known)].map(serviceOf)
+}
+
 /** Adapts guessed workers and CPU times to the load, and guessed rates to stated workers, so that a fresh import runs healthy. */
 export function fitGuesses(text: string, spec: SystemSpec): string {
   const { latencies, rates } = estimateLoad(spec)
@@ -108,6 +117,7 @@ export function fitGuesses(text: string, spec: SystemSpec): string {
   return edit(text, (document) => {
     const draft = new Draft(document)
     fitRates(draft, spec)
+    const loaded = listLoaded(draft, spec)
     for (const service of spec.services) {
       const { guessed = [], name, replicas, workers } = service
       const total = (weight: (key: string) => number): number =>
@@ -118,7 +128,9 @@ export function fitGuesses(text: string, spec: SystemSpec): string {
         largestBurst(calls, name) / Math.max(1, replicas),
       )
       const needed = Math.min(UNLIMITED, Math.ceil(busy / UTILISATION))
-      if (guessed.includes('workers') && needed > workers) draft.guess(draft.block('services', name), 'workers', needed)
+      // A server's default stays, unless a known rate contradicts it.
+      const mayGrow = guessed.includes('workers') && (!service.workersNote || loaded.includes(name))
+      if (mayGrow && needed > workers) draft.guess(draft.block('services', name), 'workers', needed)
       if (guessed.includes('cpuTime'))
         draft.guess(
           draft.block('services', name),

@@ -30,7 +30,7 @@ function dropOutdated(owner: YAMLMap, settings: ImportedService['settings']): vo
 /** Adds a service, or gives an existing one the imported settings. A guess or a default never replaces a value. */
 export function writeService(
   draft: Draft,
-  { defaulted = [], label, name, operations = [], placeholders, settings }: ImportedService,
+  { defaulted = [], guessedWorkers, label, name, operations = [], placeholders, settings }: ImportedService,
 ): void {
   const isNew = !draft.names('services').includes(name)
   const map = draft.block('services', name)
@@ -41,6 +41,11 @@ export function writeService(
     const isNeeded = isImported || key === 'cores' || key === 'cpuTime'
     if (isNeeded && !map.has(key) && !(key in settings)) draft.guess(map, key, guesses[key])
   }
+  if (guessedWorkers && draft.isGuessed(map, 'workers')) {
+    if (guessedWorkers.count !== undefined) draft.guess(map, 'workers', guessedWorkers.count)
+    draft.put(map, { workersNote: guessedWorkers.note })
+  }
+  if ('workers' in settings) deletePair(map, 'workersNote')
   const kept = defaulted.filter((key) => key in settings && map.has(key) && !draft.isGuessed(map, key))
   const stated = Object.fromEntries(Object.entries(settings).filter(([key]) => !kept.includes(key)))
   const differing = kept.flatMap((key) => {
