@@ -21,7 +21,7 @@ import { linkTo } from './link.ts'
 import type { Notation } from './notation.ts'
 import { runParameterSweep, toRecords } from './parameter-sweep.ts'
 import { listActiveWarnings, listGuessNotes, type RunRequest, resolveRequest } from './request.ts'
-import { createReview } from './review.ts'
+import { createReview, writeProvisional } from './review.ts'
 import type { ReviewOptions, ReviewResult } from './review-types.ts'
 import {
   answerFile,
@@ -148,7 +148,10 @@ export async function reviewSystem(input: Input, options: ReviewOptions = {}): P
   const checked = validate(optionSchemas.reviewSystem, options, 'options') as ReviewOptions
   const execution = new Execution(checked)
   const request = requireSystem(await prepare(input, checked, execution), 'reviewSystem')
-  return asJson<ReviewResult>((await createReview(request, execution))!)
+  const review = await createReview(request, execution, {
+    onProvisional: (provisional) => checked.onProvisional?.(writeProvisional(provisional)),
+  })
+  return asJson<ReviewResult>(review!)
 }
 
 function requireSystem(request: RunRequest, name: string): RunRequest {

@@ -5,6 +5,8 @@ export interface ReviewOptions extends Pick<ScenarioOptions, 'set' | 'onWarning'
   readonly seed?: number | undefined
   /** The playground's address, for the replay links. Default: `http://localhost:4173/`. */
   readonly site?: string | undefined
+  /** Receives the unfinished review as Markdown: at the start, when the risks are known, and after each fix. */
+  readonly onProvisional?: ((markdown: string) => void) | undefined
 }
 
 /** A weakness, with a fix for its worst fault. */

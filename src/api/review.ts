@@ -1,7 +1,7 @@
 import { withCause } from '../system/analysis/fixes/report.ts'
-import { composeReview } from '../system/analysis/review/document.ts'
+import { composeProvisional, composeReview } from '../system/analysis/review/document.ts'
 import { writeMarkdown } from '../system/analysis/review/markdown.ts'
-import { type Review, type Risk, reviewSystem } from '../system/analysis/review/review.ts'
+import { type ProvisionalReview, type Review, type Risk, reviewSystem } from '../system/analysis/review/review.ts'
 import type { Execution } from './execution.ts'
 import { withSummary } from './fixes.ts'
 import type { RunRequest } from './request.ts'
@@ -26,17 +26,32 @@ function toRiskJson({ checklist, risks }: Review, risk: Risk) {
   }
 }
 
-/**
- * Reviews a system, and returns what `--review --json` prints. There is no result if the time limit ends it. With
- * `isMarkdownOnly`, the fixes that the Markdown does not show are not tested.
- */
-export async function createReview({ lab, shared, site }: RunRequest, execution: Execution, isMarkdownOnly = false) {
+interface ReviewSettings {
+  /** Skips the fixes that the Markdown does not show. */
+  readonly isMarkdownOnly?: boolean
+  /** Receives the unfinished review whenever it has more to show. */
+  readonly onProvisional?: (review: ProvisionalReview) => void
+}
+
+export const writeProvisional = (review: ProvisionalReview): string => writeMarkdown(composeProvisional(review))
+
+/** Reviews a system, and returns what `--review --json` prints. There is no result if the time limit ends it. */
+export async function createReview(
+  { lab, shared, site }: RunRequest,
+  execution: Execution,
+  { isMarkdownOnly = false, onProvisional }: ReviewSettings,
+) {
+  let shown: ProvisionalReview | undefined
   const review = await runSearch(lab, execution, (runSweep) =>
     reviewSystem(lab, shared.scenario, runSweep, {
       site,
       testsOthers: !isMarkdownOnly,
       pause: () => execution.pause(),
-      onProgress: ({ total }) => execution.plan(total),
+      onProgress({ provisional, total }) {
+        execution.plan(total)
+        if (provisional !== shown) onProvisional?.(provisional)
+        shown = provisional
+      },
     }),
   )
   return (
@@ -47,7 +62,7 @@ export async function createReview({ lab, shared, site }: RunRequest, execution:
       breakingPoints: review.breakingPoints.map((found) => toBreakingPointJson(lab, review.search, found)),
       risks: [...review.risks, ...review.others].map((risk) => toRiskJson(review, risk)),
       checklist: review.checklist.map(({ kind, line, parts }) => ({ kind, parts, text: line })),
-      questions: review.questions,
+      questions: [review.capacity?.question ?? [], review.questions].flat(),
     }
   )
 }

@@ -15,7 +15,7 @@ import { readTextFile } from './sim-files.ts'
 import { type Imported, importSystem, splitImport } from './sim-import.ts'
 import { loadLabsOfCommand } from './sim-labs.ts'
 import { listLabKeys, listLabs } from './sim-list.ts'
-import type { ProgressListener } from './sim-progress.ts'
+import type { FindingListener, ProgressListener } from './sim-progress.ts'
 import { type CommandResult, errorResult, simulate } from './sim-run.ts'
 import { loadSandboxForArguments, requestOf } from './sim-scenario.ts'
 import { escapeControlsInJson, stripControls } from './terminal.ts'
@@ -31,10 +31,11 @@ export async function runSimCommand(
   given?: readonly AnyLab[],
   onProgress?: ProgressListener,
   isTerminal = false,
+  onFinding?: FindingListener,
 ): Promise<CommandResult> {
   try {
     const args = parseArguments(argv)
-    return withoutControls(await execute(argv, args, given, onProgress, isTerminal), args)
+    return withoutControls(await execute(argv, args, given, onProgress, isTerminal, onFinding), args)
   } catch (error) {
     return withoutControls(errorResult(error))
   }
@@ -54,6 +55,7 @@ async function execute(
   given?: readonly AnyLab[],
   onProgress?: ProgressListener,
   isTerminal?: boolean,
+  onFinding?: FindingListener,
 ): Promise<CommandResult> {
   if (args.help) return success(usage)
   if (args.checks ?? args.task ?? args.challenge)
@@ -82,7 +84,7 @@ async function execute(
   else if (args.shows === 'save') ended = success(serializeScenarioFile(shared))
   else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
   else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
-  else ended = await simulate(argv, labs, undefined, settings, onProgress, isTerminal)
+  else ended = await simulate(argv, labs, undefined, settings, onProgress, isTerminal, onFinding)
   const lines = [...messages, ...listActiveWarnings(request), ...(args.shows ? notices : [])]
   return { ...ended, stderr: lines.map((line) => `${line}\n`).join('') + ended.stderr }
 }

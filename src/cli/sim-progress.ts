@@ -1,6 +1,7 @@
 import type { Progress } from '../api/types.ts'
 import { formatTimeRemaining } from '../base/time-remaining.ts'
 import type { Millis } from '../base/units.ts'
+import { stripControls } from './terminal.ts'
 
 /** The time before the first update, so that quick commands show nothing, and between updates. */
 const UPDATE_INTERVAL: Millis = 250
@@ -12,6 +13,9 @@ const CLEAR_LINE = '\r\u001b[K'
 
 /** Receives a command's progress. `activity` and `unit` say what it does and counts. */
 export type ProgressListener = (progress: Progress, activity?: string, unit?: string, isLogged?: boolean) => void
+
+/** Receives a provisional result as one line. */
+export type FindingListener = (line: string) => void
 
 interface Terminal {
   readonly isTTY?: boolean
@@ -36,6 +40,10 @@ export function createProgressLine(stream: Terminal, now = () => performance.now
       const left = elapsed >= ESTIMATE_FROM ? `, ${formatTimeRemaining(elapsed, completed / total)}` : ''
       const line = `${activity}: ${Math.floor((100 * completed) / total)}%${runs}${left}`
       stream.write(isShown ? `${CLEAR_LINE}${line}` : `${line}\n`)
+    },
+    /** Writes a line that stays above the indicator. Only a terminal gets it. */
+    announce(line: string): void {
+      if (stream.isTTY) stream.write(`${CLEAR_LINE}${stripControls(line)}\n`)
     },
     clear(): void {
       if (isShown) stream.write(CLEAR_LINE)

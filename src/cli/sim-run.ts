@@ -22,7 +22,7 @@ import { type CliArguments, parseArguments, UsageError, usage } from './sim-argu
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
-import type { ProgressListener } from './sim-progress.ts'
+import type { FindingListener, ProgressListener } from './sim-progress.ts'
 import { type CliReport, formatRows, formatRunJson } from './sim-report.ts'
 import { reportReview } from './sim-review.ts'
 import { formatRunText } from './sim-run-text.ts'
@@ -44,6 +44,7 @@ export async function simulate(
   imported: ParamValues = {},
   listener?: ProgressListener,
   isTerminal = false,
+  onFinding?: FindingListener,
 ): Promise<CommandResult> {
   try {
     const args = { counters: !isTerminal, ...parseArguments(argv) }
@@ -64,7 +65,7 @@ export async function simulate(
       log: reportSeriesOrLog,
       'weak-points': reportWeakPoints,
       'suggest-fixes': reportFixes,
-      review: reportReview,
+      review: () => reportReview(request, args, execution, onFinding),
       figures: reportRunSummary,
     }[args.prints ?? 'figures']
     return toResult(await print(request, args, execution), request.notices)

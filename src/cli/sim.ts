@@ -10,7 +10,7 @@ for (const stream of [process.stdout, process.stderr]) {
 }
 const progress = createProgressLine(process.stderr)
 // Without a top-level await, because the chunks that the command loads may import this one.
-void runSimCommand(process.argv.slice(2), undefined, progress.update, process.stdout.isTTY).then(
+void runSimCommand(process.argv.slice(2), undefined, progress.update, process.stdout.isTTY, progress.announce).then(
   ({ stdout, stderr, status }) => {
     progress.clear()
     // CSV and exported files still have their control characters, which only a file or pipe may receive.

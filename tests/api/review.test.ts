@@ -17,7 +17,8 @@ const site = 'https://example.org/setpoint/'
 const sim = (...argv: readonly string[]) => runSimCommand([...argv, '--jobs=1'], [lab])
 
 const progress: Progress[] = []
-const review = await reviewSystem({ system }, { site, jobs: 1, onProgress: (step) => progress.push(step) })
+const drafts: string[] = []
+const review = await reviewSystem({ system }, { site, jobs: 1, onProgress: (step) => progress.push(step), onProvisional: (text) => drafts.push(text) })
 const link = await toLink({ system })
 
 test('each entry of risks has a judged fix, and links that reproduce its figures and open during the harm', async () => {
@@ -42,6 +43,7 @@ test('names stay text in the Markdown and in its graph', () => {
   const html = marked.parse(review.markdown, { async: false })
   const prose = html.replace(/<pre>.*?<\/pre>/gs, '')
   expect(html.match(/(?<=<h2>).*(?=<\/h2>)/g)).toEqual([
+    'Capacity',
     'Risks',
     'Checklist',
     'Questions',
@@ -62,8 +64,18 @@ test('progress only advances, and ends at its total', () => {
   expect(progress.at(-1)!.completed).toBe(progress.at(-1)!.total)
 })
 
-test('the command prints what the API returns', async () => {
-  expect(JSON.parse((await sim(link, '--review', '--json', '--site', site)).stdout)).toEqual(review)
+test('the capacity is shown first, then the provisional risks, and then each fix', () => {
+  const stages = drafts.map((text) => ['## Capacity', '**Provisional.**', '**Tested fix'].map((part) => text.includes(part)))
+  expect(stages).toEqual([[true, false, false], [true, true, false], [true, false, true]])
+})
+
+test('the command prints what the API returns, and announces each risk before its fix', async () => {
+  const lines: string[] = []
+  const argv = [link, '--review', '--json', '--site', site, '--jobs=1']
+  const { stdout } = await runSimCommand(argv, [lab], undefined, false, (line) => lines.push(line))
+  expect(JSON.parse(stdout)).toEqual(review)
+  const [{ fix, title }] = review.risks as [(typeof review.risks)[number]]
+  expect(lines).toEqual([`Provisional risk: ${title}.`, `Tested fix for “${title}”: ${fix!.label}.`])
 })
 
 test('the command reviews a diagram, and asks about what it cannot say', async () => {
@@ -99,7 +111,7 @@ test('a review of guesses alone fits on a page, has no numbered risk, and propos
     'release-downtime': ['web'],
   })
   expect(checklist.map(({ text }) => text).join(' ')).toMatch(/^\D*only one container can bind a host port\D*$/)
-  expect(questions.map(({ kind }) => kind)).toEqual(['timeout', 'cache', 'capacity', 'retry'])
+  expect(questions.map(({ kind }) => kind)).toEqual(['capacity', 'timeout', 'cache', 'retry'])
   expect(JSON.stringify(risks.map(({ fix }) => fix?.set))).not.toMatch(
     /readinessProbe|preStop|web\.replicas|jobs\.replicas/,
   )

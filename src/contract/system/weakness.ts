@@ -57,6 +57,15 @@ export interface Question {
   readonly settings: readonly { readonly key: string; readonly label: string; readonly guess: string }[]
 }
 
+/** The three numbers that decide a review: the workers, the request time and the peak rate of the application server. */
+export interface Capacity {
+  /** One line for each, which says whether it is a guess. */
+  readonly figures: readonly string[]
+  readonly summary: string
+  /** Asks about those that are guessed. */
+  readonly question: Question | undefined
+}
+
 /** A system's structure, for a reader. */
 export interface Outline {
   readonly title: string
@@ -80,12 +89,14 @@ export interface Outline {
 /** What a search needs to know about one system, with its current settings, to explain its results. */
 export interface WeaknessRules {
   readonly outline: Outline
+  /** Absent if no service gets work. */
+  readonly capacity: Capacity | undefined
   /** Groups findings by remedy. They must be ranked, worst first. */
   readonly group: <Found extends Finding>(findings: readonly Found[]) => readonly Weakness<Found>[]
   /** Lists the guesses behind a finding, as clauses. */
   readonly listAssumptions: (finding: Pick<Finding, 'fault' | 'diagnosis'>) => readonly string[]
   /** Returns the plausible values of the guesses under which a weakness, or else the normal load, does least harm. */
   readonly relax: (weakness?: Weakness<Finding>) => ParamValues
-  /** Lists the few questions that would turn these weaknesses, or the unknown capacity, into risks. */
-  readonly listQuestions: (weaknesses: readonly Weakness<Finding>[]) => readonly Question[]
+  /** Lists the few questions that would turn `weaknesses` into risks, or that the fix of a risk needs. */
+  readonly listQuestions: (weaknesses: readonly Weakness<Finding>[], risks: readonly Weakness<Finding>[]) => readonly Question[]
 }

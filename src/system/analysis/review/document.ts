@@ -11,7 +11,7 @@ import {
   workNoun,
 } from '../weak-points/conclusion-text.ts'
 import { describeLoss, isBaselineUnhealthy, listTimingWarnings } from '../weak-points/text.ts'
-import type { Review, Risk } from './review.ts'
+import type { ProvisionalReview, Review, ReviewOpening, Risk } from './review.ts'
 
 /** A part of a review, which the page and the Markdown writer both render. Every string is plain text. */
 export type Block =
@@ -54,7 +54,7 @@ const toRow = (label: string, link: string | undefined, outcome: Outcome): Row =
 
 function describeNoFix({ remedy }: Risk['weakness']): string {
   return remedy
-    ? `“${remedy.label}” was tested and saved no work. A timeout protects only the requests that do not need the call.`
+    ? `“${remedy.label}” was tested and saved little or no work. A timeout protects only the requests that do not need the call.`
     : 'A brief search found no setting that helps. Open the replay and use “Suggest fixes” for a full search.'
 }
 
@@ -81,7 +81,7 @@ function describeAssumptions({ assumptions }: Risk['weakness']): readonly string
   return [`The figures below assume ${formatList(named)}.${rest}`]
 }
 
-function describeRisk({ search }: Review, risk: Risk, index: number): readonly Block[] {
+function describeRisk({ search }: Pick<Review, 'search'>, risk: Risk, index: number): readonly Block[] {
   const { links, point, report, weakness } = risk
   const effects = point && point.amplifiers.length > 0 ? point.effects.slice(0, MAX_EFFECTS) : []
   const simulated = effects.length > 0 ? ['In the simulation:', ...effects] : []
@@ -107,12 +107,12 @@ function describeRisk({ search }: Review, risk: Risk, index: number): readonly B
   ]
 }
 
-/** Reports the breaking points that rest on no guess, or that are risks. */
+/** Reports the breaking points. That guessed values withstand every load says nothing about the system. */
 function describeHeadroom(review: Review): readonly Block[] {
   const { risks, search } = review
-  const breakingPoints = review.breakingPoints.filter(
-    ({ assumptions, fault }) => assumptions.length === 0 || risks.some(({ point }) => point?.fault === fault),
-  )
+  if (risks[0]?.weakness.kind === 'unhealthy')
+    return [heading(2, 'Headroom'), paragraph('None. The system loses work at its normal load.')]
+  const breakingPoints = review.breakingPoints.filter(({ assumptions, breaks }) => assumptions.length === 0 || breaks !== undefined)
   if (breakingPoints.length === 0) return []
   const sources = search.response.workloads.filter(({ key }) => /^traffic(\.\d+)?$/.test(key))
   const rate = formatNumber(Number(sources.reduce((sum, source) => sum + source.rate, 0).toPrecision(3)))
@@ -180,13 +180,13 @@ function describeUnreached({ unreached }: Outline): readonly Block[] {
   return [{ kind: 'paragraph', lead: 'Not reviewed:', text }]
 }
 
-function describeNoRisk({ outline, questions, report: { baseline } }: Review): string {
+function describeNoRisk({ capacity, outline, questions, report: { baseline } }: Review): string {
   if (!(baseline.requests > 0)) return 'No fault could be judged, because no work arrived.'
   if (isBaselineUnhealthy(baseline))
     return 'None could be judged. With its guessed values, the model loses work without any fault.'
   if (outline.guesses.length === 0)
     return 'None. The simulation showed nothing beyond what a glance at the system does.'
-  const next = questions.length > 0 ? ' Answer the questions below to test them.' : ''
+  const next = questions.length > 0 || capacity?.question ? ' Answer the questions to test them.' : ''
   return `None confirmed, which does not mean that the system is safe. Results that depend on guesses are left out.${next}`
 }
 
@@ -206,32 +206,70 @@ function describeChecklist({ checklist, outline, report: { baseline } }: Review)
   return { kind: 'paragraph', lead: 'Incomplete.', text: sentences.join(' ') }
 }
 
+function listRisks(review: Pick<Review, 'repair' | 'risks' | 'search'>): readonly Block[] {
+  const { repair, risks } = review
+  const premise = repair ? [paragraph('The other risks, the checklist and the questions assume this fix.')] : []
+  return risks.flatMap((risk, index) => [...describeRisk(review, risk, index), ...(index === 0 ? premise : [])])
+}
+
 function describeRisks(review: Review): readonly Block[] {
   const { omitted, risks } = review
   if (risks.length === 0) return [paragraph(describeNoRisk(review))]
   const text = omitted.map(({ title }) => `${title}.`).join(' ')
   return [
-    ...risks.flatMap((risk, index) => describeRisk(review, risk, index)),
+    ...listRisks(review),
     ...(omitted.length > 0 ? [{ kind: 'paragraph', lead: 'Also seen in the model:', text } as const] : []),
   ]
 }
 
-/** Lays out a review: the graph, the risks, the checklist, the questions, the headroom and the limits. */
-export function composeReview(review: Review): readonly Block[] {
-  const { outline, questions } = review
+function describeCapacity({ capacity }: ReviewOpening): readonly Block[] {
+  if (!capacity) return []
+  const { figures, question, summary } = capacity
   return [
-    heading(1, ['Resilience review', outline.title].filter(Boolean).join(': ')),
-    summarize(review),
-    ...describeUnreached(outline),
-    { kind: 'graph', outline },
+    heading(2, 'Capacity'),
+    { kind: 'list', items: figures },
+    paragraph(summary),
+    ...(question ? [{ kind: 'questions', questions: [question] } as const] : []),
+  ]
+}
+
+/** These blocks keep their places while a review proceeds, so that the page keeps the focus in their fields. */
+const composeOpening = (review: ReviewOpening, summary: Block): readonly Block[] => [
+  heading(1, ['Resilience review', review.outline.title].filter(Boolean).join(': ')),
+  summary,
+  ...describeUnreached(review.outline),
+  ...describeCapacity(review),
+]
+
+/** Lays out what is known so far: the capacity, and then the risks with the fixes that have been tested. */
+export function composeProvisional(review: ProvisionalReview): readonly Block[] {
+  const { found } = review
+  const pending = found?.pending.flatMap((weakness, index): readonly Block[] => [
+    heading(3, `${found.risks.length + index + 1}. ${weakness.headline}`),
+    { kind: 'paragraph', lead: 'Provisional.', text: 'Its fix has not been tested yet.' },
+  ])
+  const risks = [...(found ? listRisks(found) : []), ...(pending ?? [])]
+  return [
+    ...composeOpening(review, paragraph('This review is not finished. Risks appear as the simulation finds them.')),
+    ...(risks.length > 0 ? [heading(2, 'Risks'), ...risks] : []),
+  ]
+}
+
+/** Lays out a review: the capacity, the risks, the checklist, the questions, the headroom, and the graph with the limits. */
+export function composeReview(review: Review): readonly Block[] {
+  const { capacity, outline, questions } = review
+  const none = paragraph(capacity?.question ? 'None apart from the capacity.' : 'None.')
+  return [
+    ...composeOpening(review, summarize(review)),
     heading(2, 'Risks'),
     ...describeRisks(review),
     heading(2, 'Checklist'),
     describeChecklist(review),
     heading(2, 'Questions'),
-    questions.length > 0 ? { kind: 'questions', questions } : paragraph('None.'),
+    questions.length > 0 ? { kind: 'questions', questions } : none,
     ...describeHeadroom(review),
     heading(2, 'Assumptions and limits'),
+    { kind: 'graph', outline },
     { kind: 'list', items: listLimits(review) },
   ]
 }

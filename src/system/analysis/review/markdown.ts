@@ -50,13 +50,14 @@ function writeGraph({ links, nodes }: Outline): string {
   return `${codeBlock('mermaid', ['flowchart LR', ...lines].join('\n'))}\n\n${legend.join(' ')}`.trimEnd()
 }
 
-function writeQuestions(questions: readonly Question[]): string {
+/** Only the last list of a review says how to answer. */
+function writeQuestions(questions: readonly Question[], isLast: boolean): string {
   const items = questions.map(({ settings, text }) => {
     const keys = settings.map(({ key }) => `\`${key}\``)
     return `- ${literal(text)}${keys.length > 0 ? ` (${keys.join(', ')})` : ''}`
   })
   const [example] = questions.flatMap(({ settings }) => settings)
-  if (!example) return items.join('\n')
+  if (!example || !isLast) return items.join('\n')
   const none = questions.some(({ kind }) => kind === 'timeout') ? ' A timeout of 0 means none.' : ''
   const how = `Answer on the review’s page, or with \`--set key=value\`, as in \`--set ${example.key}=${example.guess}\`.`
   return `${items.join('\n')}\n\n${how}${none}`
@@ -67,6 +68,7 @@ export function writeMarkdown(blocks: readonly Block[]): string {
   const addresses: string[] = []
   const replay = (link: string | undefined): string => (link ? ` ([replay][run-${addresses.push(link)}])` : '')
   const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+  const lastAnswerable = blocks.findLast((block) => block.kind === 'questions' && block.questions.some(({ settings }) => settings[0]))
   function write(block: Block): string {
     switch (block.kind) {
       case 'heading':
@@ -78,7 +80,7 @@ export function writeMarkdown(blocks: readonly Block[]): string {
       case 'list':
         return block.items.map((item) => `- ${literal(item)}`).join('\n')
       case 'questions':
-        return writeQuestions(block.questions)
+        return writeQuestions(block.questions, block === lastAnswerable)
       case 'graph':
         return writeGraph(block.outline)
       case 'table':

@@ -166,7 +166,7 @@ const byAct: Readonly<Record<string, (found: Case) => Explanation>> = {
   flush: (found) => atService(found, 'cold-cache'),
 }
 
-/** These describe only the trigger, so a mechanism that amplified it is the better explanation. */
+/** These describe only the trigger, so a mechanism that amplified it comes first. */
 const triggers: readonly KindName[] = ['overload', 'slowdown', 'stuck-replica', 'failover', 'release', 'dependency']
 
 /** Lists the weaknesses that a finding shows. `guesses` are those behind it. */
@@ -180,5 +180,5 @@ export function explain(plan: Plan, finding: Finding, guesses: readonly Guess[])
   const found = { ...finding, plan, act, service, edge, guesses }
   const direct = isLoad ? atService(found, 'overload') : byAct[act]!(found)
   const amplified = explainAmplifiers(found)
-  return amplified.length > 0 && triggers.includes(direct.kind) ? amplified : [direct, ...amplified]
+  return triggers.includes(direct.kind) ? [...amplified, direct] : [direct, ...amplified]
 }

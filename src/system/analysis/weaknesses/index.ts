@@ -6,6 +6,7 @@ import { describeGuess, findGuessesBehind } from '../../format/assumptions.ts'
 import { type Guess, guessesOf } from '../../format/guesses.ts'
 import type { Plan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'
+import { describeCapacity } from './capacity.ts'
 import { type Explanation, explain } from './explain.ts'
 import { describeHarm, describeOutcome, findConsequence, locateFault } from './headline.ts'
 import { kinds } from './kinds.ts'
@@ -124,8 +125,11 @@ export function createWeaknessRules({ planOf, spec }: System, params: ParamValue
     finding.diagnosis?.exhausted && findGuess(all, `${finding.diagnosis.exhausted}.workers`)
       ? { ...finding, diagnosis: { ...finding.diagnosis, exhausted: undefined } }
       : finding
+  const unknowns = { plan, relaxed: planOf({ ...params, ...relaxGuesses(all) }), guesses: all }
+  const capacity = describeCapacity(unknowns)
   return {
     outline: createOutline(plan, all),
+    capacity,
     listAssumptions: (finding) => guessesBehind(finding).map(describeGuess),
     group(findings) {
       const members = findings.map(withoutGuessedLimit).flatMap((finding) => {
@@ -147,9 +151,6 @@ export function createWeaknessRules({ planOf, spec }: System, params: ParamValue
       const keepsRate = weakness?.shownBy === 'hang' || weakness?.kind === 'deep-probe'
       return relaxGuesses(all.filter(({ name }) => !(keepsRate && name === 'rate')))
     },
-    listQuestions(weaknesses) {
-      const relaxed = planOf({ ...params, ...relaxGuesses(all) })
-      return listQuestions({ plan, relaxed, guesses: all, guessesBehind, weaknesses })
-    },
+    listQuestions: (weaknesses, risks) => listQuestions({ ...unknowns, guessesBehind, weaknesses, risks }, capacity?.question),
   }
 }

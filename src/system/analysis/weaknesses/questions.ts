@@ -1,66 +1,35 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
+import { formatDuration, pluralize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Finding, Question, Weakness } from '../../../contract/system/weakness.ts'
 import { describeGuess } from '../../format/assumptions.ts'
 import { type Guess, listUnstatedAttempts } from '../../format/guesses.ts'
-import { inferStores } from '../../format/kinds.ts'
+import { inferStores, isProxy } from '../../format/kinds.ts'
 import { serviceName } from '../../mechanisms/names.ts'
 import { edgesTo, isCall, tidy } from '../../mechanisms/remedy.ts'
-import { operationLatency } from '../../model/expected.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
 import { listWorkloads, ratesOf } from '../../model/run-length.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { ask, describePerReplica, MAX_NAMED, MAX_WORKERS, select, type Unknowns } from './asking.ts'
+import { askLoad, findApplication } from './capacity.ts'
 import { describeOutcome, locateFault } from './headline.ts'
 import { countStatedWorkers, findGuess, findUsefulTimeout, listSources, mayRetry } from './limits.ts'
 
 const MAX_QUESTIONS = 5
-/** Limits on the questions of one kind, and on the calls or guesses that one question names. */
 const MAX_OF_KIND = 2
-const MAX_NAMED = 3
-/** A service with more workers is seldom limited by them. */
-const MAX_WORKERS = 200
 
-/** What the questions are derived from. */
-export interface Unknowns {
-  readonly plan: Plan
-  /** The plan with the most favourable plausible values of the guesses. */
-  readonly relaxed: Plan
-  readonly guesses: readonly Guess[]
+/** The unknowns of a system, with what a search found. */
+interface Doubts extends Unknowns {
   readonly guessesBehind: (finding: Finding) => readonly Guess[]
   /** Those that are no risk, worst first. */
   readonly weaknesses: readonly Weakness<Finding>[]
+  readonly risks: readonly Weakness<Finding>[]
 }
 
-const ask = (kind: Question['kind'], text: string, guesses: readonly Guess[]): Question => ({
-  kind,
-  text,
-  settings: guesses.map(({ id, key, text: guess }) => ({ key, label: id, guess })),
-})
-
-const select = ({ guesses }: Unknowns, keys: readonly string[]): readonly Guess[] =>
-  [...new Set(keys)].flatMap((key) => findGuess(guesses, key) ?? [])
-
-const listAssumed = ({ weaknesses }: Unknowns, kind: string): readonly Weakness<Finding>[] =>
+const listAssumed = ({ weaknesses }: Doubts, kind: string): readonly Weakness<Finding>[] =>
   weaknesses.filter((weakness) => weakness.kind === kind && weakness.isAssumed)
 
-const rateOf = (plan: Plan, { operations }: ServicePlan): number =>
-  operations.reduce((sum, operation) => sum + ratesOf(plan).operations[operation]!, 0)
-
 const isUsed = (plan: Plan, { fromOperation }: EdgePlan): boolean => ratesOf(plan).operations[fromOperation]! > 0
-
-const isProxy = (plan: Plan, { index }: ServicePlan): boolean => plan.operations[index]!.totalWeight > 0
-
-/** Relates the workers of all replicas to the setting, which is per replica. */
-const describePerReplica = ({ workers }: ServicePlan, total: number): string =>
-  total > workers ? ` (${workers} per replica)` : ''
-
-/** The mean number of workers that the normal load needs, by Little's law. */
-const countBusyWorkers = (plan: Plan, { operations }: ServicePlan): number =>
-  operations.reduce(
-    (sum, index) => sum + (ratesOf(plan).operations[index]! * operationLatency(plan, index).usual) / 1000,
-    0,
-  )
 
 /** Names work that passes through a caller. Harm to other work may be due to guessed limits that they share. */
 function nameStalled(plan: Plan, { from }: EdgePlan, { mostHarmed }: Finding): string {
@@ -70,7 +39,7 @@ function nameStalled(plan: Plan, { from }: EdgePlan, { mostHarmed }: Finding): s
 }
 
 /** Asks about the callers whose hung calls did most harm. Those with stated workers come first. */
-function askTimeouts(unknowns: Unknowns): readonly Question[] {
+function askTimeouts(unknowns: Doubts): readonly Question[] {
   const { guesses, plan } = unknowns
   const hangs = listAssumed(unknowns, 'no-timeout')
     .flatMap(({ findings }) => findings)
@@ -104,78 +73,43 @@ function askTimeouts(unknowns: Unknowns): readonly Question[] {
     })
 }
 
-/** Lists the guesses that decide a service's load: the rates that reach it, and the time that a request holds a worker. */
-function findLoadGuesses(unknowns: Unknowns, { edges, index, name, operations }: ServicePlan) {
-  const { plan } = unknowns
-  const called = edges.map((edge) => plan.edges[edge]!.operation)
-  const keys = [name, ...[...operations, ...called].map((operation) => plan.operations[operation]!.key)]
-  return {
-    rates: select(
-      unknowns,
-      listSources(plan, index).map((key) => `${key}.rate`),
-    ).slice(0, MAX_NAMED),
-    times: select(
-      unknowns,
-      keys.map((key) => `${key}.serviceTime`),
-    ).slice(0, MAX_NAMED),
-  }
-}
-
-/** Asks whether the load exceeds stated workers. The threshold follows from Little's law. */
-function askLoad(unknowns: Unknowns, service: ServicePlan, workers: number): Question | undefined {
-  const { plan } = unknowns
-  const { rates, times } = findLoadGuesses(unknowns, service)
-  const isOverloadKnown = countBusyWorkers(unknowns.relaxed, service) > workers
-  if (rates.length + times.length === 0 || isOverloadKnown) return undefined
-  const name = plainTitle(service)
-  const latency = Math.max(...service.operations.map((operation) => operationLatency(plan, operation).usual))
-  const calls = service.edges.length > 0 ? ', including its calls' : ''
-  const question =
-    times.length === 0
-      ? `Does ${name} get more than ${formatNumber(tidy((1000 * workers) / latency))} requests/s at peak?`
-      : rates.length === 0
-        ? `Does a request to ${name} take more than ${formatDuration(tidy((1000 * workers) / rateOf(plan, service)))}${calls}?`
-        : `Does the peak rate of ${name}, times the seconds that a request takes, exceed ${workers}?`
-  const wait = Math.max(...edgesTo(plan, service).map(({ timeout }) => timeout))
-  const waiting = Number.isFinite(wait) ? `, and callers wait for up to ${formatDuration(wait)}` : ''
-  const busy =
-    workers > 1 ? `all its ${workers} workers${describePerReplica(service, workers)} are` : 'its only worker is'
-  return ask('capacity', `${question} If so, ${busy} busy${waiting}.`, [...rates, ...times])
-}
-
-function askLoads(unknowns: Unknowns): readonly Question[] {
+/** Asks about the services with the fewest stated workers, apart from the application. */
+function askLoads(unknowns: Doubts, application: ServicePlan | undefined): readonly Question[] {
   const { guesses, plan } = unknowns
+  const workersOf = (service: ServicePlan): number => countStatedWorkers(service, guesses) ?? Infinity
   return plan.services
-    .map((service) => ({ service, workers: countStatedWorkers(service, guesses) ?? Infinity }))
-    .filter(({ service, workers }) => workers <= MAX_WORKERS && rateOf(plan, service) > 0)
-    .toSorted((a, b) => a.workers - b.workers)
-    .flatMap(({ service, workers }) => askLoad(unknowns, service, workers) ?? [])
-    .slice(0, MAX_OF_KIND)
+    .filter((service) => service !== application && workersOf(service) <= MAX_WORKERS)
+    .toSorted((a, b) => workersOf(a) - workersOf(b))
+    .flatMap((service) => askLoad(unknowns, service) ?? [])
 }
 
-/** Asks about a service behind the proxies whose workers are unknown. One that makes calls comes before a static site. */
-function askCapacity(unknowns: Unknowns): readonly Question[] {
-  const { plan } = unknowns
-  const reached = new Set(plan.edges.filter((edge) => !isCall(edge)).map(({ to }) => plan.services[to]!))
-  for (const service of reached)
-    if (isProxy(plan, service)) for (const edge of service.edges) reached.add(plan.services[plan.edges[edge]!.to]!)
-  const [service] = [...reached]
-    .toSorted((a, b) => b.edges.length - a.edges.length)
-    .concat(plan.queues.map(({ consumer }) => plan.services[consumer]!))
-    .filter((own) => !isProxy(plan, own) && findGuess(unknowns.guesses, `${own.name}.workers`))
-  if (!service) return []
-  const { rates, times } = findLoadGuesses(unknowns, service)
-  const more = [...(times[0] ? ['how long does one take'] : []), ...(rates[0] ? ['what is the peak rate'] : [])]
-  const question = formatList([`How many requests can ${plainTitle(service)} handle at once`, ...more])
-  const settings = [...select(unknowns, [`${service.name}.workers`]), ...times.slice(0, 1), ...rates]
-  return [ask('capacity', `${question}? That decides its headroom.`, settings)]
+/** Names each mechanism that made a fault worse only with the guessed values, so that it cannot vanish from the review. */
+const askAmplifiers = (unknowns: Doubts): readonly Question[] =>
+  unknowns.weaknesses
+    .filter(({ assumptions, shownBy }) => shownBy === 'amplifier' && assumptions.length > 0)
+    .map(({ assumptions, findings: [worst], title }) => {
+      const clauses = assumptions.slice(0, MAX_NAMED)
+      const guesses = unknowns.guessesBehind(worst!).filter((guess) => clauses.includes(describeGuess(guess)))
+      return ask('guess', `${title}. Is it true ${formatList(clauses.map((clause) => `that ${clause}`))}?`, guesses)
+    })
+
+/** A guessed service time does not say how far a stated timeout can be shortened. */
+function askSlowest({ guesses, plan, risks }: Doubts): readonly Question[] {
+  const [worst] = risks.find(({ kind }) => kind === 'long-timeout')?.findings ?? []
+  const edge = worst && locateFault(plan, worst.fault).edge!
+  if (!edge || !findGuess(guesses, `${plan.operations[edge.operation]!.key}.serviceTime`)) return []
+  const text =
+    `How long does the slowest legitimate request from ${serviceName(plan, edge.from)} to ${serviceName(plan, edge.to)} take? ` +
+    `A timeout shorter than the current ${formatDuration(edge.timeout)} must still exceed that.`
+  return [ask('timeout', text, [])]
 }
 
 /** Asks about the guesses without which a simulated weakness disappeared, unless other questions cover them. */
-function askDecisive(unknowns: Unknowns, asked: readonly Question[]): readonly Question[] {
+function askDecisive(unknowns: Doubts, asked: readonly Question[]): readonly Question[] {
   const isAsked = (key: string): boolean => asked.some(({ settings }) => settings.some((own) => own.key === key))
   return unknowns.weaknesses
-    .filter(({ section }) => section === 'risk')
+    .filter(({ section, shownBy }) => section === 'risk' && shownBy !== 'amplifier')
+    .filter(({ findings }) => findings.length > 0)
     .flatMap(({ findings: [worst] }) => {
       const behind = unknowns.guessesBehind(worst!).filter(({ name }) => name !== 'queue')
       const open = behind.slice(0, MAX_NAMED)
@@ -187,7 +121,7 @@ function askDecisive(unknowns: Unknowns, asked: readonly Question[]): readonly Q
 }
 
 /** A lone cache needs no replica if requests can do without it. */
-function askCaches(unknowns: Unknowns): readonly Question[] {
+function askCaches(unknowns: Doubts): readonly Question[] {
   const { plan, weaknesses } = unknowns
   const stores = inferStores(plan.spec)
   const single = weaknesses.flatMap(({ kind, parts }) => (kind === 'single-store' ? parts : []))
@@ -215,7 +149,7 @@ function askCaches(unknowns: Unknowns): readonly Question[] {
     .slice(0, 1)
 }
 
-function askReplicas(unknowns: Unknowns): readonly Question[] {
+function askReplicas(unknowns: Doubts): readonly Question[] {
   const { plan } = unknowns
   const open = listAssumed(unknowns, 'single-replica')
     .flatMap(({ findings }) => findings.map(({ fault }) => plan.services[locateFault(plan, fault).operation!.service]!))
@@ -238,13 +172,13 @@ function askReplicas(unknowns: Unknowns): readonly Question[] {
 }
 
 /** Asks about the retries of one caller of the services whose errors did most harm. An application comes before a proxy. */
-function askRetries(unknowns: Unknowns): readonly Question[] {
+function askRetries(unknowns: Doubts): readonly Question[] {
   const { plan } = unknowns
   const open = listAssumed(unknowns, 'no-retry')
     .flatMap(({ findings }) => findings)
     .flatMap(({ fault }) => edgesTo(plan, plan.services[locateFault(plan, fault).operation!.service]!))
     .filter((edge) => isCall(edge) && isUsed(plan, edge) && mayRetry(plan, edge))
-  const first = open.find(({ from }) => !isProxy(plan, plan.services[from]!)) ?? open[0]
+  const first = open.find(({ from }) => !isProxy(plan.services[from]!.spec)) ?? open[0]
   if (!first) return []
   const edges = [...new Set(open)].filter(({ from }) => from === first.from).slice(0, MAX_NAMED)
   const callees = [...new Set(edges.map(({ to }) => serviceName(plan, to)))]
@@ -261,16 +195,17 @@ function askRetries(unknowns: Unknowns): readonly Question[] {
   ]
 }
 
-/** Lists the few unknowns that would decide a risk, the most specific first. */
-export function listQuestions(unknowns: Unknowns): readonly Question[] {
-  const loads = askLoads(unknowns)
-  const first = [...loads, ...askTimeouts(unknowns)]
+/** Lists the few unknowns that would decide a risk, the most specific first. They follow `lead`, about the application. */
+export function listQuestions(unknowns: Doubts, lead: Question | undefined): readonly Question[] {
+  const application = findApplication(unknowns.plan)
+  const own = (application && askLoad(unknowns, application)) ?? []
+  const loads = askLoads(unknowns, application).slice(0, MAX_OF_KIND - Number(lead !== undefined))
+  const first = [...askAmplifiers(unknowns), ...askSlowest(unknowns), ...loads, ...askTimeouts(unknowns)]
   return [
     ...first,
-    ...askDecisive(unknowns, first),
+    ...askDecisive(unknowns, first.concat(own)),
     ...askCaches(unknowns),
-    ...(loads.length > 0 ? [] : askCapacity(unknowns)),
     ...askReplicas(unknowns),
     ...askRetries(unknowns),
-  ].slice(0, MAX_QUESTIONS)
+  ].slice(0, MAX_QUESTIONS - Number(lead !== undefined))
 }

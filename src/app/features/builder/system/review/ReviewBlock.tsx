@@ -1,6 +1,6 @@
 import type { Block } from '../../../../../system/analysis/review/document.ts'
 import { PreviewGraph } from '../graph/PreviewGraph.tsx'
-import { ReviewQuestions } from './ReviewQuestions.tsx'
+import { type Answering, ReviewQuestions } from './ReviewQuestions.tsx'
 
 /** The dialog's own title is the second level. */
 const headings = { 1: 'h3', 2: 'h4', 3: 'h5' } as const
@@ -38,15 +38,8 @@ function Figures({ columns, rows }: Extract<Block, { kind: 'table' }>) {
   )
 }
 
-interface ReviewBlockProps {
-  readonly block: Block
-  /** The text of the system. */
-  readonly system: string
-  readonly onAnswer: () => void
-}
-
 /** Shows one part of a review. */
-export function ReviewBlock({ block, onAnswer, system }: ReviewBlockProps) {
+export function ReviewBlock({ block, ...answering }: Answering & { readonly block: Block }) {
   switch (block.kind) {
     case 'heading': {
       const Heading = headings[block.level]
@@ -70,11 +63,11 @@ export function ReviewBlock({ block, onAnswer, system }: ReviewBlockProps) {
         </ul>
       )
     case 'questions':
-      return <ReviewQuestions questions={block.questions} system={system} onAnswer={onAnswer} />
+      return <ReviewQuestions questions={block.questions} {...answering} />
     case 'graph':
       return (
         <div className="review-graph">
-          <PreviewGraph text={system} />
+          <PreviewGraph text={answering.system} />
         </div>
       )
     case 'table':

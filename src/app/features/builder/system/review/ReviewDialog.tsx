@@ -1,7 +1,7 @@
 import './review.css'
-import { useEffect, useMemo, useRef } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { AnyLab } from '../../../../../contract/lab.ts'
-import { type Block, composeReview } from '../../../../../system/analysis/review/document.ts'
+import { type Block, composeProvisional, composeReview } from '../../../../../system/analysis/review/document.ts'
 import { writeMarkdown } from '../../../../../system/analysis/review/markdown.ts'
 import { type ReviewProgress, reviewSystem } from '../../../../../system/analysis/review/review.ts'
 import { createSearchStore } from '../../../../state/jobs/search-job.ts'
@@ -13,6 +13,7 @@ import { Dialog } from '../../../../ui/Dialog.tsx'
 import { LoadError } from '../../../../ui/LoadError.tsx'
 import { CopyButton } from '../../../play/sweep/SweepProgress.tsx'
 import { findFinishedRuns } from '../../weak-points/store.ts'
+import type { Entered } from '../journey/entries.ts'
 import { useSystemText } from '../system-text.ts'
 import { ReviewBlock } from './ReviewBlock.tsx'
 
@@ -25,6 +26,13 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
   const current = useMemo(() => JSON.stringify(scenario), [scenario])
   const { failure, progress, request, result, subject } = useReview()
   const blocks = subject === current ? result : undefined
+  const provisional = subject === current && failure === undefined ? progress?.provisional : undefined
+  const shown = useMemo(() => blocks ?? (provisional && composeProvisional(provisional)), [blocks, provisional])
+  const [entered, setEntered] = useState<Entered>(new Map())
+  function onAnswer(): void {
+    setEntered(new Map())
+    status.current?.focus()
+  }
   const status = useRef<HTMLParagraphElement>(null)
   function start(): () => void {
     pause()
@@ -67,9 +75,9 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
       </div>
       {failure !== undefined && <LoadError what="The review" failure={failure} onRetry={start} />}
       <article className="review">
-        {blocks?.map((block, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the blocks of a review never move
-          <ReviewBlock key={index} block={block} system={text} onAnswer={() => status.current?.focus()} />
+        {shown?.map((block, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a review only gains and replaces blocks
+          <ReviewBlock key={index} block={block} system={text} entered={entered} onEnter={setEntered} onAnswer={onAnswer} />
         ))}
       </article>
     </Dialog>

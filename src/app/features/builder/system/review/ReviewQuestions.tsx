@@ -4,8 +4,10 @@ import { describeGuessedValue, settleGuesses } from '../../../../../system/forma
 import type { Entered } from '../journey/entries.ts'
 import { editSystem } from '../run-system.ts'
 
-interface ReviewQuestionsProps {
-  readonly questions: readonly Question[]
+/** What all lists of questions in a review share, so that the button of either applies every answer. */
+export interface Answering {
+  readonly entered: Entered
+  readonly onEnter: (entered: Entered) => void
   /** The text of the system. */
   readonly system: string
   /** Called before the answers replace this form, so that the focus can move. */
@@ -13,8 +15,7 @@ interface ReviewQuestionsProps {
 }
 
 /** Lists a review's questions with a field for each guess. Answering edits the system, which repeats the review. */
-export function ReviewQuestions({ onAnswer, questions, system }: ReviewQuestionsProps) {
-  const [entered, setEntered] = useState<Entered>(new Map())
+export function ReviewQuestions({ entered, onAnswer, onEnter, questions, system }: Answering & { readonly questions: readonly Question[] }) {
   const [failure, setFailure] = useState<{ readonly failed: string; readonly id?: string }>()
   const answers = new Map([...entered].filter(([, value]) => value.trim() !== ''))
   function apply(event: FormEvent): void {
@@ -44,7 +45,7 @@ export function ReviewQuestions({ onAnswer, questions, system }: ReviewQuestions
                   spellCheck={false}
                   placeholder={`Guess: ${describeGuessedValue(key, guess)}`}
                   value={entered.get(label) ?? ''}
-                  onChange={({ target }) => setEntered(new Map(entered).set(label, target.value))}
+                  onChange={({ target }) => onEnter(new Map(entered).set(label, target.value))}
                 />
               </label>
             ))}
@@ -54,8 +55,7 @@ export function ReviewQuestions({ onAnswer, questions, system }: ReviewQuestions
       {questions.some(({ settings }) => settings.length > 0) && (
         <>
           <p className="note">
-            Answer what you know: a number, a time such as 2s, 0 for no timeout, or true or false. Empty fields stay
-            guesses.
+            Answer what you know: {questions.every(({ kind }) => kind === 'capacity') ? 'a number, or a time such as 200ms' : 'a number, a time such as 2s, 0 for no timeout, or true or false'}. Empty fields stay guesses.
           </p>
           <p role="alert" className="failed-text">
             {failure?.failed}
