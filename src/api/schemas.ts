@@ -143,7 +143,14 @@ export const optionSchemas = {
     }),
   ),
   reviewSystem: fields(
-    optional({ set: settings, seed, site: text, onWarning: callback<string>(), onProvisional: callback<string>(), ...executionOptions }),
+    optional({
+      set: settings,
+      seed,
+      site: text,
+      onWarning: callback<string>(),
+      onProvisional: callback<string>(),
+      ...executionOptions,
+    }),
   ),
   importSystem: fields(
     optional({ system: text, samplingRate: number, keepPaths: v.boolean('true or false'), omit: list(text) }),

@@ -18,7 +18,12 @@ function listFindings({ found }: ProvisionalReview): readonly string[] {
 }
 
 /** Runs `--review`. Throws `UsageError` unless the scenario is a system. */
-export async function reportReview(request: RunRequest, args: CliArguments, execution: Execution, onFinding?: FindingListener): Promise<CliReport> {
+export async function reportReview(
+  request: RunRequest,
+  args: CliArguments,
+  execution: Execution,
+  onFinding?: FindingListener,
+): Promise<CliReport> {
   const { id } = request.lab
   if (!isSystem(request.lab)) throw new UsageError(`--review needs a system, not the lab ${id}: use --system file.`)
   const announced = new Set<string>()

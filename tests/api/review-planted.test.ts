@@ -16,7 +16,12 @@ const listFindings = (text: string): readonly string[] => [
 ]
 
 const probe = (more: string): string => `{ period: 30s, timeout: 1s, failureThreshold: 3, ${more} }`
-const shop = ({ probes = 'separatePort: true', call = 'timeout: 2s', rate = 2, clients = '' }): string => `platform: kubernetes
+const shop = ({
+  probes = 'separatePort: true',
+  call = 'timeout: 2s',
+  rate = 2,
+  clients = '',
+}): string => `platform: kubernetes
 traffic: { to: shop, rate: ${rate}, ${clients} }
 services:
   shop:
@@ -56,9 +61,9 @@ test('a review starts with the three numbers of the application behind a proxy, 
   await expect(reviewSystem({ system }, { jobs: 1, signal: stop.signal, onProvisional })).rejects.toBeDefined()
   expect(section(stop.signal.reason as string, 'Capacity')).toContain(`- Workers of app: 1 (guess)
 - Request time: 10 ms (guess)
-- Peak rate: 25/s (guess)
+- Peak rate: 20/s (guess)
 
-Rate × time gives the busy workers: 0.25 of 1.
+Rate × time gives the busy workers: 0.2 of 1.
 
 - How many requests can app handle at once, how long does one take and what is the peak rate? Gunicorn’s default is 1. Look in gunicorn.conf.py. (\`app.workers\`, \`app.serviceTime\`, \`traffic.rate\`)`)
 })

@@ -18,7 +18,10 @@ const sim = (...argv: readonly string[]) => runSimCommand([...argv, '--jobs=1'],
 
 const progress: Progress[] = []
 const drafts: string[] = []
-const review = await reviewSystem({ system }, { site, jobs: 1, onProgress: (step) => progress.push(step), onProvisional: (text) => drafts.push(text) })
+const review = await reviewSystem(
+  { system },
+  { site, jobs: 1, onProgress: (step) => progress.push(step), onProvisional: (text) => drafts.push(text) },
+)
 const link = await toLink({ system })
 
 test('each entry of risks has a judged fix, and links that reproduce its figures and open during the harm', async () => {
@@ -65,8 +68,14 @@ test('progress only advances, and ends at its total', () => {
 })
 
 test('the capacity is shown first, then the provisional risks, and then each fix', () => {
-  const stages = drafts.map((text) => ['## Capacity', '**Provisional.**', '**Tested fix'].map((part) => text.includes(part)))
-  expect(stages).toEqual([[true, false, false], [true, true, false], [true, false, true]])
+  const stages = drafts.map((text) =>
+    ['## Capacity', '**Provisional.**', '**Tested fix'].map((part) => text.includes(part)),
+  )
+  expect(stages).toEqual([
+    [true, false, false],
+    [true, true, false],
+    [true, false, true],
+  ])
 })
 
 test('the command prints what the API returns, and announces each risk before its fix', async () => {

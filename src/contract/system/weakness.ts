@@ -98,5 +98,8 @@ export interface WeaknessRules {
   /** Returns the plausible values of the guesses under which a weakness, or else the normal load, does least harm. */
   readonly relax: (weakness?: Weakness<Finding>) => ParamValues
   /** Lists the few questions that would turn `weaknesses` into risks, or that the fix of a risk needs. */
-  readonly listQuestions: (weaknesses: readonly Weakness<Finding>[], risks: readonly Weakness<Finding>[]) => readonly Question[]
+  readonly listQuestions: (
+    weaknesses: readonly Weakness<Finding>[],
+    risks: readonly Weakness<Finding>[],
+  ) => readonly Question[]
 }

@@ -50,7 +50,9 @@ const listTryFiles = ({ set }: NginxBlock): readonly string[] =>
   (set.get('try_files') ?? []).map((line) => line.split(' ').at(-1)!)
 
 const listRewrites = ({ set }: NginxBlock): readonly string[] =>
-  (set.get('rewrite') ?? []).flatMap((line) => (/ (?:break|redirect|permanent)$/.test(line) ? [] : (line.split(' ')[1] ?? [])))
+  (set.get('rewrite') ?? []).flatMap((line) =>
+    / (?:break|redirect|permanent)$/.test(line) ? [] : (line.split(' ')[1] ?? []),
+  )
 
 /** Applies NGINX's rules for selecting a location. `passes` says whether a block sends its requests to a backend. */
 export class NginxLocations {
@@ -62,7 +64,8 @@ export class NginxLocations {
   constructor(blocks: readonly NginxBlock[], passes: (block: NginxBlock) => boolean) {
     this.#locations = blocks.flatMap((block) => toLocation(block) ?? []).slice(0, MAX_LOCATIONS)
     this.#passes = passes
-    const isHidden = ({ block, path }: Location): boolean => path.startsWith('@') || !!findDirectiveOwner(block, 'internal')
+    const isHidden = ({ block, path }: Location): boolean =>
+      path.startsWith('@') || !!findDirectiveOwner(block, 'internal')
     const servers = blocks.filter(({ name }) => name === 'server').slice(0, MAX_LOCATIONS)
     const open = this.#locations.filter((own) => !isHidden(own))
     const reachable = new Set([...servers, ...open.map(({ block }) => block)])
@@ -108,7 +111,11 @@ export class NginxLocations {
   #follow(start: NginxBlock): NginxBlock {
     let block = start
     for (let redirects = 0; redirects < MAX_REDIRECTS && !this.#passes(block); redirects += 1) {
-      const [target] = [...listTryFiles(block), ...listRewrites(block).slice(-1), ...listErrorPages(block, /^4(?:04|18)$/)]
+      const [target] = [
+        ...listTryFiles(block),
+        ...listRewrites(block).slice(-1),
+        ...listErrorPages(block, /^4(?:04|18)$/),
+      ]
       block = (target === undefined ? undefined : this.match(block, target)) ?? block
     }
     return block

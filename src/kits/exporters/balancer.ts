@@ -30,6 +30,8 @@ const supported: Readonly<Record<'envoy' | 'nginx', readonly Balancer[]>> = {
 export function describeSubstitute(balancer: Balancer, proxy: 'envoy' | 'nginx'): string | undefined {
   if (supported[proxy].includes(balancer)) return undefined
   const substitute =
-    proxy === 'envoy' ? 'LEAST_REQUEST, which may draw the same replica twice' : 'the less busy of two different replicas'
+    proxy === 'envoy'
+      ? 'LEAST_REQUEST, which may draw the same replica twice'
+      : 'the less busy of two different replicas'
   return `The ${balancer} balancer is exported as ${substitute}.`
 }

@@ -282,7 +282,9 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external' | 'unusedLimits' | 'workersNote'>>
+} satisfies SectionOf<
+  Omit<ServiceSpec, 'name' | 'label' | 'kind' | 'hostPort' | 'external' | 'unusedLimits' | 'workersNote'>
+>
 
 export const faultSection: Section = {
   label: 'Fault',

@@ -35,7 +35,8 @@ interface Workers {
 
 const LIMIT_VARIABLE =
   /(?:WORKERS?|THREADS|CONCURRENCY|PROCESSES|MAX_CHILDREN|TIMEOUT|POOL(?:_SIZE)?)(?:_(?:MS|SEC|SECONDS|COUNT|AMOUNT|MAX))?$/
-const LIMIT_FLAG = /^--[\w.-]{0,40}(?:workers|threads|concurrency|processes|timeout|backlog|harakiri|connections)(?==|$)/
+const LIMIT_FLAG =
+  /^--[\w.-]{0,40}(?:workers|threads|concurrency|processes|timeout|backlog|harakiri|connections)(?==|$)/
 const MAX_QUOTED_LIMITS = 6
 /** A plain path, which a note may quote. */
 const FILE_NAME = /^[\w./:-]{1,45}$/
@@ -70,8 +71,11 @@ const findFile = (invocation: Invocation): string | undefined =>
 /** Multiplies a server's factors. The product is a fact only if nothing that the import cannot read may change it. */
 function countWorkers(invocation: Invocation): Workers {
   const { server, words } = invocation
-  if (isSet(invocation, server.serial)) return { count: 1, isStated: true, read: [readOption(invocation, server.serial)!] }
-  const readings = server.factors.map((factor) => readOption(invocation, factor.override) ?? readOption(invocation, factor))
+  if (isSet(invocation, server.serial))
+    return { count: 1, isStated: true, read: [readOption(invocation, server.serial)!] }
+  const readings = server.factors.map(
+    (factor) => readOption(invocation, factor.override) ?? readOption(invocation, factor),
+  )
   const counts = readings.map((reading) => reading && toCount(reading))
   const read = readings.filter((reading, index): reading is Reading => counts[index] !== undefined)
   const mode = [server.async, server.serial].map((option) => readOption(invocation, option))
@@ -99,7 +103,11 @@ function invoke(server: Server, { variables }: SimpleCommand, own: readonly stri
  * Finds where a container starts its server, which a script may do in several branches. Containers often share an
  * environment, so variables alone identify only a server for the container's kind of `work`.
  */
-function findInvocations(commands: readonly SimpleCommand[], last: SimpleCommand, work: Work | undefined): readonly Invocation[] {
+function findInvocations(
+  commands: readonly SimpleCommand[],
+  last: SimpleCommand,
+  work: Work | undefined,
+): readonly Invocation[] {
   const started = (server: Server, command: SimpleCommand): readonly Invocation[] => {
     const own = server.findArguments(command.words)
     return own ? [invoke(server, command, own)] : []
@@ -119,7 +127,9 @@ function findLimits(command: SimpleCommand): readonly Reading[] {
   const flags = new Set(command.words.flatMap((word) => LIMIT_FLAG.exec(word)?.[0] ?? []))
   return [
     ...[...flags].map((flag) => readOption(command, { flags: [flag] })!),
-    ...[...command.variables].flatMap(([source, text]) => (LIMIT_VARIABLE.test(source.slice(-100)) ? { source, text } : [])),
+    ...[...command.variables].flatMap(([source, text]) =>
+      LIMIT_VARIABLE.test(source.slice(-100)) ? { source, text } : [],
+    ),
   ].flatMap(({ source, text }) => {
     const value = /^\d[\d.]*[a-z]{0,3}/.exec(text)?.[0]
     return value ? { source, text: value } : []
@@ -187,7 +197,9 @@ export function readWorkers(
     )
     return { workers: count, ...omitted }
   }
-  const note = isAgreed ? explainGuess(main, counted, script) : 'Its command can start servers with different numbers of workers.'
+  const note = isAgreed
+    ? explainGuess(main, counted, script)
+    : 'Its command can start servers with different numbers of workers.'
   notify(`“workers” is guessed. ${note}`)
   return { ...omitted, guessedWorkers: { count, note } }
 }

@@ -24,7 +24,9 @@ export function listUnresolved(
   if (holdsData(role) || role === 'load') return []
   const isDisabled = findDisabled(configuration)
   return configuration
-    .filter(({ key, text }) => isAddressKey(key) && !isSupportSetting(key) && !isDisabled(key) && !NOT_REMOTE.test(text))
+    .filter(
+      ({ key, text }) => isAddressKey(key) && !isSupportSetting(key) && !isDisabled(key) && !NOT_REMOTE.test(text),
+    )
     .filter(({ key, text }) => !findHosts(key, text).some(isKnown))
     .map(({ key }) => key)
 }

@@ -212,7 +212,8 @@ class ClusterReader {
       }
     }
     const work = workOf(isBackground(name, commandLineOf(configuration)), takesJobs(name, commandLineOf(configuration)))
-    const { guessedWorkers, ...server } = role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : {}
+    const { guessedWorkers, ...server } =
+      role === 'application' ? readWorkers(configuration, work, (notice) => notices.push(notice)) : {}
     for (const notice of noticeTexts(notices)) this.#notices.add(name, notice)
     const original = getObjectName(object)
     return {

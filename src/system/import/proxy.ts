@@ -143,6 +143,8 @@ export function applyProxyConfiguration(
   })
   const stated = [...checks, ...backends]
   const down = locations.flatMap((location) => location.down.flatMap(resolve))
-  const settled = new Set([...stated.flatMap(({ shares }) => shares), ...down, ...hidden.flatMap(sharesOf)].map(({ to }) => to))
+  const settled = new Set(
+    [...stated.flatMap(({ shares }) => shares), ...down, ...hidden.flatMap(sharesOf)].map(({ to }) => to),
+  )
   return [...stated, ...suggested.filter(({ shares }) => !shares.every(({ to }) => settled.has(to)))]
 }

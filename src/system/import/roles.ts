@@ -143,7 +143,9 @@ const SWITCHES: readonly (readonly [key: RegExp, offValue: RegExp])[] = [
 ]
 
 /** Returns a test for the settings of features that are turned off, as `SEARCH_URL` is by `SEARCH_ENABLED=false`. */
-export function findDisabled(configuration: readonly { readonly key: string; readonly text: string }[]): (key: string) => boolean {
+export function findDisabled(
+  configuration: readonly { readonly key: string; readonly text: string }[],
+): (key: string) => boolean {
   const prefixes = configuration.flatMap(({ key, text }) =>
     SWITCHES.flatMap(([pattern, offValue]) => {
       const match = offValue.test(text) && pattern.exec(key.slice(0, 200))

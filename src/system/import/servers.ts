@@ -63,7 +63,8 @@ const either =
     finders.map((find) => find(words)).find(Boolean)
 
 /** Spring Boot takes a property as an argument or as a system property. */
-const properties = (...names: readonly string[]): readonly string[] => names.flatMap((name) => [`--${name}`, `-D${name}`])
+const properties = (...names: readonly string[]): readonly string[] =>
+  names.flatMap((name) => [`--${name}`, `-D${name}`])
 
 export const servers: readonly Server[] = [
   {
@@ -71,7 +72,11 @@ export const servers: readonly Server[] = [
     findArguments: program(/^gunicorn$/),
     marker: /^\w*GUNICORN_/,
     factors: [
-      { flags: ['--workers', '-w'], variable: /GUNICORN_(?:NUM_)?(?:WORKERS|PROCESSES)$|^WEB_CONCURRENCY$/, default: 1 },
+      {
+        flags: ['--workers', '-w'],
+        variable: /GUNICORN_(?:NUM_)?(?:WORKERS|PROCESSES)$|^WEB_CONCURRENCY$/,
+        default: 1,
+      },
       { flags: ['--threads'], variable: /GUNICORN_(?:NUM_)?THREADS$/, default: 1 },
     ],
     moreArguments: /^GUNICORN_CMD_ARGS$/,
@@ -91,7 +96,11 @@ export const servers: readonly Server[] = [
     usualFile: 'uwsgi.ini',
     async: { flags: ['--gevent', '--async', '--asyncio'], variable: /^UWSGI_GEVENT$/, value: /./ },
   },
-  { name: 'Waitress', findArguments: program(/^waitress(?:-serve)?$/), factors: [{ flags: ['--threads'], default: 4 }] },
+  {
+    name: 'Waitress',
+    findArguments: program(/^waitress(?:-serve)?$/),
+    factors: [{ flags: ['--threads'], default: 4 }],
+  },
   { name: 'The ASGI server', findArguments: program(/^(?:uvicorn|hypercorn|daphne)$/), factors: [] },
   {
     name: 'Celery',
@@ -142,7 +151,8 @@ export const servers: readonly Server[] = [
   {
     name: 'Tomcat',
     // Its options name it, so they cannot belong to another program.
-    findArguments: (words) => (words.some((word) => /^-[-D](?:server\.tomcat|spring\.threads)\./.test(word)) ? words : undefined),
+    findArguments: (words) =>
+      words.some((word) => /^-[-D](?:server\.tomcat|spring\.threads)\./.test(word)) ? words : undefined,
     marker: /^SERVER_TOMCAT_|-Dserver\.tomcat\./,
     factors: [
       {
@@ -153,7 +163,11 @@ export const servers: readonly Server[] = [
     ],
     moreArguments: /^(?:JAVA(?:_TOOL)?_OPT(?:ION)?S|JDK_JAVA_OPTIONS|CATALINA_OPTS)$/,
     usualFile: 'application.properties or application.yml',
-    async: { flags: properties('spring.threads.virtual.enabled'), variable: /THREADS_VIRTUAL_ENABLED$/, value: /^true$/i },
+    async: {
+      flags: properties('spring.threads.virtual.enabled'),
+      variable: /THREADS_VIRTUAL_ENABLED$/,
+      value: /^true$/i,
+    },
   },
   {
     name: 'PHP-FPM',

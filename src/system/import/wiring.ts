@@ -14,7 +14,15 @@ import type { Environment } from './environment.ts'
 import { describeUnresolved, listUnresolved, suggestDependencies } from './evidence.ts'
 import type { ImportedGraph, ImportedTraffic } from './graph.ts'
 import { applyProxyConfiguration } from './proxy.ts'
-import { DISABLED_SETTING_NOTICE, findDisabled, holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE, takesJobs, type WorkloadRole } from './roles.ts'
+import {
+  DISABLED_SETTING_NOTICE,
+  findDisabled,
+  holdsData,
+  isSupportSetting,
+  SUPPORT_SETTING_NOTICE,
+  takesJobs,
+  type WorkloadRole,
+} from './roles.ts'
 import type { Backend, Route, Rule } from './routes.ts'
 import { listNames } from './topology.ts'
 
@@ -215,7 +223,8 @@ export class Wiring {
       const selected = this.#resolve(mention)
       if (selected.some((member) => member.name === name)) return []
       if (isSupportSetting(mention.key) || isDisabled(mention.key)) {
-        if (selected[0]) this.#notices.add(name, isDisabled(mention.key) ? DISABLED_SETTING_NOTICE : SUPPORT_SETTING_NOTICE)
+        if (selected[0])
+          this.#notices.add(name, isDisabled(mention.key) ? DISABLED_SETTING_NOTICE : SUPPORT_SETTING_NOTICE)
         return []
       }
       const rule = this.#findRule(mention)

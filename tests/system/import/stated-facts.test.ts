@@ -155,7 +155,12 @@ server {
   location = /copy { internal; proxy_pass http://shadow; }
   location ~ ^/check$ { internal; proxy_pass http://gate; }
 }`
-    const { report, service, text, traffic } = await importProxy({ 'site.conf': conf }, ['app', 'sorry', 'shadow', 'gate'])
+    const { report, service, text, traffic } = await importProxy({ 'site.conf': conf }, [
+      'app',
+      'sorry',
+      'shadow',
+      'gate',
+    ])
     expect(traffic).toEqual(['edge'])
     expect(service('edge').calls.map(({ timeout, to, weight }) => [to, weight, timeout])).toEqual([
       ['gate', undefined, 60_000],
@@ -304,16 +309,32 @@ describe('the workers of a server', () => {
   })
 
   test.each([
-    ['command: "sh -c \'pg_isready -h db -p 5432 && uwsgi --ini app.ini\'"', 1, 'uWSGI’s default is 1. Look in app.ini.'],
-    ['entrypoint: [wait-for, "db:5432", -t, "60", --], command: bin/rails server', 5, 'Puma’s default is 5. Look in config/puma.rb.'],
+    [
+      'command: "sh -c \'pg_isready -h db -p 5432 && uwsgi --ini app.ini\'"',
+      1,
+      'uWSGI’s default is 1. Look in app.ini.',
+    ],
+    [
+      'entrypoint: [wait-for, "db:5432", -t, "60", --], command: bin/rails server',
+      5,
+      'Puma’s default is 5. Look in config/puma.rb.',
+    ],
     ['command: "gunicorn shop.wsgi -b :8000"', 1, 'Gunicorn’s default is 1. Look in gunicorn.conf.py.'],
     ['command: waitress-serve shop:app', 4, 'Waitress’s default is 4.'],
     ['command: rq worker mail', 1, 'RQ’s default is 1.'],
     ['command: "sh -c \'gunicorn shop.wsgi --workers $$N --threads 4\'"', 4, 'The files give no value for --workers.'],
     ['command: [sh, -c, "gunicorn -w $$(nproc --ignore 2) shop"]', 1, 'The files give no value for -w.'],
-    ['command: [sh, -c, "N=2; if test -f big; then N=8; fi; gunicorn --workers $$N"]', 1, 'The files give no value for --workers.'],
+    [
+      'command: [sh, -c, "N=2; if test -f big; then N=8; fi; gunicorn --workers $$N"]',
+      1,
+      'The files give no value for --workers.',
+    ],
     ['command: gunicorn -w 3 -c deploy/web.py shop', 3, 'The files give only -w 3. Look in deploy/web.py.'],
-    ['command: [sh, -c, "if true; then gunicorn -w 2; else gunicorn -w 3; fi"]', 3, 'Its command can start servers with different numbers of workers.'],
+    [
+      'command: [sh, -c, "if true; then gunicorn -w 2; else gunicorn -w 3; fi"]',
+      3,
+      'Its command can start servers with different numbers of workers.',
+    ],
     ['command: [sh, -c, "echo gunicorn -w 9; ./start.sh"]', 64, 'Look in ./start.sh.'],
     ['command: "gunicorn shop:app -w 2 -k asgi"', 64, undefined],
   ])('%s guesses %i', async (settings, workers, note) => {
@@ -323,8 +344,8 @@ describe('the workers of a server', () => {
 
   test('a default lowers a guessed rate, and gives way to a known one', async () => {
     const compose = 'services:\n  app: { build: ., ports: ["80:80"], command: gunicorn shop }'
-    const fresh = await imported(importTopology(compose))
-    expect([fresh.service('app').workers, fresh.spec.traffic[0]!.rate]).toEqual([1, 25])
+    const fresh = await imported(importTopology(`${compose.replace('build', 'depends_on: [db], build')}\n  db: { image: postgres }`))
+    expect([fresh.service('app').workers, fresh.spec.traffic[0]!.rate]).toEqual([1, 12])
     const busy = 'traffic: { to: app, rate: 200 }\nservices: { app: { workers: 64, guessed: { workers: 64 } } }'
     expect((await imported(importTopology(compose, busy))).service('app').workers).toBe(8)
   })
@@ -406,7 +427,12 @@ describe('the port of a probe', () => {
   const sidecar = (port: number): string => `{ name: front, ports: [{ name: app, containerPort: ${port} }] }`
   test.each([
     ['the named port of another container', `containers: [${sidecar(8080)}, MAIN]`, '', false],
-    ['the port behind a proxy in the pod', `containers: [${sidecar(80)}, MAIN]`, 'ports: [{ containerPort: 8080 }]', false],
+    [
+      'the port behind a proxy in the pod',
+      `containers: [${sidecar(80)}, MAIN]`,
+      'ports: [{ containerPort: 8080 }]',
+      false,
+    ],
     ['a second port behind that proxy', `containers: [${sidecar(80)}, MAIN]`, 'ports: [{ containerPort: 8000 }]', true],
     [
       'a port other than that of a native sidecar',
@@ -425,7 +451,10 @@ spec: { template: { metadata: { labels: { app: shop } }, spec: { ${pod.replace('
 ---
 { apiVersion: v1, kind: Service, metadata: { name: shop }, spec: { selector: { app: shop }, ports: [{ port: 80, targetPort: app }] } }`),
     )
-    expect([service('shop').livenessProbe!.separatePort, report.includes('no Service exposes')]).toEqual([isSeparate, isSeparate])
+    expect([service('shop').livenessProbe!.separatePort, report.includes('no Service exposes')]).toEqual([
+      isSeparate,
+      isSeparate,
+    ])
   })
 })
 

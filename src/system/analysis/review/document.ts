@@ -112,7 +112,9 @@ function describeHeadroom(review: Review): readonly Block[] {
   const { risks, search } = review
   if (risks[0]?.weakness.kind === 'unhealthy')
     return [heading(2, 'Headroom'), paragraph('None. The system loses work at its normal load.')]
-  const breakingPoints = review.breakingPoints.filter(({ assumptions, breaks }) => assumptions.length === 0 || breaks !== undefined)
+  const breakingPoints = review.breakingPoints.filter(
+    ({ assumptions, breaks }) => assumptions.length === 0 || breaks !== undefined,
+  )
   if (breakingPoints.length === 0) return []
   const sources = search.response.workloads.filter(({ key }) => /^traffic(\.\d+)?$/.test(key))
   const rate = formatNumber(Number(sources.reduce((sum, source) => sum + source.rate, 0).toPrecision(3)))

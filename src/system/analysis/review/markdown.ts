@@ -68,7 +68,9 @@ export function writeMarkdown(blocks: readonly Block[]): string {
   const addresses: string[] = []
   const replay = (link: string | undefined): string => (link ? ` ([replay][run-${addresses.push(link)}])` : '')
   const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
-  const lastAnswerable = blocks.findLast((block) => block.kind === 'questions' && block.questions.some(({ settings }) => settings[0]))
+  const lastAnswerable = blocks.findLast(
+    (block) => block.kind === 'questions' && block.questions.some(({ settings }) => settings[0]),
+  )
   function write(block: Block): string {
     switch (block.kind) {
       case 'heading':

@@ -153,7 +153,7 @@ async function examine(subject: Subject, job: Job, repaired?: Risk): Promise<Rev
   }
 
   const risks = repaired ? [repaired] : []
-  const repair = repaired?.report.fixes[0]!.label
+  const repair = repaired?.report.fixes[0]?.label
   const others: Risk[] = []
   function announce(activity: string, fixes: number): void {
     const waiting = pending.slice(0, MAX_RISKS - risks.length)
@@ -168,7 +168,10 @@ async function examine(subject: Subject, job: Job, repaired?: Risk): Promise<Rev
   // A missing or long timeout that the files state is worth a line, even if no harm from it is certain.
   const checklist = [
     ...others.map(({ weakness }) => weakness),
-    ...open.filter(({ isAssumed, section, shownBy }) => section === 'checklist' || (section === 'risk' && shownBy === 'hang' && !isAssumed)),
+    ...open.filter(
+      ({ isAssumed, section, shownBy }) =>
+        section === 'checklist' || (section === 'risk' && shownBy === 'hang' && !isAssumed),
+    ),
   ]
   const room = job.testsOthers ? Math.max(0, MAX_RISKS - risks.length - others.length) : 0
   const untested = open.filter(({ prevalence }) => prevalence !== 'inherent').slice(0, room)
@@ -183,7 +186,10 @@ async function examine(subject: Subject, job: Job, repaired?: Risk): Promise<Rev
     others: others.slice(0, MAX_RISKS - risks.length),
     omitted: pending,
     checklist,
-    questions: rules.listQuestions(open, risks.map(({ weakness }) => weakness)),
+    questions: rules.listQuestions(
+      open,
+      risks.map(({ weakness }) => weakness),
+    ),
     mismatches: lab.mismatches,
   }
 }

@@ -70,7 +70,8 @@ export async function separateRisk(
 ): Promise<{ readonly risk?: FoundWeakness | undefined; readonly rest?: FoundWeakness | undefined }> {
   const { findings, kind, prevalence } = weakness
   const relaxed = rules.relax(weakness)
-  if (findings.length === 0) return (await staysUnhealthy(search, relaxed, runAll)) ? { risk: weakness } : { rest: weakness }
+  if (findings.length === 0)
+    return (await staysUnhealthy(search, relaxed, runAll)) ? { risk: weakness } : { rest: weakness }
   const regroup = (some: Findings): FoundWeakness | undefined => rules.group(some).find((own) => own.kind === kind)
   const sections = new Map(findings.map((finding) => [finding, regroup([finding])?.section]))
   if (![...sections.values()].includes('risk')) return { rest: weakness }

@@ -46,7 +46,10 @@ function findLoadGuesses(unknowns: Unknowns, { edges, index, name, operations }:
   const called = edges.map((edge) => plan.edges[edge]!.operation)
   const keys = [name, ...[...operations, ...called].map((operation) => plan.operations[operation]!.key)]
   const guessed = (owners: readonly string[], setting: string): readonly Guess[] =>
-    select(unknowns, owners.map((key) => `${key}.${setting}`)).slice(0, MAX_NAMED)
+    select(
+      unknowns,
+      owners.map((key) => `${key}.${setting}`),
+    ).slice(0, MAX_NAMED)
   return { rates: guessed(listSources(plan, index), 'rate'), times: guessed(keys, 'serviceTime') }
 }
 

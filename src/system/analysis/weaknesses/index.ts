@@ -151,6 +151,7 @@ export function createWeaknessRules({ planOf, spec }: System, params: ParamValue
       const keepsRate = weakness?.shownBy === 'hang' || weakness?.kind === 'deep-probe'
       return relaxGuesses(all.filter(({ name }) => !(keepsRate && name === 'rate')))
     },
-    listQuestions: (weaknesses, risks) => listQuestions({ ...unknowns, guessesBehind, weaknesses, risks }, capacity?.question),
+    listQuestions: (weaknesses, risks) =>
+      listQuestions({ ...unknowns, guessesBehind, weaknesses, risks }, capacity?.question),
   }
 }

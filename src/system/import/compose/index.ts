@@ -35,7 +35,8 @@ function toService(container: Container, notices: ServiceNotices): ImportedServi
   const command = holdsData(role) ? configuration.map(({ text }) => text).join(' ') : ''
   const notify = (notice: string): void => notices.add(name, notice)
   const work = container.borrowsEnvironment ? undefined : workOf(container.isBackground, container.takesJobs)
-  const { guessedWorkers, unusedLimits, workers } = role === 'application' ? readWorkers(configuration, work, notify) : {}
+  const { guessedWorkers, unusedLimits, workers } =
+    role === 'application' ? readWorkers(configuration, work, notify) : {}
   const values = {
     replicas: replicas ?? 1,
     workers,

@@ -78,7 +78,8 @@ const largestBurst = (calls: readonly LocatedCall[], service: string): number =>
 function fitRates(draft: Draft, spec: SystemSpec): void {
   const { queues = [], services, traffic } = spec
   const limited = services.filter(
-    ({ guessed, workers, workersNote }) => guessed && (workersNote || !guessed.includes('workers')) && workers < UNLIMITED,
+    ({ guessed, workers, workersNote }) =>
+      guessed && (workersNote || !guessed.includes('workers')) && workers < UNLIMITED,
   )
   if (limited.length === 0) return
   const { latencies, rates } = estimateLoad(spec)

@@ -34,6 +34,7 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
     status.current?.focus()
   }
   const status = useRef<HTMLParagraphElement>(null)
+  const answering = { system: text, entered, onEnter: setEntered, onAnswer }
   function start(): () => void {
     pause()
     return request(current, async ({ runSweep, ...options }) => {
@@ -77,7 +78,7 @@ export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; r
       <article className="review">
         {shown?.map((block, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a review only gains and replaces blocks
-          <ReviewBlock key={index} block={block} system={text} entered={entered} onEnter={setEntered} onAnswer={onAnswer} />
+          <ReviewBlock key={index} block={block} {...answering} />
         ))}
       </article>
     </Dialog>

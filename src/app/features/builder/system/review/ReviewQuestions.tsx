@@ -15,7 +15,13 @@ export interface Answering {
 }
 
 /** Lists a review's questions with a field for each guess. Answering edits the system, which repeats the review. */
-export function ReviewQuestions({ entered, onAnswer, onEnter, questions, system }: Answering & { readonly questions: readonly Question[] }) {
+export function ReviewQuestions({
+  entered,
+  onAnswer,
+  onEnter,
+  questions,
+  system,
+}: Answering & { readonly questions: readonly Question[] }) {
   const [failure, setFailure] = useState<{ readonly failed: string; readonly id?: string }>()
   const answers = new Map([...entered].filter(([, value]) => value.trim() !== ''))
   function apply(event: FormEvent): void {
@@ -55,7 +61,11 @@ export function ReviewQuestions({ entered, onAnswer, onEnter, questions, system 
       {questions.some(({ settings }) => settings.length > 0) && (
         <>
           <p className="note">
-            Answer what you know: {questions.every(({ kind }) => kind === 'capacity') ? 'a number, or a time such as 200ms' : 'a number, a time such as 2s, 0 for no timeout, or true or false'}. Empty fields stay guesses.
+            Answer what you know:{' '}
+            {questions.every(({ kind }) => kind === 'capacity')
+              ? 'a number, or a time such as 200ms'
+              : 'a number, a time such as 2s, 0 for no timeout, or true or false'}
+            . Empty fields stay guesses.
           </p>
           <p role="alert" className="failed-text">
             {failure?.failed}
