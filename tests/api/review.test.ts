@@ -256,12 +256,13 @@ queues: { mail: { consumer: mailer, rate: 0.2, maxDeliveries: 1 } }`
   expect([timeout.section, timeout.fix]).toEqual(['checklist', undefined])
 })
 
-test('a system that is unhealthy without a fault gets that as its only risk, and no headroom', async () => {
+test('a system that is unhealthy without a fault gets that as its first risk, and the others with its fix', async () => {
   const overloaded = 'traffic: { to: api, rate: 4, timeout: 5s }\nservices: { api: { workers: 1, serviceTime: 400ms } }'
-  expect(await reviewSystem({ system: overloaded }, { jobs: 1 })).toMatchObject({
-    breakingPoints: [],
-    risks: [{ kind: 'unhealthy', title: 'Without any fault, api is overloaded', fix: { verdict: 'resolves' } }],
-  })
+  const { breakingPoints, markdown, risks } = await reviewSystem({ system: overloaded }, { jobs: 1 })
+  expect(breakingPoints).toEqual([])
+  expect(risks[0]).toMatchObject({ title: 'Without any fault, api is overloaded', fix: { verdict: 'resolves' } })
+  expect(risks.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['slowdown', 'overload']))
+  expect(markdown).toMatch(/### 1\..*The other risks, the checklist and the questions assume this fix\.\s+### 2\./s)
   expect((await findWeakPoints({ system: overloaded }, { screen: true, seeds: 1, jobs: 1 })).weaknesses).toMatchObject([
     { kind: 'unhealthy', title: 'Without any fault, api is overloaded', faults: [] },
   ])
