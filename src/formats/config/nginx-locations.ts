@@ -102,7 +102,7 @@ export class NginxLocations {
 
   reachOf(block: NginxBlock): Reach {
     const location = locationOf(block)
-    if (!location) return 'root'
+    if (!location) return 'some'
     if (this.#roots.has(location) && (location === block || !this.#passes(location))) return 'root'
     return this.#reachable.has(location) ? 'some' : 'none'
   }
