@@ -139,7 +139,7 @@ describe('proxies', () => {
     const { service, spec } = await read({ ...compose(edge, ...backends), 'conf/site.conf': conf })
     expect(Object.fromEntries(service('edge').calls.map(({ to, weight }) => [to, weight]))).toEqual({
       site: 1,
-      [store]: Object.values(mounted).join().includes('location / ') ? 0.25 : 1,
+      [store]: conf.includes('location / ') ? 0.25 : 1,
     })
     expect(rankQuestions(spec)[0]).toMatchObject({ kind: 'route', subject: 'edge' })
   })

@@ -344,7 +344,9 @@ describe('the workers of a server', () => {
 
   test('a default lowers a guessed rate, and gives way to a known one', async () => {
     const compose = 'services:\n  app: { build: ., ports: ["80:80"], command: gunicorn shop }'
-    const fresh = await imported(importTopology(`${compose.replace('build', 'depends_on: [db], build')}\n  db: { image: postgres }`))
+    const fresh = await imported(
+      importTopology(`${compose.replace('build', 'depends_on: [db], build')}\n  db: { image: postgres }`),
+    )
     expect([fresh.service('app').workers, fresh.spec.traffic[0]!.rate]).toEqual([1, 12])
     const busy = 'traffic: { to: app, rate: 200 }\nservices: { app: { workers: 64, guessed: { workers: 64 } } }'
     expect((await imported(importTopology(compose, busy))).service('app').workers).toBe(8)
