@@ -190,7 +190,7 @@ export const breakerMachine = defineMachine({
       reason: '{failures} of {seen} probes failed or were too slow. The threshold is {limit}, so it reopens for {wait}',
       numbers: ['failures', 'seen', 'limit', 'wait:ms'],
       rule: 'failed or slow probes {failures} ≥ threshold {limit}, out of {seen}',
-      message: '{failures} of {seen} probes failed or were slow: the breaker reopened for {wait}',
+      message: 'Too many probes failed or were slow ({failures} of {seen}): the breaker reopened for {wait}',
       tone: 'failed',
     },
     closes: {

@@ -61,9 +61,10 @@ function blame(effect: string, obstacles: readonly number[], { params: values, p
   )
 }
 
-function describeChange({ present, world }: BreakerInquiry): string | undefined {
+/** A caption already gives the present state. */
+function describeChange({ caption, present, world }: BreakerInquiry): string | undefined {
   const { state } = present.world.audit
-  return state === world.audit.state
+  return caption || state === world.audit.state
     ? undefined
     : `The breaker is now ${breakerMachine.states[state]!.label.toLowerCase()}.`
 }
