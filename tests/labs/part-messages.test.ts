@@ -42,7 +42,7 @@ test.each([
       `profile=resilience4j probes=${probes} minimumCalls=3 openWait=2s arrivalRate=1 arrivals=even backend=down`,
       '--until=20s',
     )
-    expect(log).toContain('3 of 3 probes failed')
+    expect(log).toContain('probes failed or were slow (3 of 3)')
     expect(log.includes('decides after the smaller of permitted probes (7) and minimum calls (3)')).toBe(explains)
   },
 )
