@@ -13,6 +13,8 @@ import { type Effect, type EffectSample, sampleEffect } from './effect.ts'
 
 /** All replays for one question share about this many events, which keeps the answer within a second. */
 const MAX_EVENTS = 160_000
+/** A run of at most this many events is replayed whole, however many replays it needs. */
+const SHORT_RUN = 20_000
 /** Only this many of the most recently used controls, and of an account's causes, are tested. */
 const MAX_CONTROLS = 5
 const MAX_CAUSES = 3
@@ -24,6 +26,8 @@ const MAX_CAUSES = 3
 const PERIOD = { past: 60, recent: 3, ahead: 6, step: 0.25 }
 /** The share of an effect that may remain in the recent period, and in the longer one, which can hold other incidents. */
 const MAX_REMAINING = { recent: 0.5, past: 0.7 }
+/** A condition is steady if it shows in this share of the recent period's samples. */
+const STEADY = 0.8
 /** An occurrence is frequent or not with the load, so an action is necessary for it only if at most this share remains. */
 const MAX_REMAINING_PARTS = 0.15
 
@@ -110,8 +114,13 @@ class Replays {
     const shareOf = (amount: 'captions' | 'parts'): number => {
       const between = (from: number, to: number): number =>
         (replayed[to]![amount] - replayed[from]![amount]) / (actual[to]![amount] - actual[from]![amount])
+      // Only an effect that comes and goes can be absent by chance.
+      const isSteady =
+        amount === 'captions' && actual[last]!.captions - actual[recent]!.captions >= STEADY * (last - recent)
       // An action that only prolongs the effect beyond the question has not caused it.
-      return between(0, last) <= MAX_REMAINING.past ? Math.max(between(recent, last), between(recent, asked)) : 1
+      return isSteady || between(0, last) <= MAX_REMAINING.past
+        ? Math.max(between(recent, last), between(recent, asked))
+        : 1
     }
     const [captions, parts] = [shareOf('captions'), shareOf('parts')]
     const share = Math.min(...[captions, parts, 1].filter(Number.isFinite))
@@ -216,7 +225,8 @@ export function* testCauses(
     .slice(0, MAX_CAUSES)
   const removals = [...tested.map((acts) => ({ acts })), ...present.flatMap(({ removal }) => removal ?? [])]
   const replayCount = 1 + removals.length + (tested.length > 2 ? tested.length + 1 : tested.length > 1 ? 1 : 0)
-  const replays = new Replays(inspected, effect, Math.floor(MAX_EVENTS / replayCount))
+  const reach = Math.max(Math.floor(MAX_EVENTS / replayCount), effect.position.event < SHORT_RUN ? SHORT_RUN : 0)
+  const replays = new Replays(inspected, effect, reach)
   if (removals.length > 0) yield* replays.measureActual(removals)
   const { controls, areEachSufficient } = yield* findCausalControls(replays, tested)
   let cause: Cause | undefined

@@ -68,12 +68,20 @@ export class MomentLog {
     const latest = this.#latestSeries.get(part)
     if (latest?.acted === acted) {
       if (latest.events.length < MAX_REPEATS) latest.events.push(number)
-    } else if (!isUnlogged(this.#lab, part, params)) {
+    } else if (!isUnlogged(this.#lab, part, params) && !this.#isUnselected(part)) {
       const { position } = this.#simulation
       const series = { part, position, numbers: [a, b, c, d], params, acted, events: [number] }
       this.series.push(series)
       this.#latestSeries.set(part, series)
     }
+  }
+
+  /** Whether a part belongs to an alternative that runs beside the selected one. */
+  #isUnselected(part: number): boolean {
+    const name = this.#lab.partRegistry.names[part]
+    return this.#lab.diagrams.some(({ key, unselected }) =>
+      unselected?.(this.#simulation.params as never).some((each) => name === `${key}.${each}`),
+    )
   }
 
   /** The times of the readings depend only on the lab, so a run gives the same moments however it was played. */

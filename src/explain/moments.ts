@@ -125,10 +125,9 @@ function listEvents(source: MomentSource, series: readonly Series[], reported: R
     })
 }
 
-/** Tells the start of harm by the first sentence of its caption. */
+/** Tells the start of harm by its caption. */
 function describeHarm({ caption, position }: Condition): Moment {
-  const [sentence] = caption.text.replaceAll('**', '').split(/(?<=\.) (?=[\p{Lu}\d])/u)
-  return { kind: 'harm', position, tone: caption.tone, text: `Symptoms began: “${sentence}”` }
+  return { kind: 'harm', position, tone: caption.tone, text: `Symptoms began: “${caption.text.replaceAll('**', '')}”` }
 }
 
 /** Lists what happened from one action to the next. */

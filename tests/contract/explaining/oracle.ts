@@ -23,7 +23,7 @@ const MAX_EVENTS = 60_000
 const PERIOD = { before: 3, after: 6, step: 0.5 }
 /** Removing what is blamed may leave at most this share. It is above one half, because other seeds differ by chance. */
 const MAX_REMAINING = 0.75
-/** An action must be named if removing it leaves at most this share on every seed. */
+/** An action must be named if removing it leaves at most this share on every seed, and does not merely postpone it. */
 const NECESSARY = 0.1
 const MAX_WORDS = 65
 
@@ -35,7 +35,14 @@ interface Removal {
 }
 
 /** How long a replay shows the caption's condition around the question, and how often the caption's event occurs. */
-function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption, seed: number, removal: Removal) {
+function measure(
+  lab: AnyLab,
+  { scenario, time }: Visit,
+  caption: Caption,
+  seed: number,
+  removal: Removal,
+  after = PERIOD.after,
+) {
   const { blames = [], controls = [] } = removal
   const held = Object.fromEntries(
     blames.flatMap((blame) => ('setting' in blame ? [[blame.setting, blame.harmless]] : [])),
@@ -48,7 +55,7 @@ function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption, seed:
   run.plan(acts.map((act) => (act.set ? { ...act, set: { ...act.set, ...held } } : act)))
   const amounts = { captions: 0, parts: 0 }
   let earlier: number | undefined
-  for (let second = -PERIOD.before; second <= PERIOD.after; second += PERIOD.step) {
+  for (let second = -PERIOD.before; second <= after; second += PERIOD.step) {
     run.advance({ time: Math.max(0, time + second * 1000 * playSpeedOf(lab)), event: MAX_EVENTS })
     const other = readCaption(lab, run)
     const isSame = caption.kind!.split('+').every((kind) => hasKind(other, kind))
@@ -88,7 +95,8 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, { blame
   if (isCalm(caption)) return
   const used = new Set(visit.scenario.acts.filter(({ at }) => at <= visit.time).map(controlOf))
   const isNecessary = (control: string) => (seed: number) =>
-    measure(lab, visit, caption, seed, { controls: [control] }).captions < NECESSARY * actualOf(seed).captions
+    measure(lab, visit, caption, seed, { controls: [control] }, 3 * PERIOD.after).captions <
+    NECESSARY * actualOf(seed).captions
   for (const control of used)
     if (!named.includes(control) && seeds.every(isNecessary(control)))
       yield `it omits ${control}, without which the effect goes`
