@@ -67,3 +67,12 @@ test('the caption of a retry storm and its Why count the same attempts', async (
   const { attempts, retries } = caption.figures as Record<string, number>
   expect(why!.account!.join(' ')).toContain(`New requests alone came at ${attempts! - retries!}/s`)
 })
+
+test('stepping through a pause stops at the attempts that time out', async () => {
+  const session = await open('feedback-loops', 'play?acts=4100:pause&at=4200')
+  const reasons = Array.from(
+    { length: 5 },
+    () => session.handle({ id: 0, kind: 'transition', budget: Infinity }).step?.reason,
+  )
+  expect(reasons).toContain('No response came within the timeout of 1 s.')
+})

@@ -79,8 +79,11 @@ export function caption({ latest, now, params, world }: LoopRunState): Caption {
     ...recentHistoryRows(world.loop, PLOTTED_EVALUATIONS).map((at) => world.loop.history.ready[at]!),
   ]
   const range = { needed, lowest: Math.min(...counts), highest: Math.max(...counts) }
-  const hasSteadyLoad = now - world.changedAt > PLOTTED_EVALUATIONS * CONTROL_PERIOD || world.changedAt === 0
-  if (params.noise > 0 && hasSteadyLoad && isJittering(world, needed - ready)) return jittering(range, miss)
+  const plotStart = now - PLOTTED_EVALUATIONS * CONTROL_PERIOD
+  const hasSteadyLoad = world.changedAt < plotStart || world.changedAt === 0
+  // The end of a slow approach is as small an error, but the count has not left the target again.
+  if (hasSteadyLoad && miss && miss.time > plotStart && isJittering(world, needed - ready))
+    return jittering(range, miss)
   if (state !== 'enough')
     return isSwinging(world)
       ? swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss)
