@@ -4,7 +4,7 @@ import { hasSafeQuorums, hasWriteOverlap, type Quorums } from '../../../engines/
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
 import type { params } from '../params.ts'
-import { countReachable, describeRecovery, listFaults } from './faults.ts'
+import { countReachable, describeRecovery, listFaults, listStalls } from './faults.ts'
 import { healthy, lossy, noQuorum, partitioned, rivals, saturated, stalled, unsafe } from './index.ts'
 
 type ClusterInquiry = Inquiry<typeof params, ClusterWorld, ClusterEvent>
@@ -14,13 +14,13 @@ const { decision, leaders, request, roles } = partRegistry.parts
 
 /** A lasting condition is explained by the faults and settings of the present. */
 const explainCondition = ({ present }: ClusterInquiry, rule: string): Account<typeof params> => ({
-  causes: listFaults(present, present.params.patience),
+  causes: listFaults(present),
   rule,
 })
 
 /** An event is explained by the faults of its time. */
 const explainEvent = (inquiry: ClusterInquiry, rule?: string): Account<typeof params> => ({
-  causes: listFaults(inquiry, inquiry.params.patience),
+  causes: listFaults(inquiry),
   rule,
   present: describeRecovery(inquiry.world, inquiry.present.world),
 })
@@ -57,7 +57,7 @@ export const explanations = [
         : 'No majority has responded to the leader’s last three heartbeats.',
     ),
   ),
-  explainCaption(stalled, (_, inquiry) => explainCondition(inquiry, describeSilence(inquiry))),
+  explainCaption(stalled, (_, inquiry) => ({ causes: listStalls(inquiry.present), rule: describeSilence(inquiry) })),
   explainCaption(saturated, (_, inquiry) => explainCondition(inquiry, describeSilence(inquiry))),
   explainCaption(lossy, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(partitioned, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),

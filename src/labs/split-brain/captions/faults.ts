@@ -14,37 +14,40 @@ export const countReachable = ({ nodes, replicas }: ClusterWorld, from: RaftNode
     ? 0
     : nodes.filter(({ id, role }) => role !== 'down' && canConnect(replicas.network, from.id, id)).length
 
-/**
- * Offers each fault that the model has recorded as a cause. A disk stall counts until `within` after its end, because
- * the requests that it held up time out later.
- */
-export function listFaults({ now, world }: ClusterRunState, within: Millis = 0): readonly Cause<typeof params>[] {
+type Causes = readonly Cause<typeof params>[]
+
+const nameNodes = ({ nodes }: ClusterWorld, accepts: (node: RaftNode) => boolean): string =>
+  nodes
+    .filter(accepts)
+    .map(({ id }) => nodeLetter(id))
+    .join(', ')
+    .replace(/, (?=.$)/, ' and ')
+
+/** Offers the disk stalls that last, or ended less than `within` ago, as causes. */
+export const listStalls = ({ now, world }: ClusterRunState, within: Millis = 0): Causes =>
+  world.stalls.flatMap(({ isSaturated, until }, node): Causes => {
+    if (until <= Math.max(0, now - within)) return []
+    const name = nodeLetter(node)
+    const text = `Writes arrived faster than the disk of ${name} could store them, so it stalled.`
+    return isSaturated
+      ? [{ blames: [{ setting: 'diskRate', harmless: 0 }], text }]
+      : [{ blames: [{ act: 'stall' }], text: `A disk stall kept ${name} from handling messages.` }]
+  })
+
+/** Offers each recorded fault as a cause. A stall counts until the requests that it held up have timed out. */
+export function listFaults(run: ClusterRunState): Causes {
+  const { world } = run
   const { links, lost, side, slowness } = world.replicas.network
-  const name = (accepts: (node: RaftNode) => boolean): string =>
-    world.nodes
-      .filter(accepts)
-      .map(({ id }) => nodeLetter(id))
-      .join(', ')
-      .replace(/, (?=.$)/, ' and ')
-  const nameStalled = (isSaturated: boolean): string =>
-    name(
-      ({ id }) => world.stalls[id]!.until > Math.max(0, now - within) && world.stalls[id]!.isSaturated === isSaturated,
-    )
-  const apart = name(({ id }) => side[id] !== side[0])
-  const down = name(({ role }) => role === 'down')
-  const slow = name(({ id }) => slowness[id]! > 0)
-  const [stalled, saturated] = [nameStalled(false), nameStalled(true)]
+  const apart = nameNodes(world, ({ id }) => side[id] !== side[0])
+  const down = nameNodes(world, ({ role }) => role === 'down')
+  const slow = nameNodes(world, ({ id }) => slowness[id]! > 0)
   const faults: readonly (Cause<typeof params> | '' | false)[] = [
     apart && {
       blames: [{ act: 'part' }, { act: 'move' }],
-      text: `A partition separated ${name(({ id }) => side[id] === side[0])} from ${apart}.`,
+      text: `A partition separated ${nameNodes(world, ({ id }) => side[id] === side[0])} from ${apart}.`,
     },
     down && { blames: [{ act: 'crash' }], text: `${down} crashed.` },
-    stalled && { blames: [{ act: 'stall' }], text: `A disk stall kept ${stalled} from handling messages.` },
-    saturated && {
-      blames: [{ setting: 'diskRate', harmless: 0 }],
-      text: `Writes arrived faster than a disk could store them, which stalled ${saturated}.`,
-    },
+    ...listStalls(run, run.params.patience),
     links.length > 0 && { blames: [{ act: 'link' }], text: 'A cut link blocked messages between nodes.' },
     slow && { blames: [{ act: 'slow' }], text: `${slow} handled messages late.` },
     lost > 0 && {
