@@ -24,6 +24,8 @@ interface TestCode {
   readonly answers: { readonly alternative: string } & Readonly<Record<string, string>>
   /** By description. They must fail at least three different rules. */
   readonly bugs: Readonly<Record<string, Bug>>
+  /** Set if the skeleton says that settings change. One of the answers should then copy them. */
+  readonly changesSettings?: true
 }
 
 const MIN_FAILED_RULES = 3
@@ -34,7 +36,7 @@ const MAX_PROJECT_LINES = 150
 const REPLAY_TIME = 20_000
 
 /** Proves a lab's coding task: the skeleton fails, correct code passes, each bug fails its rule, and runs replay. */
-export async function describeCodingTask(lab: AnyLab, { answers, bugs }: TestCode): Promise<void> {
+export async function describeCodingTask(lab: AnyLab, { answers, bugs, changesSettings }: TestCode): Promise<void> {
   const { alternative } = answers
   const task = await loadCodingTask(lab.id)
   if (!task) throw new Error(`${lab.id} has no coding task.`)
@@ -67,14 +69,14 @@ export async function describeCodingTask(lab: AnyLab, { answers, bugs }: TestCod
       expect(passed, `${task.requirements[failed]?.key}: ${text}`).toBe(true)
     })
 
-    test('passes the solution, and changes none of its settings during a run, so a class may copy them', () => {
+    test('passes the solution, and changes no setting during a run unless it says so', () => {
       const solution = designOf(task.reference)
       const refusing = solution.replace(
         'constructor(',
         "configure() { throw new Error('A setting changed') }\nconstructor(",
       )
       expect(refusing).not.toBe(solution)
-      expect(check(refusing).text).toMatch(/^Your code follows all/)
+      expect(check(changesSettings ? solution : refusing).text).toMatch(/^Your code follows all/)
     })
 
     test.each(Object.entries(bugs))(

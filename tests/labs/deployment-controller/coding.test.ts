@@ -4,6 +4,7 @@ import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
 await describeCodingTask(deploymentController, {
   answers,
+  changesSettings: true,
   bugs: {
     'it stops pods that do not exist': {
       replace: ['return { stable: 1 }', 'return { canary: -1 }'],

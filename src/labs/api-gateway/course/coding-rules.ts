@@ -72,6 +72,18 @@ const otherUserLimits = drawChecks(2, (between, turn) => {
   ])
 })
 
+/** A bucket must fill no further than its burst, and must outlast the arrival of many other users. */
+const returningFloods = drawChecks(1, (between) => {
+  const at = 1000 * between(5, 7)
+  const fixed = { ...ample, arrivalRate: 1, users: 200, userRate: 3, userBurst: 6, noisyRate: 30, globalRate: 200 }
+  const acts = [
+    { at: 400, set: { noisyRate: 0 } },
+    { at, set: { noisyRate: 30, arrivalRate: 60 } },
+  ]
+  const situation = `One user floods briefly, and again from ${formatDuration(at)} on, when many others arrive too.`
+  return run(situation, at + 2000, { fixed, acts }, () => [admitsCorrectly(), keepsLimit('user', at)])
+})
+
 const otherGlobalLimits = drawChecks(1, (between) => {
   const at = 100 * between(20, 30)
   const fixed = { ...ample, arrivalRate: 2, globalRate: between(15, 25), globalBurst: between(8, 12) }
@@ -104,11 +116,18 @@ const setBackend = (at: Millis, index: number, condition: GatewayParams['backend
   set: { [`backend${index + 1}`]: condition },
 })
 
-const eagerBreakers = drawChecks(1, (between) => {
-  const openWait = 1000 * between(8, 12)
+const eagerBreakers = drawChecks(2, (between, turn) => {
+  const openWait = 1000 * (turn === 0 ? between(8, 12) : between(45, 50))
   const at = 100 * between(3, 9)
   const story = {
-    fixed: { backends: 2, workers: 4, arrivalRate: 16, errorsInRow: 1, openWait },
+    fixed: {
+      backends: 2,
+      workers: 4,
+      arrivalRate: turn === 0 ? 16 : 1,
+      errorsInRow: 1,
+      openWait,
+      openWaitLongest: 60_000,
+    },
     acts: [setBackend(at, 0, 'fails')],
   }
   const situation =
@@ -149,6 +168,33 @@ const relapses = drawChecks(1, (between) => {
   ])
 })
 
+/** Slow requests keep all three backends busy at a low request rate, which keeps a long run cheap. */
+const lightTraffic = {
+  ...withoutTimeouts,
+  arrivalRate: 10,
+  serviceTime: 400,
+  workers: 8,
+  errorsInRow: 2,
+  openWait: 1000,
+}
+
+const longOutage = run(
+  'Backends 2 and 3 are down for the first 8 s. failureThreshold is 2, and recoveryTimeout is 1 s.',
+  15_000,
+  {
+    fixed: { ...lightTraffic, backend2: 'fails', backend3: 'refuses' },
+    acts: [{ at: 8000, set: allBackends('healthy') }],
+  },
+  () => [admitsCorrectly(), failsAtMost(38), sendsShare(1, 12_000, { min: 15 }), sendsShare(2, 12_000, { min: 15 })],
+)
+
+const slowSpell = run(
+  'Backend 1 is five times slower for the first 3 s, and recoveryTimeout is 1 s.',
+  11_000,
+  { fixed: { ...lightTraffic, slowFactor: 5, backend1: 'slow' }, acts: [setBackend(3000, 0, 'healthy')] },
+  () => [admitsCorrectly(), sendsShare(0, 7000, { min: 15 })],
+)
+
 export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
   {
     key: 'authentication',
@@ -175,6 +221,7 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         () => [admitsCorrectly(), keepsLimit('user', 0)],
       ),
       ...otherUserLimits,
+      ...returningFloods,
     ],
   },
   {
@@ -201,6 +248,22 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         () => [admitsCorrectly()],
       ),
       ...impersonations,
+      run(
+        'Of 100 requests per second, most have an invalid token or lack the scope. globalRate is 30.',
+        1500,
+        {
+          fixed: {
+            ...ample,
+            arrivalRate: 100,
+            users: 200,
+            badTokens: 0.3,
+            noScope: 0.6,
+            globalRate: 30,
+            globalBurst: 12,
+          },
+        },
+        () => [admitsCorrectly()],
+      ),
     ],
   },
   {
@@ -243,7 +306,7 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
   },
   {
     key: 'recovery',
-    title: 'From recoveryTimeout + 3 s after it recovers, a backend gets at least 15% again',
+    title: 'From recoveryTimeout + 3 s after it recovers, a backend that was down or slow gets at least 15% again',
     checks: [
       run(
         'Backend 2 is down for the first 3 s.',
@@ -258,6 +321,8 @@ export const rules: readonly Requirement<typeof params, GatewayWorld>[] = [
         () => [admitsCorrectly()],
       ),
       ...relapses,
+      longOutage,
+      slowSpell,
     ],
   },
 ]

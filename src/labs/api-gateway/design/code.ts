@@ -44,7 +44,7 @@ export function findScopes({ number, token }: GatewayRequest): { required: strin
   const insufficient = [
     all.filter((scope) => scope !== required),
     ['profile', `archived-${required}`],
-    [`${required}-log`],
+    [required.slice(0, -1), required.toUpperCase(), `${required}-log`],
     [],
   ]
   // An invalid token may have the scope or not.

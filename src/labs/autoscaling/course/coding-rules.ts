@@ -109,6 +109,32 @@ const drawn = drawChecks(3, (between, turn) => {
   )
 })
 
+const frequent = { evaluatePeriod: 2000, metricPeriod: 1000, startUp: 0 }
+
+const extremes = [
+  // Four instances serve 1,000 requests per second, so each reading is 0.2 percentage points beyond its threshold.
+  ...[752, 498].map((rate) => check(15_000, { rate, startInstances: 4, upper: 0.75, lower: 0.5 })),
+  // Only one direction has a cooldown, and the limits cut the steps short. Readings then stay missing.
+  ...[{ cooldownUp: 7000 }, { cooldownDown: 7000 }].map((cooldown) =>
+    check(
+      50_000,
+      { ...frequent, ...cooldown, rate: BUSY, startInstances: 8, maxInstances: 9, addStep: 2, removeStep: 12 },
+      [rateAt(5000, IDLE), rateAt(14_000, BUSY), { at: 23_000, do: 'blind' }, { at: 47_000, do: 'heal' }],
+    ),
+  ),
+  // CPU exceeds 100%, the fleet is large, and the cooldown lasts for minutes.
+  check(360_000, {
+    rate: BUSY,
+    capacity: 10,
+    burstCpu: 2,
+    startInstances: 30,
+    maxInstances: 65,
+    addStep: 20,
+    evaluatePeriod: 20_000,
+    cooldownUp: 330_000,
+  }),
+]
+
 export const rules: readonly Requirement<typeof params>[] = [
   rule('add', 'High CPU adds one step of instances', 35_000, { rate: BUSY, addStep: 2 }),
   rule('remove', 'Low CPU removes one step of instances', 35_000, { rate: IDLE, startInstances: 12, removeStep: 3 }),
@@ -160,5 +186,5 @@ export const rules: readonly Requirement<typeof params>[] = [
     { rate: BUSY, startInstances: 4, minInstances: 3, maxInstances: 4, cooldownUp: 35_000, cooldownDown: 35_000 },
     [rateAt(20_000, IDLE), rateAt(80_000, BUSY)],
   ),
-  requirement('settings', 'It works with other settings, through two peaks', ...drawn),
+  requirement('settings', 'It works with any settings, through two peaks', ...drawn, ...extremes),
 ]

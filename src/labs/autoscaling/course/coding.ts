@@ -20,7 +20,7 @@ const skeleton = `export interface Config {
 }
 
 export interface Metrics {
-  /** Utilization, where 1 is 100%. NaN if it is missing: hold. */
+  /** 1 is 100%, and it can be more. NaN if it is missing: hold. */
   cpu: number
   /** Not needed here: memory utilization, requests per second. */
   memory: number
@@ -49,7 +49,8 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Autoscaler',
   problem:
     'Write an **autoscaler** with two CPU thresholds and a cooldown. The simulation calls your class at every ' +
-    'evaluation, and scales to the count that it returns. The skeleton never scales.',
+    'evaluation, and scales to the count that it returns. The skeleton never scales. At the exact instant when a ' +
+    'cooldown ends, either count passes.',
   starter: { design: skeleton },
   scenario: {
     preset: 'morning',

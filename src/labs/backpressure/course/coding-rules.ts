@@ -63,6 +63,23 @@ const drawn = drawChecks(3, (between, turn) => {
   })
 })
 
+/** Fills the queue beyond its capacity at each of the times, and lets it drain. */
+const overflows = (set: Partial<PressureParams> & { readonly capacity: number }, ...times: readonly Millis[]) =>
+  check({
+    set: { reaction: 'ignore', ...set },
+    acts: [drain, ...times.map((at) => fill(at, set.capacity + 1))],
+    zones: allZones,
+  })
+
+const extremes = [
+  // One item takes it from empty to full, and back.
+  overflows({ capacity: 1, high: 0.5, low: 0.5 }, 100, 300),
+  // The item that starts backpressure also fills it.
+  overflows({ capacity: 5, high: 0.8, low: 0.4 }, 100, 400),
+  overflows({ capacity: 6, high: 0.5, low: 0.5 }, 100, 400),
+  overflows({ capacity: 260, high: 0.15, low: 0.05, serviceTime: 2 }, 100),
+]
+
 export const rules: readonly Requirement<typeof params>[] = [
   rule('order', 'Items leave in the order of arrival', { acts: [fill(100, 3), drain] }),
   rule('bound', 'It rejects items exactly when it is full', {
@@ -86,7 +103,7 @@ export const rules: readonly Requirement<typeof params>[] = [
   rule('full', 'The state is “rejecting” while it is full', { acts: [fill(100, 11), drain], zones: allZones }),
   rule(
     'traffic',
-    'It works in traffic with other settings',
+    'It works in traffic, with any capacity and watermarks',
     {
       set: {
         capacity: 25,
@@ -104,5 +121,6 @@ export const rules: readonly Requirement<typeof params>[] = [
       until: 8000,
     },
     ...drawn,
+    ...extremes,
   ),
 ]

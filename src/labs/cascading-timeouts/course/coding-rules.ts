@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Judge as AnyJudge, Check, CodeCall } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
@@ -52,8 +52,8 @@ const limitsRetries = (from: Millis) =>
       const late = retries.filter(({ time }) => time > from + OUTAGE_TIME - 1000)
       const advice =
         late.length <= MAX_LATE_RETRIES
-          ? `Your retries do stop, but only after ${retries.length}. Cap the retries that earlier successes can save up.`
-          : 'The retries of A and B multiply, and had not stopped by the end. Limit them across all calls, ' +
+          ? `Your retries do stop, but only after ${retries.length}. Allow fewer, however many calls have succeeded before.`
+          : `Your code allowed ${retries.length} retries, and they had not stopped by the end. Limit them across all calls, ` +
             'as a retry budget with a small cap does.'
       return `C received ${count} calls in the outage, and the limit is 300. ${advice}`
     },
@@ -64,16 +64,17 @@ const withinDeadline = (): Judge => {
   let seen = 0
   return ({ calls }) => {
     for (; seen < calls.length; seen += 1) {
-      const { args, method, result } = calls[seen]!
+      const call = calls[seen]!
+      const { args, method, result } = call
       if (typeof result !== 'number' || (method !== 'timeout' && method !== 'onFailure')) continue
       const { service, timeLeft } = args[0] as { readonly service: string; readonly timeLeft: Millis }
       if (result <= Math.max(0, timeLeft) + ROUNDING) continue
       const caller = timeLeft > 0 ? `waits only another ${Math.round(timeLeft)} ms` : 'has already timed out'
-      return (
+      const reason =
         `${service} chose a ${method === 'timeout' ? 'timeout' : 'backoff'} of ${Math.round(result)} ms, ` +
         `but its caller ${caller}. ` +
         'Waiting beyond call.timeLeft holds a worker for a response that nobody will use.'
-      )
+      return { call, expected: `at most ${Math.max(0, Math.round(timeLeft))}`, reason, rule: 'deadline' }
     }
     return undefined
   }
@@ -82,13 +83,14 @@ const withinDeadline = (): Judge => {
 const minSuccesses =
   (limit: number) =>
   (): Judge =>
-  ({ isEnd, world: { requests, stats } }) => {
+  ({ calls, isEnd, world: { requests, stats } }) => {
     if (!isEnd || requests.served.succeeded >= limit) return undefined
-    const cause =
+    const rejected = calls.filter(({ method, result }) => method === 'shouldStart' && !result).length
+    const evidence =
       stats.wasted > stats.worked / 10
-        ? 'C spent its time on calls that had too little time left to finish.'
-        : 'C’s workers were idle while calls were rejected.'
-    return `Only ${formatCount(requests.served.succeeded, 'requests')} succeeded, and ${limit} must. ${cause}`
+        ? `C spent ${formatQuantity(stats.wasted / stats.worked, 'share')} of its work on calls that had too little time left to finish.`
+        : `C wasted little work, and shouldStart() rejected ${formatCount(rejected, 'calls')}.`
+    return `Only ${formatCount(requests.served.succeeded, 'requests')} succeeded, and ${limit} must. ${evidence}`
   }
 
 interface Case {
@@ -98,13 +100,14 @@ interface Case {
   readonly traffic: Millis
 }
 
+/** The deadline is judged in every run. */
 const run = (situation: string, { acts = [], set, traffic }: Case, ...factories: readonly (() => Judge)[]): Run => ({
   situation,
   preset: 'document',
   fixed: set,
   acts: [...acts, { at: traffic, set: { arrivalRate: 0 } }],
   until: traffic + set.patience!,
-  createJudge: () => allOf(factories.map((create) => create())),
+  createJudge: () => allOf([...factories, withinDeadline].map((create) => create())),
 })
 
 const slowChain = { patience: 5000, arrivalRate: 1, arrivals: 'even' } as const
@@ -136,11 +139,10 @@ const otherServiceTimes = drawChecks(SERVICE_TIMES.length, (between, turn) => {
 const otherDeadlines = drawChecks(2, (between, turn) => {
   const patience = 10 * between(25, 90)
   const fault = turn === 0 ? ({ service: 'stopped' } as const) : { errorShare: 1 }
-  return run(
-    `C ${turn === 0 ? 'does not respond' : 'fails every call'}, and users wait ${formatDuration(patience)}.`,
-    { set: { ...fastChain, ...fault, patience }, traffic: 250 },
-    withinDeadline,
-  )
+  return run(`C ${turn === 0 ? 'does not respond' : 'fails every call'}, and users wait ${formatDuration(patience)}.`, {
+    set: { ...fastChain, ...fault, patience },
+    traffic: 250,
+  })
 })
 
 const laterOutages = drawChecks(1, (between) => {
@@ -187,22 +189,19 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         maxFailures(0, 'The timeouts of A and B must allow for a slow response.'),
       ),
       ...otherServiceTimes,
+      run(
+        'After 60 requests at its usual 100 ms, C takes 300 ms. Users wait 2 s.',
+        { set: fastChain, acts: [{ at: 6000, do: 'slow' }], traffic: 7000 },
+        maxFailures(0, 'The timeouts of A and B must allow for a slow response, however fast the earlier ones were.'),
+      ),
     ],
   },
   {
     key: 'deadline',
     title: 'No timeout or backoff outlasts the caller’s deadline',
     checks: [
-      run(
-        'C does not respond, and users wait 5 s.',
-        { set: { ...slowChain, service: 'stopped' }, traffic: 2500 },
-        withinDeadline,
-      ),
-      run(
-        'C fails every call, and users wait 2 s.',
-        { set: { ...fastChain, errorShare: 1 }, traffic: 250 },
-        withinDeadline,
-      ),
+      run('C does not respond, and users wait 5 s.', { set: { ...slowChain, service: 'stopped' }, traffic: 2500 }),
+      run('C fails every call, and users wait 2 s.', { set: { ...fastChain, errorShare: 1 }, traffic: 250 }),
       ...otherDeadlines,
     ],
   },
@@ -214,6 +213,11 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         'About 200 requests arrive in 40 s. C’s ten workers need 4 s each, so they can serve 100.',
         { set: { patience: 5000 }, traffic: 40_000 },
         minSuccesses(80),
+      ),
+      run(
+        'About 160 requests arrive in 8 s, and users wait 1 s. C’s five workers need 500 ms each, so they can serve 80.',
+        { set: { serviceTime: 500, workers: 5, arrivalRate: 20, patience: 1000 }, traffic: 8000 },
+        minSuccesses(64),
       ),
     ],
   },
@@ -251,7 +255,7 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
   },
   {
     key: 'outage',
-    title: 'In a long outage, retries add at most 50% to C’s load',
+    title: 'In a long outage, whether C fails or hangs, retries add at most 50% to its load',
     checks: [
       run(
         'After 400 successful requests, C fails every call while another 200 arrive.',
@@ -259,6 +263,11 @@ export const rules: readonly Requirement<typeof params, ChainWorld>[] = [
         limitsRetries(20_000),
       ),
       ...laterOutages,
+      run(
+        'After 40 successful requests, C stops responding while another 200 arrive.',
+        { set: { ...fastChain, arrivalRate: 20 }, acts: [{ at: 2000, do: 'stop' }], traffic: 2000 + OUTAGE_TIME },
+        limitsRetries(2000),
+      ),
     ],
   },
   {

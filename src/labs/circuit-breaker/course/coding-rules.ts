@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { drawChecks, judgeCalls, type Requirement, requirement } from '../../../course/model/check.ts'
-import { OK, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import { CLIENT_ERROR, OK, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import type { BreakerParams, params } from '../params/index.ts'
 import { findWrongStep } from './coding-judge.ts'
 
@@ -10,6 +10,7 @@ import { findWrongStep } from './coding-judge.ts'
 const scripted: Partial<BreakerParams> = {
   arrivalRate: 0,
   connectionErrors: 0,
+  countsClientErrors: false,
   serviceDistribution: 'constant',
   serviceTime: 50,
   windowCalls: 4,
@@ -18,18 +19,16 @@ const scripted: Partial<BreakerParams> = {
   openWait: 1000,
 }
 
-/** Sends a call every 100 ms, where S succeeds and F fails. */
-const send = (from: Millis, outcomes: string): readonly PlannedAct[] =>
-  [...outcomes].map((outcome, index) => ({
-    at: from + 100 * index,
-    do: 'call',
-    with: { fault: outcome === 'S' ? OK : SERVER_ERROR },
-  }))
+const faults: Readonly<Record<string, number>> = { S: OK, F: SERVER_ERROR, I: CLIENT_ERROR }
+
+/** Sends one call after another, where S succeeds, F fails and I is ignored. */
+const send = (from: Millis, outcomes: string, gap: Millis = 100): readonly PlannedAct[] =>
+  [...outcomes].map((outcome, index) => ({ at: from + gap * index, do: 'call', with: { fault: faults[outcome]! } }))
 
 /** Opens the breaker at 250 ms, so that its recovery timeout ends at 1,250 ms. */
 const trip = send(100, 'FF')
 
-const burst = (at: Millis): PlannedAct => ({ at, do: 'burst', with: { calls: 3 } })
+const burst = (at: Millis, calls = 3): PlannedAct => ({ at, do: 'burst', with: { calls } })
 
 interface Case {
   readonly acts: readonly PlannedAct[]
@@ -66,7 +65,6 @@ const drawn = drawChecks(4, (between, turn) => {
       serviceTime: between(30, 120) + 200 * turn,
       callTimeout: 250 + 1000 * turn,
       clientErrors: 0.15,
-      countsClientErrors: false,
       windowCalls,
       failuresToOpen: between(2, Math.ceil(windowCalls / 2)),
       minimumCalls: between(1, windowCalls),
@@ -78,6 +76,40 @@ const drawn = drawChecks(4, (between, turn) => {
     until: 5500,
   })
 })
+
+const MINUTE: Millis = 60_000
+
+const extremes = [
+  // The window holds one result. Ignored probes must free their slots, and then more probes succeed than it needs.
+  check({
+    set: { windowCalls: 1, failuresToOpen: 1, minimumCalls: 1, openWait: 120, probes: 7, probesToClose: 2 },
+    acts: [...send(0, 'SIF'), ...send(400, 'IIIIIIII', 1), burst(500, 9), ...send(600, 'F'), burst(800, 9)],
+    until: 1000,
+  }),
+  // The first failure leaves the window just before the third arrives. The fourth finds the second still in it.
+  check({
+    set: { windowCalls: 110, failuresToOpen: 3, minimumCalls: 70 },
+    acts: send(0, `FSSF${'S'.repeat(106)}FFS`, 60),
+    until: 7000,
+  }),
+  // The whole window must fail. Reset then finds a probe in flight, whose failure must not count.
+  check({
+    set: { windowCalls: 34, failuresToOpen: 34, minimumCalls: 1, openWait: 200 },
+    acts: [
+      ...send(0, `S${'F'.repeat(34)}`, 1),
+      ...send(400, 'F'),
+      { at: 410, do: 'reset' },
+      ...send(500, 'F'.repeat(34), 1),
+    ],
+    until: 700,
+  }),
+  // Results lie minutes apart, and none is forgotten. Calls arrive just before and after the end of the recovery timeout.
+  check({
+    set: { openWait: 6 * MINUTE, openWaitLongest: 6 * MINUTE },
+    acts: [...send(0, 'FF', 6 * MINUTE), ...send(12 * MINUTE + 49, 'SS', 2), ...send(19 * MINUTE, 'SF')],
+    until: 19 * MINUTE + 200,
+  }),
+]
 
 export const rules: readonly Requirement<typeof params>[] = [
   rule('trip', 'Enough failures open the breaker', {
@@ -142,14 +174,13 @@ export const rules: readonly Requirement<typeof params>[] = [
   }),
   rule(
     'traffic',
-    'It works in traffic, with ignored errors and other settings',
+    'It works in traffic, with ignored errors and any settings',
     {
       set: {
         arrivalRate: 30,
         serviceDistribution: 'exponential',
         serverErrors: 0.25,
         clientErrors: 0.2,
-        countsClientErrors: false,
         windowCalls: 8,
         failuresToOpen: 4,
         minimumCalls: 6,
@@ -164,5 +195,6 @@ export const rules: readonly Requirement<typeof params>[] = [
       until: 20_000,
     },
     ...drawn,
+    ...extremes,
   ),
 ]

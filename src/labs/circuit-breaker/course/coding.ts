@@ -45,6 +45,7 @@ export class CircuitBreaker {
 
   /**
    * The Reset action: closes the breaker and clears all counts.
+   * It is a change of state, even if the breaker was closed.
    * To leave Reset out, delete this method.
    */
   override(state: 'closed', now: number): void {}
@@ -58,7 +59,8 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Circuit breaker',
   problem:
     'Write a **circuit breaker**. The simulation asks your class before every call, and reports how each allowed call ' +
-    'ended. The skeleton never opens: fill in **allow()**, **record()** and **override()**.',
+    'ended. The skeleton never opens: fill in **allow()**, **record()** and **override()**. At the exact instant ' +
+    'when the recovery timeout ends, either decision passes.',
   starter: { design: skeleton },
   scenario: { preset: 'outage' },
   requirements: rules,

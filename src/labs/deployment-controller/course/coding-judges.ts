@@ -20,11 +20,12 @@ function describeErrors({ release, seconds }: ReleaseWorld): string {
   return `The canary had failed ${sum(served.map(({ failed }) => failed))} of ${sum(served.map(({ total }) => total))} requests.`
 }
 
-/** Crashes are not the controller's fault, so it is compared with the pods that it found. */
+/** Crashes and a lower replica count are not the controller's fault, so it is compared with the pods that it found. */
 export const keepsPodLimits: Judge = ({ world }) => {
   const { maxPods, minAvailable } = resolvePodLimits(world.config)
   const { available, pods } = getRolloutStatus(world.rollout)
-  if (pods > maxPods) return `Your code went to ${describePods(world)}, but maxPods is ${maxPods}.`
+  if (pods > Math.max(maxPods, world.statusBefore.pods))
+    return `Your code went to ${describePods(world)}, but maxPods is ${maxPods}.`
   return available < Math.min(minAvailable, world.statusBefore.available)
     ? `Your code stopped ready pods and left ${describePods(world)}, but minReady is ${minAvailable}.`
     : undefined
@@ -33,17 +34,17 @@ export const keepsPodLimits: Judge = ({ world }) => {
 /** Outside a release there are exactly the replicas. During one, lost pods are replaced before long. */
 export function keepsReplicas(): Judge {
   let fineAt = 0
-  /** The number of pods that had been lost when the cluster settled, or NaN if it has not. */
-  let lostWhenSettled = NaN
+  /** The replica count and the number of lost pods, while the cluster is settled. */
+  let settled: { readonly replicas: number; readonly lost: number } | undefined
   return ({ world, now }) => {
     const { config, rollout } = world
     const { available, pods } = getRolloutStatus(rollout)
     const { minAvailable } = resolvePodLimits(config)
     const isSettled = pods === config.replicas && rollout.stable.available === pods
     const lost = world.pods[1].fleet.crashed + world.pods[2].fleet.crashed
-    if (!isReleasing(rollout) && !isSettled && lost === lostWhenSettled)
+    if (!isReleasing(rollout) && !isSettled && lost === settled?.lost && config.replicas === settled.replicas)
       return `The cluster had its ${config.replicas} replicas and no release, but your code went to ${describePods(world)}.`
-    lostWhenSettled = isSettled && !isReleasing(rollout) ? lost : NaN
+    settled = isSettled && !isReleasing(rollout) ? { replicas: config.replicas, lost } : undefined
     if (isReleasing(rollout) ? available >= minAvailable : isSettled) fineAt = now
     if (now - fineAt <= (isReleasing(rollout) ? SETTLING_TIME / 2 : SETTLING_TIME)) return undefined
     return isReleasing(rollout)
@@ -102,7 +103,7 @@ export const keepsWatching =
     if (promoted >= from + limit / 2)
       return (
         `Your code completed the release ${formatDuration(promoted - from)} after the errors began. ` +
-        'It must watch the canary’s errors until the last stable pod is gone.'
+        'The canary’s recent error rate counts until the last stable pod is gone.'
       )
     const isLate = !(promoted >= 0 || undone >= 0) && now - from >= limit
     return isLate ? () => describeLateAbort(world, from, limit, 'the errors began') : undefined

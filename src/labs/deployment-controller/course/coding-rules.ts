@@ -65,6 +65,13 @@ const repeatedLosses = drawChecks(1, (between) => {
   )
 })
 
+const resizing = drawChecks(1, (between) => {
+  const [few, many] = [between(3, 5), between(11, 13)]
+  const acts = [{ at: 5000, set: { replicas: few } }, kill(40_000, few, 1), { at: 75_000, set: { replicas: many } }]
+  const situation = `replicas falls from 10 to ${few} at 5 s. All pods are lost at 40 s, and replicas rises to ${many} at 75 s.`
+  return run(situation, 107_000, { acts }, () => [])
+})
+
 /** The worked answer of release 0.6.0 must still pass, and it exceeds the share with fewer than eight replicas. */
 const smallServices = drawChecks(1, (between) => {
   const replicas = between(8, 9)
@@ -84,17 +91,36 @@ const strictLimits = drawChecks(1, (between) => {
   )
 })
 
-/** One spare pod slows the rollout, so the errors find most controllers in it. A rollback is as slow, and is not timed. */
+/** Judges a release that turns bad at `at`. Its rollback is not timed. */
+const turnsBad = (situation: string, at: Millis, newErrors: number, fixed: Partial<ReleaseParams>) => ({
+  ...run(situation, at + 50_000, { fixed, acts: [release, { at, set: { newErrors } }] }, () => []),
+  createJudge: () => allOf([keepsPodLimits, keepsWatching(at, 40_000)]),
+})
+
+/** One spare pod slows the rollout, so the errors find most controllers in it. */
 const lateErrors = drawChecks(4, (between, turn) => {
   const at = 1000 * (between(48, 52) + 15 * turn)
   const newErrors = between(60, 80) / 100
   const situation = `The new version works until ${formatDuration(at)}, and then fails ${percent(newErrors)} of its requests.`
-  const story = { fixed: { replicas: 12, surge: 0.05, unavailable: 0 }, acts: [release, { at, set: { newErrors } }] }
-  return {
-    ...run(situation, at + 50_000, story, () => []),
-    createJudge: () => allOf([keepsPodLimits, keepsWatching(at, 40_000)]),
-  }
+  return turnsBad(situation, at, newErrors, { replicas: 12, surge: 0.05, unavailable: 0 })
 })
+
+/**
+ * Good requests dilute these errors in an average over the whole release. With a high limit, chance hardly affects the
+ * measured rate. The worked answer of release 0.6.0 has such an average and must still pass, so later errors are higher.
+ */
+const slightErrors = [
+  { at: 24_000, newErrors: 0.5 },
+  { at: 32_000, newErrors: 0.52 },
+  { at: 44_000, newErrors: 0.6 },
+].map(({ at, newErrors }) =>
+  turnsBad(
+    `errorLimit is 40%. The new version works until ${formatDuration(at)}, and then fails ${percent(newErrors)} of its requests.`,
+    at,
+    newErrors,
+    { limit: 0.4 },
+  ),
+)
 
 const looseLimits = drawChecks(1, (between) => {
   const errors = between(8, 10) / 100
@@ -156,10 +182,11 @@ const brokenThenGood = drawChecks(2, (between, turn) => {
 export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   {
     key: 'replicas',
-    title: 'Outside a release, return to the replica count within 30 s',
+    title: 'Outside a release, reach the replica count within 30 s, also when it changes',
     checks: [
       run('Three of six pods are lost at 2 s.', 35_000, { fixed: { replicas: 6 }, acts: [kill(2000, 3, 1)] }, () => []),
       ...repeatedLosses,
+      ...resizing,
     ],
   },
   {
@@ -170,6 +197,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
       goodRelease('A good version is released, and minReady equals replicas.', {
         fixed: { replicas: 8, unavailable: 0 },
       }),
+      goodRelease('A good version is released, and replicas is 3.', { fixed: { replicas: 3, capacity: 50 } }),
     ],
   },
   {
@@ -185,7 +213,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   {
     key: 'rollback',
     title:
-      'Abort within 40 s once the canary’s errors exceed errorLimit, and complete no release that has done so for 20 s',
+      'Abort within 40 s once the canary’s current error rate exceeds errorLimit, and complete no release that has done so for 20 s',
     checks: [
       badRelease('The new version fails 15% of its requests.', { newErrors: 0.15 }, 40_000),
       badRelease(
@@ -195,11 +223,13 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
       ),
       ...strictLimits,
       ...lateErrors,
+      ...slightErrors,
+      badRelease('Both versions fail 20% of their requests.', { oldErrors: 0.2, newErrors: 0.2 }, 40_000),
     ],
   },
   {
     key: 'noise',
-    title: 'Do not mistake random errors below errorLimit for a bad release',
+    title: 'Do not mistake random errors below errorLimit, or those of the stable version, for a bad release',
     checks: [
       ...[1, 2].map((seed) =>
         goodRelease('Both versions fail 1.5% of their requests at random, and errorLimit is 5%.', {
@@ -208,6 +238,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
         }),
       ),
       ...looseLimits,
+      goodRelease('The stable version fails 30% of its requests, and the new one none.', { fixed: { oldErrors: 0.3 } }),
     ],
   },
   {

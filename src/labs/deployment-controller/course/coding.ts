@@ -5,9 +5,12 @@ import type { params } from '../params/index.ts'
 import { rules, system } from './coding-rules.ts'
 
 const skeleton = `export interface Config {
-  /** The number of pods that the service should have. */
+  /**
+   * The number of pods that the service should have, at least 3.
+   * Outside a release it can change, and the next two with it.
+   */
   replicas: number
-  /** Never have more pods, of both versions together. */
+  /** Never start a pod if both versions would have more. */
   maxPods: number
   /** Never stop a ready pod if fewer would stay ready. */
   minReady: number
@@ -90,15 +93,15 @@ export const codingTask: CodingTask<typeof params, ReleaseWorld> = {
       'replaces lost pods.',
     'Stop only as many ready pods as exceed minReady, and start only as many as fit under maxPods. A rollback ' +
       'is the same move in the other direction.',
-    'One second has too few requests to judge. Add up the canary’s requests and errors, wait for about 150 ' +
-      'requests, and start again when releasedAt changes.',
+    'One second has too few requests to judge. Add up the canary’s requests and errors of the last 15 s, wait for ' +
+      'about 150 requests, and start again when releasedAt changes.',
     'Remember when a canary pod last became ready, or none was starting. Abort if that is longer ago than ' +
       'progressDeadline, or if the canary restarts.',
   ],
   reference: { design: reference },
   explanation:
     'It computes every change from the observed pods, so lost pods need no special case, and one function ' +
-    'serves both rollout and rollback. The canary doubles after each observed step. Errors are judged against ' +
+    'serves both rollout and rollback. The canary doubles after each observed step. Only recent errors count, against ' +
     'at least 150 requests, and the deadline counts from the latest progress.',
   screen: { metrics: ['hurt', 'extraPods'], chart: 'pods' },
   speed: 10,

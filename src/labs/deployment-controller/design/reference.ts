@@ -18,6 +18,8 @@ const STEP_TIME = 12_000
 const TRIAL_TIME = 30_000
 /** Fewer requests say too little about the error rate. */
 const MIN_REQUESTS = 150
+/** Older seconds would hide errors that begin late in a release. */
+const WINDOW = 15
 
 const createRelease = (at: number) => ({
   at,
@@ -25,9 +27,11 @@ const createRelease = (at: number) => ({
   stepAt: at,
   progressAt: at,
   ready: 0,
-  requests: 0,
-  errors: 0,
+  recent: [] as Pods[],
 })
+
+const total = (seconds: Pods[], key: keyof Pods) =>
+  seconds.reduce((sum, second) => sum + second[key], 0)
 
 export class DeploymentController {
   private readonly config: Config
@@ -60,17 +64,14 @@ export class DeploymentController {
 
   private hasFailed(canary: Pods, now: number): boolean {
     const { release, config } = this
-    release.requests += canary.requests
-    release.errors += canary.errors
+    release.recent = [...release.recent, canary].slice(-WINDOW)
     if (canary.ready > release.ready || canary.ready === canary.pods)
       release.progressAt = now
     release.ready = canary.ready
     if (now - release.progressAt > config.progressDeadline) return true
     if (canary.restarts > 0) return true
-    return (
-      release.errors >
-      config.errorLimit * Math.max(release.requests, MIN_REQUESTS)
-    )
+    const requests = Math.max(total(release.recent, 'requests'), MIN_REQUESTS)
+    return total(release.recent, 'errors') > config.errorLimit * requests
   }
 
   /** Approaches `target` pods of one version. The other has the rest. */

@@ -77,9 +77,10 @@ export function findWrongResponse(
       return { call, expected, reason: `${reason} ${cause}`, rule: 'owner', isRelated }
     }
     const next = applyCall(call, grant)
-    if (checksTokens && grant && next && next.owner !== grant.owner && next.token <= grant.token) {
+    const isNewGrant = call.method === 'acquire' && next !== grant && holderAt(call.time)?.owner !== next?.owner
+    if (checksTokens && grant && next && isNewGrant && next.token <= grant.token) {
       const reason = `${grant.owner} had token ${grant.token}, so the storage could not reject its late writes.`
-      return { call, expected: `a token above ${grant.token}`, reason, isRelated }
+      return { call, expected: `a token above ${grant.token}`, reason, rule: 'tokens', isRelated }
     }
     grant = next
   }

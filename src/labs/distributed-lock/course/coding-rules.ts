@@ -75,6 +75,55 @@ const drawn = drawChecks(2, (between, turn) => {
   })
 })
 
+const oneClient: Partial<LockParams> = { clients: 1, latency: 10, latencyDistribution: 'constant', backoff: 'fixed' }
+const request = (at: Millis): PlannedAct => ({ at, do: 'everybody' })
+
+/**
+ * A client's first request is so slow that it retries, gets the lock and finishes. That request, its delayed release and
+ * its next request then all arrive at 2,100 ms, so the lock is granted twice at one instant.
+ */
+const simultaneousGrants = check({
+  set: { ...oneClient, latency: 2000 },
+  acts: [{ at: 101, set: { latency: 10 } }, { at: 101, do: 'loseRelease', with: { late: 1050 } }, request(2090)],
+  until: 2200,
+  checksTokens: true,
+})
+
+const extremes = [
+  // A client meets its own earlier leases: a heartbeat after its release, another during its next lease, and a restart.
+  check({
+    set: { ...oneClient, heartbeat: 300, restartTime: 100 },
+    acts: [
+      { at: 101, do: 'delayRenewal', with: { late: 300 } },
+      request(1500),
+      { at: 1501, do: 'delayRenewal', with: { late: 800 } },
+      request(2500),
+      { at: 2700, do: 'crash' },
+      request(2900),
+    ],
+    until: 4200,
+    checksTokens: true,
+  }),
+  // One lease lasts for more than a hundred heartbeats.
+  check({
+    set: { ...oneClient, ttl: 100, heartbeat: 40, latency: 1, workTime: 4500, workDistribution: 'constant' },
+    until: 4700,
+  }),
+  // Requests arrive 1 ms before and after a long lease ends, and again after a long idle period.
+  check({
+    set: { ...singleRequests, ttl: 330_000 },
+    acts: [
+      crash,
+      request(330_099),
+      { at: 330_100, do: 'crash', with: { client: 3 } },
+      request(330_200),
+      request(900_000),
+    ],
+    until: 900_100,
+    checksTokens: true,
+  }),
+]
+
 export const rules: readonly Requirement<typeof params>[] = [
   rule('exclusive', 'One client holds the lock at a time', { until: 500 }),
   rule('release', 'A release frees the lock', { until: 1050 }),
@@ -95,12 +144,12 @@ export const rules: readonly Requirement<typeof params>[] = [
     acts: [crash],
     until: 2000,
   }),
-  rule('tokens', 'Every grant has a higher token', {
-    set: { clients: 3 },
-    acts: [crash],
-    until: 2500,
-    checksTokens: true,
-  }),
+  rule(
+    'tokens',
+    'Every grant has a higher token, even at the same instant',
+    { set: { clients: 3 }, acts: [crash], until: 2500, checksTokens: true },
+    simultaneousGrants,
+  ),
   rule('extend', 'A heartbeat restarts the TTL', {
     set: { heartbeat: 400, workTime: 3000 },
     acts: [{ at: 1900, do: 'crash' }],
@@ -131,7 +180,7 @@ export const rules: readonly Requirement<typeof params>[] = [
   }),
   rule(
     'traffic',
-    'It works in traffic with other TTLs',
+    'It works in traffic, with any TTL and any number of heartbeats',
     {
       set: {
         clients: 4,
@@ -147,5 +196,6 @@ export const rules: readonly Requirement<typeof params>[] = [
       checksTokens: true,
     },
     ...drawn,
+    ...extremes,
   ),
 ]

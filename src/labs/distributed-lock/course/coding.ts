@@ -17,7 +17,7 @@ export interface Lease {
 // owner: unique for each acquisition, such as "client-2#7".
 // token: the one granted to that owner. Either identifies the
 // lease, so you may compare the owner, the token or both.
-// now: the time in milliseconds.
+// now: the time in milliseconds. Calls can have the same time.
 export class Lock {
   constructor(private readonly config: Config) {}
 
@@ -57,7 +57,7 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Lock service',
   problem:
     'Write a **lock service** with expiring leases and fencing tokens. The storage rejects writes with an old token. ' +
-    'The skeleton grants the lock to every client.',
+    'The skeleton grants the lock to every client. At the exact instant when a lease expires, either response passes.',
   starter: { design: skeleton },
   scenario: {
     preset: 'pause',

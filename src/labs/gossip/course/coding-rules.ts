@@ -95,6 +95,26 @@ const drawn = drawChecks(2, (between, turn) => {
   ])
 })
 
+/** The suspicion timeout is a number of probe intervals, so these set its scale. */
+const probingEvery = (probeInterval: Millis): Partial<GossipParams> => ({
+  probeInterval,
+  probeTimeout: probeInterval / 2,
+  gossipInterval: 0,
+})
+
+const extremes = [
+  // Four members join, so that the names n10 and n11 begin like n1.
+  check(3600, { ...probingEvery(200), suspicionMultiplier: 3.5 }, [
+    ...[0, 1, 2, 3].map((index) => ({ at: 10 * index, do: 'join' })),
+    { ...isolate, at: 600 },
+  ]),
+  // One member has left and the others have timed out, and all stay dead for many timeouts.
+  check(720_000, { ...probingEvery(30_000), suspicionMultiplier: 2.5 }, [
+    toNode1(0, 'leave'),
+    { ...isolate, at: 120_000 },
+  ]),
+]
+
 export const rules: readonly Requirement<typeof params>[] = [
   rule('suspect', 'A report makes only that member suspect', 6000, { suspicionMultiplier: 10 }, [toNode1(0, 'crash')]),
   rule('timeout', 'A suspect is dead after the timeout', 11_000, { suspicionMultiplier: 1.5 }, [isolate]),
@@ -121,4 +141,5 @@ export const rules: readonly Requirement<typeof params>[] = [
     toNode1(10_000, 'crash'),
   ]),
   requirement('relapse', 'A member that has rejoined can fail again', ...drawn),
+  requirement('extremes', 'It works with any timeout, and with members that join later', ...extremes),
 ]

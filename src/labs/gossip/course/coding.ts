@@ -46,7 +46,8 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'SWIM failure detector',
   problem:
     'Write node 0’s **failure detector**. Your class gets reports about the other members, and decides which are alive, ' +
-    'suspect or dead. The skeleton suspects none. The diagram follows n1, which stalls and later crashes.',
+    'suspect or dead. The skeleton suspects none. The diagram follows n1, which stalls and later crashes. At the ' +
+    'exact instant when a timeout ends, either status passes.',
   starter: { design: skeleton },
   scenario: {
     preset: 'death',

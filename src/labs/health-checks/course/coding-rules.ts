@@ -75,6 +75,11 @@ const check = (results: string, first: readonly PlannedAct[] = []): Check<typeof
 const scripted = (key: string, title: string, ...story: Parameters<typeof check>) =>
   requirement(key, title, check(...story))
 
+const withThresholds = (lbRise: number, lbFall: number, results: string): Check<typeof params> => ({
+  ...check(results),
+  fixed: { ...base, arrivalRate: 0, lbRise, lbFall },
+})
+
 /** Each streak first stops one short of its threshold, and then reaches or exceeds it. */
 const drawn = drawChecks(2, (between, turn) => {
   const [lbRise, lbFall] = turn === 0 ? [1, between(4, 5)] : [between(4, 5), 1]
@@ -90,8 +95,15 @@ const drawn = drawChecks(2, (between, turn) => {
     'P'.repeat(lbRise),
     outage(),
   ]
-  return { ...check(results.join('')), fixed: { ...base, arrivalRate: 1, lbRise, lbFall } }
+  return withThresholds(lbRise, lbFall, results.join(''))
 })
+
+const extremes = [
+  // The status stays unknown for longer than both thresholds. Then the replica flaps, with every pair of failures.
+  withThresholds(2, 2, `PFPTP${['TT', 'TF', 'FT', 'FF', 'TF', 'FF'].join('PP')}PP`),
+  withThresholds(1, 1, 'TPFP'),
+  withThresholds(11, 12, 'P'.repeat(11) + 'FT'.repeat(6) + 'P'.repeat(11)),
+]
 
 export const rules: readonly Requirement<typeof params>[] = [
   scripted('rise', 'Enough passes make the status pass', 'PPPP'),
@@ -105,7 +117,7 @@ export const rules: readonly Requirement<typeof params>[] = [
   scripted('relapse', 'A failure resets the count of passes', 'FFFPFPTPPF'),
   requirement(
     'traffic',
-    'Other thresholds hold too, also under probe loss',
+    'Any thresholds hold, also under probe loss and flapping',
     {
       preset: 'cache-down',
       fixed: { ...base, replicas: 2, firstRuns: 'spread', lbInterval: 1000, lbRise: 3, lbFall: 2, probeLoss: 0.35 },
@@ -113,5 +125,6 @@ export const rules: readonly Requirement<typeof params>[] = [
       createJudge: judgeCalls(findViolation),
     },
     ...drawn,
+    ...extremes,
   ),
 ]

@@ -79,6 +79,40 @@ const drawn = drawChecks(3, (between, turn) => {
   })
 })
 
+/** Keys that share a prefix, a suffix or a low byte with user 1. */
+const SIMILAR_USERS = [10, 11, 101, 257]
+
+const extremes = [
+  check({
+    set: { capacity: 1, refill: 0.8 },
+    acts: [burst(0, 2), burst(1240, 1), burst(1260, 2)],
+    note: 'In this run it gains 0.8 tokens per second, and was first used at time 0.',
+  }),
+  check({
+    set: { capacity: 900, refill: 0.5, cost: 300 },
+    acts: [burst(100, 4), burst(590_000, 1), burst(610_000, 2), burst(1_900_000, 3)],
+    until: 1_900_000,
+    note: 'In this run it gains 0.5 tokens per second, however long it is idle.',
+  }),
+  check({
+    set: { capacity: 5, refill: 2700, cost: 4, pattern: 'poisson', patternRate: 1000 },
+    acts: [],
+    until: 40,
+    note: 'In this run it gains 2.7 tokens per millisecond, and times have fractions.',
+  }),
+  check({
+    set: { capacity: 2, refill: 0.1, users: 300 },
+    acts: [
+      burst(100, 2),
+      ...SIMILAR_USERS.map((user) => burst(200, 1, user)),
+      { at: 300, set: { background: 130 } },
+      burst(1300, 1),
+    ],
+    until: 1300,
+    note: 'In this run it gains 0.1 tokens per second, and each of 300 keys has its own.',
+  }),
+]
+
 export const rules: readonly Requirement<typeof params>[] = [
   rule('burst', 'A burst can take a full bucket, and no more', {
     acts: [burst(100, 5)],
@@ -101,11 +135,20 @@ export const rules: readonly Requirement<typeof params>[] = [
     until: 12_000,
     note: 'Tokens that are earned while it is full are lost.',
   }),
-  rule('keys', 'Each key has its own bucket', {
-    set: { users: 2 },
-    acts: [burst(100, 4, 2), burst(200, 5)],
-    note: 'The requests of another key do not count against it.',
-  }),
+  rule(
+    'keys',
+    'Each key has its own bucket',
+    {
+      set: { users: 2 },
+      acts: [burst(100, 4, 2), burst(200, 5)],
+      note: 'The requests of another key do not count against it.',
+    },
+    check({
+      set: { users: 2 },
+      acts: [burst(100, 4), burst(1100, 4, 2), burst(1200, 3), burst(1700, 2, 2)],
+      note: 'It gains 2 tokens per second, whenever other keys send their requests.',
+    }),
+  ),
   rule('cost', 'A request takes as many tokens as it costs', {
     set: { capacity: 8, cost: 3 },
     acts: [burst(100, 3), burst(700, 1)],
@@ -113,7 +156,7 @@ export const rules: readonly Requirement<typeof params>[] = [
   }),
   rule(
     'traffic',
-    'The limit holds under random traffic, with other settings',
+    'The limit holds under random traffic, with any settings and many keys',
     {
       set: { capacity: 7, refill: 1.5, background: 6, users: 3 },
       acts: [burst(10_000, 10)],
@@ -121,5 +164,6 @@ export const rules: readonly Requirement<typeof params>[] = [
       note: 'In this run it gains 1.5 tokens per second.',
     },
     ...drawn,
+    ...extremes,
   ),
 ]

@@ -1,10 +1,11 @@
 import { formatCount, formatDuration, type Millis, nodeLetter } from '../../../base/units.ts'
-import type { CodeCall, Judge } from '../../../contract/check.ts'
+import type { CodeCall, Judge, RuleViolation } from '../../../contract/check.ts'
 import { majority } from '../../../engines/raft/node.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { params } from '../params.ts'
 
-// Only outcomes and the lab's invariants fail a run. Raft's rules serve to find the decision that led there.
+// Outcomes and the lab's invariants fail a run, and Raft's rules serve to find the decision that led there. A vote for a
+// stale log also fails by itself, in the runs that follow the one which shows its harm.
 
 type Member = {
   readonly id: string
@@ -23,6 +24,9 @@ interface Decision {
 const describeLog = ({ id, lastLogIndex, lastLogTerm }: Member): string =>
   `${id}’s log ended with entry ${lastLogIndex} of term ${lastLogTerm}`
 
+const isBehind = (candidate: Member, voter: Member): boolean =>
+  (candidate.lastLogTerm - voter.lastLogTerm || candidate.lastLogIndex - voter.lastLogIndex) < 0
+
 function readVote({ args, result }: CodeCall): Decision {
   const [candidate, voter, term] = args as readonly [Member, Member, number]
   const vote = `In term ${term}, ${voter.id} ${result ? 'voted for' : 'rejected'} ${candidate.id}`
@@ -35,7 +39,7 @@ function readVote({ args, result }: CodeCall): Decision {
     text:
       `${vote}, although ${result ? '' : 'it had voted for no other node, '}` +
       `${describeLog(candidate)}, and ${describeLog(voter)}.`,
-    isSafe: (candidate.lastLogTerm - voter.lastLogTerm || candidate.lastLogIndex - voter.lastLogIndex) >= 0,
+    isSafe: !isBehind(candidate, voter),
   }
 }
 
@@ -65,6 +69,17 @@ function findCause(calls: readonly CodeCall[], nodes: number, wasGranted: boolea
     }))
     .filter(({ isSafe }) => isSafe !== wasGranted)
   return decisions.findLast(({ term }) => !wasGranted || term === decisions[0]!.term)?.text ?? ''
+}
+
+/** Returns the first vote for a candidate whose log is behind the voter's. */
+export function findStaleVote(calls: readonly CodeCall[]): RuleViolation | undefined {
+  for (const call of calls.filter(({ method, result }) => method === 'grantVote' && result)) {
+    const [candidate, voter] = call.args as readonly [Member, Member]
+    if (!isBehind(candidate, voter)) continue
+    const reason = `${describeLog(candidate)}, and ${describeLog(voter)}. The candidate may lack a committed write.`
+    return { call, expected: 'false', reason }
+  }
+  return undefined
 }
 
 function findHarm({ ledger, safety }: ClusterWorld): string | undefined {

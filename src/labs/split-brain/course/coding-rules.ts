@@ -2,11 +2,11 @@ import type { Millis } from '../../../base/units.ts'
 import type { Check } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Requirement } from '../../../course/model/check.ts'
-import { drawChecks } from '../../../course/model/check.ts'
+import { allOf, drawChecks, judgeCalls } from '../../../course/model/check.ts'
 import { majority } from '../../../engines/raft/node.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
-import { createClusterJudge } from './coding-judge.ts'
+import { createClusterJudge, findStaleVote } from './coding-judge.ts'
 
 /** With this seed, the rival and stale candidates time out first. */
 const SEED = 1
@@ -28,6 +28,12 @@ const run = (situation: string, { acts, servesFrom, set, share }: Case): Check<t
   until: servesFrom + 2000,
   createJudge: () => createClusterJudge(servesFrom, share),
 })
+
+/** A stale candidate does not always win, so this run also fails if it gets a single vote. */
+function strictRun(situation: string, story: Case): Check<typeof params, ClusterWorld> {
+  const { createJudge, ...check } = run(situation, story)
+  return { ...check, createJudge: () => allOf([createJudge!(), judgeCalls<typeof params>(findStaleVote)()]) }
+}
 
 const A = 0
 const B = 1
@@ -104,6 +110,43 @@ const repeatedPartitions = drawChecks(1, (between) => {
   })
 })
 
+/** Without random timeouts, a node campaigns one second after it restarts or last hears from a leader. */
+const threeNodes = { ...clusterOf(3), randomTimeouts: false, latency: 10, writeRate: 0 }
+const write = (at: Millis): PlannedAct => ({ at, do: 'sendOne' })
+
+const oneEntryBehind = strictRun('C misses a single write, and campaigns first after the leader has crashed.', {
+  set: threeNodes,
+  acts: [
+    ...Array.from({ length: 8 }, (_, index) => write(10 * index)),
+    ...down(C, 300, 500),
+    // One of these two reaches C itself, which rejects it.
+    write(310),
+    write(320),
+    { at: 480, do: 'crash', with: { node: A } },
+    ...down(B, 480, 800),
+  ],
+  servesFrom: 0,
+  share: 0,
+})
+
+const longLog = strictRun(
+  'A is cut off, and collects 512 writes that it cannot commit. B wins term 2 and crashes. A returns and campaigns.',
+  {
+    set: { ...threeNodes, writeRate: 5000, patience: 100 },
+    acts: [
+      partition(0, 1 << A),
+      { at: 350, set: { writeRate: 0 } },
+      ...down(C, 0, 500),
+      { at: 1100, set: { writeRate: 10 } },
+      ...down(A, 400, 1000),
+      ...down(B, 1500, 3100),
+      ...down(C, 1500, 2600),
+      heal(1500),
+    ],
+    servesFrom: 4000,
+  },
+)
+
 export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
   {
     key: 'healthy',
@@ -153,17 +196,18 @@ export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
   },
   {
     key: 'stale',
-    title: 'A stale candidate cannot erase committed writes',
+    title: 'A candidate whose log is behind gets no vote, so it cannot erase committed writes',
     checks: [
       run('E is cut off and misses writes. At 2 s it returns, and the leader crashes.', {
         acts: [partition(500, 1 << E), crashLeader(2000), heal(2000)],
         servesFrom: 5500,
       }),
+      oneEntryBehind,
     ],
   },
   {
     key: 'returning',
-    title: 'A returning leader’s uncommitted writes neither win nor block an election',
+    title: 'A returning leader’s uncommitted writes, however many, neither win a vote nor block an election',
     checks: [
       run(
         'A and B are cut off, and collect writes that they cannot commit. ' +
@@ -180,6 +224,7 @@ export const rules: readonly Requirement<typeof params, ClusterWorld>[] = [
           servesFrom: 8000,
         },
       ),
+      longLog,
     ],
   },
   {

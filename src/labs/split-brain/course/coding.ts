@@ -9,6 +9,7 @@ const skeleton = `// The lab does the rest of Raft. A node that hears from no le
 // starts a new term, votes for itself and asks for votes. With a
 // majority it leads: it appends an empty entry of its own term,
 // and overwrites the others' logs wherever they differ from its own.
+// It accepts no write while 512 entries are uncommitted.
 export interface Config {
   /** The size of the cluster, including unreachable nodes. */
   nodes: number

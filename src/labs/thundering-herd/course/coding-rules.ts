@@ -42,6 +42,19 @@ const nobodyWaits =
       ? `A reader was told to wait, although the cached value could be served. ${advice}`
       : undefined
 
+/** Only a query can show that an outage has ended, so no reader may wait longer than `limit` without one. */
+const keepsQuerying = (limit: Millis) => (): Judge => {
+  let last = { count: 0, at: 0 }
+  return ({ now, world: { readers, stats, waiting } }) => {
+    if (stats.queries > last.count) last = { count: stats.queries, at: now }
+    const row = waiting.first[0]!
+    return row !== NONE && now - Math.max(last.at, readers.since[row]!) > limit
+      ? `A reader has waited for ${formatDuration(limit)} since the last query, at ${formatDuration(Math.round(last.at))}. ` +
+          'If the outage had ended just after that query, it would be served too late.'
+      : undefined
+  }
+}
+
 const isRefreshedBy =
   (time: Millis) =>
   (): Judge =>
@@ -149,6 +162,17 @@ const longOutages = drawChecks(1, (between) => {
   )
 })
 
+/** Until the last seconds, readers give up quickly, so that few of them poll. */
+const minuteOutage = run(
+  'The cache is empty, and the database stays down for over a minute.',
+  {
+    set: { database: 'down', clients: 40, patience: 100 },
+    acts: [purge(0), { at: 60_000, set: { clients: 20, patience: 2500 } }],
+    until: 66_000,
+  },
+  keepsQuerying(2000),
+)
+
 export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
   {
     key: 'hits',
@@ -221,6 +245,12 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         maxQueries(16, COALESCE),
         maxWait(400, 'Different keys can be refreshed at the same time.'),
       ),
+      run(
+        '24 keys are purged at 0.1 s, and a query takes 400 ms.',
+        { set: { keys: 24, clients: 1200, recomputeTime: 400 }, acts: [purge(100)], until: 1300 },
+        maxQueries(48, COALESCE),
+        maxWait(800, 'Different keys can be refreshed at the same time.'),
+      ),
     ],
   },
   {
@@ -234,6 +264,11 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         maxQueries(3, 'Only one of the waiting readers needs to take over.'),
       ),
       ...repeatedCrashes,
+      run(
+        'Four keys expire every 300 ms, with no grace period. One refresher crashes. A query takes 200 ms.',
+        { set: { keys: 4, ttl: 300, grace: 0, clients: 400 }, acts: [{ at: 100, do: 'kill' }], until: 2400 },
+        maxWait(1400, 'Another reader must take over in time, whatever happens to the other keys.'),
+      ),
     ],
   },
   {
@@ -246,12 +281,30 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         { set: { keys: 3, cores: 2, recomputeTime: 1000, clients: 300, ttl: 60_000 }, acts: [purge(100)], until: 2000 },
         maxQueries(3, 'The first refresh of this key was slow, but it had not crashed.'),
       ),
+      run(
+        'Three keys are purged. queryTime is 5 s, but the busy database needs up to 7.5 s.',
+        {
+          set: { keys: 3, cores: 2, recomputeTime: 5000, clients: 60, ttl: 60_000, patience: 100 },
+          acts: [purge(0)],
+          until: 7500,
+        },
+        maxQueries(3, 'The first refresh of this key was slow, but it had not crashed.'),
+      ),
     ],
   },
   {
     key: 'grace',
     title: 'No value is served after its grace period',
-    checks: expiriesInOutage(500, () => withinGrace),
+    checks: [
+      ...expiriesInOutage(500, () => withinGrace),
+      ...[0, 200].map((grace) =>
+        run(
+          `The value expires at 0.3 s. A query takes 600 ms, and the grace period is ${formatDuration(grace)}.`,
+          { set: { ttl: 300, grace, recomputeTime: 600, clients: 300 }, until: 900 },
+          withinGrace,
+        ),
+      ),
+    ],
   },
   {
     key: 'outage',
@@ -269,6 +322,12 @@ export const rules: readonly Requirement<typeof params, HerdWorld>[] = [
         maxWait(2000, 'Try again soon after a failed refresh.', 2000),
       ),
       ...longOutages,
+      run(
+        'The value expires at 0.1 s, and stays within its grace period while the database is down for 2 s.',
+        { set: { database: 'down', ttl: 100, grace: 10_000, clients: 400 }, until: 2000 },
+        maxQueries(25, 'Pause after a failed refresh, also while a stale value can be served.'),
+      ),
+      minuteOutage,
     ],
   },
 ]

@@ -82,8 +82,20 @@ export const dropsNothing: Judge = ({ world }) =>
     ? `Your code dropped ${formatCount(totalDropped(world), 'packets')}, although they fit in the burst.`
     : undefined
 
-/** From `from` to the end, each upload gets 60% of an equal share, and the greedy camera 20%. Calls take what they need. */
-export function sharesFairly(from: Millis): Judge {
+/** The senders that take all the bandwidth they can get, in the checks. */
+const busySenders: Readonly<Record<string, string>> = {
+  uploads: 'an upload',
+  liar: 'an upload that is marked as voice',
+  camera: 'the camera',
+  film: 'the video',
+  page: 'the web page',
+}
+
+/** The least percentage of an equal share for any busy flow. */
+export const MIN_SHARE = 20
+
+/** From `from` to the end, each busy flow gets its percentage of an equal share. Calls take what they need. */
+export function sharesFairly(from: Millis, uploadShare = 60): Judge {
   const bytes: Record<number, number> = {}
   let lastId = 0
   return ({ world, now, isEnd }) => {
@@ -92,19 +104,22 @@ export function sharesFairly(from: Millis): Judge {
       bytes[packet.connection] = (bytes[packet.connection] ?? 0) + packet.bytes
     lastId = packet?.id ?? 0
     if (!isEnd) return undefined
+    const { rate } = world.flows.sources
     const flows = connections
-      .filter(
-        ({ connection, kind }) =>
-          world.transfers[connection] || (kind === 'camera' && world.flows.sources.rate[connection]),
-      )
-      .map(({ connection, kind }) => ({ connection, sent: bytes[connection] ?? 0, isUpload: kind !== 'camera' }))
+      .filter(({ connection, kind }) => kind in busySenders && (world.transfers[connection] || rate[connection]))
+      .map(({ connection, kind }) => ({
+        connection,
+        name: busySenders[kind],
+        sent: bytes[connection] ?? 0,
+        share: kind === 'uploads' ? uploadShare : MIN_SHARE,
+      }))
     const equal = Math.round(sum(flows.map(({ sent }) => sent)) / flows.length)
-    const starved = flows.find(({ sent, isUpload }) => sent < (isUpload ? 0.6 : 0.2) * equal)
+    const starved = flows.find(({ sent, share }) => 100 * sent < share * equal)
     return (
       starved &&
-      `From ${formatDuration(from)} on, ${starved.isUpload ? 'an upload' : 'the camera'} (flow ${starved.connection}) sent ` +
+      `From ${formatDuration(from)} on, ${starved.name} (flow ${starved.connection}) sent ` +
         `${formatNumber(starved.sent)} bytes. An equal share is ${formatNumber(equal)}, ` +
-        `and it must get ${starved.isUpload ? 60 : 20}% of that.`
+        `and it must get ${starved.share}% of that.`
     )
   }
 }

@@ -8,6 +8,7 @@ import {
   type Judge,
   keepsOrder,
   keepsRate,
+  MIN_SHARE,
   protectsCalls,
   sharesFairly,
   usesRate,
@@ -74,6 +75,9 @@ const smallPackets = drawChecks(1, (between) => {
   return run(situation, 1300, { fixed }, () => [usesRate(0), sharesFairly(300)])
 })
 
+/** Halves the number of packets, in runs without calls. */
+const halfRate = { shapedTo: 0.5, shaperBurst: 15_000, calls: 0 }
+
 export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
   {
     key: 'priority',
@@ -81,6 +85,12 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
     checks: [
       run('A call shares the link with 16 uploads.', 1500, { fixed: { uploads: 16 } }, () => [usesRate(0)]),
       ...severalCalls,
+      run(
+        'Eight calls start at 0.3 s beside two uploads, and need most of the link.',
+        700,
+        { fixed: { calls: 0, uploads: 2 }, acts: [{ at: 300, set: { calls: 8 } }] },
+        () => [],
+      ),
     ],
   },
   {
@@ -121,6 +131,18 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
         { fixed: { uploads: 1, calls: 0 }, acts: [{ at: 2000, set: { uploads: 3 } }] },
         () => [usesRate(0), sharesFairly(2000)],
       ),
+      run(
+        'One of two uploads stops at 0.2 s, and starts again at 3 s.',
+        4500,
+        {
+          fixed: { ...halfRate, uploads: 2 },
+          acts: [
+            { at: 200, set: { uploads: 1 } },
+            { at: 3000, set: { uploads: 2 } },
+          ],
+        },
+        () => [sharesFairly(3000)],
+      ),
     ],
   },
   {
@@ -134,6 +156,33 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
         () => [usesRate(0), sharesFairly(1000)],
       ),
       ...smallPackets,
+      run(
+        'A camera marked as voice sends less than a call for 3 s, and then floods the link beside a call and an upload.',
+        4000,
+        {
+          fixed: { ...camera, cameraRate: 0.02, cameraPacket: 200, calls: 0 },
+          acts: [{ at: 3000, set: { cameraRate: 1.2, cameraPacket: 1000, calls: 1, uploads: 1 } }],
+        },
+        () => [sharesFairly(3000)],
+      ),
+      run(
+        'Two uploads are marked as voice, beside a call and an honest upload.',
+        1200,
+        { fixed: { mislabelled: 'uploads', uploads: 1 } },
+        () => [sharesFairly(200)],
+      ),
+    ],
+  },
+  {
+    key: 'types',
+    title: 'No type starves another: when video, web and uploads compete, each flow gets 20% of an equal share',
+    checks: [
+      run(
+        'A video, a web page and two uploads each want more than their share.',
+        1700,
+        { fixed: { ...halfRate, films: 1, uploads: 2 }, acts: [{ at: 0, do: 'page' }] },
+        () => [usesRate(0), sharesFairly(200, MIN_SHARE)],
+      ),
     ],
   },
   {
@@ -150,6 +199,12 @@ export const rules: readonly Requirement<typeof params, ShaperWorld>[] = [
         'A second burst has to wait for the rate, and no packet arrives after it.',
         2200,
         { fixed: bursty, acts: sendBursts(100, 500) },
+        () => [waitsAtMost(1500)],
+      ),
+      run(
+        'A video and a burst of web traffic overload the link for 0.6 s.',
+        2200,
+        { fixed: { ...halfRate, films: 1 }, acts: [...sendBursts(0), { at: 600, set: { films: 0 } }] },
         () => [waitsAtMost(1500)],
       ),
     ],

@@ -18,7 +18,8 @@ interface Packet {
   /**
    * What the sender claims. A real call is one flow of
    * 10,000 bytes per second. An upload takes all that it
-   * can get, and slows down when it loses a packet.
+   * can get, and slows down when it loses a packet. So does
+   * a web page. A video never slows down.
    */
   type: 'voice' | 'video' | 'web' | 'upload'
   /** At most 1,500. */

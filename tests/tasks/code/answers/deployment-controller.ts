@@ -28,4 +28,10 @@ const [WINDOW, SAMPLE, BAKE_TIME, FIRST_STEP] = [20, 100, 45000, 0.2]
 const total = (list, key) => list.reduce((sum, each) => sum + each[key], 0)
 `
 
-export const answers = { alternative }
+/** Copies its settings, so it is constructed again when they change. */
+const copied = alternative.replace(
+  'constructor(private config) {}',
+  'constructor(config) { this.config = { ...config } }',
+)
+
+export const answers = { alternative, copied }

@@ -23,7 +23,7 @@ const alternative = `export class Lock {
   }
 }`
 
-/** Sweeps a map before every operation, and takes its tokens from the clock. */
+/** Sweeps a map before every operation, and takes its tokens from the clock unless that has stood still. */
 const sweeping = `export class Lock {
   #seen = new Map()
   constructor({ ttl }) { this.ttl = ttl }
@@ -34,7 +34,8 @@ const sweeping = `export class Lock {
   acquire(owner, now) {
     if (this.#live(now).size > 0) return
     this.#seen.set(owner, now)
-    return { token: 1e12 + Math.ceil(now * 1000) }
+    this.last = Math.max((this.last ?? 0) + 1, 1e12 + Math.ceil(now * 1000))
+    return { token: this.last }
   }
   isHolder(owner, _, now) { return this.#live(now).has(owner) }
   extend(owner, _, now) { return this.#live(now).has(owner) && Boolean(this.#seen.set(owner, now)) }
