@@ -3,7 +3,7 @@ import type { Position } from '../sim/model.ts'
 import type { CodeValue } from './design/code-slot.ts'
 import type { Claim, Miss } from './lesson-step.ts'
 import type { Params, ParamValue, Values } from './param.ts'
-import type { Goal, PlannedAct } from './preset.ts'
+import type { Condition, Goal, PlannedAct } from './preset.ts'
 
 /** Returns a random integer, bounds included. */
 export type Between = (min: number, max: number) => number
@@ -19,6 +19,12 @@ export interface Expectation extends Omit<Goal, 'for'> {
    * `{state}` the name of the learner's state at that moment.
    */
   readonly text: string
+}
+
+/** An explanation of a missed goal or claim. */
+interface CheckMiss extends Miss {
+  /** For a cause that the end of the run does not show: the explanation applies only if this has held at some time. */
+  readonly evidence?: Condition
 }
 
 /** One call into the learner's class, at the event that made it. */
@@ -95,7 +101,7 @@ export interface Check<P extends Params = Params, World = never> {
   /** Called once per run, so the judge may keep state. */
   readonly createJudge?: () => Judge<P, World>
   /** Explain a missed goal or claim. If none applies to a diagram, the verdict gives the design slot's own diagnosis. */
-  readonly misses?: readonly Miss[]
+  readonly misses?: readonly CheckMiss[]
 }
 
 /** A test of the other side of a challenge's trade-off: the incident varied, a normal day, or the opposite fault. */

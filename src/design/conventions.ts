@@ -68,7 +68,7 @@ export interface Conventions {
   findLease?(arrow: InformalArrow): string | undefined
   /** Words for behavior that interpreted rules do not reproduce. */
   readonly unsupported?: RegExp
-  /** Interprets a flowchart's step. `written` has the actions that the design already takes. */
+  /** Interprets a flowchart's step. `steps` are all its nodes, and `written` has the actions that the design already takes. */
   step?(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined
   /** What differs in a task, where a convention must not supply what the learner is asked for. */
   readonly inTask?: Partial<Conventions> & {

@@ -4,6 +4,7 @@ import type { DiagnosticCollector } from './diagnostics.ts'
 import { readBranch } from './flowchart.ts'
 import { findRuleError } from './informal-label.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
+import { ignoresDenial } from './plain-words.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
@@ -120,14 +121,18 @@ class FlowInterpreter {
     const branch = readBranch(caption)
     const question = readWords(this.#flow.boxes.get(from)!.label)
     const words = branch === undefined ? readWords(caption) : question
-    const found = vocabulary.conventions.condition?.(words, question, this.#steps)
+    const read = (each: Words) =>
+      vocabulary.conventions.condition?.(each, words === question ? each : question, this.#steps)
+    const found = read(words)
     if (!found) return undefined
+    // “Bucket not empty?” has the words of “Bucket empty?”, and the opposite answer.
+    const isDenied = ignoresDenial(words.text, (other) => read(readWords(other))?.guard === found.guard)
     const kept = ['0', '1', ...listQuantities(`${found.guard} ${found.before}`)]
     if (!words.quantities.every((quantity) => kept.includes(quantity))) return undefined
     // A design that maintains the variable itself gets only the comparison.
     const isOwn = variables.some(({ name }) => found.before?.startsWith(`${name} =`))
     const { guard, ifTrue = '', ifFalse = '', ...rest }: FlowCondition = isOwn ? { guard: found.guard } : found
-    return branch === false
+    return (branch === false) !== isDenied
       ? {
           ...rest,
           guard: `not (${guard})`,

@@ -1,7 +1,7 @@
 import { AT_ONCE, type InformalArrow } from './conventions.ts'
 import { type DiagnosticCollector, RuleError } from './diagnostics.ts'
 import type { OutlineLabel } from './outline.ts'
-import { affirmDenied, dropDenied, toPlainWords } from './plain-words.ts'
+import { ignoresDenial, toPlainWords } from './plain-words.ts'
 import { type CompileContext, compileRule, parseAssignment, splitActions, splitRule } from './rule.ts'
 import { listQuantities, readWords, splitAlternatives } from './words.ts'
 
@@ -41,9 +41,8 @@ function interpretAlternative(
     other !== '' &&
     `${vocabulary.conventions.transition({ ...ends, words: readWords(other, isNegated) })}` === `${rules}`
   if (vocabulary.isTask && rules[0] !== AT_ONCE) {
-    // In “lease never expires”, the rule would come from the very words that the label denies.
     const plain = toPlainWords(text)
-    if (plain === '' || (readsAlike(affirmDenied(plain)) && !readsAlike(dropDenied(plain)))) return undefined
+    if (plain === '' || ignoresDenial(plain, readsAlike)) return undefined
   }
   const kept = ['1', ...listQuantities(rules.join(' ')), ...repeated]
   return words.quantities.every((quantity) => kept.includes(quantity)) ? rules : undefined

@@ -1,7 +1,7 @@
 import { searchBreadthFirst } from '../base/graph.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { findRuleError } from './informal-label.ts'
-import type { DiagramOutline } from './outline.ts'
+import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { readWords } from './words.ts'
 
@@ -12,10 +12,11 @@ export function interpretSteps(flow: DiagramOutline, context: CompileContext, di
   const formal = flow.labels.filter(({ to, text }) => !to && findRuleError(text, context)?.code !== 'unknownValue')
   const written = formal.flatMap(({ text }) => splitActions(text))
   const steps = [...flow.boxes.values()].filter(({ shape }) => shape !== 'question')
-  const allWords = steps.map(({ label }) => readWords(label))
+  const allWords = [...flow.boxes.values()].map(({ label }) => readWords(label))
   const reached = searchBreadthFirst([first], (name) =>
     flow.labels.flatMap(({ from, to }) => (from === name && to) || []),
   )
+  const rules: OutlineLabel[] = []
   for (const { label, line, name } of steps) {
     if (formal.some(({ from, text }) => from === name && splitActions(text).some(parseAssignment))) continue
     const step = conventions.step?.(label, allWords, written)
@@ -24,12 +25,13 @@ export function interpretSteps(flow: DiagramOutline, context: CompileContext, di
     const isBeside = name === first || !reached.has(name)
     if (isBeside && !step.isContinuous) continue
     if (!step.isContinuous) written.push(step.actions)
-    const rule = { line, from: isBeside ? first : name, text: `${isBeside ? 'exit' : 'entry'} / ${step.actions}` }
-    flow.labels = [rule, ...flow.labels.filter((other) => other.from !== name || other.to || formal.includes(other))]
+    rules.push({ line, from: isBeside ? first : name, text: `${isBeside ? 'exit' : 'entry'} / ${step.actions}` })
+    flow.labels = flow.labels.filter((other) => other.from !== name || other.to || formal.includes(other))
     flow.start = {
       ...flow.start!,
       text: `/ ${[...new Set([...splitActions(flow.start!.text), step.setup])].join(', ')}`,
     }
     diagnostics.addReading(line, `“${label}” is interpreted as “${step.actions}”.`, step.actions, label)
   }
+  flow.labels = [...rules, ...flow.labels]
 }

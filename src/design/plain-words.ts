@@ -20,10 +20,15 @@ export const toPlainWords = (label: string): string =>
     .trim()
 
 /** What a label denies: the rest of a clause after “without”, or the word after “no”. */
-const DENIAL = /\b(?:without|never|regardless of|ignoring|skip(?:ping)?) ([^,/()]*)|\b(?:no|not) (\w+)/g
+const DENIAL =
+  /\b(?:without|never|regardless of|ignoring|skip(?:ping)?) ([^,/()]*)|\b(?:no longer|not yet|no|not) (\w+)/g
 
 /** Removes from plain words whatever they deny. */
 export const dropDenied = (text: string): string => text.replace(DENIAL, '').trim()
 
 /** Turns the denials in plain words into statements. */
-export const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2')
+const affirmDenied = (text: string): string => text.replace(DENIAL, '$1$2')
+
+/** Whether a label's meaning was read from the very words that it denies, as “expires” in “lease never expires”. */
+export const ignoresDenial = (text: string, readsAlike: (other: string) => boolean): boolean =>
+  dropDenied(text) !== text && readsAlike(affirmDenied(text)) && !readsAlike(dropDenied(text))

@@ -130,7 +130,7 @@ export function readWords(label: string, isNegated = false): Words {
   for (const other of [minimum, sample]) if (isRate || counts.length > 1) remove(counts, other)
   const duration = quantities.find((item) => item.includes(' '))
   const written = findComparison(text)
-  const flips = isNegated !== /\bnot (?:yet )?(?:reach|exceed|elaps|expir|met|over)/.test(text)
+  const flips = isNegated !== /\bnot (?:yet )?(?:reach|exceed|elaps|expir|met|over|above|below|under)/.test(text)
   const comparison = flips ? NEGATED[written ?? '>='] : written
   return {
     text,

@@ -25,6 +25,22 @@ test('a duration in the arguments of an acquisition is the lease', () => {
   )
 })
 
+test.each([
+  ['backpressure', 'Full --> Flowing: Capacity available', '[size < capacity]'],
+  ['backpressure', 'Full --> Flowing: queue has free capacity', '[size < capacity]'],
+  ['backpressure', 'Full --> Flowing: no longer full', '[size < capacity]'],
+  ['backpressure', 'Full --> Flowing: queue not full', '[size < capacity]'],
+  ['backpressure', 'Full --> Flowing: 20 slots available', '[capacity - size >= 20]'],
+  ['backpressure', 'Flowing --> Full: no space left', '[size >= capacity]'],
+  ['backpressure', 'Flowing --> Full: no capacity available', '[size >= capacity]'],
+  ['backpressure', 'Flowing --> Full: at capacity', '[size >= capacity]'],
+  ['backpressure', 'Flowing --> Throttled: free space below 10%', '[capacity - size < 10% * capacity]'],
+  ['backpressure', 'Flowing --> Throttled: not below the high watermark', '[size >= high mark]'],
+  ['autoscaling', 'Busy --> Stable: CPU no longer high', 'evaluation [CPU <= upper]'],
+])('%s does not read “%s” as its opposite', (id, arrow, rule) => {
+  expect(rulesOf(id, arrow)[0]).toBe(rule)
+})
+
 test('a status code in the plural is not a duration', () => {
   expect(rulesOf('rate-limiting', 'Throttled --> Throttled : more 429s', 'Throttled --> Normal : wait')).toEqual([
     'no effect',

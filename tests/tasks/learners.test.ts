@@ -27,6 +27,18 @@ test.each([
   ['traffic-shaper/code', 'counts-packets', /packets of about 100 bytes.* must get 20%/],
   ['thundering-herd/code', 'endless-backoff', /no query is running.* needs a cap/],
   ['cascading-timeouts/code', 'uncapped-budget', /received 3[2-9]\d calls.* Your retries do stop/],
+  ['deployment-controller/code', 'never-scales-down', /^Missed “Outside a release.* replicas falls.* 10 stable pods/],
+  ['deployment-controller/code', 'lifetime-error-rate', /^Missed “Abort within 40 s.* after the errors began/],
+  ['split-brain/code', 'packed-log-key', /^Missed “A returning leader.* ended with entry 513 of term 1/],
+  ['traffic-shaper/code', 'starves-video', /^Missed “No type starves another.* the video/],
+  ['distributed-lock/code', 'token-is-time', /^Missed “Every grant has a higher token.* Expected a token above/],
+  ['rate-limiting/code', 'shared-clock', /^Missed “Each key has its own bucket/],
+  ['rate-limiting/2.2', 'no-cap', /^Missed “After an idle period.* nothing capped them/],
+  [
+    'rate-limiting/2.2',
+    'refills-on-reject',
+    /^Missed “After an idle period(?!.*capped).* allows requests that exceed the limit/,
+  ],
   ['gossip/suspect', 'suspicion-expires', /^Missed .* Alive marks it alive again/],
   ['circuit-breaker/1.1', 'wait-never-reset', /^Missed .* must start again after each recovery/],
 ])('%s fails %s for its cause', async (name, file, cause) => {

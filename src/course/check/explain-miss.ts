@@ -25,7 +25,8 @@ export function nameDesignState(lab: AnyLab, { world, params, now }: AnyRun): st
 /** Explains a failed run with the first of its check's misses that applies. Its moment defaults to `otherwise`. */
 export function explainMiss({ check, lab, run, scenario }: CheckResult, otherwise: Millis): Failure | undefined {
   const result = measureRun(lab, run)
-  const miss = findMiss(check.misses ?? [], result)
+  const shown = check.misses?.filter(({ evidence }) => !evidence || runToCondition(lab, scenario, evidence, run.now))
+  const miss = findMiss(shown ?? [], result)
   if (!miss) return undefined
   const found = miss.showAt && runToCondition(lab, scenario, miss.showAt, run.now)
   const text = fillResultText(lab, miss.text, result).replaceAll('{state}', () =>

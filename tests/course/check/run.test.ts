@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
+import { runCheck } from '../../../src/course/check/run.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
+import { buildScenario } from '../../../src/course/model/recipe.ts'
+import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { loadCodingSubject } from '../../tasks/code/mutate.ts'
 
 const { lab, task, answers } = await loadCodingSubject('distributed-lock')
@@ -11,3 +14,26 @@ test('an invariant fails a class that no rule objects to, from the moment when i
   expect({ passed, text }).toEqual({ passed: false, text: expect.stringMatching(/^The invariant “/) })
   expect(run?.position.time).toBeGreaterThan(500)
 })
+
+test.each([
+  ['increase', 2, undefined],
+  ['increase', 1, { value: 2, base: 3 }],
+  ['level', 5, undefined],
+  ['level', 4, { value: 5, base: 0 }],
+] as const)(
+  'an expectation measures the %s in its own period, here against a limit of %i',
+  (measures, atMost, miss) => {
+    const acts = [
+      { at: 100, do: 'burst', with: { calls: 3 } },
+      { at: 1500, do: 'burst', with: { calls: 2 } },
+    ]
+    const scenario = buildScenario(rateLimiting, {
+      preset: 'token-bucket',
+      set: { pattern: 'none', background: 0 },
+      acts,
+    })
+    const expects = [{ probe: 'admitted', from: 1000, until: 2000, measures, atMost, text: '' }]
+    const { missed, passed } = runCheck(rateLimiting, { expects }, scenario)
+    expect([passed, missed && { value: missed.value, base: missed.base }]).toEqual([!miss, miss])
+  },
+)

@@ -66,7 +66,13 @@ describe('a lock', { timeout: 30_000 }, () => {
 })
 
 test.each([
-  ['tokens += elapsed * rate', 'Take a token', 'solved'],
+  ['tokens += elapsed * rate', 'Take a token', 'failed'],
+  ['tokens += elapsed * rate] --> F[Cap at capacity', 'Take a token', 'solved'],
+  ['"tokens += elapsed * rate<br/>tokens = min(tokens, 10)"', 'Take a token', 'solved'],
+  ['Add the earned tokens', 'Take a token', 'failed'],
+  ['Add tokens, up to the capacity', 'Take a token', 'solved'],
+  ['Add tokens] --> F[Discard tokens above 10', 'Take a token', 'solved'],
+  ['Cap at capacity] --> F[Add tokens', 'Take a token', 'failed'],
   ['"tokens = min(10, tokens + 2 * dt)"', 'tokens -= 1', 'solved'],
   ['Refill tokens', 'Take a token', 'solved'],
   ['tokens += elapsed * 50', 'Take a token', 'failed'],
@@ -82,6 +88,16 @@ test.each([
   },
   30_000,
 )
+
+test.each([
+  ['Bucket not empty?', 'Reject', 'solved'],
+  ['Limit not exceeded?', 'Return an error', 'solved'],
+  ['Tokens available?', 'Write to the log', 'failed'],
+])('a bucket that asks “%s” and otherwise runs “%s” is %s', async (question, otherwise, expected) => {
+  const design = `flowchart TD\nA[Request] --> B[Refill tokens] --> C{${question}}\nC -->|Yes| D[Take a token]\nC -->|No| E[${otherwise}]`
+  const { verdict, reason } = await check('2.2', design)
+  expect(verdict, reason).toBe(expected)
+})
 
 test('a flowchart does not get the transitions that it omits', async () => {
   const design = 'flowchart TD\nClosed -->|5 failures in a row| Open\nOpen -->|cooldown is over| HalfOpen'

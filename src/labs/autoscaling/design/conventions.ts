@@ -14,8 +14,10 @@ function loadGuard({ comparison, isThreshold, percent, text }: Words, rises?: bo
         ? rises
         : undefined
   if (goesUp === undefined) return undefined
+  const isDenied = !comparison && /\b(?:not|no longer) (?:too )?(?:high|low|idle|overload|under)/.test(text)
+  const sign = isDenied ? (goesUp ? '<=' : '>=') : goesUp ? '>' : '<'
   const metric = /\bmem/.test(text) && !/cpu/.test(text) ? 'memory' : 'CPU'
-  return `${metric} ${comparison ?? (goesUp ? '>' : '<')} ${percent ?? (goesUp ? 'upper' : 'lower')}`
+  return `${metric} ${comparison ?? sign} ${percent ?? (goesUp ? 'upper' : 'lower')}`
 }
 
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {

@@ -1,16 +1,41 @@
 import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
+import { anyOf } from '../../../design/plain-words.ts'
 import type { Words } from '../../../design/words.ts'
 
 const LEVELS = ['Accepting', 'Pressuring', 'Rejecting']
 
+/** Words for the free part of the queue, which shrinks as its depth grows. */
+const SPACE = anyOf(
+  /space|room|availab|\bfree|spare|vacan/,
+  /\b(?:has|have|no|enough|(?:in)?sufficient|remaining|out of|low on) capacity/,
+  /capacity (?:is )?(?:left|remain|ok\b|restored|back|return|exhausted|low$)/,
+)
+const LACK = anyOf(
+  /\b(?:no|not|without|out of|insufficient|unavailable|exhausted|little|used up)\b/,
+  /\blow\b(?! ?(?:water|mark))|\b(?:runs?|ran|running) out/,
+)
+const FALLING = /drain|\blow\b|empty|recover|reliev|resume|catch|caught|clear|decreas/
+const RISING = /\bhigh|full|exceed|above|\bover|reach|fill|\bmax|capacity|increas|grow/
+
+/** Returns the comparison that a label about free space describes. */
+function spaceGuard({ comparison, count, percent, text }: Words): string {
+  const amount = percent ? `${percent} * capacity` : count
+  const lacks = LACK.test(text)
+  if (amount !== undefined) return `capacity - size ${comparison ?? (lacks ? '<' : '>=')} ${amount}`
+  return lacks ? 'size >= capacity' : 'size < capacity'
+}
+
 /** Returns the comparison of the queue depth that a label describes. `rises` is the direction if the label has none. */
-function depthGuard({ comparison, count, percent, text }: Words, rises: boolean | undefined): string | undefined {
+function depthGuard(words: Words, rises: boolean | undefined): string | undefined {
+  const { comparison, count, percent, text } = words
   if (/cpu|memory|latency|error|\brate\b|\blag\b/.test(text)) return undefined
-  const isFalling = /drain|\blow\b|not full|space|room|empty|recover|reliev|resume|catch|caught|clear|decreas/.test(
-    text,
-  )
-  const isRising = /\bhigh|full|exceed|above|\bover|reach|fill|\bmax|capacity|increas|grow/.test(text)
-  const goesUp = comparison ? comparison[0] === '>' : isFalling ? false : isRising ? true : rises
+  if (SPACE.test(text) && !/size|depth|length|mark|full|drain/.test(text)) return spaceGuard(words)
+  const isFalling = FALLING.test(text) || (SPACE.test(text) && !LACK.test(text))
+  const isRising = RISING.test(text)
+  const isDenied =
+    /\b(?:not|no longer) (?:yet |at |\w+ly )?(?:full|empty|high|low|capacity|max|drained|overloaded)/.test(text)
+  const described = isFalling || isRising ? isFalling === isDenied : rises
+  const goesUp = comparison ? comparison[0] === '>' : described
   if (goesUp === undefined) return undefined
   const isCapacity = /full|\bmax|capacity|space|room|limit/.test(text) && !/mark|\bhigh|\blow\b/.test(text)
   const isMark = /\bhigh|hwm/.test(text) ? 'high mark' : /\blow\b|lwm/.test(text) ? 'low mark' : undefined

@@ -43,6 +43,8 @@ const partialRefills: Check = {
   expects: refills,
 }
 
+const idleBursts = checkOfDesignTask(designSlot, 'burst')
+
 /** Each burst empties the bucket. A pause earns whole tokens and a small fraction, up to the capacity. */
 const otherPauses = drawChecks(2, (between) => {
   let at = 500 * between(2, 40) + 50
@@ -119,13 +121,17 @@ export const tasks: readonly CourseTask<P>[] = [
         ],
       }),
       requirement('burst', 'After an idle period, allow a burst of exactly ten', {
-        ...checkOfDesignTask(designSlot, 'burst'),
+        ...idleBursts,
+        // A burst spends what the bucket has saved up, so a single request comes first and shows that amount.
+        draw: (between) => [{ at: 10_000, do: 'call' }, ...idleBursts.draw!(between)],
+        goals: [
+          { probe: 'admitted', atLeast: 31 },
+          { probe: 'most', atMost: 10 },
+        ],
         misses: [
           {
-            when: [
-              { value: 'most', above: 10 },
-              { value: 'designTokens', atLeast: 0 },
-            ],
+            when: [{ value: 'most', above: 10 }],
+            evidence: { probe: 'designTokens', atLeast: 10.5 },
             text:
               'One burst got {most} requests through. The idle bucket earned more than its capacity of 10 tokens, and ' +
               'nothing capped them at 10 between the refill and the question.',

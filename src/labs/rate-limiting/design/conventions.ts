@@ -11,15 +11,18 @@ const EXHAUSTED = anyOf(
 const AVAILABLE = /availab|enough|\bhas\b|\bhave\b|within|under|below|allow|\bok\b|\bleft\b|remaining|\bpass|[<>]/
 
 /** Returns a token bucket with the capacity and refill rate that the flowchart's nodes give, or else the sliders'. */
-function bucketOf(steps: readonly Words[]): Record<'before' | 'setup', string> {
+function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' | 'cap', string> {
   const size = steps.find(
     ({ count, duration, text }) => count && !duration && /(?:capacity|max|burst|size)\D*\d/.test(text),
   )
   const rate = steps.find(({ count, period, text }) => count && period && /refill|token/.test(text))
   const capacity = size?.count ?? 'capacity'
   const refill = rate ? `${rate.count} / ${rate.period}` : 'refill'
+  const earned = `(now - refilled) * ${refill}`
   return {
-    before: `tokens = min(${capacity}, tokens + (now - refilled) * ${refill}), refilled = now`,
+    before: `tokens = min(${capacity}, tokens + ${earned}), refilled = now`,
+    gain: `tokens += ${earned}, refilled = now`,
+    cap: `tokens = min(tokens, ${capacity})`,
     setup: `tokens = ${capacity}`,
   }
 }
@@ -41,16 +44,14 @@ function condition(words: Words, question: Words, steps: readonly Words[]): Flow
   if (!isExhausted && !AVAILABLE.test(text) && !(words === question && /limit|token/.test(text))) return undefined
   const isWindow = !/token|bucket/.test(subject) && (count !== undefined || /count|window|requests/.test(subject))
   const period = duration ?? 'window'
+  const { before, setup } = bucketOf(steps)
   const quota = isWindow
     ? {
         guard: `used ${isExhausted ? '>=' : '<'} ${count ?? 'limit'}`,
         before: `used = used * (now < windowEnd), windowEnd = max(windowEnd, (now >= windowEnd) * (now + ${period}))`,
         setup: 'windowEnd = 0 s',
       }
-    : {
-        guard: `tokens ${isExhausted ? '<' : '>='} cost`,
-        ...bucketOf(steps),
-      }
+    : { guard: `tokens ${isExhausted ? '<' : '>='} cost`, before, setup }
   return {
     ...quota,
     implies: isExhausted ? ['reject', 'allow'] : ['allow', 'reject'],
@@ -58,15 +59,22 @@ function condition(words: Words, question: Words, steps: readonly Words[]): Flow
   }
 }
 
-/** In a task, a question only tests the bucket. The learner's own steps must refill it and take from it. */
+/** In a task, a question only tests the bucket. The learner's own steps must refill it, take from it and reject. */
 function taskCondition(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined {
   const found = condition(words, question, steps)
-  return found?.guard.startsWith('tokens')
-    ? { guard: found.guard, setup: found.setup!, implies: found.implies! }
-    : found
+  return found?.guard.startsWith('tokens') ? { guard: found.guard, setup: found.setup! } : found
 }
 
-const REFILL = /\b(?:refill|replenish|regain|top up)|\b(?:add|update|accrue)\b.*\btokens?\b/
+/** To refill a bucket is to fill it no further than its capacity. Merely adding tokens has no such limit. */
+const REFILL = /\b(?:refill|replenish|top up)/
+const ADD = /\bregain|\b(?:add|update|accrue)\b.*\btokens?\b/
+const LIMIT = /\b(?:cap|capped|capacity|clamp\w*|min|max\w*|up to|at most|full)\b/
+const CAP = anyOf(
+  /^(?:cap|clamp)\b|^limit\b.*\b(?:at|to)\b|^tokens = (?:math\.)?min\(/,
+  /^(?:discard|drop|remove)\b.*\btokens?\b.*\b(?:above|over|beyond)\b/,
+)
+/** A drawn branch for a full bucket is not simulated, so the step that adds tokens has its effect. */
+const OVERFLOW = /\bfull\b|overflow|(?:discard|drop).*\btokens?$/
 const TAKE = anyOf(
   /\b(?:take|consume|deduct|decrement|decrease|subtract|remove|spend|use)s?\b.*\b(?:tokens?|cost|bucket|1)\b/,
   /^consume$|tokens? (?:taken|consumed|removed|- ?1)/,
@@ -75,31 +83,44 @@ const ELAPSED = String.raw`(?:\w*elapsed\w*|dt|δt|delta\w*|time\w*)`
 const RATE = String.raw`(\w*rate|refill|r|[\d.]+)`
 const EARNED = `(?:${ELAPSED}[*×]${RATE}|${RATE}[*×]${ELAPSED})`
 /** Such as `tokens += elapsed * rate`, without its spaces and in lower case. The rate and the capacity may be numbers. */
-const GAIN = new RegExp(String.raw`^tokens(?:\+=|=(?:min\((?:(\w+),)?)?tokens\+)\(?${EARNED}\)?(?:,(\w+))?\)?(?:$|<br)`)
+const GAIN = new RegExp(String.raw`^tokens(?:\+=|=(?:min\((?:(\w+),)?)?tokens\+)\(?${EARNED}\)?(?:,(\w+))?\)?$`)
+
+/** Reads a step whose first line is a formula. It has a cap only if it, or a later line, is one. */
+function readFormula(label: string, steps: readonly Words[]): FlowStep | undefined {
+  const [first = '', ...later] = label.split(/<br ?\/?>/i)
+  const formula = GAIN.exec(first.toLowerCase().replace(/[\s"]|math\./g, ''))
+  if (!formula) return undefined
+  const [whole, sizeFirst, rateLast, rateFirst, sizeLast] = formula
+  const numbers = [`capacity ${sizeFirst ?? sizeLast}`, `refill ${rateLast ?? rateFirst} per second`]
+  // A fraction is no count of tokens, and must not run as the slider's rate.
+  if (/\./.test(numbers.join())) return undefined
+  const cap = later.map((line) => readWords(line)).find(({ text }) => CAP.test(text))
+  const { before, gain, setup } = bucketOf([...numbers.map((each) => readWords(each)), ...sizeIn(cap), ...steps])
+  return { actions: cap || whole.includes('min(') ? before : gain, setup, isContinuous: true }
+}
+
+/** Returns the number in a step that caps the tokens, as the bucket's size. */
+const sizeIn = (cap: Words | undefined): readonly Words[] => (cap?.count ? [readWords(`capacity ${cap.count}`)] : [])
 
 function step(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined {
-  const { count, period, text } = readWords(label)
+  const formula = readFormula(label, steps)
+  if (formula) return formula
+  const words = readWords(label)
+  const { count, period, text } = words
   const stated = dropDenied(text)
   const has = (pattern: RegExp): boolean => written.some((action) => pattern.test(action))
-  const formula = GAIN.exec(label.toLowerCase().replace(/[\s"]|math\./g, ''))
-  if (formula) {
-    const [, sizeFirst, rateLast, rateFirst, sizeLast] = formula
-    const numbers = [`capacity ${sizeFirst ?? sizeLast}`, `refill ${rateLast ?? rateFirst} per second`]
-    const { before, setup } = bucketOf([...numbers.map((each) => readWords(each)), ...steps])
-    // A fraction is no count of tokens, and must not run as the slider's rate.
-    return /\./.test(numbers.join()) ? undefined : { actions: before, setup, isContinuous: true }
-  }
   if (/=|reject|\bden[iy]|\bwait/.test(stated)) return undefined
-  const { before, setup } = bucketOf(steps)
+  const { before, gain, setup } = bucketOf(steps)
+  if (CAP.test(stated)) return { actions: bucketOf([...sizeIn(words), ...steps]).cap, setup, isContinuous: true }
   if (TAKE.test(stated))
     return has(/^tokens ?(?:-|= ?tokens ?-)/) ? undefined : { actions: `tokens -= ${count ?? 'cost'}`, setup }
   const isOtherAmount =
     stated !== text ||
     /\bfull\b|(?<!up )to capacity|unlimited|uncapped/.test(text) ||
     (count && !period && !/cap|max/.test(text))
-  return REFILL.test(text) && !isOtherAmount && !has(/^tokens.*\+/)
-    ? { actions: before, setup, isContinuous: true }
-    : undefined
+  if (!(REFILL.test(text) || ADD.test(text)) || isOtherAmount || has(/^tokens.*\+/)) return undefined
+  const isCapped = REFILL.test(text) || LIMIT.test(text) || steps.some((each) => OVERFLOW.test(each.text))
+  return { actions: isCapped ? before : gain, setup, isContinuous: true }
 }
 
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
@@ -116,6 +137,15 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
   return /^(?:new |incoming |first )?request(?: arrives| received)?$/.test(text) ? ['request'] : undefined
 }
 
+const decisions = {
+  reject:
+    /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded|discard|\bwait|delay|retry after/,
+  allow: anyOf(
+    /allow|accept|forward|process|proceed|consume|\bpass\b|execute|\b200|\bserved?\b/,
+    /\bhandler?\b(?<!error handler)|continue|(?:take|deduct|decrement|remove) /,
+  ),
+}
+
 /** How people draw rate limiters. */
 export const conventions: Conventions = {
   states: {
@@ -126,13 +156,10 @@ export const conventions: Conventions = {
   },
   transition,
   condition,
-  inTask: { condition: taskCondition, step },
-  decisions: {
-    reject:
-      /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded|discard|\bwait|delay|retry after/,
-    allow: anyOf(
-      /allow|accept|forward|process|proceed|consume|\bpass\b|execute|\b200|\bserved?\b/,
-      /\bhandler?\b(?<!error handler)|continue|(?:take|deduct|decrement|remove) /,
-    ),
+  inTask: {
+    condition: taskCondition,
+    step,
+    decisions: { ...decisions, reject: anyOf(decisions.reject, /\berror|\bfail|\bfalse\b|decline|\b503/) },
   },
+  decisions,
 }
