@@ -1,4 +1,4 @@
-# Runs the core suite on each system with the oldest and the newest Node.js, and the extended suite on Linux.
+# Runs the core suite on each system with the oldest and the newest Node.js, and the static checks and the extended suite on Linux.
 name: Test
 on:
   push:
@@ -41,6 +41,17 @@ jobs:
         with:
           name: core-results-${{ strategy.job-index }}
           path: test-results
+  check:
+    name: npm run check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm run check
   suites:
     name: npm run test:${{ matrix.suite }} (${{ matrix.shard }} of 2)
     # Pinned because package names differ: Ubuntu 26.04 calls the WebKit driver webkitgtk-webdriver.

@@ -7,11 +7,31 @@ import { runTool } from './tool.mjs'
 const colors = process.stdout.isTTY ? 'force' : 'off'
 const folders = ['src', 'tests', 'e2e']
 
-/** @type {readonly { name: string, tool: string, args: string[], isValidOutput?: (output: string) => boolean }[]} */
+/** @typedef {{ name: string, tool: string, args: string[], isValidOutput?: (output: string) => boolean }} Check */
+
+/**
+ * The checks that can be limited to some files.
+ *
+ * @param {readonly string[]} [paths]
+ * @returns {readonly Check[]}
+ */
+const linters = (paths) => [
+  {
+    name: 'format and lint',
+    tool: '@biomejs/biome biome',
+    args: ['ci', '--error-on-warnings', `--colors=${colors}`, ...(paths ?? [])],
+  },
+  {
+    name: 'promises and exact arithmetic',
+    tool: 'oxlint',
+    args: ['--type-aware', '--deny-warnings', ...(paths ?? folders)],
+  },
+]
+
+/** @type {readonly Check[]} */
 const checks = [
   { name: 'types', tool: 'typescript tsc', args: ['--project', 'tsconfig.src.json'] },
-  { name: 'format and lint', tool: '@biomejs/biome biome', args: ['ci', '--error-on-warnings', `--colors=${colors}`] },
-  { name: 'promises and exact arithmetic', tool: 'oxlint', args: ['--type-aware', '--deny-warnings', ...folders] },
+  ...linters(),
   {
     name: 'layers',
     tool: 'dependency-cruiser depcruise',
@@ -28,12 +48,15 @@ const checks = [
 ]
 
 /** Runs all static checks, as many at once as there are cores, and prints the output of those that fail. */
-export async function check() {
+async function check() {
   const queue = checks.values()
   return sumTallies(await Promise.all(Array.from({ length: availableParallelism() }, () => runChecks(queue))))
 }
 
-/** @param {Iterable<(typeof checks)[number]>} queue shared with the other runners */
+/** @param {readonly string[]} paths files and folders */
+export const lint = (paths) => runChecks(linters(paths))
+
+/** @param {Iterable<Check>} queue shared with the other runners */
 async function runChecks(queue) {
   const tallies = []
   for (const { name, tool, args, isValidOutput = () => true } of queue) {

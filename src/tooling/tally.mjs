@@ -19,7 +19,9 @@ export function tallyStep(passed) {
  * @returns {Tally}
  *
  * @typedef {{ numPassedTests: number, numFailedTests: number, numPendingTests: number, numTodoTests: number,
- *   testResults: { status: string, assertionResults: { fullName: string, duration?: number | null }[] }[] }} VitestReport
+ *   testResults: FileReport[] }} VitestReport
+ * @typedef {{ name: string, status: string, startTime: number, endTime: number,
+ *   assertionResults: { fullName: string, duration?: number | null }[] }} FileReport
  */
 export function tallyVitest(report, code) {
   if (!report) return tallyStep(false)

@@ -1,53 +1,79 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { build, isBuilt } from './build.mjs'
-import { check } from './check.mjs'
+import { lint } from './check.mjs'
 import { ensureInstalled } from './install.mjs'
 import { reportSize } from './size.mjs'
 import { formatSummary, slowest, sumTallies, tallyPlaywright, tallyStep, tallyVitest } from './tally.mjs'
+import {
+  findOutgrownFiles,
+  listTestFiles,
+  listUncommittedFiles,
+  measureFiles,
+  readDurations,
+  updateDurations,
+  writeDurations,
+} from './tiers.mjs'
 import { freePort, runTool } from './tool.mjs'
 
 /** @typedef {import('./tally.mjs').Tally} Tally */
 
 /** The JSON reports of each suite's last run stay here, with the duration of every test. */
-const reports = resolve('node_modules/.setpoint/reports', process.argv[2]?.replaceAll(/\W/g, '') ?? 'core')
+const REPORTS = resolve('node_modules/.setpoint/reports')
+const suite = process.argv[2]?.replaceAll(/\W/g, '') ?? 'core'
+
+/** @param {string} name */
+const reportFile = (name, ofSuite = suite) => join(REPORTS, ofSuite, `${name}.json`)
+
+/** @param {string} name */
+function readReport(name, ofSuite = suite) {
+  const file = reportFile(name, ofSuite)
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined
+}
 
 /**
  * Runs Vitest and saves its JSON report under the name `report`.
  *
  * @param {string} report
  * @param {readonly string[]} filters
+ * @param {Parameters<typeof runTool>[2]} [options] With `quiet`, the output is printed at the end, in one piece.
  */
-async function unitTests(report, filters) {
-  const file = join(reports, `${report}.json`)
-  const args = ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...filters]
-  const { code } = await runTool('vitest', args)
+async function unitTests(report, filters, options) {
+  const args = ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${reportFile(report)}`, ...filters]
+  const { code, output } = await runTool('vitest', args, options)
+  process.stdout.write(output)
   return tallyVitest(readReport(report), code)
 }
 
 /**
- * @param {'core' | 'extended' | 'release'} project a project of `playwright.config.ts`
- * @param {readonly string[]} options
+ * Starts to find or install the browsers, so that other steps can run meanwhile. Returns a function that runs the tests
+ * of a project of `playwright.config.ts`.
+ *
+ * @param {'core' | 'extended' | 'release' | 'lab'} project
  */
-async function browserTests(project, options = []) {
-  const { ensureBrowser, BUNDLED_BROWSER } = await import('./browser.mjs')
-  const { ensureEngines } = await import('./engines.mjs')
-  const env = {
-    E2E_BROWSER: (await ensureBrowser()) ?? BUNDLED_BROWSER,
-    E2E_PORT: String(await freePort()),
-    PLAYWRIGHT_JSON_OUTPUT_FILE: join(reports, 'playwright.json'),
+function prepareBrowserTests(project) {
+  const prepare = async () => {
+    const { ensureBrowser, BUNDLED_BROWSER } = await import('./browser.mjs')
+    const { ensureEngines } = await import('./engines.mjs')
+    const browser = (await ensureBrowser()) ?? BUNDLED_BROWSER
+    return { browser, engines: project === 'extended' || project === 'release' ? await ensureEngines() : undefined }
   }
-  const engines = project === 'core' ? undefined : await ensureEngines()
-  const args = ['test', `--project=${project}`, '--reporter=list,json', ...options]
-  const { code } = await runTool('@playwright/test playwright', args, { env })
-  if (engines) console.log(engines)
-  return tallyPlaywright(readReport('playwright'), code)
-}
-
-/** @param {string} name */
-function readReport(name) {
-  const file = join(reports, `${name}.json`)
-  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined
+  const prepared = prepare()
+  // The tests report a failure when they await it.
+  prepared.catch(() => undefined)
+  return async (/** @type {readonly string[]} */ options = [], variables = {}) => {
+    const { browser, engines } = await prepared
+    const env = {
+      E2E_BROWSER: browser,
+      E2E_PORT: String(await freePort()),
+      PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile('playwright'),
+      ...variables,
+    }
+    const args = ['test', `--project=${project}`, '--reporter=list,json', ...options]
+    const { code } = await runTool('@playwright/test playwright', args, { env })
+    if (engines) console.log(engines)
+    return tallyPlaywright(readReport('playwright'), code)
+  }
 }
 
 /**
@@ -69,46 +95,62 @@ async function step(name, work) {
   }
 }
 
-/** Test files that cover every lab and name it in their titles. */
-const sharedByLabs = ['tests/golden.test.ts', 'tests/log.test.ts', 'tests/wide-ranges.test.ts', 'tests/lessons/']
-
-/**
- * Runs the test files of both tiers whose path contains `name`, and that lab's tests in the shared files.
- *
- * @param {string} name
- */
-async function testsMatching(name) {
-  const own = await step(`tests matching ${name}`, () => unitTests('own', [name, '--passWithNoTests']))
-  const shared = [...sharedByLabs, '-t', name]
-  return [own, await step(`golden runs, ranges and lesson of ${name}`, () => unitTests('shared', shared))]
-}
-
 const buildIfStale = () => step('build', async () => tallyStep(isBuilt() || (await build())))
 
-/** `npm test`: static checks, the quick unit tests, the size budget and the main user journeys. */
-async function coreSuite() {
-  const checks = await step('static checks', check)
-  const units = await step('unit tests', () => unitTests('vitest', ['--project=page', '--project=pure']))
-  const built = await buildIfStale()
-  if (built.failed > 0) {
-    console.error('The size check and the browser tests cannot run because the build failed.')
-    return [checks, units, built, tallyStep(false), tallyStep(false)]
+/**
+ * Runs a step that needs the site, or counts it as failed if there is none.
+ *
+ * @param {Tally} built
+ * @param {string} name
+ * @param {() => Tally | Promise<Tally>} work
+ */
+const stepOnSite = (built, name, work) =>
+  step(name, built.failed > 0 ? () => Promise.reject(new Error('This cannot run because the build failed.')) : work)
+
+/** Fails if a file has outgrown the quick tier, and names the files that this tier leaves out for lack of a record. */
+function guardQuickTier() {
+  const recorded = readDurations()
+  const uncommitted = listUncommittedFiles()
+  const outgrown = findOutgrownFiles(measureFiles(readReport('vitest')), recorded)
+  for (const message of outgrown) console.log(`✗ ${message}`)
+  const unknown = listTestFiles().filter((file) => !(file in recorded))
+  for (const file of unknown) {
+    const when = uncommitted.includes(file) ? 'once it is committed, ' : ''
+    console.log(`${file} has no recorded duration, so ${when}only the extended suite runs it.`)
   }
-  const size = await step('size', () => tallyStep(reportSize('dist').length === 0))
-  return [checks, units, built, size, await step('browser tests', () => browserTests('core'))]
+  if (outgrown.length + unknown.length > 0) console.log('To give each file its tier, run: npm run test:record')
+  return tallyStep(outgrown.length === 0)
+}
+
+/** `npm test`: the quick tier of unit tests, the build, its size budget and the README's steps in a browser. */
+async function coreSuite() {
+  const browserTests = prepareBrowserTests('core')
+  const [built, units] = await Promise.all([
+    buildIfStale(),
+    step('unit tests', () => unitTests('vitest', [], { env: { SETPOINT_TIER: 'quick' } })),
+  ])
+  const size = await stepOnSite(built, 'size', () => tallyStep(reportSize('dist').length === 0))
+  return [
+    built,
+    units,
+    size,
+    await stepOnSite(built, 'browser tests', browserTests),
+    await step('tiers', guardQuickTier),
+  ]
 }
 
 /**
- * `npm run test:extended`: the slow unit tests, every lab in the browser, and the other journeys.
+ * `npm run test:extended`: the slow tier of unit tests, every lab in the browser, and the other journeys.
  *
  * @param {readonly string[]} options passed to both Vitest and Playwright, such as `--shard=1/3`
  */
 async function extendedSuite(options) {
-  const projects = ['--project=formulas', '--project=slow*']
-  const units = await step('slow unit tests', () => unitTests('vitest', [...projects, ...options]))
-  const built = await buildIfStale()
-  if (built.failed > 0) return [units, built]
-  return [units, await step('extended browser tests', () => browserTests('extended', options))]
+  const browserTests = prepareBrowserTests('extended')
+  const [built, units] = await Promise.all([
+    buildIfStale(),
+    step('slow unit tests', () => unitTests('vitest', options, { env: { SETPOINT_TIER: 'slow' } })),
+  ])
+  return [units, await stepOnSite(built, 'extended browser tests', () => browserTests(options))]
 }
 
 /**
@@ -117,11 +159,56 @@ async function extendedSuite(options) {
  * @param {readonly string[]} options passed to Playwright
  */
 async function releaseSuite(options) {
-  const built = await buildIfStale()
-  return built.failed > 0 ? [built] : [await step('release browser tests', () => browserTests('release', options))]
+  const browserTests = prepareBrowserTests('release')
+  return [await stepOnSite(await buildIfStale(), 'release browser tests', () => browserTests(options))]
 }
 
-/** @param {readonly string[]} args `--extended` or `--release` and its options, a lab or engine, or nothing for the core suite */
+/** Test files that cover every lab and name it in their titles. */
+const sharedByLabs = [
+  'golden',
+  'lab-layout',
+  'log',
+  'wide-ranges',
+  'lessons/lessons',
+  'scenario/codec',
+  ...['challenges', 'digests', 'presets', 'ranges', 'scenarios', 'tasks'].map((name) => `compatibility/${name}`),
+  ...['learners', 'code/mutants', 'challenge/generated', 'challenge/verdicts'].map((name) => `tasks/${name}`),
+].map((name) => `tests/${name}.test.ts`)
+
+/**
+ * `npm test -- <lab>`: the lab's lint, its own test files of both tiers, its tests in the shared files, and its browser
+ * tests. A name that is not a lab's selects the test files whose path contains it.
+ *
+ * @param {string} name
+ */
+async function labSuite(name) {
+  const folder = name === 'system' ? name : `labs/${name}`
+  if (!existsSync(`src/${folder}/lab.ts`))
+    return [await step(`tests matching ${name}`, () => unitTests('vitest', [name]))]
+  const browserTests = prepareBrowserTests('lab')
+  const paths = [`src/${folder}`, `tests/${folder}`, `e2e/${name}.spec.ts`].filter(existsSync)
+  const shared = [...sharedByLabs, '--maxWorkers=1', '-t', name]
+  const [built, ...others] = await Promise.all([
+    buildIfStale(),
+    step('lint', () => lint(paths)),
+    step(`test files of ${name}`, () => unitTests('vitest', [name], { quiet: true })),
+    step(`${name} in shared test files`, () => unitTests('shared', shared, { quiet: true })),
+  ])
+  return [built, ...others, await stepOnSite(built, 'browser tests', () => browserTests([], { SETPOINT_LAB: name }))]
+}
+
+/** `npm run test:record`: records the durations of the suites' last runs, and runs the files that still have none. */
+async function recordDurations() {
+  const recorded = readDurations()
+  const files = listTestFiles()
+  const runs = ['core', 'extended'].map((name) => measureFiles(readReport('vitest', name)))
+  const missing = files.filter((file) => [recorded, ...runs].every((known) => !(file in known)))
+  const tally = missing.length > 0 ? await step('new files', () => unitTests('vitest', missing)) : tallyStep(true)
+  writeDurations(updateDurations([...runs, measureFiles(readReport('vitest'))], recorded, files))
+  return [tally]
+}
+
+/** @param {readonly string[]} args a suite's flag and its options, a lab or part of a path, or nothing for the core suite */
 async function runSelection([selection, ...options]) {
   const installed = await step('install', async () => {
     await ensureInstalled()
@@ -129,8 +216,9 @@ async function runSelection([selection, ...options]) {
   })
   if (installed.failed > 0) return [installed]
   if (selection === undefined) return coreSuite()
+  if (selection === '--record') return recordDurations()
   if (selection === '--release') return releaseSuite(options)
-  return selection === '--extended' ? extendedSuite(options) : testsMatching(selection)
+  return selection === '--extended' ? extendedSuite(options) : labSuite(selection)
 }
 
 function printSlowest() {
@@ -139,7 +227,7 @@ function printSlowest() {
   console.log(['\nSlowest tests:', ...tests.map(({ name, seconds }) => `${seconds.toFixed(1)} s  ${name}`)].join('\n'))
 }
 
-rmSync(reports, { recursive: true, force: true })
+rmSync(join(REPORTS, suite), { recursive: true, force: true })
 const tally = sumTallies(await runSelection(process.argv.slice(2)))
 process.exitCode = tally.failed > 0 ? 1 : 0
 printSlowest()

@@ -28,8 +28,8 @@ import { withoutCaptionRule, withoutRules } from './without.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Set by the `slow` project in `vite.config.ts`. */
-    isSlowTier?: boolean
+    /** The tier that is running, if only one is. See `src/tooling/tiers.mjs`. */
+    tier?: 'quick' | 'slow'
   }
 }
 
@@ -48,7 +48,6 @@ export const explainingRules: readonly ContractRule[] = [...captionRules, withou
 
 /** Rules that simulate many scenarios. */
 const slowRules: readonly ContractRule[] = [
-  ...determinismRules,
   ...behaviourRules,
   ...reachabilityRules,
   ...fuzzRules,
@@ -60,13 +59,16 @@ const slowRules: readonly ContractRule[] = [
   ...slowPlayRules,
   ...withoutRules,
   ...explainingRules,
+  // These come last, because frozen and copied state gives the handlers more object shapes, which slows later runs.
+  ...determinismRules,
 ]
 
 /** The rules that every lab must satisfy. */
 export const contractRules: readonly ContractRule[] = [...quickRules, ...slowRules]
 
-/** The rules that a lab's `contract.test.ts` registers. The file runs once in each tier. */
-export const listTierRules = (): readonly ContractRule[] => (inject('isSlowTier') ? slowRules : quickRules)
+/** The rules that a lab's `contract.test.ts` registers. The file runs in both tiers. */
+export const listTierRules = (): readonly ContractRule[] =>
+  ({ quick: quickRules, slow: slowRules, both: contractRules })[inject('tier') ?? 'both']
 
 /** Test timeout: hours in thorough mode, and otherwise minutes to allow for fuzzing on a busy machine. */
 const timeout = thorough ? 1e8 : 900_000
@@ -93,5 +95,5 @@ export async function testLabContract(id: string): Promise<void> {
   const complete = await withTools(lab)
   const facts = await loadCaptionFacts(id)
   testContract({ lab: complete, facts, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
-  if (!inject('isSlowTier')) testLabFiles(complete)
+  if (inject('tier') !== 'slow') testLabFiles(complete)
 }

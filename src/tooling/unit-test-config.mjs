@@ -1,0 +1,97 @@
+import { readFileSync } from 'node:fs'
+import { BaseSequencer } from 'vitest/node'
+import { isInTier, listTestFiles, listUncommittedFiles, readDurations, toRecordKey } from './tiers.mjs'
+
+/** Tests that use stores, other globals or Vite's plugins. So do those that declare a document with `@vitest-environment`. */
+const WITH_GLOBALS = [
+  /^tests\/app\/(shell|state)\//,
+  /^tests\/app\/features\/(course\/practice\/progress|play\/plan\/plan|play\/sweep\/sweep|sharing\/capture\/capture)\.test/,
+  /^tests\/app\/(diagram\/prerendered|features\/sharing\/export\/text-formats)\.test/,
+  /\/(mermaid|client)\.test\.ts$/,
+]
+
+/** These run three to four times slower after other tests have made the engines' call sites megamorphic. */
+const NEEDS_FRESH_PROCESS = ['tests/theory/rows.test.ts', 'tests/labs/api-gateway/contract.test.ts']
+
+/** Node loads these tests itself, because Vite's module runner slows both loading and simulations down. */
+const native = {
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: ['--import', './src/tooling/source-hook.mjs'],
+}
+
+/**
+ * For processes that run many models briefly, where V8's optimising compiler takes a third of the CPU time. With less
+ * inlining, it saves more than the slower code costs.
+ */
+const nativeShared = {
+  ...native,
+  isolate: false,
+  execArgv: [...native.execArgv, '--max-inlined-bytecode-size-cumulative=300'],
+}
+
+/** Projects start in alphabetical order. */
+const projects = {
+  alone: native,
+  // Components that are only rendered to text need Vite, but can share a process.
+  markup: { isolate: false },
+  page: {},
+  // The other tests have no side effects, so they share a process and load each lab once.
+  pure: nativeShared,
+}
+
+/**
+ * @param {string} file
+ * @param {string | undefined} tier
+ * @returns {keyof typeof projects}
+ */
+function chooseProject(file, tier) {
+  if (tier !== 'quick' && NEEDS_FRESH_PROCESS.includes(file)) return 'alone'
+  const source = readFileSync(file, 'utf8')
+  if (source.includes('@vitest-environment') || WITH_GLOBALS.some((pattern) => pattern.test(file))) return 'page'
+  if (!file.endsWith('.tsx')) return 'pure'
+  return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? 'page' : 'markup'
+}
+
+/** Starts each project's files in the order of their recorded durations, so that no core is idle at the end. */
+class LongestFirst extends BaseSequencer {
+  /**
+   * @override
+   * @param {import('vitest/node').TestSpecification[]} files
+   */
+  sort(files) {
+    const recorded = readDurations()
+    const secondsOf = (/** @type {string} */ path) => recorded[toRecordKey(path)] ?? Number.MAX_VALUE
+    return Promise.resolve(
+      files.toSorted(
+        (a, b) => a.project.name.localeCompare(b.project.name) || secondsOf(b.moduleId) - secondsOf(a.moduleId),
+      ),
+    )
+  }
+}
+
+/**
+ * Vitest's configuration, with a project for each way to load a test.
+ *
+ * @param {string | undefined} tier `quick` or `slow` selects the files of that tier. Otherwise all files can run.
+ * @returns {import('vitest/node').InlineConfig}
+ */
+export function unitTestConfig(tier) {
+  const recorded = readDurations()
+  const isTier = tier === 'quick' || tier === 'slow'
+  const uncommitted = isTier ? listUncommittedFiles() : []
+  const files = listTestFiles().filter((file) => !isTier || isInTier(tier, file, recorded, uncommitted))
+  const chosen = files.map((file) => chooseProject(file, tier))
+  return {
+    projects: Object.entries(projects).map(([name, options]) => ({
+      extends: true,
+      test: { name, include: files.filter((_, index) => chosen[index] === name), ...options },
+    })),
+    provide: isTier ? { tier } : {},
+    sequence: { sequencer: LongestFirst },
+    maxWorkers: '100%',
+    setupFiles: ['tests/setup.ts'],
+    environment: 'node',
+    // The longest search for fixes takes about 20 s, and several times that on a slow, busy machine.
+    testTimeout: 180_000,
+  }
+}
