@@ -4,7 +4,6 @@ import {
   button,
   clockOf,
   eventOf,
-  extended,
   findViolations,
   openAt,
   openLab,
@@ -17,7 +16,7 @@ import {
 import { kinds, show } from './pictures.ts'
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test.describe(`in ${colorScheme} colours`, colorScheme === 'dark' ? extended : release, () => {
+  test.describe(`in ${colorScheme} colours`, colorScheme === 'dark' ? {} : release, () => {
     test.use({ colorScheme })
 
     test('home, glossary and about have no violation', async ({ page }) => {

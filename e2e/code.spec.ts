@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
-import { button, collectErrors, expectAccessible, extended, openAt, openLab, openView, release } from './page.ts'
+import { button, collectErrors, expectAccessible, openAt, openLab, openView, release } from './page.ts'
 
 const highlighted = (page: Page, text?: string) => page.locator('.listing mark', text ? { hasText: text } : {})
 const notice = (page: Page) => page.locator('.code-panel .inactive-notice')
@@ -56,7 +56,7 @@ const themes = catalog
 for (const { lab, colorScheme, isRepeat } of themes) {
   test(
     `${lab.id}: every solution runs, and is accessible in the ${colorScheme} theme and on a phone`,
-    isRepeat ? release : extended,
+    isRepeat ? release : {},
     async ({ page }) => {
       test.slow()
       const errors = collectErrors(page)

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { labIds } from '../src/labs/catalog.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
+import { button, clockOf, collectErrors, eventOf, expectAccessible } from './page.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
 const taskHeading = (page: Page, number: string): Locator => page.getByRole('heading', { name: `Task ${number}:` })
@@ -75,24 +75,20 @@ for (const viewport of [
   })
 }
 
-test(
-  'a verdict keeps the last of several goals in view, and calls no final value “so far”',
-  extended,
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1366, height: 768 })
-    const arrows = [
-      'Free --> Held : acquire',
-      'Held --> Free : release',
-      'Held --> Free : after ttl',
-      'Held --> Held : extend',
-    ]
-    const design = ['stateDiagram-v2', '%% setpoint: 2', '[*] --> Free', ...arrows].join('\n')
-    await page.goto(`./#${encodeAnswerLink('distributed-lock', '3.2', { design })}`)
-    await button(page, 'Check').click()
-    await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
-    await expect(page.locator('.metric').first()).toContainText(/^Valid writes\d+ +at the end/)
-  },
-)
+test('a verdict keeps the last of several goals in view, and calls no final value “so far”', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  const arrows = [
+    'Free --> Held : acquire',
+    'Held --> Free : release',
+    'Held --> Free : after ttl',
+    'Held --> Held : extend',
+  ]
+  const design = ['stateDiagram-v2', '%% setpoint: 2', '[*] --> Free', ...arrows].join('\n')
+  await page.goto(`./#${encodeAnswerLink('distributed-lock', '3.2', { design })}`)
+  await button(page, 'Check').click()
+  await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
+  await expect(page.locator('.metric').first()).toContainText(/^Valid writes\d+ +at the end/)
+})
 
 test('a link with course=1.1 shows its run and leads to the task', async ({ page }) => {
   await page.goto('./#/circuit-breaker/outage?acts=5000:kill;13000:heal&at=20000&picture=machine&course=1.1&end')
@@ -175,7 +171,7 @@ test('a link with an unknown task opens its run and says so', async ({ page }) =
   await expect(button(page, 'Pause')).toBeVisible()
 })
 
-test('on a phone, a task is found by search and fits the screen', extended, async ({ page }) => {
+test('on a phone, a task is found by search and fits the screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('./')
   await page.getByRole('combobox', { name: 'Search' }).fill('task 1.3')

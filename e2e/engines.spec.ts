@@ -12,7 +12,7 @@ import { recordedCodeRun, statefulLimiter } from '../tests/design/code/stateful-
 import { recordedSystems, runRecorded } from '../tests/system/recorded-systems.ts'
 import { type BrowserUser, createUser } from './browser-user.ts'
 import { catalog } from './catalog.ts'
-import { extended, release } from './page.ts'
+import { release } from './page.ts'
 import { dist, startPrivateServer } from './site.ts'
 import { startFirefox, startWebKit, type WebDriverSession } from './webdriver.ts'
 
@@ -119,7 +119,7 @@ async function compareCodeDigest(evaluate: Evaluate): Promise<void> {
   expect(await evaluate(digestsOf, [findWorkerScript(), JSON.stringify([run])])).toEqual([digest])
 }
 
-test('every lab and a user’s code have the same digest in Chromium as in Node', extended, async ({ page }) => {
+test('every lab and a user’s code have the same digest in Chromium as in Node', async ({ page }) => {
   await page.goto('./#/about')
   const evaluate: Evaluate = (callback, values) => page.evaluate(callback, values)
   await compareCodeDigest(evaluate)
@@ -145,7 +145,7 @@ const starters = {
 
 for (const name of ['Firefox', 'WebKit'] as const) {
   const programs = installedEngine(name)
-  if (programs) test.describe(name, extended, () => journeys(name, () => starters[name](programs)))
+  if (programs) test.describe(name, () => journeys(name, () => starters[name](programs)))
 }
 
 /** Declares an engine's tests, which share one browser. */

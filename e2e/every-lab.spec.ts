@@ -9,7 +9,6 @@ import {
   button,
   clockOf,
   collectErrors,
-  extended,
   findViolations,
   openAllSettings,
   openTool,
@@ -239,7 +238,7 @@ for (const lab of catalog) {
     expect(errors).toEqual([])
   })
 
-  test(`${lab.id}: is legible on a projector and in an embed`, index === 0 ? extended : release, async ({ page }) => {
+  test(`${lab.id}: is legible on a projector and in an embed`, index === 0 ? {} : release, async ({ page }) => {
     const link = `/${lab.id}?at=${(lab.presets[0]?.from ?? 0) + 3000}`
     await checkSlide(page, lab, link)
     await page.goto(`./#/embed${link}`)

@@ -21,7 +21,7 @@ import {
   waitForSuccess,
 } from './lesson-page.ts'
 import { openWithinBudget } from './loading-budget.ts'
-import { button, clockOf, collectErrors, eventOf, expectAccessible, extended, labTab, release, tabTo } from './page.ts'
+import { button, clockOf, collectErrors, eventOf, expectAccessible, labTab, release, tabTo } from './page.ts'
 import {
   dragHandleTo,
   fingerOf,
@@ -104,7 +104,7 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
   expect(errors).toEqual([])
 })
 
-test('the picture follows a handle while the mouse holds it', extended, async ({ page }) => {
+test('the picture follows a handle while the mouse holds it', async ({ page }) => {
   await page.goto(addressOf('parts'))
   const mouse = mouseOf(page)
   await dragHandleTo(mouse, page.locator('#view').getByRole('slider', { name: 'Arrival rate' }), 400)
@@ -142,9 +142,9 @@ async function dragVerticalHandles(page: Page, pointer: Pointer): Promise<void> 
   }
 }
 
-test('the mouse drags vertical handles', extended, ({ page }) => dragVerticalHandles(page, mouseOf(page)))
+test('the mouse drags vertical handles', ({ page }) => dragVerticalHandles(page, mouseOf(page)))
 
-test('on a slow device, a result appears only with the pictures that it describes', extended, async ({ page }) => {
+test('on a slow device, a result appears only with the pictures that it describes', async ({ page }) => {
   await page.goto(addressOf('open'))
   await button(page, 'Skip to result').waitFor()
   const session = await page.context().newCDPSession(page)
@@ -184,7 +184,7 @@ test('a step’s run opens in Play, and each tab keeps its place', async ({ page
   await expectResult(page, circuitBreaker, step, step.turn?.solution)
 })
 
-test('a new user follows a whole lesson by keyboard and opens the first task', extended, async ({ page }) => {
+test('a new user follows a whole lesson by keyboard and opens the first task', async ({ page }) => {
   const errors = collectErrors(page)
   await page.goto('./#/circuit-breaker/outage')
   await labTab(page, 'Lesson').press('Enter')
@@ -224,11 +224,11 @@ test('a new user follows a whole lesson by keyboard and opens the first task', e
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('a finger drags vertical handles without scrolling the page', extended, async ({ page }) => {
+  test('a finger drags vertical handles without scrolling the page', async ({ page }) => {
     await dragVerticalHandles(page, await fingerOf(page))
   })
 
-  test('a result that arrives below Next has a button that brings it into view', extended, async ({ page }) => {
+  test('a result that arrives below Next has a button that brings it into view', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 700 })
     await page.goto(addressOf('parts'))
     // Playwright's own tap would scroll first, which already shows the result.
@@ -239,7 +239,7 @@ test.describe('on a phone', () => {
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
   })
 
-  test('a state that the text names, and the result of a prediction, come into view', extended, async ({ page }) => {
+  test('a state that the text names, and the result of a prediction, come into view', async ({ page }) => {
     const { steps: gossip } = await loadLesson('gossip')
     await page.goto('./#/gossip?lesson=2')
     await page.locator('.step-term[data-target^="rumor."]').first().tap()
@@ -252,7 +252,7 @@ test.describe('on a phone', () => {
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
   })
 
-  test('a covered verdict has a button, and a drag does not move its own handle', extended, async ({ page }) => {
+  test('a covered verdict has a button, and a drag does not move its own handle', async ({ page }) => {
     await page.goto(addressOf('tipping-point'))
     await expect(button(page, 'See verdict')).toBeInViewport({ timeout: 30_000 })
     const handle = page.locator('#view .grip')
@@ -268,63 +268,55 @@ test.describe('on a phone', () => {
     await expect(button(page, 'See verdict')).toBeHidden()
   })
 
-  test(
-    'a finger meets every goal on the picture, which stays in view with the verdict and Next',
-    extended,
-    async ({ page }) => {
-      const errors = collectErrors(page)
-      await page.goto('./#/circuit-breaker')
-      for (const step of steps) {
-        await expect(title(page)).toContainText(step.title)
-        await expect(title(page)).toBeInViewport({ ratio: 1 })
-        if (step.stepThrough) {
-          await page.getByRole('tab', { name: 'Diagram' }).tap()
-          await expect(page.locator('#view .step-diagram')).toBeInViewport()
-          await page.getByRole('tab', { name: 'Picture' }).tap()
-        }
-        if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
-        else await skipToResult(page, step)
-        await expectResult(page, circuitBreaker, step, step.turn?.solution)
-        if (step.turn) {
-          const footer = (await card(page).locator('footer').boundingBox())!
-          const { y, height } = (await verdict(page).boundingBox())!
-          expect(y + height).toBeLessThanOrEqual(footer.y)
-        }
-        await expect(next(page, step)).toBeInViewport({ ratio: 1 })
-        await expect(page.locator('#view')).toBeInViewport({ ratio: 0.99 })
-        expect(await findLayoutFaults(page)).toEqual([])
-        if (step !== steps.at(-1)) await next(page, step).tap()
+  test('a finger meets every goal on the picture, which stays in view with the verdict and Next', async ({ page }) => {
+    const errors = collectErrors(page)
+    await page.goto('./#/circuit-breaker')
+    for (const step of steps) {
+      await expect(title(page)).toContainText(step.title)
+      await expect(title(page)).toBeInViewport({ ratio: 1 })
+      if (step.stepThrough) {
+        await page.getByRole('tab', { name: 'Diagram' }).tap()
+        await expect(page.locator('#view .step-diagram')).toBeInViewport()
+        await page.getByRole('tab', { name: 'Picture' }).tap()
       }
-      await expectAccessible(page)
-      await expect(page.getByRole('link', { name: 'Course overview' })).toHaveAttribute('href', '#/course')
-      await page.getByRole('link', { name: 'Next lab' }).tap()
-      await expect(page).toHaveTitle(/Rate limiting/)
-      expect(errors).toEqual([])
-    },
-  )
+      if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
+      else await skipToResult(page, step)
+      await expectResult(page, circuitBreaker, step, step.turn?.solution)
+      if (step.turn) {
+        const footer = (await card(page).locator('footer').boundingBox())!
+        const { y, height } = (await verdict(page).boundingBox())!
+        expect(y + height).toBeLessThanOrEqual(footer.y)
+      }
+      await expect(next(page, step)).toBeInViewport({ ratio: 1 })
+      await expect(page.locator('#view')).toBeInViewport({ ratio: 0.99 })
+      expect(await findLayoutFaults(page)).toEqual([])
+      if (step !== steps.at(-1)) await next(page, step).tap()
+    }
+    await expectAccessible(page)
+    await expect(page.getByRole('link', { name: 'Course overview' })).toHaveAttribute('href', '#/course')
+    await page.getByRole('link', { name: 'Next lab' }).tap()
+    await expect(page).toHaveTitle(/Rate limiting/)
+    expect(errors).toEqual([])
+  })
 })
 
-test(
-  'a step’s own control never suspends the lesson, and its last step does not finish it',
-  extended,
-  async ({ page }) => {
-    await page.goto(addressOf('parts'))
-    await page.getByRole('slider', { name: 'Arrival rate' }).press('End')
-    await waitForResult(page)
-    await expect(card(page)).toContainText('the run with your settings')
-    await button(page, 'Restore the step’s settings').click()
-    await expectResult(page, circuitBreaker, stepOf('parts'))
+test('a step’s own control never suspends the lesson, and its last step does not finish it', async ({ page }) => {
+  await page.goto(addressOf('parts'))
+  await page.getByRole('slider', { name: 'Arrival rate' }).press('End')
+  await waitForResult(page)
+  await expect(card(page)).toContainText('the run with your settings')
+  await button(page, 'Restore the step’s settings').click()
+  await expectResult(page, circuitBreaker, stepOf('parts'))
 
-    await goToStep(page, stepOf('tuning'))
-    await showSolution(page)
-    await page.getByRole('link', { name: 'Course', exact: true }).click()
-    await expect(page.getByRole('article').first()).toContainText(`Continue at step ${steps.length}`)
-    await page.goto('./#/circuit-breaker?lesson=99')
-    await expect(page.getByText('This lesson has no step “99”.')).toBeVisible()
-  },
-)
+  await goToStep(page, stepOf('tuning'))
+  await showSolution(page)
+  await page.getByRole('link', { name: 'Course', exact: true }).click()
+  await expect(page.getByRole('article').first()).toContainText(`Continue at step ${steps.length}`)
+  await page.goto('./#/circuit-breaker?lesson=99')
+  await expect(page.getByText('This lesson has no step “99”.')).toBeVisible()
+})
 
-test('a saved step beyond the end of the lesson opens its last step', extended, async ({ page }) => {
+test('a saved step beyond the end of the lesson opens its last step', async ({ page }) => {
   await page.addInitScript(() => {
     const progress = { labs: { 'circuit-breaker': { tourStep: 20 } } }
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify(progress))
@@ -360,7 +352,7 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
 
 for (const lab of catalog) {
   // `tests/lessons` checks the results of the other steps without a browser.
-  test(`${lab.id}: loads within its budget, and a goal is met on the picture`, extended, async ({ page }) => {
+  test(`${lab.id}: loads within its budget, and a goal is met on the picture`, async ({ page }) => {
     const errors = collectErrors(page)
     const all = await openLesson(page, lab)
     let wasTouched = false

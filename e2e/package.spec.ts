@@ -19,7 +19,7 @@ import { promisify } from 'node:util'
 import { expect, type Page, test } from '@playwright/test'
 import { listFiles } from '../src/tooling/fingerprint.mjs'
 import { freePort } from '../src/tooling/tool.mjs'
-import { clockOf, collectErrors, extended, release } from './page.ts'
+import { clockOf, collectErrors, release } from './page.ts'
 
 const MAX_INSTALLED_BYTES = 30_000_000
 
@@ -159,7 +159,7 @@ async function expectApiExamplesToWork(project: string): Promise<void> {
 for (const [source, packageSpec] of Object.entries(sources)) {
   test(
     `installed from ${source}, the package plays a lab, checks a goal and has an API`,
-    source === 'npm pack' ? extended : release,
+    source === 'npm pack' ? {} : release,
     async ({ page }) => {
       test.setTimeout(900_000)
       const folder = mkdtempSync(join(tmpdir(), 'setpoint-package-'))

@@ -3,14 +3,11 @@ import AxeBuilder from '@axe-core/playwright'
 import { type BrowserContext, expect, type Locator, type Page, type TestDetails } from '@playwright/test'
 import { labIds, loadLabCore } from '../src/labs/catalog.ts'
 
-/** Test details that move a test from `npm test` to `npm run test:extended`. */
-export const extended = { tag: '@extended' }
-
 /** Test details for a repetition on another screen, theme, browser or install method: `npm run test:release` runs it. */
 export const release = { tag: '@release' }
 
 /** A journey runs on its main screen. The other screens are repeated before a release. */
-export const suiteFor = (screen: string, main = 'phone'): TestDetails => (screen === main ? extended : release)
+export const suiteFor = (screen: string, main = 'phone'): TestDetails => (screen === main ? {} : release)
 
 /** The viewport matrix of the main journeys. */
 export const screens = Object.entries({

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { traceShop } from '../tests/system/import/shop-traces.ts'
 import { test } from './fixtures.ts'
-import { button, collectErrors, expectAccessible, extended, findViolations, openAt, screens, suiteFor } from './page.ts'
+import { button, collectErrors, expectAccessible, findViolations, openAt, screens, suiteFor } from './page.ts'
 
 const services = (page: Page): Locator =>
   page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: /^Service/ })
@@ -63,7 +63,7 @@ test('typed text survives an example and a reload, and the preview is editable',
   await expect(dialog).toContainText('3 services, 2 calls and 1 traffic source')
 })
 
-test('traces of 25 services lead through every step to an applied fix', extended, async ({ page }) => {
+test('traces of 25 services lead through every step to an applied fix', async ({ page }) => {
   const errors = collectErrors(page)
   const dialog = page.getByRole('dialog')
   const steps = page.getByRole('navigation', { name: 'Steps' })

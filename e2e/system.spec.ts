@@ -6,7 +6,6 @@ import {
   collectErrors,
   comparedRun,
   expectAccessible,
-  extended,
   openAt,
   openLab,
   openTool,
@@ -145,7 +144,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   expect(errors).toEqual([])
 })
 
-test('a comparison can add a mechanism to run B only, and survives a reload', extended, async ({ page }) => {
+test('a comparison can add a mechanism to run B only, and survives a reload', async ({ page }) => {
   await openAt(page, '/system/shop', 3000)
   await openTool(page, 'Compare')
   await page.getByLabel('Selection', { exact: true }).selectOption('web')
@@ -161,7 +160,7 @@ test('a comparison can add a mechanism to run B only, and survives a reload', ex
   }
 })
 
-test('a selection and its state diagram leave the graph as it is', extended, async ({ page }) => {
+test('a selection and its state diagram leave the graph as it is', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await openAt(page, '/system/retry-amplification', 1000)
   await part(page, 'Service orders').waitFor()
@@ -173,7 +172,7 @@ test('a selection and its state diagram leave the graph as it is', extended, asy
   await expect(button(page, 'Find weak points')).toBeInViewport()
 })
 
-test('an incident’s challenge grades a mechanism that the user adds', extended, async ({ page }) => {
+test('an incident’s challenge grades a mechanism that the user adds', async ({ page }) => {
   await openLab(page, '/system')
   await button(page, 'Open another example').click()
   await page.getByRole('menuitem', { name: /^Autoscaling overloads/ }).click()
@@ -235,7 +234,7 @@ test('the graph and the builder work by keyboard', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('The calls form a cycle')
 })
 
-test('a system file opens from any lab, and an invalid one changes nothing', extended, async ({ page }) => {
+test('a system file opens from any lab, and an invalid one changes nothing', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 100)
   await openFile(page, 'traffic: { to: front, rate: 5 }\nservices: { front: {} }')
   await expect(part(page, 'Service front')).toBeVisible()
@@ -262,7 +261,7 @@ for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 6
   })
 }
 
-test('the CSV of a system’s charts has values for services that are not selected', extended, async ({ page }) => {
+test('the CSV of a system’s charts has values for services that are not selected', async ({ page }) => {
   await openAt(page, '/system/scratch', 2000)
   await openTool(page, 'Export')
   await expect(async () => {
@@ -274,7 +273,7 @@ test('the CSV of a system’s charts has values for services that are not select
   }).toPass({ timeout: 15_000 })
 })
 
-test('the graph marks the cause, keeps it at a distance, and exports whole as SVG', extended, async ({ page }) => {
+test('the graph marks the cause, keeps it at a distance, and exports whole as SVG', async ({ page }) => {
   await openAt(page, '/system/retry-amplification', 25_000)
   const database = part(page, 'Service database')
   await expect(database.locator('.graph-badge')).toContainText('Cause:')
@@ -289,7 +288,7 @@ test('the graph marks the cause, keeps it at a distance, and exports whole as SV
   for (const text of ['>Clients<', '>gateway<', '>database<', '>Cause:', '% retries<']) expect(svg).toContain(text)
 })
 
-test('a warning leads to its setting, and the graph counts open breakers', extended, async ({ page }) => {
+test('a warning leads to its setting, and the graph counts open breakers', async ({ page }) => {
   await openAt(page, '/system/scratch', 4350)
   await openYaml(page)
   await editor(page).fill(`traffic: { to: web, rate: 10, arrivals: constant }
