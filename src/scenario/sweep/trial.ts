@@ -1,12 +1,13 @@
 import { formatCount, formatDuration, type Millis } from '../../base/units.ts'
 import { parseGoal } from '../../contract/condition.ts'
+import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Goal, PlannedAct } from '../../contract/preset.ts'
-import { isSystem } from '../../contract/system/lab.ts'
+import { asSystem, isSystem } from '../../contract/system/lab.ts'
 import { serializeActs } from '../act-text.ts'
 import { paramsAt } from '../run.ts'
 import { neededRunLength } from '../run-length.ts'
-import type { ExperimentConfig, Scenario, TrialConfig } from '../scenario.ts'
+import { type ExperimentConfig, isSameAct, type Scenario, type TrialConfig } from '../scenario.ts'
 import { MAX_RUN_DURATION } from '../valid-values.ts'
 import type { Sweep } from './sweep.ts'
 
@@ -24,14 +25,16 @@ const SYSTEM_TAIL: Millis = 60_000
 export const parseGoals = (lab: AnyLab, texts: ExperimentConfig['goals'] = []): readonly Goal[] =>
   texts.flatMap((text) => parseGoal(lab, text) ?? [])
 
-/** Returns the setting changes that the user made during the run, excluding preset actions and injected faults. */
-export function listUserSettingChanges(lab: AnyLab, { acts }: Scenario): readonly PlannedAct[] {
-  if (acts.every((act) => act.do !== undefined)) return []
+/** Returns the setting changes that the user made during the run, excluding scheduled actions and injected faults. */
+export function listUserSettingChanges(lab: AnyLab, { acts: all, params }: Scenario): readonly PlannedAct[] {
+  if (all.every((act) => act.do !== undefined)) return []
+  const scheduled = asSystem(labOf(lab, params))?.plannedActs ?? []
+  const acts = all.filter((act) => act.do === undefined && !scheduled.some((other) => isSameAct(act, other)))
+  if (acts.length === 0) return []
   const planned = new Set(lab.presets.flatMap((preset) => preset.acts.map((act) => serializeActs([act]))))
   const faultParams = new Set(Object.values(lab.acts).flatMap(({ sets }) => Object.keys(sets ?? {})))
   return acts.filter(
     (act) =>
-      act.do === undefined &&
       !planned.has(serializeActs([act])) &&
       !Object.keys(act.set ?? {}).some((name) => faultParams.has(name)),
   )

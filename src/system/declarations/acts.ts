@@ -209,7 +209,8 @@ export function createActs(system: System): Acts {
   }
 }
 
-function planFault({ at, for: duration, kind, replicas, targets, value }: FaultSpec): readonly PlannedAct[] {
+function planFault({ at, for: duration, kind, replicas, set = {}, targets, value }: FaultSpec): readonly PlannedAct[] {
+  if (kind === 'set') return [{ at, set }]
   const argument = argumentNames[kind]
   const fault = (recoverable as readonly string[]).indexOf(kind)
   return (targets.length > 0 ? targets.map((target) => `${target}.`) : ['']).flatMap((prefix) => {

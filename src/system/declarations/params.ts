@@ -135,8 +135,9 @@ const impliedDeadline = {
 
 /** Creates one parameter for every value of the specification. Its key is the value's YAML path. */
 export function createParams(system: System): Params {
+  const isScheduled = ({ key }: SpecSetting): boolean => system.spec.faults.some(({ set }) => set && key in set)
   const settings = listSettings(system.spec).filter(
-    (setting) => !setting.field.structural && !isUnused(system, setting),
+    (setting) => !setting.field.structural && (isScheduled(setting) || !isUnused(system, setting)),
   )
   const params = Object.fromEntries(settings.map((setting) => [setting.key, createParam(system, setting)]))
   for (const derived of listDerivedDefaults(system.spec))

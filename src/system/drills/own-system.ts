@@ -134,11 +134,11 @@ export async function* findOwnIncidents(
   const spec = parseSystem(text).spec!
   const timing = timingOf(own.pace)
   // The learner needs some time before the incident to compare it with.
-  const declared = readFaults(base).map((fault, index) =>
-    createTrigger(
-      parseSystem(base).spec!.faults[index]!.at < timing.at ? { ...fault, at: `${timing.at / 1000}s` } : fault,
-    ),
-  )
+  const declared = readFaults(base).flatMap((fault, index) => {
+    const { at, kind } = parseSystem(base).spec!.faults[index]!
+    // The changed setting would give the answer away.
+    return kind === 'set' ? [] : createTrigger(at < timing.at ? { ...fault, at: `${timing.at / 1000}s` } : fault)
+  })
   const paths = findPaths(listHops(spec), TRAFFIC, 'down')
   const isNear = ({ target }: Trigger): number => Number(level > 1 && paths.get(target)?.length === 2)
   const isOptional = ({ callee, target }: Trigger): boolean =>

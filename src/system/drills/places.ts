@@ -1,6 +1,6 @@
 import { ownerOf, parseKey } from '../format/address.ts'
 import { callsOf, operationsOf, outgoingOf, titleOf } from '../format/operations.ts'
-import type { FaultKind, SystemSpec } from '../format/types.ts'
+import type { FaultSpec, SystemSpec } from '../format/types.ts'
 
 // The parts of a system that a learner can point at, and how they are connected.
 
@@ -84,7 +84,7 @@ export function listCulprits(spec: SystemSpec, changes: readonly { key: string; 
   return [...new Set([...changes.map(({ scope }) => scope), ...related])]
 }
 
-export const isRelease = ({ kind }: { readonly kind: FaultKind }): boolean => kind === 'deploy' || kind === 'badRelease'
+export const isRelease = ({ kind }: Pick<FaultSpec, 'kind'>): boolean => kind === 'deploy' || kind === 'badRelease'
 
 /** The titles of the released services, in alphabetical order, so that the trigger's is not always the first. */
 export const listReleased = (spec: SystemSpec): readonly string[] =>

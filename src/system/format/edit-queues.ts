@@ -1,5 +1,5 @@
 import { type Document, isSeq, type YAMLMap } from 'yaml'
-import { type OperationAddress, toYamlPath } from './address.ts'
+import { formatKey, type OperationAddress, toYamlPath } from './address.ts'
 import {
   deletePair,
   deletePosition,
@@ -8,8 +8,10 @@ import {
   itemsOf,
   listOwners,
   mapAt,
+  moveChanges,
   pairsOf,
   removeItems,
+  removeStaleChanges,
   renamePosition,
   replaceName,
   setPair,
@@ -74,9 +76,12 @@ export function setConsumer(text: string, queue: string, { operation, service }:
   })
 }
 
-/** Renames a queue, and its bursts and entries in `publishes`. */
+/** Renames a queue, and its bursts, scheduled changes and entries in `publishes`. */
 export function renameQueue(text: string, from: string, to: string): string {
   return edit(text, (document) => {
+    moveChanges(document, ({ address, rest }, key) =>
+      address.kind === 'queue' && address.queue === from ? formatKey({ ...address, queue: to }, rest) : key,
+    )
     const references = [
       ...pairsOf(find(document.contents, ['queues'])).map(({ key }) => key),
       ...listOwners(document).flatMap(({ owner }) => itemsOf(find(owner, ['publishes']))),
@@ -104,6 +109,7 @@ export function deleteQueue(document: Document, queue: string): void {
       )
   removeItems(document, 'faults', (fault) => textOf(find(fault, ['queue'])) === queue)
   removeIdleAutoscaler(document, consumer)
+  removeStaleChanges(document)
 }
 
 export const removeQueue = (text: string, queue: string): string =>

@@ -9,7 +9,16 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml'
-import type { CallList, OperationAddress, Path } from './address.ts'
+import {
+  type CallList,
+  formatKey,
+  type OperationAddress,
+  type ParsedKey,
+  type Path,
+  parseKey,
+  renameInKey,
+  toYamlPath,
+} from './address.ts'
 import { visitAliases } from './aliases.ts'
 
 /** A scalar, or a mapping that is written on one line. */
@@ -200,8 +209,36 @@ function deleteServer(cache: unknown): void {
   for (const key of ['server', 'timeout', 'latency']) deletePair(cache, key)
 }
 
-/** Removes the scheduled faults whose call, cache, operation or traffic source is no longer there. */
+/** Gives each setting in a `set` fault the key that `move` returns, or removes it if there is none. */
+export function moveChanges(document: Document, move: (parsed: ParsedKey, key: string) => string | undefined): void {
+  const { contents } = document
+  const queues = pairsOf(find(contents, ['queues'])).map(keyOf)
+  for (const changes of itemsOf(find(contents, ['faults'])).map((fault) => find(fault, ['set']))) {
+    if (!isMap(changes)) continue
+    const moved = changes.items.map((pair) => move(parseKey(keyOf(pair), queues), keyOf(pair)))
+    for (const [i, pair] of changes.items.entries()) replaceName([pair.key], keyOf(pair), moved[i] ?? '')
+    changes.items = changes.items.filter((_, i) => moved[i] !== undefined)
+  }
+  const isEmptied = (fault: unknown): boolean => pairOf(fault, 'set') !== undefined && pairsOf(find(fault, ['set'])).length === 0
+  if (itemsOf(find(contents, ['faults'])).some(isEmptied)) removeItems(document, 'faults', isEmptied)
+}
+
+/** Removes the scheduled changes to settings whose part or mechanism is no longer there. */
+export function removeStaleChanges(document: Document): void {
+  const calls = listCallNodes(document).map((call) => formatKey({ ...call, kind: 'call' }))
+  moveChanges(document, ({ address, rest }, key) => {
+    const owner = toYamlPath(address, rest).slice(0, -1)
+    const isThere =
+      address.kind === 'call' && rest.length === 1
+        ? calls.includes(formatKey(address))
+        : find(document.contents, owner) !== undefined
+    return isThere ? key : undefined
+  })
+}
+
+/** Removes the scheduled faults whose call, cache, operation, traffic source or setting is no longer there. */
 function removeStaleFaults(document: Document): void {
+  removeStaleChanges(document)
   const { contents } = document
   const calls = listCallNodes(document)
   removeItems(document, 'faults', (fault) => {
@@ -237,6 +274,7 @@ export function removeValue(text: string, path: Path): string {
     if (path.at(-2) === 'pools' && pairsOf(parent).length === 0)
       deletePair(find(document.contents, path.slice(0, -2)), 'pools')
     if (isServer || path.at(-1) === 'cache') removeStaleFaults(document)
+    else removeStaleChanges(document)
   })
 }
 
@@ -283,6 +321,7 @@ export function renameService(text: string, from: string, to: string): string {
     ]
     replaceName(references, from, to)
     renamePosition(document, from, to)
+    moveChanges(document, (_, key) => renameInKey(key, from, to))
   })
 }
 
@@ -306,6 +345,11 @@ export function renameOperation(text: string, service: string, from: string, to:
       ...[...listRequesters(document, service), ...faults].map((node) => find(node, ['operation'])),
     ]
     replaceName(references, from, to)
+    moveChanges(document, ({ address, rest }, key) =>
+      'operation' in address && address.service === service && address.operation === from
+        ? formatKey({ ...address, operation: to }, rest)
+        : key,
+    )
   })
 }
 
@@ -315,6 +359,26 @@ export function removeItems(document: Document, key: string, matches: (item: unk
   const kept = itemsOf(list).filter((item, index) => !matches(item, index))
   if (kept.length === 0) deletePair(document.contents, key)
   else if (isSeq(list)) list.items = kept
+}
+
+/** Removes traffic sources. The keys of the later ones have their index, so scheduled changes move with them. */
+function removeSources(document: Document, matches: (item: unknown, index: number) => boolean): void {
+  const kept = itemsOf(find(document.contents, ['traffic'])).flatMap((item, i) => (matches(item, i) ? [] : i))
+  removeItems(document, 'traffic', matches)
+  moveChanges(document, ({ address, rest }, key) => {
+    if (address.kind !== 'traffic') return key
+    const index = kept.indexOf(address.index)
+    return index < 0 ? undefined : formatKey({ ...address, index }, rest)
+  })
+}
+
+/** Adds entries to `faults`, each on one line. */
+export function appendFaults(document: Document, entries: readonly Value[]): void {
+  if (entries.length === 0) return
+  const old = find(document.contents, ['faults'])
+  const items = [...itemsOf(old), ...entries.map((entry) => document.createNode(entry, { flow: true }))]
+  const { commentBefore = null } = (old ?? {}) as { commentBefore?: string }
+  setPair(document, mapAt(document, []), 'faults', Object.assign(document.createNode(items), { commentBefore }))
 }
 
 export function deleteCall({ list, name, owner }: CallNode): void {
@@ -334,7 +398,7 @@ export function deleteService(document: Document, name: string): void {
     else if (textOf(serverOf(call)) === name) deleteServer(find(call.settings, ['cache']))
   }
   removeUnusedPools(document, name)
-  removeItems(document, 'traffic', refersToIt)
+  removeSources(document, refersToIt)
   removeItems(document, 'faults', refersToIt)
   removeStaleFaults(document)
 }
@@ -382,7 +446,7 @@ export function addTraffic(text: string, source: Value): string {
 
 export const removeTraffic = (text: string, index: number): string =>
   edit(text, (document) => {
-    removeItems(document, 'traffic', (_, other) => other === index)
+    removeSources(document, (_, other) => other === index)
     removeStaleFaults(document)
   })
 

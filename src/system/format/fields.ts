@@ -296,6 +296,7 @@ export const faultSection: Section = {
     queue: 'The queue that receives a `burst`.',
     cut: 'Cuts the link to this called service.',
     flush: 'Empties the cache of the call to this service.',
+    set: 'Changes settings for the rest of the run, by parameter key, such as `{ web.replicas: 1 }`.',
   },
   fields: {
     at: duration('Start', 'When the fault begins.', { required: true }),

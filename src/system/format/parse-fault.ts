@@ -2,14 +2,15 @@ import type { OperationAddress } from './address.ts'
 import { faultSection } from './fields.ts'
 import { checkOperation, checkReference } from './names.ts'
 import { operationKey, outgoingOf } from './operations.ts'
+import { readChange } from './parse-change.ts'
 import type { Entry, SpecReader } from './reader.ts'
 import { trafficKey } from './settings.ts'
-import type { FaultKind, FaultSpec, ServiceSpec, SystemSpec } from './types.ts'
+import type { FaultSpec, ServiceSpec, SystemSpec } from './types.ts'
 import { quote, suggest } from './values.ts'
 
-type Declared = Pick<SystemSpec, 'services' | 'traffic' | 'queues'>
+type Declared = Omit<SystemSpec, 'faults'>
 
-const kinds: readonly FaultKind[] = [
+const kinds: readonly FaultSpec['kind'][] = [
   'slow',
   'errors',
   'crash',
@@ -19,6 +20,7 @@ const kinds: readonly FaultKind[] = [
   'flush',
   'spike',
   'burst',
+  'set',
 ]
 
 /** Reads one item of `faults`. Returns undefined if it is too incomplete to check further. */
@@ -29,6 +31,7 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
     reader.report(item, `A fault needs exactly one of these keys: ${kinds.join(', ')}.`)
     return undefined
   }
+  if (kind === 'set') return readChange(reader, entries, Number(values['at']), system)
   const entry = entries.get(kind)!
   const value = values[kind]
   const lasts = entries.get('for')

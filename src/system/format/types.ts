@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/units.ts'
+import type { ParamValues } from '../../contract/param.ts'
 
 /**
  * A validated system with all defaults filled in. Keys are those of the YAML format, durations are in milliseconds and
@@ -319,7 +320,10 @@ export interface FaultSpec {
   readonly at: Millis
   /** Absent means that the fault lasts until the end of the run. */
   readonly for?: Millis
-  readonly kind: FaultKind
+  /** `set` changes settings, as a faulty configuration rollout does. */
+  readonly kind: FaultKind | 'set'
+  /** For `set`, the new values by parameter key. */
+  readonly set?: ParamValues
   /** The affected service, the caller for `cut` and `flush`, or the receiver for `spike`. Absent means all traffic. */
   readonly service?: string
   /** Limits the fault to one of the service's operations. */

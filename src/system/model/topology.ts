@@ -1,5 +1,4 @@
 import { parseKey } from '../format/address.ts'
-import { MAX_REPLICAS } from '../format/limits.ts'
 import {
   aliasOf,
   callsOfOperation,
@@ -12,8 +11,9 @@ import {
   targetKey,
   titleOf,
 } from '../format/operations.ts'
+import { reserveReplicas } from '../format/replicas.ts'
 import { trafficKey } from '../format/settings.ts'
-import type { CallSpec, ClientSpec, QueueSpec, ServiceSpec, SystemSpec, TrafficSpec } from '../format/types.ts'
+import type { CallSpec, ClientSpec, QueueSpec, SystemSpec, TrafficSpec } from '../format/types.ts'
 
 /** Value of `from` for an edge that carries a traffic source. */
 export const CLIENTS = -1
@@ -98,8 +98,6 @@ export interface Topology {
   readonly slots: number
 }
 
-const declaredReplicas = ({ autoscaler, replicas }: ServiceSpec): number => Math.max(replicas, autoscaler?.max ?? 0)
-
 /** Appends a lookup edge for each call that uses a cache server. `edges` must end with the edges of `calls`. */
 function addLookups(
   calls: readonly LocatedCall[],
@@ -183,18 +181,13 @@ function connectOperations({
   return { operations, edges, queues: queues.map((queue, index) => createQueueNode(queue, index, indices)) }
 }
 
-/**
- * Assigns indices to a system's services, operations, edges and replica slots. Each service gets spare slots for
- * scaling up, within its share of the system-wide replica limit.
- */
+/** Assigns indices to a system's services, operations, edges and replica slots, with spare slots for scaling up. */
 export function createTopology(spec: SystemSpec): Topology {
   const { edges, operations, queues } = connectOperations(spec)
-  const total = spec.services.reduce((sum, service) => sum + declaredReplicas(service), 0)
-  const spare = Math.floor((MAX_REPLICAS - total) / spec.services.length)
+  const reserved = reserveReplicas(spec.services)
   let nextSlot = 0
   const services = spec.services.map((service, index): ServiceNode => {
-    const declared = declaredReplicas(service)
-    const maxReplicas = declared + Math.min(spare, Math.max(3 * declared, 20 - declared))
+    const maxReplicas = reserved[index]!
     // A rolling update can surge by 100%.
     const slots = 2 * maxReplicas
     const firstSlot = nextSlot

@@ -59,9 +59,10 @@ export async function searchFixes(
   named: AnyLab,
   scenario: Scenario,
   runSweep: SweepRunner,
-  { fixed = [], onUpdate, pause, screen = false, seeds: count = DEFAULT_SEEDS, until }: FixOptions = {},
+  { fixed: locked = [], onUpdate, pause, screen = false, seeds: count = DEFAULT_SEEDS, until }: FixOptions = {},
 ): Promise<FixReport> {
   const described = await describeIncident(named, scenario, until)
+  const fixed = [...locked, ...described.changed]
   let report = createReport(described, scenario.seed, count)
   /** `remaining` is the most runs that are still to come. */
   function update(changes: Partial<FixReport>, remaining?: number): FixReport {

@@ -1,12 +1,12 @@
 import type { Millis } from '../../../base/units.ts'
+import { formatList } from '../../../base/word-list.ts'
 import { labOf, specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { defaults, type Params } from '../../../contract/param.ts'
+import { defaults, type Params, type ParamValues } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { requireSystem } from '../../../contract/system/lab.ts'
 import type { RemedyRules } from '../../../contract/system/remedies.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { trialScenario } from '../../../scenario/sweep/trial.ts'
+import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
 import { describeGuesses } from '../../../scenario/warnings.ts'
 import type { Yardstick } from './measure.ts'
@@ -21,6 +21,10 @@ export interface Incident extends Yardstick {
   readonly rules: RemedyRules
   readonly spec: string
   readonly acts: readonly PlannedAct[]
+  /** The settings that the incident changes during the run, which would overwrite a fix to them. */
+  readonly changed: readonly string[]
+  /** How long the slowest mechanism needs to react to a fault. */
+  readonly reactionTime: Millis
   /** How long a fault must last for every workload to show its harm. */
   readonly observationTime: Millis
   /** The run length needed to observe infrequent or long-running work, if that exceeds `until`. */
@@ -28,7 +32,7 @@ export interface Incident extends Yardstick {
   readonly notices: readonly string[]
 }
 
-/** Writes a scenario's settings and faults into its YAML. Settings changed during the run apply from the start. */
+/** Writes a scenario's settings and faults into its YAML. A change during the run becomes a timed fault. */
 export async function describeIncident(
   named: AnyLab,
   scenario: Scenario,
@@ -36,7 +40,10 @@ export async function describeIncident(
 ): Promise<Incident> {
   const current = requireSystem(labOf(named, scenario.params))
   const rules = await current.loadRemedies()
-  const { acts, params } = trialScenario(current, scenario, { fromStart: true })
+  const isInitial = (act: PlannedAct): boolean =>
+    act.at === 0 && act.do === undefined && !current.plannedActs.some((planned) => isSameAct(act, planned))
+  const acts = scenario.acts.filter((act) => !isInitial(act))
+  const params: ParamValues = Object.assign({}, scenario.params, ...scenario.acts.filter(isInitial).map(({ set }) => set))
   const declared = current.params as Params
   const changes = Object.entries(params).filter(([key, value]) => declared[key]?.default !== value)
   const isUsed = (key: string): boolean => declared[key]?.shownWhen?.(params) !== false
@@ -51,13 +58,15 @@ export async function describeIncident(
   const endAfter = (time: Millis): Millis => Math.min(MAX_RUN_DURATION, Math.ceil((lastAct + time) / 1000) * 1000)
   const until = wanted ?? endAfter(watch)
   const needed = endAfter(response.observationTime)
-  const hasMoved = scenario.acts.some(({ at, set }) => at > 0 && set !== undefined)
+  const changed = [...new Set(inspection.acts.flatMap(({ set = {} }) => Object.keys(set)))]
   return {
     lab,
     rules,
     spec,
     inspection,
     acts: inspection.acts,
+    changed,
+    reactionTime: response.reactionTime,
     workloads: response.workloads,
     observationTime: response.observationTime,
     longerUntil: needed > until ? needed : undefined,
@@ -67,7 +76,7 @@ export async function describeIncident(
     until,
     notices: [
       ...[describeGuesses(lab, values) ?? []].flat(),
-      ...(hasMoved ? ['Settings that were changed during the run apply from its start.'] : []),
+      ...(changed.length > 0 ? [`The change of ${formatList(changed)} is part of the incident, so no fix undoes it.`] : []),
       ...(lastAct >= until ? ['The runs end before the faults do, so they cannot show recovery.'] : []),
       ...notices,
     ],

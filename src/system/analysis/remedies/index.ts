@@ -1,6 +1,7 @@
 import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/system/remedies.ts'
 import { planFaults } from '../../declarations/acts.ts'
 import { writeParams } from '../../format/write.ts'
+import { writeChanges } from '../../format/write-changes.ts'
 import { proposeCache } from '../../mechanisms/cache/remedies.ts'
 import { linkName } from '../../mechanisms/names.ts'
 import { listCapacityRemedies, listProtections } from '../../mechanisms/remedies.ts'
@@ -63,7 +64,9 @@ function inspect(text: string): Inspection {
 export const remedyRules: RemedyRules = {
   write(text, settings, isUsed, acts) {
     const written = writeParams(text, settings, isUsed)
-    return writeActs(written, planOf(written), acts)
+    const injected = writeActs(written, planOf(written), acts)
+    const { notices, spec } = writeChanges(injected.spec, acts)
+    return { spec, notices: [...injected.notices, ...notices] }
   },
   inspect,
   compare: compareSystems,

@@ -5,10 +5,16 @@ import { CLIENTS } from '../../model/topology.ts'
 
 /** Returns the services that a fault acts on. A traffic spike acts on none in particular. */
 export function listFaulty(
-  { edges, queues, services }: Plan,
+  { edges, operations, queues, services }: Plan,
   { kind, service, targets }: FaultSpec,
 ): readonly number[] {
   if (kind === 'spike') return []
+  if (kind === 'set')
+    return [
+      ...operations.flatMap(({ key, service: owner }) => (targets.includes(key) ? owner : [])),
+      ...edges.flatMap(({ scope, to }) => (targets.includes(scope) ? to : [])),
+      ...queues.flatMap(({ consumer, name }) => (targets.includes(name) ? consumer : [])),
+    ]
   if (kind === 'burst') return queues.filter(({ name }) => targets.includes(name)).map(({ consumer }) => consumer)
   if (kind === 'cut' || kind === 'flush') return edges.filter(({ key }) => targets.includes(key)).map(({ to }) => to)
   return [services.findIndex(({ name }) => name === service)]

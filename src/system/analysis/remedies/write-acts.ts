@@ -2,10 +2,10 @@ import { formatDuration } from '../../../base/units.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { argumentNames, createActs, planFaults, STUCK } from '../../declarations/acts.ts'
 import { parseKey } from '../../format/address.ts'
-import { edit, find, itemsOf, mapAt, removeItems, setPair, type Value } from '../../format/edit.ts'
+import { appendFaults, edit, removeItems, type Value } from '../../format/edit.ts'
 import { faultSection } from '../../format/fields.ts'
 import { parseSystem } from '../../format/parse.ts'
-import type { FaultKind } from '../../format/types.ts'
+import type { FaultKind, FaultSpec } from '../../format/types.ts'
 import { toYamlValue } from '../../format/write.ts'
 import { recoverable } from '../../model/events.ts'
 import type { Plan } from '../../model/plan.ts'
@@ -18,6 +18,9 @@ const endings = ['recover', 'restore', 'endSpike']
 const kindOf = (act: PlannedAct): string => act.do!.slice(act.do!.lastIndexOf('.') + 1)
 const targetOf = (act: PlannedAct): string => act.do!.slice(0, Math.max(0, act.do!.lastIndexOf('.')))
 const written = (key: string, value: number): Value => toYamlValue(faultSection.fields[key]!, value)
+
+const planInjections = (faults: readonly FaultSpec[]): readonly PlannedAct[] =>
+  planFaults(faults.filter(({ kind }) => kind !== 'set'))
 
 /** In `faults`, a stuck replica is an extreme slowdown. */
 const expandStuck = (act: PlannedAct): PlannedAct =>
@@ -67,7 +70,10 @@ function toEntry(plan: Plan, start: PlannedAct, end: PlannedAct | undefined): En
   }
 }
 
-/** Rewrites the YAML's `faults` to schedule these acts. Entries that already match keep their position and comments. */
+/**
+ * Rewrites the YAML's `faults` to schedule these acts, apart from changes of settings. Entries that already match keep
+ * their position and comments.
+ */
 export function writeActs(text: string, plan: Plan, given: readonly PlannedAct[]) {
   const declared = createActs(createSystem(plan.spec))
   const complete = (act: PlannedAct): PlannedAct => {
@@ -83,16 +89,16 @@ export function writeActs(text: string, plan: Plan, given: readonly PlannedAct[]
     .map(expandStuck)
     .map(complete)
   const present = new Set(acts.map(keyOf))
-  const planned = new Set(planFaults(plan.spec.faults).map(keyOf))
+  const planned = new Set(planInjections(plan.spec.faults).map(keyOf))
   const added = acts.filter((act) => !planned.has(keyOf(act)))
   const kept = plan.spec.faults.filter((fault) =>
-    planFaults([fault]).every(
+    planInjections([fault]).every(
       (act) =>
         present.has(keyOf(act)) &&
         !added.some((other) => other.at < fault.at + (fault.for ?? Infinity) && ends(act, other)),
     ),
   )
-  const covered = new Set(planFaults(kept).map(keyOf))
+  const covered = new Set(planInjections(kept).map(keyOf))
   const starts = acts.filter((act) => !endings.includes(kindOf(act)) && !covered.has(keyOf(act)))
   if (starts.length === 0 && kept.length === plan.spec.faults.length) return { spec: text, notices: [] }
   const entries = starts.flatMap((start) => {
@@ -101,15 +107,11 @@ export function writeActs(text: string, plan: Plan, given: readonly PlannedAct[]
   })
   const spec = edit(text, (document) => {
     removeItems(document, 'faults', (_, index) => !kept.includes(plan.spec.faults[index]!))
-    if (entries.length === 0) return
-    const old = itemsOf(find(document.contents, ['faults']))
-    const items = [...old, ...entries.map((entry) => document.createNode(entry, { flow: true }))]
-    const { commentBefore = null } = (find(document.contents, ['faults']) ?? {}) as { commentBefore?: string }
-    setPair(document, mapAt(document, []), 'faults', Object.assign(document.createNode(items), { commentBefore }))
+    appendFaults(document, entries)
   })
   const { diagnostics, spec: parsed } = parseSystem(spec)
   if (!parsed) throw new Error(`The injected faults cannot be written as YAML: ${diagnostics[0]?.message}`)
-  const scheduled = planFaults(parsed.faults).map(complete)
+  const scheduled = planInjections(parsed.faults).map(complete)
   const wanted = acts.filter((act) => !endings.includes(kindOf(act)))
   const differing = [
     ...wanted.filter((act) => !scheduled.some((other) => keyOf(other) === keyOf(act))),

@@ -4,8 +4,10 @@ import type { Millis } from '../../../../base/units.ts'
 import { specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { defaults, type Params, type ParamValues } from '../../../../contract/param.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
+import { asSystem } from '../../../../contract/system/lab.ts'
+import { isSameAct, type Scenario } from '../../../../scenario/scenario.ts'
 import { writeParams } from '../../../../system/format/write.ts'
+import { writeChanges } from '../../../../system/format/write-changes.ts'
 import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
 import { createRestartScenario } from '../../../state/session/scenario-edits.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
@@ -32,7 +34,8 @@ const initialDifferences = rememberLast(differencesFrom)
 export function findChanges(lab: AnyLab, run: CurrentRun | undefined): ParamValues {
   if (!run) return {}
   const params = initialDifferences(lab, run.scenario.params)
-  return differencesFrom(lab, createRestartScenario({ ...run.scenario, params }, [], run.time).params)
+  const planned = asSystem(lab)?.plannedActs ?? []
+  return differencesFrom(lab, createRestartScenario({ ...run.scenario, params }, planned, run.time).params)
 }
 
 /** Returns a system's text with these parameter values. */
@@ -45,6 +48,13 @@ export function withChanges(lab: AnyLab, changes: ParamValues): string {
 /** Returns a system's text with the current values of its sliders. */
 export const toSystemText = (lab: AnyLab, run: CurrentRun | undefined): string =>
   withChanges(lab, findChanges(lab, run))
+
+/** Returns a system's text with its initial settings, and the changes during the run as timed faults. */
+export function toIncidentText(lab: AnyLab, { scenario }: CurrentRun): string {
+  const planned = asSystem(lab)?.plannedActs ?? []
+  const timed = scenario.acts.filter((act) => act.at > 0 || planned.some((other) => isSameAct(act, other)))
+  return writeChanges(toSystemText(lab, { scenario, time: 0 }), timed).spec
+}
 
 /** Returns the running system's text, which follows the sliders. */
 export function useSystemText(lab: AnyLab): string {
