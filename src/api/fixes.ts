@@ -36,6 +36,7 @@ export const toFixesJson = ({ id, semantics }: AnyLab, report: FixReport) => ({
   seeds: report.seeds,
   tried: report.tried,
   incident: report.incident,
+  causes: report.causes,
   unobserved: report.unobserved,
   unservable: report.unservable,
   fixes: report.fixes.map((fix) => withSummary(fix, report)),

@@ -88,7 +88,7 @@ export async function executeRun(
   let current: unknown
   const observer: Observer<unknown> = {
     ...recording?.observe?.(simulation),
-    ...(recorder && { sampled: () => recorder.sample(simulation) }),
+    ...(recorder && { sampled: (time: Millis) => recorder.sample(simulation, time) }),
     ...(moments && { onPart: moments.log.onPart.bind(moments.log), sampled: moments.log.sampled.bind(moments.log) }),
     handling(_number, _now, _cause, event) {
       current = event
@@ -117,13 +117,14 @@ export async function executeRun(
     return 'arrived'
   }
   const ended = await execution.drive(advance(), () => Math.min(1, simulation.now / position.time) || 0)
+  const story = await recorder?.finish(simulation, execution)
   execution.completeRun()
   return {
     simulation,
     ended,
     violations: [...broken.values()],
     checked,
-    story: recorder?.finish(simulation),
+    story,
     moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))),
   }
 }

@@ -8,8 +8,31 @@ export interface Peak {
   readonly noun: string
 }
 
+/** What became of the work in `lost` and `stuck`. `destroyed`, `late`, `waiting` and `repeated` add up to those two. */
+export interface Losses {
+  /** Requests that failed, and messages that were rejected or dead-lettered. */
+  readonly destroyed: number
+  /** The part of `destroyed` that is in a dead-letter queue. */
+  readonly deadLettered: number
+  /** Work that succeeded, but too late. */
+  readonly late: number
+  /** Work that is still in flight or stored at the end, and is overdue or bound to be. */
+  readonly waiting: number
+  /** Deliveries that were killed, or that processed a message again. */
+  readonly repeated: number
+}
+
+/** A cause whose removal in a replay removed most of the harm. */
+export interface ConfirmedCause {
+  readonly kind: 'action' | 'setting'
+  /** Completes "without …". */
+  readonly label: string
+  /** The share of the harm that the replay removed. */
+  readonly removed: number
+}
+
 /** A time during which a system was degraded or failing. */
-export interface UnhealthyPeriod {
+export interface UnhealthyPeriod extends Losses {
   readonly from: number
   /** Null if it lasts until the end of the run. */
   readonly to: number | null
@@ -19,7 +42,12 @@ export interface UnhealthyPeriod {
   readonly stuck: number
   /** The faults and changes since the previous period. */
   readonly actions: readonly { readonly at: number; readonly text: string }[]
-  /** The diagnosed causes in time order. `part` is the key of a service, queue or call, and `text` is from the worst moment. */
+  /** Null if no replay was made: there was nothing to leave out, too little harm, or the run was too long. */
+  readonly confirmed: readonly ConfirmedCause[] | null
+  /**
+   * The diagnosed causes in time order, without those that a replay refuted. `part` is the key of a service, queue or
+   * call, and `text` is from the worst moment.
+   */
   readonly causes: readonly {
     readonly from: number
     readonly duration: number
@@ -32,10 +60,12 @@ export interface UnhealthyPeriod {
 }
 
 /** What happened in a system's run. Amounts of work are in requests and messages. */
-export interface Story {
+export interface Story extends Losses {
   readonly useful: number
   readonly lost: number
   /** Requests that are overdue at the end, and not yet in `lost` because their clients still wait. */
   readonly stuck: number
+  /** Each traffic source and queue. */
+  readonly sources: readonly (Losses & { readonly key: string; readonly name: string; readonly useful: number })[]
   readonly periods: readonly UnhealthyPeriod[]
 }

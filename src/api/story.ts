@@ -1,19 +1,38 @@
+import { sum } from '../base/math.ts'
 import type { Millis } from '../base/units.ts'
+import type { Probe } from '../contract/chart.ts'
 import { describeAct } from '../contract/display/text.ts'
+import type { Params } from '../contract/param.ts'
 import { addDiagnosis, type Phase } from '../contract/system/diagnosis.ts'
+import type { WorkSource } from '../contract/system/fault-response.ts'
+import { type Losses, mapLosses, readAccruedHarm, readPendingHarm } from '../contract/system/harm.ts'
 import { requireSystem } from '../contract/system/lab.ts'
-import { type AnyRun, readProbe } from '../experiment/condition.ts'
+import type { AnyRun } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { isTrigger, testCauses } from '../system/analysis/judge/causes.ts'
+import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
+import { createReplays } from './story-replays.ts'
 import type { Peak, Story, UnhealthyPeriod } from './story-types.ts'
+
+/** The totals of a run at one sample. */
+interface Totals {
+  readonly at: Millis
+  readonly lost: number
+  readonly losses: Losses
+  readonly harm: number
+}
 
 interface Period {
   readonly from: Millis
   /** Undefined while it lasts. */
   to: Millis | undefined
   status: UnhealthyPeriod['status']
-  lost: number
+  readonly before: Totals
+  after: Totals
+  /** The harm that was still under way at its end. */
+  pending: number
   readonly phases: Phase[]
   /** By the index of the level. */
   readonly peaks: Map<number, Peak>
@@ -29,10 +48,14 @@ const DIAGNOSIS_SPACING = 0.02
 const MIN_PEAK = 10
 
 /** Lists the faults and changes between two times, without the acts that end a fault. */
-function listTriggers({ lab, shared }: RunRequest, from: Millis, to: Millis): Scenario['acts'] {
-  const acts = shared.scenario.acts.filter(({ at }) => at >= from && at < to)
-  return acts.filter((act) => !act.do || !Object.values(lab.acts).some(({ endedBy }) => endedBy === act.do))
-}
+const listTriggers = ({ lab, shared }: RunRequest, from: Millis, to: Millis): Scenario['acts'] =>
+  shared.scenario.acts.filter((act) => act.at >= from && act.at < to && isTrigger(lab, act))
+
+const addLosses = (all: readonly Losses[]): Losses => mapLosses((kind) => sum(all.map((losses) => losses[kind])))
+
+/** The text of a story quotes the first cause and the one that held longest, so replays test the settings of those. */
+const listQuoted = (phases: readonly Phase[]): readonly Phase[] =>
+  phases.slice(0, 1).concat(phases.toSorted((a, b) => b.duration - a.duration).slice(0, 1))
 
 /** Collects the story of a system's run from its samples. */
 export class StoryRecorder {
@@ -40,62 +63,100 @@ export class StoryRecorder {
   readonly #request: RunRequest
   /** The peak of each backlog that has not drained yet. It often precedes the period, as after a burst. */
   readonly #backlogs = new Map<number, Peak>()
-  /** The lost work at the last sample, and before the latest period. */
-  #lost = 0
-  #lostBefore = 0
+  readonly #workloads: readonly WorkSource[]
+  #totals: Totals = { at: 0, lost: 0, losses: mapLosses(() => 0), harm: 0 }
   #diagnosedAt: Millis = 0
 
   constructor(request: RunRequest) {
     this.#request = request
+    this.#workloads = requireSystem(request.lab).faultResponse(request.shared.scenario.params).workloads
   }
 
-  sample(run: AnyRun): void {
-    const { lab } = this.#request
-    const { key } = requireSystem(lab).status(run.world)
-    const lost = readProbe(lab, run, 'lostWork')
+  /** Samples the run at `time`, which must not be past its next event. */
+  sample(run: AnyRun, time: Millis): void {
+    const { key } = requireSystem(this.#request.lab).status(run.world)
+    const totals = this.#readTotals(run, time)
     const second = Math.max(0, (Math.floor(run.now / SECOND) - 1) * SECOND)
     const last = this.#periods.at(-1)
     this.#measureBacklogs(run)
     if (key === 'degraded' || key === 'failing') {
       const period = last && this.#continues(last, second) ? last : this.#begin(second)
       period.to = undefined
-      period.lost = Math.max(0, lost - this.#lostBefore)
+      period.after = totals
       if (key === 'failing') period.status = key
       for (const [level, peak] of this.#backlogs)
         if (peak.count > (period.peaks.get(level)?.count ?? 0)) period.peaks.set(level, peak)
       this.#diagnose(period, run)
     } else if (last && last.to === undefined) {
       last.to = second
-      last.lost = Math.max(0, lost - this.#lostBefore)
+      last.after = totals
+      last.pending = readPendingHarm(this.#readerOf(run))
     }
-    this.#lost = lost
+    this.#totals = totals
   }
 
-  /** Takes the last sample, and returns the story. */
-  finish(run: AnyRun): Story {
-    this.sample(run)
+  /** Takes the last sample, tests the causes by replays, and returns the story. */
+  async finish(run: AnyRun, execution: Execution): Promise<Story> {
+    this.sample(run, run.now)
+    const { lab } = this.#request
+    const { diagnostics } = requireSystem(lab)
+    const read = this.#readerOf(run)
+    const stuck = diagnostics.countStuck(createRunState(lab, run))
+    const sources = diagnostics.listLosses(run.world).map((losses, i) => {
+      const { key, name } = this.#workloads[i]!
+      return { key, name, useful: read(`${key}.usefulWork`), ...losses, waiting: losses.waiting + stuck[i]! }
+    })
+    const last = this.#periods.at(-1)
+    if (last && last.to === undefined) last.pending = readPendingHarm(read)
+    const periods = await this.#tellPeriods(run, sum(stuck), execution)
+    return { useful: read('usefulWork'), lost: this.#totals.lost, stuck: sum(stuck), ...addLosses(sources), sources, periods }
+  }
+
+  async #tellPeriods(run: AnyRun, stuck: number, execution: Execution): Promise<readonly UnhealthyPeriod[]> {
     const { lab, shared } = this.#request
-    const stuck = requireSystem(lab).diagnostics.countStuck(createRunState(lab, run))
-    const periods = this.#periods.map(({ from, lost, peaks, phases, status, to }, index) => ({
-      from,
-      to: to ?? null,
-      status,
-      lost,
-      stuck: to === undefined ? stuck : 0,
-      actions: listTriggers(this.#request, this.#periods[index - 1]?.to ?? 0, to ?? run.now).map((act) => ({
-        at: act.at,
-        text: describeAct(lab, act, shared.scenario.params),
-      })),
-      causes: phases.map(({ duration, from: since, kind, part, text }) => ({
-        from: since,
-        duration,
-        kind,
-        part,
-        text,
-      })),
-      peaks: [...peaks.values()].sort((a, b) => a.at - b.at),
-    }))
-    return { useful: readProbe(lab, run, 'usefulWork'), lost: this.#lost, stuck, periods }
+    const { scenario } = shared
+    const windows = this.#periods.map(({ after, before }) => ({ from: before.at, to: after.at }))
+    const replayOf = createReplays(this.#request, execution, windows, run.number)
+    const told: UnhealthyPeriod[] = []
+    for (const [index, { after, before, from, peaks, pending, phases, status, to }] of this.#periods.entries()) {
+      const trouble = { lab, scenario, ...windows[index]!, harm: after.harm - before.harm + pending }
+      const { confirmed = null, revise } = await testCauses(trouble, listQuoted(phases), replayOf(index))
+      const own = to === undefined ? stuck : 0
+      const losses = mapLosses((kind) => Math.max(0, after.losses[kind] - before.losses[kind]))
+      told.push({
+        from,
+        to: to ?? null,
+        status,
+        lost: Math.max(0, after.lost - before.lost),
+        stuck: own,
+        ...losses,
+        waiting: losses.waiting + own,
+        actions: listTriggers(this.#request, this.#periods[index - 1]?.to ?? 0, to ?? run.now).map((act) => ({
+          at: act.at,
+          text: describeAct(lab, act, scenario.params),
+        })),
+        confirmed,
+        causes: phases
+          .flatMap((phase) => revise(phase) ?? [])
+          .map(({ duration, from: since, kind, part, text }) => ({ from: since, duration, kind, part, text })),
+        peaks: [...peaks.values()].sort((a, b) => a.at - b.at),
+      })
+    }
+    return told
+  }
+
+  #readerOf({ now, params, world }: AnyRun): (probe: string) => number {
+    const probes: Readonly<Record<string, Probe<Params, unknown>>> = this.#request.lab.probes
+    return (probe) => probes[probe]!.read(world, params as never, now)
+  }
+
+  #readTotals(run: AnyRun, at: Millis): Totals {
+    const read = this.#readerOf(run)
+    const lost = read('lostWork')
+    const harm = readAccruedHarm(this.#workloads, read)
+    const { diagnostics } = requireSystem(this.#request.lab)
+    const isHarmless = lost === 0 && this.#totals.lost === 0
+    return { at, lost, harm, losses: isHarmless ? this.#totals.losses : addLosses(diagnostics.listLosses(run.world)) }
   }
 
   #measureBacklogs({ now, world }: AnyRun): void {
@@ -122,9 +183,9 @@ export class StoryRecorder {
   }
 
   #begin(from: Millis): Period {
-    this.#lostBefore = this.#lost
     this.#diagnosedAt = from
-    this.#periods.push({ from, to: undefined, status: 'degraded', lost: 0, phases: [], peaks: new Map() })
+    const totals = { before: this.#totals, after: this.#totals, pending: 0 }
+    this.#periods.push({ from, to: undefined, status: 'degraded', ...totals, phases: [], peaks: new Map() })
     return this.#periods.at(-1)!
   }
 }

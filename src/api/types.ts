@@ -1,4 +1,4 @@
-import type { Story } from './story-types.ts'
+import type { ConfirmedCause, Story } from './story-types.ts'
 import type { BreakingPoint, Weakness } from './weakness-types.ts'
 
 // The package's public types. They are published as they are, so this file must not import anything.
@@ -330,6 +330,8 @@ export interface IncidentOutcome {
   readonly lostWork: number
   /** `lostWork` without the messages that were only late, and with all of `waitingMessages`. */
   readonly undoneWork: number
+  /** Messages that were dead-lettered or rejected. They are part of `failed`, `lostWork` and `undoneWork`. */
+  readonly destroyedMessages: number
   /** Messages that were processed late, and the backlog that is left at the end. */
   readonly lateMessages: number
   readonly waitingMessages: number
@@ -382,6 +384,8 @@ export interface FixResult {
   readonly tried: number
   /** The unchanged system. */
   readonly incident?: IncidentOutcome
+  /** What replays confirmed as the causes of the incident. */
+  readonly causes: readonly ConfirmedCause[]
   /** The traffic sources and queues of which the runs saw too little to judge them. */
   readonly unobserved: readonly string[]
   /** Work that no change can serve during a fault: "requests to web while db is down". */

@@ -1,6 +1,6 @@
 import type { RunRequest } from '../api/request.ts'
 import { type FinishedRun, summarizeRun } from '../api/single-run.ts'
-import type { Story, UnhealthyPeriod } from '../api/story-types.ts'
+import type { Losses, Story, UnhealthyPeriod } from '../api/story-types.ts'
 import type { RunResult } from '../api/types.ts'
 import { sum } from '../base/math.ts'
 import {
@@ -12,27 +12,44 @@ import {
   formatRounded,
   formatTimestamp,
 } from '../base/units.ts'
-import { type Harm, lostShare, readHarm } from '../contract/system/harm.ts'
-import { asSystem, requireSystem } from '../contract/system/lab.ts'
+import { formatList } from '../base/word-list.ts'
+import { lostShare, mapLosses } from '../contract/system/harm.ts'
+import { asSystem } from '../contract/system/lab.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
+import { describeCauses } from '../system/analysis/judge/causes.ts'
 import { formatHeadlineMetrics, formatTimeline } from './lab-story.ts'
 import { formatTable, keepWorst } from './sim-report.ts'
 
 /** These limits keep the short form within one screen. */
 const MAX_SHOWN = { periods: 4, triggers: 3, peaks: 3, sources: 3, services: 5 }
 
-/** Says how a period began and, if another cause held for longer, what kept it going. */
-function describeCauses({ causes }: UnhealthyPeriod): readonly string[] {
+/** Says how a period began, what kept it going if another cause held for longer, and what the replays confirmed. */
+function explainPeriod({ actions, causes, confirmed }: UnhealthyPeriod): readonly string[] {
   const [first] = causes
   const [longest] = causes.toSorted((a, b) => b.duration - a.duration)
-  if (!first || !longest) return ['The diagnosis found no cause.']
-  return first === longest ? [first.text] : [`At first: ${first.text}`, `Later: ${longest.text}`]
+  const diagnosed = first === longest ? [first?.text ?? []].flat() : [`At first: ${first!.text}`, `Later: ${longest!.text}`]
+  const untested = actions.length > 0 && diagnosed.length > 0 ? 'No replay has tested this.' : undefined
+  const tested = confirmed ? (describeCauses(confirmed) ?? 'No replay without a suspect removed most of the harm.') : untested
+  const lines = tested === undefined ? diagnosed : [...diagnosed, tested]
+  return lines.length > 0 ? lines : ['The diagnosis found no cause.']
 }
 
-const describeStuck = (stuck: number): string => (stuck > 0 ? `, including ${formatRounded(stuck)} still stuck` : '')
+const countHarmed = ({ destroyed, late, repeated, waiting }: Losses): number => destroyed + late + repeated + waiting
+
+/** Lists what became of the work that was not done in time: "643 dead-lettered and 120 late". */
+function listLosses({ deadLettered, destroyed, late, repeated, waiting }: Losses): string {
+  const counts = {
+    failed: destroyed - deadLettered,
+    'dead-lettered': deadLettered,
+    'completed late': late,
+    repeated,
+    'still waiting': waiting,
+  }
+  return formatList(Object.entries(counts).flatMap(([fate, count]) => (count > 0 ? `${formatRounded(count)} ${fate}` : [])))
+}
 
 function describePeriod(period: UnhealthyPeriod): readonly string[] {
-  const { actions, from, lost, peaks, status, stuck, to } = period
+  const { actions, from, peaks, status, to } = period
   const triggers = actions.slice(0, MAX_SHOWN.triggers).map(({ at, text }) => `“${text}” at ${formatTimestamp(at)}`)
   const more = actions.length > triggers.length ? ` and ${actions.length - triggers.length} more` : ''
   const time = `from ${formatTimestamp(from)} to ${to === null ? 'the end' : formatTimestamp(to)}`
@@ -40,44 +57,50 @@ function describePeriod(period: UnhealthyPeriod): readonly string[] {
     ({ at, count, noun }) => `${formatRounded(count)} ${noun} at ${formatTimestamp(at)}`,
   )
   return [
-    `  ${capitalize(status)} ${time}, with ${formatRounded(lost + stuck)} lost${describeStuck(stuck)}.` +
+    `  ${capitalize(status)} ${time}, with ${listLosses(period) || 'no work lost'}.` +
       (triggers[0] ? ` Actions: ${triggers.join(', ')}${more}.` : ''),
-    ...describeCauses(period).map((cause) => `    ${cause}`),
+    ...explainPeriod(period).map((cause) => `    ${cause}`),
     ...(highest[0] ? [`    Peak: ${highest.join(', then ')}.`] : []),
   ]
 }
 
-function describeStory({ lab }: RunRequest, story: Story, { workloads }: Harm, limit: number): string {
-  const { periods, stuck, useful } = story
-  const lost = story.lost + stuck
-  const noun = [...new Set(workloads.map(({ key }) => lab.probes[`${key}.lostWork`]!.unit))].join(' and ')
-  const lossOf = (period: UnhealthyPeriod): number => period.lost + period.stuck
-  const shown = keepWorst(periods, limit, lossOf)
+function describeStory({ lab }: RunRequest, story: Story, limit: number): string {
+  const { destroyed, periods, sources, useful } = story
+  const harmed = countHarmed(story)
+  const noun = [...new Set(sources.map(({ key }) => lab.probes[`${key}.lostWork`]!.unit))].join(' and ')
+  const shown = keepWorst(periods, limit, countHarmed)
   const hidden = periods.filter((period) => !shown.includes(period))
   const count = periods.length > 0 ? formatCount(periods.length, 'unhealthy periods') : 'no unhealthy period'
+  const share = formatPercent(lostShare({ lost: harmed, useful }))
+  const outcome =
+    harmed > 0
+      ? `Of ${formatRounded(useful + harmed)} ${noun}, ${formatRounded(harmed)} (${share}) were harmed: ${listLosses(story)}.` +
+        (destroyed > 0 ? '' : ' No work was destroyed.')
+      : `None of ${formatRounded(useful)} ${noun} was lost or late.`
+  const rest = listLosses(mapLosses((kind) => sum(hidden.map((period) => period[kind]))))
   return [
-    `  The run had ${count}. It lost ${formatRounded(lost)} of ${formatRounded(lost + useful)} ${noun}` +
-      `${lost > 0 ? ` (${formatPercent(lostShare({ lost, useful }))}) to failures or delays` : ''}${describeStuck(stuck)}.`,
+    `  The run had ${count}. ${outcome}`,
     ...shown.flatMap(describePeriod),
-    ...(hidden[0]
-      ? [`  ${formatCount(hidden.length, 'other periods')} lost ${formatRounded(sum(hidden.map(lossOf)))}.`]
-      : []),
+    ...(hidden[0] ? [`  ${formatCount(hidden.length, 'other periods')} had ${rest || 'no work lost'}.`] : []),
   ].join('\n')
 }
 
 /** One row for each source of work and each service, or for those that lost the most. */
-function formatParts({ lab }: RunRequest, { probes }: RunResult, { workloads }: Harm): readonly string[] {
+function formatParts({ lab }: RunRequest, { probes }: RunResult, { sources: workloads }: Story): readonly string[] {
   const names = Object.entries(lab.probes).flatMap(([key, { scope }]) => (key === `${scope}.ready` ? scope! : []))
   const read = (name: string, probe: string): number => probes[`${name}.${probe}`] ?? 0
-  const sources = keepWorst(workloads, MAX_SHOWN.sources, ({ lost }) => lost)
+  const sources = keepWorst(workloads, MAX_SHOWN.sources, countHarmed)
   const byFailures = names.toSorted((a, b) => read(b, 'failed') - read(a, 'failed'))
   const services = keepWorst(byFailures, MAX_SHOWN.services, (name) => read(name, 'causeTime'))
   const heading = (label: string, some: readonly unknown[], all: readonly unknown[]): string =>
     some.length < all.length ? `${label} (${some.length} of ${all.length})` : label
   return [
     formatTable([
-      [heading('Source', sources, workloads), 'In time', 'Lost'],
-      ...sources.map(({ lost, name, useful }) => [name, formatRounded(useful), formatRounded(lost)]),
+      [heading('Source', sources, workloads), 'In time', 'Destroyed', 'Late', 'Waiting'],
+      ...sources.map(({ destroyed, late, name, useful, waiting }) => [
+        name,
+        ...[useful, destroyed, late, waiting].map((count) => formatRounded(count)),
+      ]),
     ]),
     formatTable([
       [heading('Service', services, names), 'Received', 'Failed', 'Rejected', 'Ready at the end'],
@@ -95,7 +118,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
   const result = summarizeRun(request, outcome)
   const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants, story } = result
   const { lab } = request
-  const { params, world } = outcome.simulation
+  const { world } = outcome.simulation
   const status = asSystem(lab)?.status(world)
   const guesses = describeGuesses(lab, request.shared.scenario.params)
   const overdueLabel = lab.overdue?.label ?? 'Overdue requests'
@@ -105,9 +128,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
     if (!unfinished.includes(name)) return text
     return lab.overdue?.worstCases[name] && overdue > 0 ? `${text}, excluding overdue` : 'unfinished'
   }
-  const harm =
-    story && readHarm(requireSystem(lab).faultResponse(params as never).workloads, (probe) => probes[probe] ?? 0)
-  const history = harm ? describeStory(request, story, harm, isShort ? MAX_SHOWN.periods : Infinity) : ''
+  const history = story ? describeStory(request, story, isShort ? MAX_SHOWN.periods : Infinity) : ''
   const title = `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ${formatCount(position.event, 'events')}`
   const ending = [
     isShort && outcome.moments
@@ -119,7 +140,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
   const probeTable = formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)]))
   const partTable = formatTable(Object.entries(parts).map(([name, times]) => [name, formatNumber(times)]))
   const invariantTable = formatTable(Object.entries(invariants).map(([name, holds]) => [name, state(holds)]))
-  const tables = harm ? formatParts(request, result, harm) : [formatHeadlineMetrics(request, outcome)]
+  const tables = story ? formatParts(request, result, story) : [formatHeadlineMetrics(request, outcome)]
   const blocks = isShort
     ? [history, ending.join('\n'), ...tables, '  Add --counters for every counter.']
     : [...ending, history, probeTable, partTable, invariantTable]

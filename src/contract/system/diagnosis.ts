@@ -1,4 +1,24 @@
 import type { Millis } from '../../base/units.ts'
+import type { ParamValues } from '../param.ts'
+import type { Losses } from './harm.ts'
+
+/** Settings that take a suspected cause out of a replay. */
+export interface Removal {
+  /** Completes "without …": "the retries from web to db". */
+  readonly label: string
+  readonly set: ParamValues
+}
+
+/** A sentence of a diagnosis, with what it blames. One that blames nothing states what the model recorded. */
+export interface Claim {
+  readonly text: string
+  /** The keys of the acts that inject the fault which it describes. */
+  readonly faults?: readonly string[]
+  /** A mechanism that it blames. */
+  readonly mechanism?: Removal
+  /** A limit that was reached. That much is recorded, but it is a cause only if lifting it helps. */
+  readonly limit?: Removal
+}
 
 /** The main cause of a system's trouble at one moment. Captions, stories, weaknesses and fixes all quote it. */
 export interface Diagnosis {
@@ -16,6 +36,10 @@ export interface Diagnosis {
   /** The caption's sentence about the cause, alone and with those about what sustains it. */
   readonly statement: string
   readonly text: string
+  /** The sentences of `text`, starting with `statement`. */
+  readonly claims: readonly Claim[]
+  /** The retries that add most to the service's work, whether or not a claim blames them. */
+  readonly retries: readonly Removal[]
   /** The work that is waiting or failing, by which the worst moment of a cause is chosen. */
   readonly severity: number
 }
@@ -64,7 +88,9 @@ export interface Level<World> {
 export interface Diagnostics<Run, World> {
   /** Undefined while no cause is known. */
   diagnose(run: Run): Diagnosis | undefined
-  /** Counts the overdue requests that do not count as lost yet, because their clients still wait. */
-  countStuck(run: Run): number
+  /** Counts each workload's overdue requests that do not count as lost yet, because their clients still wait. */
+  countStuck(run: Run): readonly number[]
+  /** Says what each workload's lost work consists of. The values change once per second. */
+  listLosses(world: World): readonly Readonly<Losses>[]
   readonly levels: readonly Level<World>[]
 }

@@ -21,6 +21,42 @@ export const sumWork = (all: readonly Work[]): Work => ({
   lost: all.reduce((sum, { lost }) => sum + lost, 0),
 })
 
+/** What became of lost work. `destroyed`, `late`, `waiting` and `repeated` add up to it. */
+export interface Losses {
+  /** Requests that failed, and messages that were rejected or dead-lettered. */
+  destroyed: number
+  /** The part of `destroyed` that is in a dead-letter queue. */
+  deadLettered: number
+  /** Work that succeeded after its latency bound. */
+  late: number
+  /** Work that is still in flight or stored, and is overdue or bound to be. */
+  waiting: number
+  /** Deliveries that were killed, or that processed a message again. */
+  repeated: number
+}
+
+/** Computes each kind of loss. */
+export const mapLosses = (count: (kind: keyof Losses) => number): Losses => ({
+  destroyed: count('destroyed'),
+  deadLettered: count('deadLettered'),
+  late: count('late'),
+  waiting: count('waiting'),
+  repeated: count('repeated'),
+})
+
+/**
+ * What waiting costs, relative to work that is never done. A late message or a stalled success costs up to this much, a
+ * prompt failure 1, and a request that hangs until it is lost costs both.
+ */
+export const WAITING_COST = 1 / 3
+
+/** The harm so far as one figure, in lost work. Its increase over a period is what a replay is compared with. */
+export const readAccruedHarm = (workloads: readonly WorkSource[], read: (probe: string) => number): number =>
+  workloads.reduce((sum, { key }) => sum + read(`${key}.lostWork`) + WAITING_COST * read(`${key}.stalledWork`), 0)
+
+/** The harm that is under way at the end of a period: overdue work, and the replicas that a stalled rollout has left. */
+export const readPendingHarm = (read: (probe: string) => number): number => read('overdue') + read('stalledReplicas')
+
 /** The harm done in a run, or in a part of one. */
 export interface Harm extends Readonly<Work> {
   readonly workloads: readonly (WorkSource & Readonly<Work> & { readonly share: number })[]

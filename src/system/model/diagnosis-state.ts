@@ -16,6 +16,7 @@ export type CauseKind =
   | 'noReplica'
   | 'unreachableReplicas'
   | 'overloaded'
+  | 'deadlock'
   | 'outOfCpu'
   | 'rateLimit'
   | 'emptyRoute'
@@ -72,6 +73,9 @@ export interface Suspect {
   foundAt: Millis
 }
 
+/** The time constant of an edge's moving averages, in seconds. */
+export const RATE_MEMORY = 10
+
 /** An edge's counts for the last second. If the sample is small, counts from earlier seconds are included. */
 export interface CallEvidence {
   succeeded: number
@@ -83,6 +87,9 @@ export interface CallEvidence {
   /** Sum of the latencies of the successes, and the time for which calls were pending. */
   latency: Millis
   pending: Millis
+  /** Moving averages per second, with one time constant for all edges, so that edges can be compared. */
+  attemptRate: number
+  retryRate: number
 }
 
 export interface ServiceEvidence {
@@ -128,6 +135,8 @@ export const createDiagnosisState = (services: number, queues: number, edges: nu
     retries: 0,
     latency: 0,
     pending: 0,
+    attemptRate: 0,
+    retryRate: 0,
   })),
   services: Array.from({ length: services }, () => ({
     queued: 0,

@@ -94,7 +94,9 @@ export function countRequest(world: SystemWorld, plan: Plan, source: number, isS
   if (isSlow) ledger.stalled += rateStall(world, plan, source, took)
   // A response that arrives at the moment of the timeout can seem later by a rounding error.
   if (!isSuccess || (isSlow && took > latencyBound(plan, source) + MIN_CYCLE)) {
-    ended.lost += weigh(world, plan, source, took)
+    const weight = weigh(world, plan, source, took)
+    ended.lost += weight
+    if (!isSuccess) ledger.failed += weight
     return
   }
   ended.useful += 1
@@ -115,15 +117,16 @@ function weighHanging(world: SystemWorld, plan: Plan, now: Millis): Float64Array
   return lost
 }
 
-/** Counts the overdue requests that are not lost yet, because they are within `latencyBound`. */
-export function countStuck(world: SystemWorld, plan: Plan, now: Millis): number {
+/** Counts each workload's overdue requests that are not lost yet, because they are within `latencyBound`. */
+export function countStuck(world: SystemWorld, plan: Plan, now: Millis): readonly number[] {
   const { caller, held, request, sentAt, source } = world.requests.calls
-  const stuck = new Set(findOverdue(world, plan, now))
+  const overdue = findOverdue(world, plan, now)
+  const stuck = world.ledgers.map(() => 0)
   for (let row = 0; row < held.length; row += 1) {
-    if (caller[row] !== USER || (held[row]! & HELD_BY_CALLER) === 0) continue
-    if (now - sentAt[row]! > latencyBound(plan, source[row]!) + MIN_CYCLE) stuck.delete(request[row]!)
+    if (caller[row] !== USER || (held[row]! & HELD_BY_CALLER) === 0 || !overdue.has(request[row]!)) continue
+    if (now - sentAt[row]! <= latencyBound(plan, source[row]!) + MIN_CYCLE) stuck[source[row]!]! += 1
   }
-  return stuck.size
+  return stuck
 }
 
 /** A message is useful if it is processed in time. A delivery that is killed or repeats another is lost work as well. */
@@ -131,6 +134,20 @@ const workOfQueue = (queue: QueueState): Work => ({
   useful: queue.processed - queue.late,
   lost: queue.deadLettered + queue.dropped + queue.late + queue.duplicates + queue.killed + queue.stranded,
 })
+
+function splitMessages({ losses }: Ledger, queue: QueueState): void {
+  losses.destroyed = queue.deadLettered + queue.dropped
+  losses.deadLettered = queue.deadLettered
+  losses.late = queue.late
+  losses.waiting = queue.stranded
+  losses.repeated = queue.duplicates + queue.killed
+}
+
+function splitRequests({ ended, failed, losses }: Ledger, hanging: number): void {
+  losses.destroyed = failed
+  losses.late = Math.max(0, ended.lost - failed)
+  losses.waiting = hanging
+}
 
 function closeSecond(ledger: Ledger, { lost, useful }: Work, arrivals: number, now: Millis): void {
   const { lastSecond, latest } = ledger
@@ -153,9 +170,14 @@ export function measureHarm(world: SystemWorld, plan: Plan, now: Millis): void {
     const ledger = world.ledgers[index]!
     const queue = index < hanging.length ? undefined : world.messaging.queues[index - hanging.length]
     const { lost, useful } = ledger.ended
-    if (queue) closeSecond(ledger, workOfQueue(queue), queue.broker.published + queue.dropped, now)
-    else closeSecond(ledger, { useful, lost: lost + hanging[index]! }, useful + lost + hanging[index]!, now)
-    if (!queue) extendSeries(ledger)
+    if (queue) {
+      closeSecond(ledger, workOfQueue(queue), queue.broker.published + queue.dropped, now)
+      splitMessages(ledger, queue)
+    } else {
+      closeSecond(ledger, { useful, lost: lost + hanging[index]! }, useful + lost + hanging[index]!, now)
+      splitRequests(ledger, hanging[index]!)
+      extendSeries(ledger)
+    }
   }
 }
 

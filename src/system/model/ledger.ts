@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Work } from '../../contract/system/harm.ts'
+import { type Losses, mapLosses, type Work } from '../../contract/system/harm.ts'
 import type { Plan } from './plan.ts'
 
 /**
@@ -9,6 +9,10 @@ import type { Plan } from './plan.ts'
 export interface Ledger extends Work {
   /** Totals for completed requests, updated as each request ends. Unused for a queue, which keeps its own counts. */
   readonly ended: Work
+  /** The part of `ended.lost` that failed. */
+  failed: number
+  /** What `lost` consists of. */
+  readonly losses: Losses
   /** The completed requests or messages, each weighted by `rateWait`. */
   stalled: number
   readonly lastSecond: Work
@@ -29,6 +33,8 @@ export const createLedgers = ({ queues, spec }: Plan): readonly Ledger[] =>
   [...spec.traffic, ...queues].map(() => ({
     ...noWork(),
     ended: noWork(),
+    failed: 0,
+    losses: mapLosses(() => 0),
     stalled: 0,
     lastSecond: noWork(),
     latest: noWork(),

@@ -6,9 +6,6 @@ import type { SystemWorld } from './world.ts'
 
 // Conditions that captions, the diagnosis and the Why panel report, judged by the last second.
 
-/** Retries are reported if they are at least this ratio of a call's attempts and at least `MIN_RETRIES` per second. */
-const MIN_RETRY_RATIO = 0.25
-const MIN_RETRIES = 3
 const SATURATED = 0.95
 
 /** Whether a service with a limited number of cores uses all of them. */
@@ -29,6 +26,29 @@ export function findBlockingCall(world: SystemWorld, plan: Plan, service: number
   const { edges } = plan.services[service]!
   if (calling <= processing || edges.length === 0) return undefined
   return plan.edges[edges.reduce((most, next) => (countPending(world, next) > countPending(world, most) ? next : most))]
+}
+
+/** In a deadlock, at least this share of each service's busy workers waits for the next service of the cycle. */
+const MIN_BLOCKED = 0.9
+
+/**
+ * Finds a cycle of calls on which a service's workers wait for requests that are queued for those same workers. Returns
+ * the services on it, starting with `service`.
+ */
+export function findDeadlock(world: SystemWorld, plan: Plan, service: number): readonly number[] | undefined {
+  if (world.services[service]!.queued === 0) return undefined
+  const cycle = [service]
+  for (const caller of cycle) {
+    const next = findBlockingCall(world, plan, caller)?.to
+    const { calling, processing } = world.services[caller]!
+    const calls = plan.services[caller]!.edges.map((edge) => plan.edges[edge]!).filter(({ to }) => to === next)
+    const pending = calls.reduce((sum, { index }) => sum + countPending(world, index), 0)
+    const isBroken = calls.some((edge) => world.edges[edge.index]!.cutBy > 0 || hasSlowNetwork(world, edge))
+    if (next === undefined || isBroken || Math.min(pending, calling) < MIN_BLOCKED * (calling + processing)) break
+    if (next === service) return calls.some(({ index }) => world.edges[index]!.recent.succeeded > 0) ? undefined : cycle
+    if (!cycle.includes(next)) cycle.push(next)
+  }
+  return undefined
 }
 
 /** Lists the replicas that a failed probe is stopping, and that are finishing their requests first. */
@@ -97,27 +117,4 @@ export function listUpstreamEdges({ edges }: Plan, service: number): readonly Ed
       found.push(edge)
     }
   return found
-}
-
-interface Retries {
-  readonly edge: EdgePlan
-  /** The fraction of the edge's attempts that are retries. */
-  readonly ratio: number
-  /** The service has no fault and completes more requests than the clients send, yet it has a queue. */
-  readonly sustainsOverload: boolean
-}
-
-/** Finds the edge on the way to a service whose attempts are most often retries, if that is a large part of them. */
-export function findRetries(world: SystemWorld, plan: Plan, service: number): Retries | undefined {
-  const ratioOf = ({ index }: EdgePlan): number => {
-    const { retries } = world.health.edges[index]!.recent
-    return retries < MIN_RETRIES ? 0 : retries / world.edges[index]!.recent.requests
-  }
-  const [edge] = listUpstreamEdges(plan, service).toSorted((a, b) => ratioOf(b) - ratioOf(a))
-  if (!edge || ratioOf(edge) < MIN_RETRY_RATIO) return undefined
-  const { injectedErrorRate, queued, recent, slowdown } = world.services[service]!
-  const isOverloaded = queued > 0 || isOutOfCpu(world, plan, service)
-  const hasFault = slowdown > 1 || injectedErrorRate > 0
-  const sustainsOverload = isOverloaded && !hasFault && recent.succeeded > world.clients.recent.requests
-  return { edge, ratio: ratioOf(edge), sustainsOverload }
 }

@@ -1,15 +1,17 @@
 import { formatDuration, formatNumber, formatPercent, formatQuantity, type Millis } from '../../../base/units.ts'
+import type { Claim } from '../../../contract/system/diagnosis.ts'
 import { findFallback, findFlushedCache } from '../../mechanisms/cache/server.ts'
 import { describeHerd } from '../../mechanisms/closed-loop/describe.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../../mechanisms/names.ts'
 import { isRecent, type Observed } from '../../mechanisms/observed.ts'
+import { findRetries } from '../../mechanisms/retry/why.ts'
 import { describeWarmup } from '../../mechanisms/warmup/why.ts'
 import { currentRelease, isDefective, isRolling } from '../../model/controllers/deployment.ts'
 import { countReplicas, isServing } from '../../model/controllers/pool.ts'
 import { describeExtent } from '../../model/partial-faults.ts'
 import type { EdgePlan } from '../../model/plan.ts'
-import { findCrowdingOperation, findFaultyOperation, findRetries, hasSlowNetwork } from '../../model/symptoms.ts'
+import { findCrowdingOperation, findFaultyOperation, hasSlowNetwork } from '../../model/symptoms.ts'
 
 // Sentences about one service or link. None of them searches the graph: the diagnosis says where to look.
 
@@ -223,17 +225,20 @@ export function describeMisses(run: Observed, service: number): string | undefin
 }
 
 /** Describes what raises the load on a service: retries, a cold cache or a traffic spike. */
-export function describeLoad(run: Observed, service: number): string | undefined {
+export function describeLoad(run: Observed, service: number): Claim | undefined {
   const { plan, world } = run
   const retries = findRetries(world, plan, service)
   if (retries) {
     const effect = retries.sustainsOverload ? 'sustain the overload: they are' : 'are'
-    return `Retries ${effect} ${formatPercent(retries.ratio)} of the attempts ${linkOf(run, retries.edge)}.`
+    const text = `Retries ${effect} ${formatPercent(retries.ratio)} of the attempts ${linkOf(run, retries.edge)}.`
+    return { text, mechanism: retries.removal }
   }
   const surge = describeMisses(run, service) ?? describeHerd(run)
-  if (surge) return surge
-  if (world.spike > 1) return `Traffic is ${formatNumber(world.spike)}× its usual rate.`
+  if (surge) return { text: surge }
+  if (world.spike > 1) return { text: `Traffic is ${formatNumber(world.spike)}× its usual rate.`, faults: ['spike'] }
   const source = plan.edges.find(({ index }) => world.edges[index]!.spike > 1)
-  const factor = source && formatNumber(world.spike * world.edges[source.index]!.spike)
-  return source && `Traffic to ${operationName(plan, source.operation)} is ${factor}× its usual rate.`
+  if (!source) return undefined
+  const factor = formatNumber(world.spike * world.edges[source.index]!.spike)
+  const text = `Traffic to ${operationName(plan, source.operation)} is ${factor}× its usual rate.`
+  return { text, faults: [`${source.key}.spike`] }
 }

@@ -1,4 +1,5 @@
 import { formatCount, formatDuration, formatPercent } from '../../../base/units.ts'
+import type { Claim } from '../../../contract/system/diagnosis.ts'
 import { serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { isRolling } from '../../model/controllers/deployment.ts'
@@ -29,7 +30,7 @@ export function describeRelease(run: Observed, cause: Cause): string | undefined
 }
 
 /** Names an autoscaler that adds callers of an overloaded service, or that has removed the service's own replicas. */
-function describeChange({ plan, world }: Observed, cause: Cause): string | undefined {
+function describeChange({ plan, world }: Observed, cause: Cause): Claim | undefined {
   const { node } = cause
   const changeOf = (service: number): number => {
     const { autoscaler, replicas } = plan.services[service]?.spec ?? {}
@@ -42,9 +43,15 @@ function describeChange({ plan, world }: Observed, cause: Cause): string | undef
   if (scaled === undefined) return undefined
   const replicas = formatCount(world.services[scaled]!.workload.desired, 'replicas')
   const subject = `The autoscaler has scaled ${serviceName(plan, scaled)}`
-  return changeOf(scaled) < 0
-    ? `${subject} down to ${replicas}.`
-    : `${subject} up to ${replicas}, which send more calls.`
+  const { name, replicas: declared } = plan.services[scaled]!.spec
+  const count = Math.max(1, declared)
+  return {
+    text: changeOf(scaled) < 0 ? `${subject} down to ${replicas}.` : `${subject} up to ${replicas}, which send more calls.`,
+    mechanism: {
+      label: `the autoscaler of ${serviceName(plan, scaled)}`,
+      set: { [`${name}.autoscaler.min`]: count, [`${name}.autoscaler.max`]: count },
+    },
+  }
 }
 
 /** The HPA ignores a metric within 10% of its target, so a saturated service never exceeds a target above this. */
@@ -69,13 +76,12 @@ function explainInaction({ plan, world }: Observed, service: number, isOutOfCpu:
   return `${subject} reacts only every ${formatDuration(period)}.`
 }
 
-export function describeScaling(run: Observed, cause: Cause): string | undefined {
+export function describeScaling(run: Observed, cause: Cause): Claim | undefined {
   const { kind, node } = cause
   if (!SHORTAGES.includes(kind)) return undefined
   // If a slow service keeps up, the shortage is in a caller whose workers wait for it.
   const short =
     kind === 'slow' ? [node, ...listCallers(cause).toReversed()].find((it) => run.world.services[it]!.queued > 0) : node
-  return (
-    describeChange(run, cause) ?? (short === undefined ? undefined : explainInaction(run, short, kind === 'outOfCpu'))
-  )
+  const inaction = short === undefined ? undefined : explainInaction(run, short, kind === 'outOfCpu')
+  return describeChange(run, cause) ?? (inaction === undefined ? undefined : { text: inaction })
 }

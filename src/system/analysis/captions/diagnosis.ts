@@ -1,4 +1,5 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import type { Claim } from '../../../contract/system/diagnosis.ts'
 import { describeImbalance, findImbalance } from '../../mechanisms/balancer/why.ts'
 import { describeLimit } from '../../mechanisms/connection-limit/index.ts'
 import { linkName, serviceName } from '../../mechanisms/names.ts'
@@ -10,12 +11,13 @@ import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms
 import type { CausalStep, Cause, CauseKind } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { countStalled } from '../../model/harm.ts'
-import type { EdgePlan } from '../../model/plan.ts'
-import { findBlockingCall, findCrowdingQueue, listDraining } from '../../model/symptoms.ts'
+import type { EdgePlan, Plan } from '../../model/plan.ts'
+import { findBlockingCall, findCrowdingQueue, findDeadlock, listDraining } from '../../model/symptoms.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { findTrigger, listCauses } from '../diagnosis/index.ts'
 import { listWorstSteps } from '../diagnosis/worst-steps.ts'
+import { liftLimits } from './blame.ts'
 import {
   describeCpu,
   describeErrors,
@@ -41,6 +43,25 @@ function describeCrowdingQueue({ plan, world }: Observed, service: number): stri
   return `Messages of ${plainTitle(found.queue)} hold the workers of ${serviceName(plan, service)} that ${work} need.`
 }
 
+/** Whether an overload has just ended, which the diagnosis notices only a few seconds later. */
+function isRelieved({ plan, world }: Observed, service: number): boolean {
+  const { calling, pool, processing, queued } = world.services[service]!
+  const { overflowed, shed } = world.health.services[service]!.recent
+  const { consumes, workers } = plan.services[service]!
+  const hasBacklog = consumes.some((queue) => world.messaging.queues[queue]!.broker.waiting > 0)
+  return queued + overflowed + shed === 0 && !hasBacklog && calling + processing < workers * pool.readySlots.length
+}
+
+function describeDeadlock({ plan, world }: Observed, service: number): string | undefined {
+  const cycle = findDeadlock(world, plan, service)
+  if (!cycle) return undefined
+  const calls = [...cycle, service].map((index) => serviceName(plan, index)).join(' → ')
+  return (
+    `Service ${serviceName(plan, service)} is in a deadlock: its workers wait for the calls ${calls}, ` +
+    'which are queued behind them. The inner call needs separate workers.'
+  )
+}
+
 function describeOverload(run: Observed, service: number): string {
   const { plan, world } = run
   const { queued, recent } = world.services[service]!
@@ -48,6 +69,7 @@ function describeOverload(run: Observed, service: number): string {
   const subject = `Service ${name} is overloaded`
   const starvation = describeCrowdingQueue(run, service)
   if (starvation) return starvation
+  if (isRelieved(run, service)) return `Service ${name} was overloaded, and now has free workers.`
   const crowding = explainCrowding(run, service)
   if (crowding) return `${subject}${crowding}.`
   const call = findBlockingCall(world, plan, service)
@@ -143,6 +165,8 @@ function describeCause(run: Observed, cause: Cause): string | undefined {
       return withCallers(run, node, describeInjectedErrors(run, node)) ?? describeConfiguredErrors(run, cause)
     case 'overloaded':
       return describeOverload(run, node)
+    case 'deadlock':
+      return describeDeadlock(run, node)
     case 'outOfCpu':
       return describeCpu(run, node)
     case 'coldCache':
@@ -195,14 +219,16 @@ function describeBlocked(run: Observed, cause: Cause): string | undefined {
   return `Requests queue because ${workers} wait for ${serviceName(plan, step.to)}.`
 }
 
-function describeRedeliveries({ plan, world }: Observed, { kind, steps }: Cause): string | undefined {
-  const repeats = ({ from }: Cause['steps'][number]): boolean => {
-    const queue = world.messaging.queues[from - plan.services.length]
-    return queue !== undefined && outlastsTimeout(queue)
+function describeRedeliveries({ plan, world }: Observed, { kind, steps }: Cause): Claim | undefined {
+  const queue = steps
+    .map(({ from }) => plan.queues[from - plan.services.length])
+    .find((found) => found !== undefined && outlastsTimeout(world.messaging.queues[found.index]!))
+  if (kind !== 'overloaded' || !queue) return undefined
+  const set = liftLimits(plan, queue.name, /^visibilityTimeout$/)
+  return {
+    text: 'Redeliveries after the visibility timeout sustain the overload.',
+    mechanism: { label: `the redeliveries of ${plainTitle(queue)}`, set },
   }
-  return kind === 'overloaded' && steps.some(repeats)
-    ? 'Redeliveries after the visibility timeout sustain the overload.'
-    : undefined
 }
 
 /** Says that a cold cache stays cold, if most of the calls that would fill it fail. */
@@ -215,10 +241,15 @@ function describeRefill({ plan, world }: Observed, cause: Cause): string | undef
   return isStuck ? `It cannot refill while ${serviceName(plan, service!)} is overloaded.` : undefined
 }
 
-function describeExtraLoad(run: Observed, cause: Cause): string | undefined {
-  const { plan, world } = run
-  const service = findDownstream(cause) ?? plan.edges[cause.edge ?? -1]?.to ?? cause.node
-  return service < plan.services.length && world.status !== 'healthy' ? describeLoad(run, service) : undefined
+/** Returns the service that bears the load of a cause, unless the cause is a queue. */
+export function findLoaded({ edges, services }: Plan, cause: Cause): number | undefined {
+  const service = findDownstream(cause) ?? edges[cause.edge ?? -1]?.to ?? cause.node
+  return service < services.length ? service : undefined
+}
+
+function describeExtraLoad(run: Observed, cause: Cause): Claim | undefined {
+  const service = findLoaded(run.plan, cause)
+  return service !== undefined && run.world.status !== 'healthy' ? describeLoad(run, service) : undefined
 }
 
 function describeTrigger({ plan, world }: Observed): string | undefined {
@@ -239,6 +270,8 @@ export interface Account {
   readonly otherCauses?: readonly (string | undefined)[]
   /** What sustains the failure or adds to it, the most important first. */
   readonly factors?: readonly (string | undefined)[]
+  /** Those of the factors that a replay can test. */
+  readonly claims?: readonly (Claim | undefined)[]
 }
 
 /** The graph waits a second for confirmation, but a caption that reports failures should explain them at once. */
@@ -256,8 +289,11 @@ export function describeDiagnosis(run: Observed): Account | undefined {
   const failures =
     run.world.clients.recent.failed > 0 && first.kind !== 'draining' ? describeFailures(run, first) : undefined
   const scaling = describeScaling(run, first)
+  const redeliveries = describeRedeliveries(run, first)
+  const load = describeExtraLoad(run, first)
   return {
-    scaling,
+    claims: [scaling, redeliveries, load],
+    scaling: scaling?.text,
     mechanism: failures,
     cause: describeCause(run, first),
     otherCauses: [
@@ -270,11 +306,11 @@ export function describeDiagnosis(run: Observed): Account | undefined {
       first.kind === 'idleInTransaction' ? undefined : describeTransactions(run, first),
       first.steps.map(({ from }) => run.plan.services[from] && describeCrowdingQueue(run, from)).find(Boolean),
       describeRefill(run, first),
-      describeRedeliveries(run, first),
+      redeliveries?.text,
       describeRelease(run, first),
-      describeExtraLoad(run, first),
-      scaling,
-      describeBlocked(run, first),
+      load?.text,
+      scaling?.text,
+      first.kind === 'deadlock' ? undefined : describeBlocked(run, first),
       describeTrigger(run),
     ],
   }

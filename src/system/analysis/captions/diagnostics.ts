@@ -1,9 +1,10 @@
 import type { Params } from '../../../contract/param.ts'
 import type { RunState } from '../../../contract/run-state.ts'
-import type { Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
+import type { Claim, Diagnosis, Diagnostics, Level } from '../../../contract/system/diagnosis.ts'
 import { linkName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { storedIn, sumQueues } from '../../mechanisms/queue/state.ts'
+import { listRetrySuspects } from '../../mechanisms/retry/why.ts'
 import type { Origin } from '../../model/diagnosis-state.ts'
 import { countStuck } from '../../model/harm.ts'
 import type { Plan } from '../../model/plan.ts'
@@ -11,7 +12,8 @@ import type { System } from '../../model/system.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { causeWordings } from '../diagnosis/kinds.ts'
-import { describeDiagnosis, findBlockedStep, listShownCauses } from './diagnosis.ts'
+import { blameCause } from './blame.ts'
+import { describeDiagnosis, findBlockedStep, findLoaded, listShownCauses } from './diagnosis.ts'
 import { OVER_LIMIT } from './failures.ts'
 
 function locate(plan: Plan, { edge, node }: Origin): Pick<Diagnosis, 'part' | 'partTitle' | 'service'> {
@@ -32,24 +34,33 @@ const countTroubled = ({ clients, messaging, services }: SystemWorld): number =>
 
 function diagnose(run: Observed): Diagnosis | undefined {
   const { plan, world } = run
-  const [first] = listShownCauses(world)
+  const [first, second] = listShownCauses(world)
   if (!first) return undefined
   const place = locate(plan, first)
   const summary = causeWordings[first.kind][1].replace('{}', () => place.partTitle)
-  const { cause, factors = [], otherCauses = [], scaling } = describeDiagnosis(run)!
+  const { cause, claims: testable = [], factors = [], otherCauses = [], scaling } = describeDiagnosis(run)!
   const statement = cause ?? `The cause is that ${summary}.`
   const factor = factors.find((text) => text !== undefined && text !== cause)
   const limit = world.clients.recent.failed > 0 && world.overLimit > 0 ? OVER_LIMIT : undefined
   const own = world.services[first.node]
   const isSlowedDown = first.kind === 'slow' && own !== undefined && own.queued > 0 && !own.slowedPods
   const exhausted = findBlockedStep(run, first)?.from ?? (isSlowedDown ? first.node : undefined)
+  const known: readonly (Claim | undefined)[] = [
+    { text: statement, ...blameCause(plan, first) },
+    second && otherCauses[0] ? { text: otherCauses[0], ...blameCause(plan, second) } : undefined,
+    ...testable,
+  ]
+  const sentences = [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter((text) => text !== undefined)
+  const loaded = findLoaded(plan, first)
   return {
     kind: first.kind,
     ...place,
     summary,
     exhausted: plan.services[exhausted ?? -1]?.name,
     statement,
-    text: [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter(Boolean).join(' '),
+    text: sentences.join(' '),
+    claims: sentences.map((text) => known.find((claim) => claim?.text === text) ?? { text }),
+    retries: loaded === undefined ? [] : listRetrySuspects(world, plan, loaded),
     // A cause that has just ended has no sentence of its own, so an earlier moment describes it better.
     severity: cause ? countTroubled(world) : 0,
   }
@@ -75,6 +86,7 @@ export function createDiagnostics({
   return {
     diagnose: ({ last, now, params, world }) => diagnose({ last, now, plan: planOf(params), world }),
     countStuck: ({ now, params, world }) => countStuck(world, planOf(params), now),
+    listLosses: ({ ledgers }) => ledgers.map(({ losses }) => losses),
     levels,
   }
 }

@@ -27,6 +27,10 @@ import { describeCondition } from './conditions.ts'
 import { type Account, describeDiagnosis } from './diagnosis.ts'
 import { OVER_LIMIT } from './failures.ts'
 
+/** Requests are called slow from this multiple of their usual latency, and a backlog is named from this size. */
+const SLOWER = 2
+const MIN_BACKLOG = 20
+
 const sourceName = ({ plan }: Observed, source: number): string => operationName(plan, plan.edges[source]!.operation)
 
 /** Names a traffic source that is down, if the counts of the last second would hide that. */
@@ -77,9 +81,16 @@ function summarize(run: Observed, overdue: number, hasOtherTrouble: boolean): st
       : `No request ${isFirstSecond ? 'has ' : ''}completed ${period}.`
   if (overdue > 0) return `${waiting}. Those that succeeded ${period} took ${mean} on average.`
   const good = hasOtherTrouble ? 'All requests succeeded' : '**All requests succeeded**'
-  if (!isSlow(world)) return `${good} ${period}, in ${mean} on average.`
-  const usual = formatDuration(clientLatency(world, plan, 'usual'))
-  return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${usual}.`
+  const usual = clientLatency(world, plan, 'usual')
+  const timing = `${good} ${period}, in ${mean} on average.`
+  if (!isSlow(world)) return timing
+  // The status also rests on earlier seconds and on the backlog, so these successes may have been fast.
+  if (latency / succeeded >= SLOWER * usual)
+    return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${formatDuration(usual)}.`
+  const unfinished = world.requests.served.waiting
+  return unfinished > Math.max(MIN_BACKLOG, succeeded)
+    ? `**${formatCount(unfinished, 'requests')} are waiting.** Those that succeeded ${period} took ${mean} on average.`
+    : timing
 }
 
 /** Removes all bold markers after the first pair, because a caption may have only one bold span. */

@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { blameWarmup } from '../../mechanisms/warmup/why.ts'
 import { isActive } from '../../model/controllers/pool.ts'
 import { listPods } from '../../model/controllers/workload.ts'
-import type { CallEvidence, ServiceEvidence } from '../../model/diagnosis-state.ts'
+import { type CallEvidence, RATE_MEMORY, type ServiceEvidence } from '../../model/diagnosis-state.ts'
 import type { Plan } from '../../model/plan.ts'
 import { countPending } from '../../model/symptoms.ts'
 import type { ServiceState, SystemWorld } from '../../model/world.ts'
@@ -48,6 +48,8 @@ function sampleCall(world: SystemWorld, edge: number, now: Millis): void {
   call.retries = kept * call.retries + retries
   call.latency = kept * call.latency + latency
   call.pending = kept * call.pending + SECOND * countPending(world, edge)
+  call.attemptRate += (state.recent.requests + rejected - call.attemptRate) / RATE_MEMORY
+  call.retryRate += (retries - call.retryRate) / RATE_MEMORY
 }
 
 /** Finds why a service has lost replicas. A new replica that is starting for the first time does not count as lost. */

@@ -16,6 +16,7 @@ export const causeWordings: Readonly<Record<CauseKind, Wording>> = {
   noReplica: ['no ready replica', '{} has no ready replica'],
   unreachableReplicas: ['stale endpoints', 'requests go to replicas of {} that are not listening'],
   overloaded: ['overloaded', '{} is overloaded'],
+  deadlock: ['deadlock', '{} deadlocks'],
   outOfCpu: ['out of CPU', '{} runs out of CPU'],
   rateLimit: ['rate limit', 'the rate limit of {} rejects requests'],
   emptyRoute: ['empty route', 'a route of {} has no target'],

@@ -13,7 +13,7 @@ import type { CausalStep, Cause, CauseKind, Origin } from '../../model/diagnosis
 import { operationLatency } from '../../model/expected.ts'
 import { DEGRADED_FROM } from '../../model/machines/status.ts'
 import type { EdgePlan, Plan, QueuePlan } from '../../model/plan.ts'
-import { hasSlowNetwork, listDraining } from '../../model/symptoms.ts'
+import { findDeadlock, hasSlowNetwork, listDraining } from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { countAttempts, countFailures, FADED, ratioOf, timeLostIn, timeOf } from './evidence.ts'
 import {
@@ -256,6 +256,7 @@ export class CauseSearch {
     const { calling, loss, processing } = world.diagnosis.services[service]!
     const isDown = world.services[service]!.pool.readySlots.length === 0
     if (isDown && loss === 'crashed') return this.#blame({ kind: loss, node: service })
+    if (findDeadlock(world, plan, service)) return this.#blame({ kind: 'deadlock', node: service })
     const isHeldUp = this.#followDelays(complaint)
     const passesOn = this.#followFailures(complaint)
     const isAlsoSlow = isSlowed(world, plan, service) && processing >= MIN_SHARE * (calling + processing)

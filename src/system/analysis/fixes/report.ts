@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Diagnosis } from '../../../contract/system/diagnosis.ts'
 import type { Remedy } from '../../../contract/system/remedies.ts'
+import type { ConfirmedCause } from '../judge/causes.ts'
 import type { Outcome } from '../judge/outcome.ts'
 
 // The field names of these types appear in the CLI's JSON and in the API.
@@ -47,6 +48,9 @@ export interface FixReport {
   readonly incident: Outcome | undefined
   /** Whether the incident loses enough work to look for a fix. Undefined until it has run. */
   readonly hasProblem: boolean | undefined
+  /** What replays confirmed as the incident's causes, and those sentences of its diagnosis that they support. */
+  readonly causes: readonly ConfirmedCause[]
+  readonly diagnosis?: Diagnosis | undefined
   /** What the system's work consists of. */
   readonly work: 'requests' | 'messages' | 'both'
   /** The traffic sources and queues that completed too little work during the runs to be assessed. */

@@ -2,15 +2,17 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Finding, Weakness } from '../../../contract/system/weakness.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { MAX_REPLAYS } from '../judge/causes.ts'
 import { describeIncident, type Incident } from '../judge/incident.ts'
 import { Judge } from '../judge/judge.ts'
 import { toOutcome } from '../judge/measure.ts'
 import { createSimulate, type SweepRunner } from '../judge/runs.ts'
 import { planIncident, type TestCase } from '../judge/test-cases.ts'
-import { verdictOf } from '../judge/verdict.ts'
+import { onlyFailsSooner, verdictOf } from '../judge/verdict.ts'
 import { findCache, findFallback } from './application-changes.ts'
 import { MAX_CANDIDATES, screenBriefly, screenRemedies } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
+import { explainIncident } from './explain.ts'
 import { isProblem, listUnservable, observe, toObservations } from './observe.ts'
 import { type Fix, type FixReport, listOffered, withCause } from './report.ts'
 import { addSideEffects, joinTestCases, planSingleFaults } from './side-effects.ts'
@@ -42,6 +44,7 @@ function createReport({ notices, spec, until, workloads }: Incident, seed: numbe
   const findings = {
     incident: undefined,
     hasProblem: undefined,
+    causes: [],
     unobserved: [],
     unservable: [],
     external: [],
@@ -78,7 +81,7 @@ export async function searchFixes(
   const countChecks = (fixes: number, opposite: number): number => 1 + (fixes + 1) * singles.length + 3 * opposite
   const judging = countConfirmations(count) + countChecks(MAX_FIXES + 2, MAX_FIXES * OPPOSITE_FAULTS)
 
-  update({}, 4 + MAX_CANDIDATES + judging)
+  update({}, 4 + MAX_REPLAYS + MAX_CANDIDATES + judging)
   const observation = await observe(described, seed, simulateFor, until === undefined)
   const { before, incident } = observation
   const simulate = simulateFor(incident)
@@ -86,14 +89,15 @@ export async function searchFixes(
   if (!isProblem(before))
     return update({ stage: 'done', ...seen, hasProblem: false, neededUntil: incident.longerUntil }, 0)
   const external = incident.inspection.listExternal(toObservations(observation))
-  update({ stage: 'trying', ...seen, external, hasProblem: true })
+  const explanation = await explainIncident(observation, observation.diagnosis, simulate)
+  update({ stage: 'trying', ...seen, ...explanation, external, hasProblem: true }, MAX_CANDIDATES + judging)
   const { candidates, runs, tried } = await screenRemedies({ ...observation, simulate, fixed, pause })
   const unservable = listUnservable(observation, runs)
 
   update({ stage: 'confirming', tried, unservable }, judging)
   const judge = new Judge(incident, seeds, simulate)
   const measureUnchanged = async () => toOutcome(await judge.measure(incident.spec, planIncident(incident), seeds))
-  const explain = (fix: Fix): Fix => withCause(fix, observation.diagnosis)
+  const explain = (fix: Fix): Fix => withCause(fix, explanation.diagnosis)
   for await (const fixes of confirmFixes(judge, candidates))
     update({ incident: await measureUnchanged(), fixes: fixes.map(explain) })
   const fallback = await findFallback(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
@@ -124,7 +128,7 @@ export async function findOneFix(
   named: AnyLab,
   scenario: Scenario,
   runSweep: SweepRunner,
-  { pause, remedy, settings }: Pick<FixOptions, 'pause'> & Pick<Weakness<Finding>, 'remedy' | 'settings'>,
+  { findings, kind, pause, remedy, settings }: Pick<FixOptions, 'pause'> & Partial<Weakness<Finding>>,
 ): Promise<FixReport> {
   const simulateFor = (incident: Incident) => createSimulate(incident, runSweep, () => undefined)
   const observation = await observe(
@@ -142,16 +146,22 @@ export async function findOneFix(
     hasProblem: isProblem(before),
   } as const
   const judge = new Judge(incident, report.seeds, simulate)
+  /** Adding a missing timeout is worth it for shorter waits alone. Any other change must get more work done. */
+  async function test(candidate: Parameters<typeof confirm>[1]) {
+    const confirmed = await confirm(judge, candidate)
+    if (!confirmed || confirmed.isResolved || kind === 'no-timeout') return confirmed
+    return onlyFailsSooner(await judge.compare(candidate.edit.spec, planIncident(incident))) ? undefined : confirmed
+  }
   async function choose() {
     // Another change might help too, but would not address the weakness.
     const edit = remedy && incident.rules.apply(incident.spec, remedy.set)
-    if (remedy) return edit && confirm(judge, { edit, remedy })
+    if (remedy) return edit && test({ edit, remedy })
     if (settings === undefined) return undefined
     const candidates = await screenBriefly({ ...observation, simulate, fixed: [], pause }, settings)
     let partial: Awaited<ReturnType<typeof confirm>>
     for (const candidate of candidates.slice(0, BRIEF_FINALISTS)) {
       if (partial && verdictOf(candidate) !== 'resolves') break
-      const confirmed = await confirm(judge, candidate)
+      const confirmed = await test(candidate)
       if (confirmed?.isResolved) return confirmed
       partial ??= confirmed
     }
@@ -161,5 +171,6 @@ export async function findOneFix(
   const fixes = chosen
     ? [await addSideEffects(judge, chosen.fix, await judge.planOpposites(chosen.edit.mechanisms))]
     : []
-  return { ...report, incident: toOutcome(before), fixes }
+  const explanation = await explainIncident(observation, findings?.[0]?.diagnosis ?? observation.diagnosis, simulate)
+  return { ...report, ...explanation, incident: toOutcome(before), fixes }
 }

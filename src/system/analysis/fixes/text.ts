@@ -8,27 +8,46 @@ import {
 } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { WrittenValue } from '../../../contract/system/remedies.ts'
+import { describeCauses } from '../judge/causes.ts'
 import { MIN_LOSS } from '../judge/measure.ts'
 import type { Outcome } from '../judge/outcome.ts'
+import { NOTICEABLE } from '../judge/verdict.ts'
 import type { Fix, FixReport } from './report.ts'
 
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
 const roughly = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
 
+/** What `countLost` counts. */
 const words = {
-  requests: { noun: 'requests', lost: 'fail or take too long' },
-  messages: { noun: 'deliveries', lost: 'are lost, repeated or left waiting' },
-  both: { noun: 'requests and deliveries', lost: 'fail, take too long or are repeated' },
+  requests: { noun: 'requests', lost: 'fail or take too long', label: 'lost requests' },
+  messages: { noun: 'deliveries', lost: 'are killed or repeated', label: 'killed or repeated deliveries' },
+  both: {
+    noun: 'requests and deliveries',
+    lost: 'fail, take too long or are repeated',
+    label: 'lost requests and repeated deliveries',
+  },
 }
 
-/** Gives the two counts that each fix is compared with: the work that is never done, and the late messages. */
-function describeLoss({ lateMessages, undoneWork, usefulWork }: Outcome, { until, work }: FixReport): string {
+/** The work that is never done, apart from the messages that are destroyed or still waiting. */
+const countLost = ({ destroyedMessages, undoneWork, waitingMessages }: Outcome): number =>
+  Math.max(0, undoneWork - destroyedMessages - waitingMessages)
+
+/** Gives the counts that each fix is compared with. */
+function describeLoss(outcome: Outcome, { until, work }: FixReport): string {
+  const { destroyedMessages, lateMessages, undoneWork, usefulWork, waitingMessages } = outcome
   const { lost, noun } = words[work]
-  const total = `of ${formatRounded(usefulWork + undoneWork + lateMessages)} ${noun}`
-  const time = `in ${formatDuration(until)}`
-  if (lateMessages < 0.5) return `${formatRounded(undoneWork)} ${total} ${lost} ${time}`
-  if (undoneWork < 0.5) return `${formatRounded(lateMessages)} ${total} are late ${time}`
-  return `${formatRounded(undoneWork)} ${total} ${lost} ${time}, another ${formatRounded(lateMessages)} are late`
+  const counts = [
+    [countLost(outcome), lost],
+    [destroyedMessages, 'are dead-lettered or rejected'],
+    [lateMessages, 'are processed late'],
+    [waitingMessages, 'are still waiting'],
+  ] as const
+  const [[count, fate] = [0, work === 'messages' ? 'are lost' : lost], ...others] = counts.filter(([n]) => n >= 0.5)
+  const total = `${formatRounded(usefulWork + undoneWork + lateMessages)} ${noun}`
+  return [
+    `${formatRounded(count)} of ${total} ${fate} in ${formatDuration(until)}`,
+    ...others.map(([n, end]) => `${formatRounded(n)} ${end}`),
+  ].join(', ')
 }
 
 function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
@@ -40,20 +59,18 @@ function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
 const describeStall = ({ late, lostWork }: Outcome): string | false =>
   late - lostWork >= MIN_LOSS && `${formatRounded(late)} requests stall before they succeed.`
 
-function describeSaving({ undoneWork }: Outcome, before: Outcome, noun: string): string | false {
-  const saved = 1 - undoneWork / before.undoneWork
-  const counts = `${formatRounded(undoneWork)} instead of ${formatRounded(before.undoneWork)}`
-  if (formatRounded(undoneWork) === formatRounded(before.undoneWork))
-    return undoneWork >= 0.5 && `As many ${noun} are lost.`
-  // Rounding must not claim that nothing is lost.
-  const percentage = formatPercent(undoneWork >= 0.5 ? Math.min(0.99, saved) : saved)
-  return saved < 0.01 ? `Lost ${noun}: ${counts}.` : `${percentage} fewer lost ${noun}: ${counts}.`
-}
-
 const describeCount = (label: string, now: number, then: number): string | false =>
-  now >= 0.5 &&
+  Math.max(now, then) >= 0.5 &&
   `${label}: ${formatRounded(now)}` +
     (formatRounded(now) === formatRounded(then) ? ', as before.' : ` instead of ${formatRounded(then)}.`)
+
+/** A saving that is not noticeable gets no percentage, so that it does not pass for the point of the fix. */
+function describeSaving(label: string, now: number, then: number): string | false {
+  if (!(now <= NOTICEABLE * then) || then < 0.5) return describeCount(capitalize(label), now, then)
+  // Rounding must not claim that nothing is lost.
+  const percentage = formatPercent(now >= 0.5 ? Math.min(0.99, 1 - now / then) : 1)
+  return `${percentage} fewer ${label}: ${formatRounded(now)} instead of ${formatRounded(then)}.`
+}
 
 /** States what a fix achieves: "Recovers in 4 s. 71% fewer lost requests: 290 instead of 1,000." */
 export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, { incident, work }: FixReport): string {
@@ -65,13 +82,13 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
     `${capitalize(describeRecovery(outcome))}${isSooner ? ` instead of in ${seconds(before.recoveryTime)}` : ''}.`,
     before.restarts >= 1 && outcome.restarts === 0 && `Avoids ${formatCount(Math.round(before.restarts), 'restarts')}.`,
     protects.length > 0 && `Protects ${formatList(protects)}.`,
-    describeSaving(outcome, before, words[work].noun),
+    describeSaving(words[work].label, countLost(outcome), countLost(before)),
+    describeSaving('dead-lettered or rejected messages', outcome.destroyedMessages, before.destroyedMessages),
     outcome.lostWork >= 0.5 &&
       formatRounded(outcome.hung) !== formatRounded(before.hung) &&
       `Requests that hang: ${formatRounded(outcome.hung)} instead of ${formatRounded(before.hung)}.`,
-    describeCount('Of those, messages still waiting at the end', outcome.waitingMessages, before.waitingMessages),
-    describeCount('Messages processed late', outcome.lateMessages, before.lateMessages) ||
-      (before.lateMessages >= 0.5 && 'No message is late.'),
+    describeCount('Messages processed late', outcome.lateMessages, before.lateMessages),
+    describeCount('Messages still waiting at the end', outcome.waitingMessages, before.waitingMessages),
     outcome.lostWork >= 0.5 &&
       2 * outcome.meanLatency < before.meanLatency &&
       `The mean latency falls from ${roughly(before.meanLatency)} to ${roughly(outcome.meanLatency)}.`,
@@ -144,6 +161,7 @@ export function summarizeFixes(report: FixReport): string {
     tried > 0 ? `None of the ${formatCount(tried, 'changes')} tried helps.` : 'No standard remedy applies.'
   return [
     `Without a change, ${incident.undoneWork + incident.lateMessages >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
+    describeCauses(report.causes),
     tooLittle,
     unservable.length > 0 && `Nothing can serve ${formatList(unservable)}.`,
     external.length > 0 && `No fix changes ${formatList(external)}, which someone else runs.`,

@@ -63,6 +63,7 @@ export const listMeasuredProbes = ({ addends = {}, inspection, queues, workloads
   ...inspection.calls.map(({ key }) => `${key}.retries`),
   ...harmProbes(workloads),
   ...tollProbes(workloads),
+  ...inspection.messageQueues.map((name) => `${name}.meanLatency`),
   ...inspection.openSources.flatMap((key) => [`${key}.failed`, `${key}.rejected`]),
 ]
 
@@ -173,7 +174,7 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
   // A system that has recovered has no backlog, even if a lasting slowdown keeps more requests in progress.
   const backlog = Number.isNaN(recovery) ? excess(final('inFlight'), usual('inFlight')) : 0
   const stuck = Math.max(final('overdue'), backlog)
-  const tolls = readTolls(harm, inspection.messageQueues, run, healthy, until - yardstick.faultEnd)
+  const tolls = readTolls(harm, inspection.messageQueues, run, healthy, yardstick)
   const replicasByService = services.map((name) => mean([...run(`${name}.replicas`)]))
   return {
     requests: isStopped ? usual('requests') : final('requests'),
@@ -185,7 +186,8 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     replicas: sum(replicasByService),
     usefulWork: harm.useful,
     lostWork: harm.lost,
-    undoneWork: sum(tolls.map(({ undone }) => undone)),
+    undoneWork: sum(tolls.map(({ draining, undone }) => undone + draining)),
+    destroyedMessages: final('messagesLost') || 0,
     lateMessages: sum(inspection.messageQueues.map((name) => final(`${name}.late`) || 0)),
     waitingMessages: sum(tolls.map(({ waiting }) => waiting)),
     hung: isStopped

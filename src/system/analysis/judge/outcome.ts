@@ -21,6 +21,8 @@ export interface Outcome {
   readonly lostWork: number
   /** `lostWork` without the messages that were only late, and with all of `waitingMessages`. */
   readonly undoneWork: number
+  /** Messages that were dead-lettered or rejected. They are part of `failed`, `lostWork` and `undoneWork`. */
+  readonly destroyedMessages: number
   /** Messages that were processed late, and the backlog that is left at the end. */
   readonly lateMessages: number
   readonly waitingMessages: number

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { SPEC } from '../../../contract/derive.ts'
+import type { ParamValues } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Phase } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
@@ -18,6 +19,8 @@ interface RunPlan {
   readonly spec: string
   readonly seed: number
   readonly acts: readonly PlannedAct[]
+  /** Values that replace those of the text. */
+  readonly set?: ParamValues
 }
 
 interface RunOptions {
@@ -38,7 +41,7 @@ export const createSimulate =
     const { id: lab, semantics } = incident.lab
     const sweep: Sweep = {
       // Only the thread that runs a variant compiles it.
-      scenarios: plans.map(({ acts, seed, spec }) => ({ lab, semantics, seed, params: { [SPEC]: spec }, acts })),
+      scenarios: plans.map(({ acts, seed, set, spec }) => ({ lab, semantics, seed, params: { ...set, [SPEC]: spec }, acts })),
       cells: [{}],
       until,
       probes: [],

@@ -1,13 +1,10 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Curves, WorkSource } from '../../../contract/system/fault-response.ts'
-import type { Harm } from '../../../contract/system/harm.ts'
+import { type Harm, WAITING_COST } from '../../../contract/system/harm.ts'
 import { exceedsNoise } from '../weak-points/recovery.ts'
 
-/**
- * What waiting costs, relative to work that is never done. A late message or a stalled success costs up to this much, a
- * prompt failure 1, and a request that hangs until it is lost costs both.
- */
-const WAITING_COST = 1 / 3
+/** A backlog counts as draining if it would be gone within this multiple of the run's length. */
+const MAX_DRAIN = 3
 
 /** What a run cost one workload. Unlike lost work, it grows gradually, so a change gains nothing at a threshold. */
 export interface Toll {
@@ -15,10 +12,12 @@ export interface Toll {
   readonly name: string
   readonly isQueue: boolean
   readonly total: number
-  /** Work that failed or was wasted. It includes `waiting`, so postponing harm beyond the run does not hide it. */
+  /** Work that failed or was wasted. It includes `waiting`, except for `draining`, so postponing harm does not hide it. */
   readonly undone: number
   /** The messages that are still stored at the end, beyond the usual number. */
   readonly waiting: number
+  /** Those of `waiting` that the consumer is working off. They will be late, and cost no more than that. */
+  readonly draining: number
   /** Those of `waiting` that have been failing since the incident, and will be delivered yet again. */
   readonly circulating: number
   readonly redelivered: number
@@ -26,23 +25,38 @@ export interface Toll {
   readonly late: number
 }
 
+const flows = ['published', 'processed', 'deadLettered']
+
 export const tollProbes = (workloads: readonly WorkSource[]): readonly string[] =>
   workloads.flatMap(({ key }) =>
-    ['stalledWork', 'late', 'stranded', 'backlog', 'inFlight', 'retrying', 'oldestAge', 'redelivered'].map(
+    ['stalledWork', 'late', 'stranded', 'backlog', 'inFlight', 'retrying', 'oldestAge', 'redelivered', ...flows].map(
       (probe) => `${key}.${probe}`,
     ),
   )
 
 /** The toll of a traffic source or call, which stores no messages. */
-export const noMessages = { isQueue: false, waiting: 0, circulating: 0, redelivered: 0 } as const
+export const noMessages = { isQueue: false, waiting: 0, draining: 0, circulating: 0, redelivered: 0 } as const
 
-/** `calm` is the time from the last fault event to the end of the run. */
+/**
+ * Returns the share of a queue's `waiting` messages that will be processed, judged by the second half of the time after
+ * the fault. It is 0 unless the consumer clearly outpaces the producers.
+ */
+function estimateDraining(run: Curves, queue: string, waiting: number, calmShare: number): number {
+  const end = run('requests').length - 1
+  const from = Math.min(end - 1, Math.floor(end * (1 - calmShare / 2)))
+  const [published, processed, deadLettered] = flows.map(
+    (flow) => run(`${queue}.${flow}`)[end]! - run(`${queue}.${flow}`)[from]!,
+  ) as [number, number, number]
+  const clears = waiting * (end - from) <= MAX_DRAIN * end * (processed - published)
+  return clears && exceedsNoise(processed, published) ? processed / (processed + deadLettered) : 0
+}
+
 export const readTolls = (
   { workloads }: Harm,
   queues: readonly string[],
   run: Curves,
   healthy: Curves,
-  calm: Millis,
+  { faultEnd, until }: { readonly faultEnd: Millis; readonly until: Millis },
 ): readonly Toll[] =>
   workloads.map(({ key, lost, name, useful }) => {
     const final = (probe: string, curves: Curves = run): number => curves(`${key}.${probe}`).at(-1) || 0
@@ -50,19 +64,22 @@ export const readTolls = (
       return { ...noMessages, name, total: useful + lost, undone: lost, late: final('stalledWork') }
     const stored = final('backlog') + final('inFlight')
     const usual = final('backlog', healthy) + final('inFlight', healthy) - final('stranded', healthy)
+    const calm = until - faultEnd
     const circulating = calm > 0 && final('oldestAge') >= calm ? final('retrying') : 0
     const waiting = Math.max(circulating, final('stranded'), exceedsNoise(stored, usual) ? stored - usual : 0)
     const late = final('late')
-    const undone = Math.max(0, lost - late - final('stranded')) + waiting
+    const draining = waiting && waiting * estimateDraining(run, key, waiting, calm / until)
+    const undone = Math.max(0, lost - late - final('stranded')) + waiting - draining
     // A message that keeps returning costs more than one that is dead-lettered, as a hang costs more than a failure.
-    const stalled = final('stalledWork') + circulating
+    const stalled = final('stalledWork') + Math.max(circulating, draining)
     const redelivered = final('redelivered')
     return {
       name,
       isQueue: true,
-      total: useful + late + undone,
+      total: useful + late + undone + draining,
       undone,
       waiting,
+      draining,
       circulating,
       redelivered,
       late: stalled,

@@ -152,8 +152,12 @@ function resolves(comparison: Comparison): boolean {
   return !addsHangs(comparison) && !keepsUsersWaiting(comparison)
 }
 
-/** A smaller difference is not worth a change. */
-const lowersHarm = (comparison: Comparison): boolean => remainingHarm(comparison) <= NOTICEABLE
+/** A smaller difference is not worth a change. Neither are a few requests, unless they are most of the harm. */
+function lowersHarm(comparison: Comparison): boolean {
+  const remaining = remainingHarm(comparison)
+  const saved = (1 - remaining) * comparison.before.tolls.reduce((sum, toll) => sum + costOf(toll), 0)
+  return remaining <= ENDS_OUTAGE || (remaining <= NOTICEABLE && saved >= MIN_LOSS)
+}
 
 /** Repeated restarts are a problem in themselves, so ending them helps even if no more work gets done. */
 function endsRestarts({ before, run }: Comparison): boolean {
@@ -165,12 +169,22 @@ function endsRestarts({ before, run }: Comparison): boolean {
 const countWaits = ({ tolls }: Measured): number =>
   tolls.reduce((sum, { isQueue, late }) => sum + (isQueue ? 0 : late), 0)
 
-/** Prompt failures are better than long waits, unless they cost much more work than the waits did. */
+/** Prompt failures are better than long waits, unless the work that they cost outweighs the waits. */
 function failsFast(comparison: Comparison): boolean {
   const { before, run } = comparison
   const hadManyWaits = countWaits(before) >= Math.max(MIN_LOSS, run.undoneWork) / 2
   const endsWaits = countWaits(run) <= PREVENTED * countWaits(before)
-  return hadManyWaits && endsWaits && remainingHarm(comparison) <= TOLERANCE
+  return hadManyWaits && endsWaits && remainingHarm(comparison) < 1
+}
+
+/** Whether a change gets no more work done, and helps only because requests fail sooner. */
+export function onlyFailsSooner(comparison: Comparison): boolean {
+  const withoutWaits = (run: Measured): Measured => ({
+    ...run,
+    tolls: run.tolls.map((toll) => (toll.isQueue ? toll : { ...toll, late: 0 })),
+  })
+  const { before, run } = comparison
+  return !lowersHarm({ before: withoutWaits(before), run: withoutWaits(run) }) && !endsRestarts(comparison)
 }
 
 /** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */

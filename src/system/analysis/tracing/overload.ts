@@ -4,6 +4,7 @@ import { trafficKey } from '../../format/settings.ts'
 import { describeImbalance, findImbalance } from '../../mechanisms/balancer/why.ts'
 import { findFallback } from '../../mechanisms/cache/server.ts'
 import { describeExhaustedPool, describeHolder } from '../../mechanisms/pool/why.ts'
+import { findRetries } from '../../mechanisms/retry/why.ts'
 import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
 import { blameWarmup, describeWarmup } from '../../mechanisms/warmup/why.ts'
 import { listPods } from '../../model/controllers/workload.ts'
@@ -12,8 +13,8 @@ import type { EdgePlan, Plan } from '../../model/plan.ts'
 import {
   findBlockingCall,
   findCrowdingOperation,
+  findDeadlock,
   findFaultyOperation,
-  findRetries,
   hasSlowNetwork,
   highestSpike,
   isOutOfCpu,
@@ -106,7 +107,8 @@ function explainBottleneck(
     const cycle = [...path.slice(path.indexOf(call.to)), call.to]
       .map((index) => plan.services[index]!.title)
       .join(' → ')
-    const text = `The calls ${cycle} form a cycle, so blocked workers waited for requests that were queued behind them.`
+    const result = findDeadlock(world, plan, call.to) ? ', which caused a deadlock:' : ', so'
+    const text = `The calls ${cycle} form a cycle${result} blocked workers waited for requests that were queued behind them.`
     return because([text], { kind: 'trigger', event: at.event, keys: [`${name}.`, ...rateKeys(plan)] })
   }
   if (call && !isCircular) {

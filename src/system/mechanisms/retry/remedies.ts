@@ -16,6 +16,7 @@ import {
   tidy,
   usualLatency,
 } from '../remedy.ts'
+import { leadsTo } from './why.ts'
 
 /** The budget of Google's SRE book. */
 const BUDGET = '10%'
@@ -27,23 +28,31 @@ const listRetrying = ({ edges, incident }: RemedyEvidence): readonly EdgePlan[] 
 const setAll = (edges: readonly EdgePlan[], key: string, value: string | null) =>
   Object.fromEntries(edges.map((edge) => [`${edge.key}.${key}`, value]))
 
+/** Only calls in series are layers. The retries of calls side by side add up, and each gets remedies of its own. */
 function proposeForLayers(evidence: RemedyEvidence): Proposals {
+  const { plan } = evidence
   const retrying = listRetrying(evidence)
-  const [nearest, ...others] = retrying
-  if (!nearest || others.length === 0) return []
+  const listOuter = (inner: EdgePlan): readonly EdgePlan[] => retrying.filter((edge) => leadsTo(plan, edge, inner))
+  const nearest = retrying.find((edge) => listOuter(edge).length > 0)
   return [
-    {
-      label: `Retry only ${linkName(evidence.plan, nearest)}`,
+    nearest !== undefined && {
+      label: `Retry only ${linkName(plan, nearest)}`,
       reason: 'Retries in several layers multiply. The layer nearest to the cause is enough to hide occasional errors.',
-      set: setAll(others, 'retry', null),
+      set: setAll(listOuter(nearest), 'retry', null),
     },
-    {
+    retrying.length > 1 && {
       label: `Add a retry budget of ${BUDGET} to the ${retrying.length} calls that retry`,
-      reason: 'With a budget in every layer, retries can add only a little load, however many attempts fail.',
+      reason: 'With a budget on every call, retries can add only a little load, however many attempts fail.',
       set: setAll(retrying, 'retry.budget', BUDGET),
     },
   ]
 }
+
+/** Says why retries overload a service. Unless it is cancelled, an attempt that times out keeps running beside the next. */
+const explainRetryLoad = ({ incident }: RemedyEvidence, { attempts, cancelOnTimeout, key }: EdgePlan): string =>
+  !cancelOnTimeout && 2 * incident.total(`${key}.timeouts`) > incident.total(`${key}.retries`)
+    ? `A request that times out is started up to ${attempts} times, and each attempt needs a worker of its own.`
+    : 'Each retry adds to the load of a service that is already overloaded.'
 
 const firstBackoff = (evidence: RemedyEvidence, edge: EdgePlan): Millis =>
   tidy(Math.max(MIN_BACKOFF, 2 * usualLatency(evidence, edge)))
@@ -91,7 +100,7 @@ function proposeRetries(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
     hasRetried &&
       evidence.isSaturated(plan.services[edge.to]!) && {
         label: `Stop retrying ${link}`,
-        reason: 'Each retry adds to the load of a service that is already overloaded.',
+        reason: explainRetryLoad(evidence, edge),
         set: { [`${key}.retry`]: null },
       },
     proposeAttempts(evidence, edge),

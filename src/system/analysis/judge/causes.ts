@@ -1,0 +1,178 @@
+import { formatPercent, formatTimestamp, type Millis } from '../../../base/units.ts'
+import { formatList } from '../../../base/word-list.ts'
+import { describeAct } from '../../../contract/display/text.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { ParamValues } from '../../../contract/param.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
+import type { Claim, Diagnosis, Removal } from '../../../contract/system/diagnosis.ts'
+import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
+
+// A diagnosis names what is present. It is a cause only if a replay without it removes most of the harm.
+
+/** The share of the harm that a replay must remove. */
+const MOST = 0.5
+/** If no suspect removes this share on its own, several are removed together. */
+const NEARLY_ALL = 0.75
+/** A suspect is one of several causes if it does this share of the harm without the others. */
+const MIN_PART = 0.25
+/** Less harm than one lost request cannot be compared. */
+const MIN_HARM = 1
+const MAX_TRIGGERS = 4
+/** An upper bound on the replays for one diagnosis, for progress totals. */
+export const MAX_REPLAYS = 22
+
+/** A scenario's acts without a suspect, and the settings that differ. */
+export interface Variant {
+  readonly acts: readonly PlannedAct[]
+  readonly set: ParamValues
+}
+
+/** Returns the harm that each variant does in the period, or NaN if its run could not finish. */
+export type Replay = (variants: readonly Variant[]) => Promise<readonly number[]>
+
+/** A period of a run, and the harm in it. */
+export interface Trouble {
+  readonly lab: AnyLab
+  readonly scenario: Pick<Scenario, 'acts' | 'params'>
+  readonly from: Millis
+  readonly to: Millis
+  readonly harm: number
+}
+
+/** A cause that a replay has confirmed. The field names appear in the CLI's JSON and in the API. */
+export interface ConfirmedCause {
+  readonly kind: 'action' | 'setting'
+  /** Completes "without …". */
+  readonly label: string
+  /** The share of the harm that the replay without it removed. */
+  readonly removed: number
+}
+
+export interface Findings {
+  /** Actions come first, and within each kind the larger cause. Undefined if no replay could be made. */
+  readonly confirmed: readonly ConfirmedCause[] | undefined
+  /** Leaves out the sentences that the replays do not support. Returns undefined if they refute the main one. */
+  readonly revise: <Found extends Diagnosis>(diagnosis: Found) => Found | undefined
+}
+
+/** Settings, or the acts that inject one fault or change the same settings. */
+interface Suspect extends Removal {
+  readonly id: string
+  readonly acts: readonly PlannedAct[]
+}
+
+const idOf = (set: ParamValues = {}): string => Object.keys(set).toSorted().join()
+const toSuspect = (removal: Removal): Suspect => ({ ...removal, id: idOf(removal.set), acts: [] })
+
+const distinct = (suspects: readonly Suspect[]): readonly Suspect[] => [
+  ...new Map(suspects.map((suspect) => [suspect.id, suspect])).values(),
+]
+
+/** Whether an act begins a fault or changes a setting, as opposed to ending a fault. */
+export const isTrigger = (lab: AnyLab, act: PlannedAct): boolean =>
+  !act.do || !Object.values(lab.acts).some(({ endedBy }) => endedBy === act.do)
+
+/** Lists the faults and changes up to the end of the period: those that a claim blames, and then the latest. */
+function listTriggers({ from, lab, scenario, to }: Trouble, claims: readonly Claim[]): readonly Suspect[] {
+  const keyOf = (act: PlannedAct): string => act.do ?? `set ${idOf(act.set)}`
+  const acts = scenario.acts.filter((act) => isTrigger(lab, act))
+  const isBlamed = (id: string): number => Number(claims.some(({ faults }) => faults?.includes(id)))
+  const ids = [...new Set(acts.flatMap((act) => (act.at < to ? keyOf(act) : [])).reverse())]
+  return ids
+    .sort((a, b) => isBlamed(b) - isBlamed(a))
+    .slice(0, MAX_TRIGGERS)
+    .map((id) => {
+      const own = acts.filter((act) => keyOf(act) === id)
+      const named = own.findLast(({ at }) => at <= from) ?? own[0]!
+      const label = `“${describeAct(lab, named, scenario.params)}” at ${formatTimestamp(named.at)}`
+      return { id, label, acts: own, set: {} }
+    })
+}
+
+function toVariant({ lab, scenario }: Trouble, suspects: readonly Suspect[]): Variant {
+  const set: ParamValues = Object.assign({}, ...suspects.map((suspect) => suspect.set))
+  const kept = scenario.acts.filter((act) => !suspects.some(({ acts }) => acts.includes(act)))
+  const { acts } = withSettings({ ...scenario, acts: kept } as Scenario, set)
+  return { acts: acts.some((act) => isTrigger(lab, act)) ? acts : [], set }
+}
+
+/** Suspects that were removed at once, and the share of the harm that went with them. */
+interface Result {
+  readonly suspects: readonly Suspect[]
+  readonly removed: number
+}
+
+type Remove = (groups: readonly (readonly Suspect[])[]) => Promise<readonly Result[]>
+
+/** Tests suspects of one kind. Those that each suffice, or that share the harm, are confirmed together. */
+async function testTogether(suspects: readonly Suspect[], remove: Remove): Promise<readonly Result[]> {
+  const alone = await remove(suspects.map((suspect) => [suspect]))
+  if (suspects.length < 2 || alone.some(({ removed }) => removed >= NEARLY_ALL)) return alone
+  const [all] = await remove([suspects])
+  if (!(all!.removed >= MOST)) return alone
+  const others = await remove(suspects.map((kept) => suspects.filter((suspect) => suspect !== kept)))
+  const harmful = suspects.filter((_, i) => all!.removed - others[i]!.removed >= MIN_PART)
+  const [joint] = harmful.length > 1 ? await remove([harmful]) : []
+  if (joint && joint.removed >= MOST) return [joint, ...alone.filter((it) => !harmful.includes(it.suspects[0]!))]
+  return alone.some(({ removed }) => removed >= MOST) ? alone : [all!]
+}
+
+function createRemove(trouble: Trouble, replay: Replay): Remove {
+  const known = new Map<string, number>()
+  const keyOf = (suspects: readonly Suspect[]): string => suspects.map(({ id }) => id).join(' ')
+  return async (groups) => {
+    const missing = groups.filter((group) => !known.has(keyOf(group)))
+    const harms = missing.length > 0 ? await replay(missing.map((group) => toVariant(trouble, group))) : []
+    for (const [i, group] of missing.entries()) known.set(keyOf(group), Math.min(1, 1 - harms[i]! / trouble.harm))
+    return groups.map((suspects) => ({ suspects, removed: known.get(keyOf(suspects))! }))
+  }
+}
+
+function reviseClaim(claim: Claim, results: readonly Result[]): string | undefined {
+  const { faults, limit, mechanism, text } = claim
+  const ids = faults ?? [idOf((limit ?? mechanism)?.set)]
+  const own = results.filter(({ removed, suspects }) => !Number.isNaN(removed) && suspects.some(({ id }) => ids.includes(id)))
+  if (own.some(({ removed }) => removed >= MOST)) return text
+  // Without a replay, what is left of a fault or a limit is what the model recorded.
+  if (own.length === 0) return mechanism ? undefined : text
+  return limit && `${text} Most of the harm remains without ${limit.label}.`
+}
+
+const listConfirmed = (kind: ConfirmedCause['kind'], results: readonly Result[]): readonly ConfirmedCause[] =>
+  results
+    .filter(({ removed }) => removed >= MOST)
+    .map(({ removed, suspects }) => ({ kind, label: formatList(suspects.map(({ label }) => label)), removed }))
+    .sort((a, b) => b.removed - a.removed)
+
+/** Replays a period without each fault and change that preceded it, and without what `diagnoses` blame. */
+export async function testCauses(trouble: Trouble, diagnoses: readonly Diagnosis[], replay: Replay): Promise<Findings> {
+  const claims = diagnoses.flatMap((diagnosis) => diagnosis.claims)
+  const skip: Replay = (variants) => Promise.resolve(variants.map(() => NaN))
+  const remove = createRemove(trouble, trouble.harm >= MIN_HARM ? replay : skip)
+  const retries = distinct(diagnoses.flatMap((diagnosis) => diagnosis.retries).map(toSuspect))
+  const others = distinct(claims.flatMap(({ limit, mechanism }) => limit ?? mechanism ?? []).map(toSuspect)).filter(
+    ({ id }) => retries.every((suspect) => suspect.id !== id),
+  )
+  const actions = await testTogether(listTriggers(trouble, claims), remove)
+  const settings = [...(await testTogether(retries, remove)), ...(await remove(others.map((suspect) => [suspect])))]
+  const results = [...actions, ...settings]
+  return {
+    confirmed: results.some(({ removed }) => !Number.isNaN(removed))
+      ? [...listConfirmed('action', actions), ...listConfirmed('setting', settings)]
+      : undefined,
+    revise(diagnosis) {
+      const [statement, ...rest] = diagnosis.claims.map((claim) => reviseClaim(claim, results))
+      if (statement === undefined) return undefined
+      return { ...diagnosis, statement, text: [statement, ...rest].filter(Boolean).join(' ') }
+    },
+  }
+}
+
+/** States confirmed causes as a sentence. */
+export function describeCauses([first, ...others]: readonly ConfirmedCause[]): string | undefined {
+  if (!first) return undefined
+  // Rounding must not claim that no harm remains.
+  const share = ({ removed }: ConfirmedCause): string => (removed === 1 ? 'all' : formatPercent(Math.min(0.99, removed)))
+  const rest = others.map((cause) => `one without ${cause.label} removes ${share(cause)}`)
+  return `${[`A replay without ${first.label} removes ${share(first)} of the harm`, ...rest].join('; ')}.`
+}
