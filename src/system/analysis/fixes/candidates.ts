@@ -34,6 +34,8 @@ export interface Candidate extends Comparison {
   readonly remedy: Remedy
   readonly edit: Edit
   readonly score: number
+  /** Candidates whose runs had the same events have the same fingerprint. */
+  readonly fingerprint: string
 }
 
 export interface Screening extends Observation {
@@ -147,7 +149,9 @@ class Screen {
     const coverage = hasRecovered(whole) || whole.lostWork === 0 ? 1 : Math.min(1, before.lostWork / whole.lostWork)
     const found = edits.map(([remedy, edit], i): Candidate => {
       const comparison = { run: measure(this.#yardstick, runs[i]!, this.#healthy), before, coverage }
-      return { ...comparison, remedy, edit, score: scoreOf(remedy, edit, comparison) }
+      const latencies = incident.inspection.messageQueues.map((name) => runs[i]!(`${name}.meanLatency`).at(-1))
+      const fingerprint = JSON.stringify([comparison.run, latencies])
+      return { ...comparison, remedy, edit, score: scoreOf(remedy, edit, comparison), fingerprint }
     })
     this.candidates.push(...found)
     this.runs.push(...runs)

@@ -161,9 +161,11 @@ export async function* confirmFixes(judge: Judge, candidates: readonly Candidate
     const next = shortlist([...confirmed, ...waiting]).find((entry) => 'remedy' in entry)
     if (!next) return
     const judged = await confirm(judge, next)
-    // Other values of the same settings get a turn only if this one disappoints.
+    // Other values of the same settings get a turn only if this one disappoints, and if their runs differed from its own.
     const isSettled = judged !== undefined && judged.isResolved >= next.isResolved
-    waiting = waiting.filter((other) => other !== next && !(isSettled && nameOf(other.remedy) === nameOf(next.remedy)))
+    const isRepeat = ({ fingerprint, remedy }: Candidate): boolean =>
+      (isSettled && nameOf(remedy) === nameOf(next.remedy)) || (judged !== undefined && fingerprint === next.fingerprint)
+    waiting = waiting.filter((other) => other !== next && !isRepeat(other))
     if (judged) confirmed.push(judged)
     yield shortlist(confirmed).map(({ fix }) => fix)
   }

@@ -26,7 +26,9 @@ export function planSingleFaults({ lab }: Incident, limit: Millis = Infinity): r
 }
 
 /** Adds the test cases in which a fix does worse than the unchanged system, worst first. */
-export async function addSideEffects(judge: Judge, fix: Fix, testCases: readonly TestCase[]): Promise<Fix> {
+export async function addSideEffects(judge: Judge, fix: Fix, planned: readonly TestCase[]): Promise<Fix> {
+  // A hang is judged by probes that the healthy run lacks, so its run cannot be continued with that one.
+  const testCases = planned.map((testCase) => (testCase.hang ? testCase : { ...testCase, maySettle: true }))
   const unchanged = await judge.measureAll(judge.incident.spec, testCases)
   const harms = (await judge.measureAll(fix.spec, testCases))
     .map((run, i) => ({

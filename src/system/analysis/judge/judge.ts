@@ -4,10 +4,11 @@ import type { Change, ChangedMechanism, Growth } from '../../../contract/system/
 import type { Incident } from './incident.ts'
 import { average, countStuck, listHangProbes, listNormalProbes, type Measured, measure } from './measure.ts'
 import type { Simulate } from './runs.ts'
+import { completeCurves, planSettling } from './settling.ts'
 import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type TestCase } from './test-cases.ts'
 import { type Comparison, findRegression, isClearlyWorse } from './verdict.ts'
 
-interface Run extends Pick<TestCase, 'acts' | 'until' | 'hang'> {
+interface Run extends Pick<TestCase, 'acts' | 'until' | 'hang' | 'maySettle'> {
   readonly spec: string
   readonly seed: number
 }
@@ -15,7 +16,8 @@ interface Run extends Pick<TestCase, 'acts' | 'until' | 'hang'> {
 /** Finished runs, by the text of their system and then by `keyOf`. */
 export type RunCache = Map<string, Map<string, Curves>>
 
-const keyOf = ({ acts, hang, seed, until }: Run): string => JSON.stringify([seed, until, acts, hang])
+const keyOf = ({ acts, hang, maySettle, seed, until }: Run): string =>
+  JSON.stringify([seed, until, acts, hang, maySettle])
 
 export const listTradeOffs = ({ mechanisms }: Change): readonly string[] => [
   ...new Set(mechanisms.map(({ tradeOff }) => tradeOff)),
@@ -44,13 +46,19 @@ export class Judge {
     const missing = [
       ...new Map(runs.filter((run) => !this.#curves(run)).map((run) => [keyOf(run) + run.spec, run])).values(),
     ]
-    for (const until of new Set(missing.map((run) => run.until))) {
-      const batch = missing.filter((run) => run.until === until)
+    const kindOf = ({ maySettle, until }: Run): string => `${until} ${maySettle}`
+    const isUnchanged = ({ spec }: Run): number => Number(spec === this.incident.spec)
+    for (const kind of new Set(missing.map(kindOf))) {
+      // Neighbours with the same system and seed share their start.
+      const batch = missing
+        .filter((run) => kindOf(run) === kind)
+        .sort((a, b) => isUnchanged(a) - isUnchanged(b) || a.seed - b.seed)
+      const { maySettle, until } = batch[0]!
       const probes = [
         ...(batch.some(({ acts }) => acts.length === 0) ? listNormalProbes(this.incident.inspection) : []),
         ...batch.flatMap(({ hang }) => (hang ? listHangProbes(hang) : [])),
       ]
-      const results = await this.#simulate(batch, { until, probes })
+      const results = await this.#simulate(batch, { until, probes, settling: maySettle ? planSettling(this.incident) : undefined })
       for (const [i, run] of batch.entries())
         this.#cache.set(run.spec, (this.#cache.get(run.spec) ?? new Map()).set(keyOf(run), results[i]!))
     }
@@ -78,7 +86,7 @@ export class Judge {
       const [run, healthy, unchanged] = runsOf(testCase, seed).map((planned) => this.#curves(planned))
       const faultEnd = Math.min(until, acts.at(-1)?.at ?? 0)
       const stuckReplicas = unchanged && countStuck(incident, unchanged)
-      return measure({ ...incident, inspection, faultEnd, until, stuckReplicas, hang }, run!, healthy!)
+      return measure({ ...incident, inspection, faultEnd, until, stuckReplicas, hang }, completeCurves(incident, run!, healthy!), healthy!)
     }
     return testCases.map((testCase) => average(seeds.map((seed) => measureOn(testCase, seed))))
   }

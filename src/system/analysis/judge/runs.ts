@@ -4,7 +4,7 @@ import type { ParamValues } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Phase } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
-import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
+import type { Settling, Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { readCurves, withAddends } from '../weak-points/recovery.ts'
 import type { Incident } from './incident.ts'
 import { listMeasuredProbes } from './measure.ts'
@@ -28,6 +28,8 @@ interface RunOptions {
   readonly probes?: readonly string[]
   readonly until?: Millis
   readonly points?: number
+  /** Ends each run, and its curves, once it has settled after its faults. */
+  readonly settling?: Settling | undefined
   /** Receives the phases of the last run's diagnosis. */
   readonly onDiagnosis?: (phases: readonly Phase[]) => void
 }
@@ -35,9 +37,15 @@ interface RunOptions {
 /** Simulates variants of an incident's system, and returns their curves in the same order. */
 export type Simulate = (plans: readonly RunPlan[], options?: RunOptions) => Promise<readonly Curves[]>
 
+/** Lets neighbouring runs of one system and seed resume from the time before the first fault. */
+function findSharedStart(plans: readonly RunPlan[]): Pick<Sweep, 'sharedUntil'> {
+  const hasTwins = plans.some(({ seed, spec }, i) => plans[i + 1]?.seed === seed && plans[i + 1]!.spec === spec)
+  return hasTwins ? { sharedUntil: Math.min(...plans.map(({ acts }) => acts[0]?.at ?? Infinity)) - 1 } : {}
+}
+
 export const createSimulate =
   (incident: Incident, runSweep: SweepRunner, onRun: () => void): Simulate =>
-  async (plans, { onDiagnosis, probes = [], points = POINTS, until = incident.until } = {}) => {
+  async (plans, { onDiagnosis, probes = [], points = POINTS, settling, until = incident.until } = {}) => {
     const { id: lab, semantics } = incident.lab
     const sweep: Sweep = {
       // Only the thread that runs a variant compiles it.
@@ -49,7 +57,8 @@ export const createSimulate =
       sampled: [...new Set([...listMeasuredProbes(incident), ...probes])],
       drawn: until,
       points,
-      ...(onDiagnosis && { isDiagnosed: true }),
+      ...(settling && { settling }),
+      ...(onDiagnosis ? { isDiagnosed: true } : findSharedStart(plans)),
     }
     const results = plans.length > 0 ? await runSweep(sweep, onRun) : []
     onDiagnosis?.(results.find(({ run }) => run === plans.length - 1)?.phases ?? [])

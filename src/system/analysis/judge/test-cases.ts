@@ -16,6 +16,8 @@ export interface TestCase {
   readonly acts: readonly PlannedAct[]
   readonly until: Millis
   readonly hang?: Hang | undefined
+  /** Its runs may end once they have settled after the fault. */
+  readonly maySettle?: boolean
 }
 
 export const wholeSeconds = (time: Millis): Millis => Math.min(MAX_RUN_DURATION, 1000 * Math.ceil(time / 1000))

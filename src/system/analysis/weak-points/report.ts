@@ -81,7 +81,7 @@ const descending =
     scores.map((score) => (score(b) || 0) - (score(a) || 0)).find((difference) => difference !== 0) ?? 0
 
 /** Extrapolates the curves of a run that was stopped early, assuming that it follows the baseline from then on. */
-const continueCurves =
+export const continueCurves =
   (run: Curves, baseline: Curves, cumulative: readonly string[]): Curves =>
   (probe) => {
     const own = run(probe)
