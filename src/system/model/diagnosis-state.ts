@@ -62,6 +62,13 @@ export interface Cause extends Origin {
   readonly steps: readonly CausalStep[]
 }
 
+/** A node or call that sends an overloaded service its extra load. The graph marks it as a cause beside that service. */
+export interface LoadSource extends Pick<Origin, 'node' | 'edge'> {
+  readonly kind: 'spike' | 'retries' | 'redeliveries' | 'misses'
+  /** When the diagnosis last found it. */
+  readonly foundAt: Millis
+}
+
 /** A candidate cause that the diagnosis has found recently. See `updateDiagnosis`. */
 export interface Suspect {
   cause: Cause
@@ -113,6 +120,7 @@ export interface DiagnosisState {
   readonly calls: readonly CallEvidence[]
   readonly services: readonly ServiceEvidence[]
   suspects: Suspect[]
+  loadSources: readonly LoadSource[]
   /** The cause that began the current trouble. It may have ended since. */
   firstCause: Cause | undefined
   /** Consecutive seconds without a symptom. */
@@ -150,6 +158,7 @@ export const createDiagnosisState = (services: number, queues: number, edges: nu
     oomKills: 0,
   })),
   suspects: [],
+  loadSources: [],
   firstCause: undefined,
   calmSeconds: 0,
   nodeCauseTime: new Float64Array(services + queues),

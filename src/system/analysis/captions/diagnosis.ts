@@ -6,7 +6,7 @@ import { linkName, serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
 import { describeExhaustion } from '../../mechanisms/pool/index.ts'
 import { isRefusing } from '../../mechanisms/pool/state.ts'
-import { describeQueueCause, outlastsTimeout } from '../../mechanisms/queue/describe.ts'
+import { describeQueueCause } from '../../mechanisms/queue/describe.ts'
 import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
 import type { CausalStep, Cause, CauseKind } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
@@ -16,6 +16,7 @@ import { findBlockingCall, findCrowdingQueue, findDeadlock, listDraining } from 
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { findTrigger, listCauses } from '../diagnosis/index.ts'
+import { findRedelivering } from '../diagnosis/load-sources.ts'
 import { listWorstSteps } from '../diagnosis/worst-steps.ts'
 import { liftLimits } from './blame.ts'
 import {
@@ -219,11 +220,9 @@ function describeBlocked(run: Observed, cause: Cause): string | undefined {
   return `Requests queue because ${workers} wait for ${serviceName(plan, step.to)}.`
 }
 
-function describeRedeliveries({ plan, world }: Observed, { kind, steps }: Cause): Claim | undefined {
-  const queue = steps
-    .map(({ from }) => plan.queues[from - plan.services.length])
-    .find((found) => found !== undefined && outlastsTimeout(world.messaging.queues[found.index]!))
-  if (kind !== 'overloaded' || !queue) return undefined
+function describeRedeliveries({ plan, world }: Observed, cause: Cause): Claim | undefined {
+  const queue = findRedelivering(world, plan, cause)
+  if (!queue) return undefined
   const set = liftLimits(plan, queue.name, /^visibilityTimeout$/)
   return {
     text: 'Redeliveries after the visibility timeout sustain the overload.',

@@ -9,6 +9,7 @@ import type { EdgePlan, Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { countFailures, gatherEvidence, ratioOf, timeOf } from './evidence.ts'
 import { MIN_FAILURES } from './faults.ts'
+import { findLoadSources } from './load-sources.ts'
 import { CauseSearch } from './search.ts'
 
 // The diagnosis is part of the world, so that it is the same after a seek and changes only between seconds.
@@ -151,6 +152,18 @@ export function findTrigger(world: SystemWorld): Cause | undefined {
     : undefined
 }
 
+/** Keeps one source of each kind, and replaces it only once it is no longer found, so that the marks do not flicker. */
+function updateLoadSources(world: SystemWorld, plan: Plan, now: Millis): void {
+  const { diagnosis } = world
+  const found = listCauses(world).flatMap((cause) => findLoadSources(world, plan, cause))
+  const kept = diagnosis.loadSources.flatMap((known) => {
+    const isFound = found.some(({ edge, node }) => node === known.node && edge === known.edge)
+    return isFound ? { ...known, foundAt: now } : now - known.foundAt <= STEP_MEMORY ? known : []
+  })
+  for (const source of found) if (kept.every(({ kind }) => kind !== source.kind)) kept.push({ ...source, foundAt: now })
+  diagnosis.loadSources = kept
+}
+
 function addCauseTimes(world: SystemWorld): void {
   const { affectedTime, edgeCauseTime, nodeCauseTime } = world.diagnosis
   const causes = listCauses(world)
@@ -171,6 +184,7 @@ export function updateDiagnosis(world: SystemWorld, plan: Plan, now: Millis): vo
   diagnosis.calmSeconds = sources.length + queues.length + stalled.length === 0 ? diagnosis.calmSeconds + 1 : 0
   if (diagnosis.calmSeconds >= CALM_SECONDS) {
     diagnosis.suspects.length = 0
+    diagnosis.loadSources = []
     diagnosis.firstCause = undefined
     return
   }
@@ -180,6 +194,7 @@ export function updateDiagnosis(world: SystemWorld, plan: Plan, now: Millis): vo
   for (const service of stalled) search.followRollout(service)
   weigh(world, plan, search.listCauses(), now)
   updateFirstCause(world)
+  updateLoadSources(world, plan, now)
   addCauseTimes(world)
 }
 

@@ -1,4 +1,4 @@
-import type { CausalStep, Cause } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause, LoadSource } from '../../model/diagnosis-state.ts'
 import type { Plan } from '../../model/plan.ts'
 import { findCrowdingOperation, findCrowdingQueue } from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
@@ -21,6 +21,13 @@ const sufferings: Readonly<Record<CausalStep['effect'], (title: string) => strin
   unreachable: (title) => `cannot reach ${title}`,
   misses: () => 'overloaded by cache misses',
   connections: (title) => `connections held by ${title}`,
+}
+
+const loadLabels: Readonly<Record<LoadSource['kind'], string>> = {
+  spike: 'traffic spike',
+  retries: 'retry storm',
+  redeliveries: 'redeliveries',
+  misses: 'cache misses',
 }
 
 function describeReason(world: SystemWorld, plan: Plan, { kind, node }: Cause): string {
@@ -50,6 +57,11 @@ export function assignRoles(world: SystemWorld, plan: Plan): IncidentRoles {
     nodes.set(from, { kind: 'victim', text: sufferings[effect](title) })
   }
   for (const { edge } of steps) if (edge !== undefined) calls.set(edge, { kind: 'victim', text: '' })
+  for (const { edge, kind, node } of causes.length > 0 ? world.diagnosis.loadSources : []) {
+    const role: IncidentRole = { kind: 'cause', text: loadLabels[kind] }
+    if (edge === undefined) nodes.set(node, role)
+    else calls.set(edge, role)
+  }
   const trigger = findTrigger(world)
   for (const cause of trigger ? [trigger, ...causes] : causes) {
     const role: IncidentRole = {

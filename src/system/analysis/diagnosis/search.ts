@@ -26,6 +26,7 @@ import {
   MIN_FAILURES,
   MIN_SHARE,
 } from './faults.ts'
+import { loadKinds } from './load-sources.ts'
 
 /** A call counts as late if its latency exceeds this multiple of its expected latency without queueing. */
 const LATE = 2
@@ -34,7 +35,6 @@ const RECENT: Millis = 2000
 
 type Link = Omit<CausalStep, 'foundAt'>
 
-const loadKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'rateLimit']
 /** The conditions that an uneven distribution of connections can cause in the replicas with the most connections. */
 const unevenKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'failedProbes']
 

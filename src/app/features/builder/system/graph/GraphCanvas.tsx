@@ -96,7 +96,7 @@ function partOf(element: EventTarget): string | undefined {
 
 function findCause({ clients, services, calls }: GraphData): string | undefined {
   const isCause = ({ role }: { readonly role: { readonly kind: string } }): boolean => role.kind === 'cause'
-  return [clients, ...services].find(isCause)?.scope ?? calls.find(isCause)?.key
+  return [...services, clients].find(isCause)?.scope ?? calls.find(isCause)?.key
 }
 
 interface GraphCanvasProps extends Drawing {
