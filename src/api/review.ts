@@ -1,4 +1,5 @@
 import { withCause } from '../system/analysis/fixes/report.ts'
+import { entitleRisk } from '../system/analysis/review/cause.ts'
 import { composeProvisional, composeReview } from '../system/analysis/review/document.ts'
 import { writeMarkdown } from '../system/analysis/review/markdown.ts'
 import { type ProvisionalReview, type Review, type Risk, reviewSystem } from '../system/analysis/review/review.ts'
@@ -9,19 +10,22 @@ import { runSearch } from './search.ts'
 import { toBreakingPointJson, toWeaknessJson } from './weak-points.ts'
 
 function toRiskJson({ checklist, risks }: Review, risk: Risk) {
-  const { links, point, report, weakness } = risk
+  const { links, report, weakness } = risk
+  const { diagnosis } = report
+  const { cause, ...fields } = toWeaknessJson(weakness)
   const [fix] = report.fixes
   const isNumbered = risks.includes(risk)
   const unnumbered = checklist.includes(weakness) ? ('checklist' as const) : ('questions' as const)
   return {
-    ...toWeaknessJson(weakness),
-    ...(isNumbered && { title: weakness.headline }),
+    ...fields,
+    ...(cause && diagnosis && { cause: { ...cause, text: diagnosis.text } }),
+    ...(isNumbered && { title: entitleRisk(risk) }),
     ...(fix && { advice: `${fix.label}.` }),
     ...(!fix && weakness.remedy && { advice: 'The usual remedy did not help in the simulation.' }),
     section: isNumbered ? ('risks' as const) : unnumbered,
     until: report.until,
     incident: report.incident!,
-    fix: fix && withSummary(withCause(fix, point?.diagnosis), report),
+    fix: fix && withSummary(withCause(fix, diagnosis), report),
     links,
   }
 }

@@ -24,7 +24,8 @@ export interface Losses {
 
 /** A cause whose removal in a replay removed most of the harm. */
 export interface ConfirmedCause {
-  readonly kind: 'action' | 'setting'
+  /** A fault or change, the retries of some calls, or another limit or mechanism. */
+  readonly kind: 'action' | 'retries' | 'setting'
   /** Completes "without …". */
   readonly label: string
   /** The share of the harm that the replay removed. */

@@ -24,7 +24,7 @@ const shop = (...faults: readonly string[]): string =>
 test('a terminal gets an outage that has ended, with its cause, its loss and the goals', async () => {
   const { failed } = JSON.parse(await print(release, ['--json'])).probes
   const text = await print(release, ['--goal', 'failed:atMost:0', '--goal', 'succeeded:atLeast:1', '--seeds', '2'])
-  expect(text).toMatch(new RegExp(`Failing from 00:20.000 to 00:5[01].000, with ${failed} lost.*\n.*release`))
+  expect(text).toMatch(new RegExp(`Failing from 00:20.000 to 00:5[01].000, with ${failed} failed.*\n.*release`))
   expect(text).toMatch(/MISSED on 2 of 2 seeds.*\n.*passed on 2 of 2 seeds/)
   expect(text.split('\n').length).toBeLessThanOrEqual(25)
 })
@@ -40,18 +40,18 @@ test('each fault has its own period and cause, and one that lasts says so', asyn
   const text = await print(
     shop('{ at: 5s, for: 10s, service: db, errors: 100% }', '{ at: 20s, service: pay, crash: 1 }'),
   )
-  expect(text).toMatch(/2 unhealthy periods.*\n.*\n.*\bdb\b.*\n.*to the end.*\n.*\bpay\b/)
+  expect(text).toMatch(/2 unhealthy periods.*\n.*\n.*\bdb\b.*\n.*replay without “db.*\n.*to the end.*\n.*\bpay\b.*\n.*replay without “.*pay/)
 })
 
 test('a status that flaps is one period, and a healthy run has none', async () => {
   expect(await print(shop('{ at: 5s, for: 40s, service: db, errors: 8% }'))).toContain('had 1 unhealthy period.')
-  expect(await print(shop())).toContain('no unhealthy period. It lost 0 of')
+  expect(await print(shop())).toContain('no unhealthy period. None of')
 })
 
 test('of many periods, a terminal gets the worst and the sum of the others', async () => {
   const faults = [1, 2, 3, 4, 5, 6].map((n) => `{ at: ${20 * n}s, for: ${2 * n}s, service: db, errors: 100% }`)
   const text = await print(shop(...faults), ['--until', '150s'])
-  expect(text).toMatch(/6 unhealthy periods.*2 other periods lost \d+/s)
+  expect(text).toMatch(/6 unhealthy periods.*2 other periods had \d+ failed/s)
   expect(text).not.toContain('from 00:20')
 })
 
@@ -71,7 +71,7 @@ test('requests that hang within their timeout count in the headline, and the pro
   const { overdue, probes, story } = JSON.parse(await print(hang, ['--until', '1m', '--json']))
   expect([overdue, probes.lostWork]).toEqual([412, 0])
   expect(story).toMatchObject({ lost: 0, stuck: 412, periods: [{ to: null, stuck: 412 }] })
-  expect(await print(hang, ['--until', '1m'])).toMatch(/It lost 412 of 1,081 .*412 still stuck.*\n.*with 412 lost/)
+  expect(await print(hang, ['--until', '1m'])).toMatch(/Of 1,081 requests, 412 .*412 still waiting.*\n.*with 412 still waiting/)
 })
 
 test('a run lasts until its faults are over and the system has settled', async () => {

@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
+import { applyFix } from '../../../src/app/features/builder/system/fixes/fix-actions.ts'
 import { runSystem } from '../../../src/app/features/builder/system/run-system.ts'
 import { useEditReport } from '../../../src/app/features/builder/system/store.ts'
+import { getCurrentRun, toSystemText } from '../../../src/app/features/builder/system/system-text.ts'
 import {
   compareWith,
   promoteSecondRun,
@@ -11,11 +13,12 @@ import {
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, seek } from '../../../src/app/state/run/playback.ts'
-import { openSession, redo, restartRun, triggerAction, undo } from '../../../src/app/state/run/run.ts'
+import { openSession, redo, restartRun, setParams, triggerAction, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'
 import { updateExperimentConfig, useSession } from '../../../src/app/state/session/session.ts'
 import { specDifferences } from '../../../src/contract/derive.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
+import type { Fix } from '../../../src/system/analysis/fixes/report.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { derive, shop, shopText, smallShopText, system } from '../../system/shop.ts'
 
@@ -94,6 +97,22 @@ test('an edit keeps the clock, and reports its replay with the failures before a
   redo()
   expect(useEditReport.getState().outcome).toBe('Redid the error rate.')
   await settle()
+})
+
+test('a fix keeps a change at its time, as a fault that the text’s own value does not follow', async () => {
+  const text = 'traffic: { to: a, rate: 1 }\nservices: { a: { replicas: 3 } }\n'
+  void openSession({ lab: system, scenario: specScenario(derive(text)), play: false })
+  seek(2000)
+  await settle()
+  void setParams({ 'a.replicas': 1 })
+  await settle()
+  applyFix({ label: 'More workers', set: { 'a.workers': 8 } } as unknown as Fix)
+  await settle()
+  expect(state().frame?.scenario).toMatchObject({
+    params: { 'a.replicas': 3, 'a.workers': 8 },
+    acts: [{ at: 2000, set: { 'a.replicas': 1 } }],
+  })
+  expect(toSystemText(state().lab!, getCurrentRun(state()))).toMatch(/replicas: 3.*at: 2s, set: { a.replicas: 1 }/s)
 })
 
 test('invalid text leaves the last valid system running', async () => {

@@ -245,7 +245,7 @@ faults: [${faults}]`
       'rate: 200, timeout: 1s',
       'a: { workers: 2, calls: [b], operations: { auth: {} } }, b: { calls: { a: { operation: auth } } }',
     )
-    expect(why(text, 3000, 'traffic-a-call.timesOut').join(' ')).toContain('The calls a → b → a form a cycle')
-    expect(caption(text, 3000)).toContain('most of them wait for b')
+    expect(why(text, 3000, 'traffic-a-call.timesOut').join(' ')).toContain('a → b → a form a cycle, which caused a deadlock')
+    expect(caption(text, 3000)).toContain('deadlock: its workers wait for the calls a → b → a')
   })
 })

@@ -67,7 +67,7 @@ test('late messages are reported apart from dead letters', async () => {
   const report = await search(cases.deadLetters)
   expect(report.fixes[0]!.set).toEqual({ 'mail.maxDeliveries': 30 })
   expect(describeGain(report.fixes[0]!, report)).toContain(
-    '0 instead of 537. Messages processed late: 467 instead of 0.',
+    'dead-lettered or rejected messages: 0 instead of 537. Messages processed late: 467 instead of 0.',
   )
   expect(report.fallback).toBeUndefined()
 })

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../src/base/units.ts'
-import type { Goal } from '../../../src/contract/preset.ts'
+import type { Goal, PlannedAct } from '../../../src/contract/preset.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
-import { specScenario } from '../../../src/scenario/scenario.ts'
+import { sortActs, specScenario } from '../../../src/scenario/scenario.ts'
 import { listRunIndexes, type Sweep, type SweepRunResult } from '../../../src/scenario/sweep/sweep.ts'
 import type { Fix, FixReport } from '../../../src/system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../../../src/system/analysis/fixes/search.ts'
@@ -11,7 +11,9 @@ export const runSweep = (sweep: Sweep): readonly SweepRunResult[] =>
   listRunIndexes(sweep).map((run) => measureRun(system, sweep, run))
 
 /** Searches until the order of the fixes is final, which saves the runs under other faults. */
-export async function findFixes(spec: string, options: FixOptions = {}): Promise<FixReport> {
+export async function findFixes(spec: string, options: FixOptions = {}, acts: readonly PlannedAct[] = []): Promise<FixReport> {
+  const declared = specScenario(derive(spec))
+  const scenario = { ...declared, acts: sortActs([...declared.acts, ...acts]) }
   const cancelled = new Error('The order is final.')
   let latest: FixReport | undefined
   const run = (sweep: Sweep) =>
@@ -19,7 +21,7 @@ export async function findFixes(spec: string, options: FixOptions = {}): Promise
   function onUpdate(report: FixReport): void {
     latest = report
   }
-  await searchFixes(system, specScenario(derive(spec)), run, { ...options, onUpdate }).catch((error: unknown) => {
+  await searchFixes(system, scenario, run, { ...options, onUpdate }).catch((error: unknown) => {
     if (error !== cancelled) throw error
   })
   return { ...latest!, stage: 'done' }

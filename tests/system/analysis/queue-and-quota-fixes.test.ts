@@ -79,9 +79,9 @@ faults: [{ at: 30s, queue: poison, burst: 1 }]`
     const report = await search(spec)
     const first = report.fixes[0]!
     expect(first).toMatchObject({ set: { 'poison.maxDeliveries': 3 }, verdict: 'resolves', outcome: { undoneWork: 1 } })
-    const [, lost, late] = /(\d+) of \d+ deliveries are lost.*another (\d+) are late/.exec(summarizeFixes(report))!
+    const [, late, waiting] = /(\d+) of \d+ deliveries are processed late.*, (\d+) are still waiting/.exec(summarizeFixes(report))!
     expect(describeGain(first, report)).toMatch(
-      new RegExp(`: 1 instead of ${lost}\\..*late: \\d+ instead of ${late}\\.`),
+      new RegExp(`rejected messages: 1 instead of 0.*late: \\d+ instead of ${late}\\..*end: 0 instead of ${waiting}\\.`),
     )
   })
 

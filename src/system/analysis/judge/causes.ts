@@ -41,7 +41,8 @@ export interface Trouble {
 
 /** A cause that a replay has confirmed. The field names appear in the CLI's JSON and in the API. */
 export interface ConfirmedCause {
-  readonly kind: 'action' | 'setting'
+  /** A fault or change, the retries of some calls, or another limit or mechanism. */
+  readonly kind: 'action' | 'retries' | 'setting'
   /** Completes "without …". */
   readonly label: string
   /** The share of the harm that the replay without it removed. */
@@ -49,7 +50,7 @@ export interface ConfirmedCause {
 }
 
 export interface Findings {
-  /** Actions come first, and within each kind the larger cause. Undefined if no replay could be made. */
+  /** By kind, and within each kind the larger cause first. Undefined if no replay could be made. */
   readonly confirmed: readonly ConfirmedCause[] | undefined
   /** Leaves out the sentences that the replays do not support. Returns undefined if they refute the main one. */
   readonly revise: <Found extends Diagnosis>(diagnosis: Found) => Found | undefined
@@ -154,11 +155,12 @@ export async function testCauses(trouble: Trouble, diagnoses: readonly Diagnosis
     ({ id }) => retries.every((suspect) => suspect.id !== id),
   )
   const actions = await testTogether(listTriggers(trouble, claims), remove)
-  const settings = [...(await testTogether(retries, remove)), ...(await remove(others.map((suspect) => [suspect])))]
-  const results = [...actions, ...settings]
+  const retried = await testTogether(retries, remove)
+  const settings = await remove(others.map((suspect) => [suspect]))
+  const results = [...actions, ...retried, ...settings]
   return {
     confirmed: results.some(({ removed }) => !Number.isNaN(removed))
-      ? [...listConfirmed('action', actions), ...listConfirmed('setting', settings)]
+      ? [...listConfirmed('action', actions), ...listConfirmed('retries', retried), ...listConfirmed('setting', settings)]
       : undefined,
     revise(diagnosis) {
       const [statement, ...rest] = diagnosis.claims.map((claim) => reviseClaim(claim, results))

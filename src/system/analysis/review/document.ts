@@ -6,11 +6,11 @@ import type { Outcome } from '../judge/outcome.ts'
 import {
   describeBounds,
   describeBreakingPoint,
-  describeCause,
   describeParts,
   workNoun,
 } from '../weak-points/conclusion-text.ts'
 import { describeLoss, isBaselineUnhealthy, listTimingWarnings } from '../weak-points/text.ts'
+import { entitleRisk, explainRisk } from './cause.ts'
 import type { ProvisionalReview, Review, ReviewOpening, Risk } from './review.ts'
 
 /** A part of a review, which the page and the Markdown writer both render. Every string is plain text. */
@@ -86,14 +86,14 @@ function describeRisk({ search }: Pick<Review, 'search'>, risk: Risk, index: num
   const effects = point && point.amplifiers.length > 0 ? point.effects.slice(0, MAX_EFFECTS) : []
   const simulated = effects.length > 0 ? ['In the simulation:', ...effects] : []
   const sentences = [
-    ...(point ? describeCause(weakness) : [weakness.advice]),
+    ...(point ? explainRisk(risk) : [weakness.advice]),
     ...simulated,
     ...describeParts({ ...weakness, title: weakness.headline }),
     ...(weakness.caveat ? [weakness.caveat] : []),
     ...describeAssumptions(weakness),
   ]
   return [
-    heading(3, `${index + 1}. ${weakness.headline}`),
+    heading(3, `${index + 1}. ${entitleRisk(risk)}`),
     ...(sentences.length > 0 ? [paragraph(...sentences)] : []),
     describeFix(risk),
     {

@@ -74,7 +74,7 @@ export const describeParts = ({ parts, shownBy, title }: FoundWeakness): readonl
     : [`Worst first: ${formatList(parts, shownBy === 'hang' ? MAX_CALLS : MAX_PARTS)}.`]
 
 /** Quotes the diagnosis of the worst fault, unless the files show the weakness. */
-export const describeCause = ({ findings: [worst], shownBy }: FoundWeakness): readonly string[] =>
+const describeCause = ({ findings: [worst], shownBy }: FoundWeakness): readonly string[] =>
   shownBy !== 'setting' && worst?.diagnosis ? [worst.diagnosis.text] : []
 
 export function describeWeakness(search: WeakPointSearch, weakness: FoundWeakness): string {

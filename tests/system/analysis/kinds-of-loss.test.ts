@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { run } from '../../../src/api/index.ts'
+import { describeGain, summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
+import { start } from '../run.ts'
+import { findFixes } from './first-fix.ts'
+import { deadLetters, slowDrain } from './reported-incidents.ts'
+
+test('a story tells dead letters from late messages, and `lost` keeps its meaning', async () => {
+  const storyOf = async (system: string) => (await run({ system }, { until: 4_800_000, jobs: 1 })).story!
+  const before = await storyOf(deadLetters)
+  const after = await storyOf(deadLetters.replace('maxDeliveries: 3', 'maxDeliveries: 30'))
+  expect(before).toMatchObject({ lost: 763, destroyed: 643, deadLettered: 643, late: 120, waiting: 0 })
+  expect(after).toMatchObject({ lost: 763, destroyed: 0, late: 763, waiting: 0 })
+  expect(before.periods).toMatchObject([{ deadLettered: 643, late: 120 }])
+})
+
+test('failed, late and waiting requests add up to the lost and stuck ones, for each source', async () => {
+  const system = `traffic: [{ to: web, rate: 10 }, { to: api, rate: 5, timeout: 1m }]
+services: { web: { calls: [db], errorRate: 10% }, db: {}, api: { calls: [db] } }
+faults:
+  - { at: 5s, for: 10s, service: web, cut: db }
+  - { at: 20s, service: api, cut: db }`
+  const { probes, story } = await run({ system }, { until: 30_000, jobs: 1 })
+  const { destroyed, late, lost, sources, stuck, waiting } = story!
+  expect([destroyed, destroyed + late + waiting]).toEqual([probes['failed'], lost + stuck])
+  expect(sources).toMatchObject([{ late, waiting: 0 }, { destroyed: 0, late: 0, waiting: stuck }])
+  expect(Math.min(late, stuck)).toBeGreaterThan(20)
+})
+
+test('a fix whose backlog drains ranks above one that destroys messages', async () => {
+  const report = await findFixes(slowDrain, { seeds: 1 })
+  const first = report.fixes[0]!
+  expect(start(first.spec).until(7_200_000).read('outbox.deadLettered')).toBe(0)
+  expect(summarizeFixes(report)).toMatch(/deliveries are dead-lettered or rejected in .*, [\d,]+ are processed late/)
+  expect(describeGain(first, report)).toMatch(/100% fewer dead-lettered or rejected messages: 0 instead of/)
+})
