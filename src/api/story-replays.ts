@@ -54,7 +54,8 @@ export function createReplays(
     const harms: number[] = []
     for (const variant of variants) {
       const key = JSON.stringify(variant)
-      if (!known.has(key) && events <= left && !execution.isOverdue()) known.set(key, await execution.drive(measure(variant)))
+      if (!known.has(key) && events <= left && !execution.isOverdue())
+        known.set(key, await execution.drive(measure(variant)))
       harms.push(known.get(key)?.[window] ?? NaN)
     }
     return harms

@@ -109,7 +109,14 @@ export class StoryRecorder {
     const last = this.#periods.at(-1)
     if (last && last.to === undefined) last.pending = readPendingHarm(read)
     const periods = await this.#tellPeriods(run, sum(stuck), execution)
-    return { useful: read('usefulWork'), lost: this.#totals.lost, stuck: sum(stuck), ...addLosses(sources), sources, periods }
+    return {
+      useful: read('usefulWork'),
+      lost: this.#totals.lost,
+      stuck: sum(stuck),
+      ...addLosses(sources),
+      sources,
+      periods,
+    }
   }
 
   async #tellPeriods(run: AnyRun, stuck: number, execution: Execution): Promise<readonly UnhealthyPeriod[]> {

@@ -27,9 +27,12 @@ const MAX_SHOWN = { periods: 4, triggers: 3, peaks: 3, sources: 3, services: 5 }
 function explainPeriod({ actions, causes, confirmed }: UnhealthyPeriod): readonly string[] {
   const [first] = causes
   const [longest] = causes.toSorted((a, b) => b.duration - a.duration)
-  const diagnosed = first === longest ? [first?.text ?? []].flat() : [`At first: ${first!.text}`, `Later: ${longest!.text}`]
+  const diagnosed =
+    first === longest ? [first?.text ?? []].flat() : [`At first: ${first!.text}`, `Later: ${longest!.text}`]
   const untested = actions.length > 0 && diagnosed.length > 0 ? 'No replay has tested this.' : undefined
-  const tested = confirmed ? (describeCauses(confirmed) ?? 'No replay without a suspect removed most of the harm.') : untested
+  const tested = confirmed
+    ? (describeCauses(confirmed) ?? 'No replay without a suspect removed most of the harm.')
+    : untested
   const lines = tested === undefined ? diagnosed : [...diagnosed, tested]
   return lines.length > 0 ? lines : ['The diagnosis found no cause.']
 }
@@ -45,7 +48,9 @@ function listLosses({ deadLettered, destroyed, late, repeated, waiting }: Losses
     repeated,
     'still waiting': waiting,
   }
-  return formatList(Object.entries(counts).flatMap(([fate, count]) => (count > 0 ? `${formatRounded(count)} ${fate}` : [])))
+  return formatList(
+    Object.entries(counts).flatMap(([fate, count]) => (count > 0 ? `${formatRounded(count)} ${fate}` : [])),
+  )
 }
 
 function describePeriod(period: UnhealthyPeriod): readonly string[] {

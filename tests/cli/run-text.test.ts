@@ -40,7 +40,9 @@ test('each fault has its own period and cause, and one that lasts says so', asyn
   const text = await print(
     shop('{ at: 5s, for: 10s, service: db, errors: 100% }', '{ at: 20s, service: pay, crash: 1 }'),
   )
-  expect(text).toMatch(/2 unhealthy periods.*\n.*\n.*\bdb\b.*\n.*replay without “db.*\n.*to the end.*\n.*\bpay\b.*\n.*replay without “.*pay/)
+  expect(text).toMatch(
+    /2 unhealthy periods.*\n.*\n.*\bdb\b.*\n.*replay without “db.*\n.*to the end.*\n.*\bpay\b.*\n.*replay without “.*pay/,
+  )
 })
 
 test('a status that flaps is one period, and a healthy run has none', async () => {
@@ -71,7 +73,9 @@ test('requests that hang within their timeout count in the headline, and the pro
   const { overdue, probes, story } = JSON.parse(await print(hang, ['--until', '1m', '--json']))
   expect([overdue, probes.lostWork]).toEqual([412, 0])
   expect(story).toMatchObject({ lost: 0, stuck: 412, periods: [{ to: null, stuck: 412 }] })
-  expect(await print(hang, ['--until', '1m'])).toMatch(/Of 1,081 requests, 412 .*412 still waiting.*\n.*with 412 still waiting/)
+  expect(await print(hang, ['--until', '1m'])).toMatch(
+    /Of 1,081 requests, 412 .*412 still waiting.*\n.*with 412 still waiting/,
+  )
 })
 
 test('a run lasts until its faults are over and the system has settled', async () => {
@@ -92,7 +96,7 @@ test('a backlog is quoted at its peak, and followed until it has drained', async
   const text = await print(`services: { loader: { workers: 10, serviceTime: 500ms, distribution: constant } }
 queues: { rows: { consumer: loader, rate: 0.2, partitions: 2 } }
 faults: [{ at: 5s, queue: rows, burst: 800 }]`)
-  expect(text).toMatch(/partitions of rows allow only 2.*\n +Peak: 800 messages in queue rows at 00:05/)
+  expect(text).toMatch(/partitions of rows allow only 2.*\n.*replay.*\n +Peak: 800 messages in queue rows at 00:05/)
   expect(text).toContain('Status at the end: Healthy.')
 })
 

@@ -34,9 +34,7 @@ export function listUserSettingChanges(lab: AnyLab, { acts: all, params }: Scena
   const planned = new Set(lab.presets.flatMap((preset) => preset.acts.map((act) => serializeActs([act]))))
   const faultParams = new Set(Object.values(lab.acts).flatMap(({ sets }) => Object.keys(sets ?? {})))
   return acts.filter(
-    (act) =>
-      !planned.has(serializeActs([act])) &&
-      !Object.keys(act.set ?? {}).some((name) => faultParams.has(name)),
+    (act) => !planned.has(serializeActs([act])) && !Object.keys(act.set ?? {}).some((name) => faultParams.has(name)),
   )
 }
 

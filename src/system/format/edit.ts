@@ -219,7 +219,8 @@ export function moveChanges(document: Document, move: (parsed: ParsedKey, key: s
     for (const [i, pair] of changes.items.entries()) replaceName([pair.key], keyOf(pair), moved[i] ?? '')
     changes.items = changes.items.filter((_, i) => moved[i] !== undefined)
   }
-  const isEmptied = (fault: unknown): boolean => pairOf(fault, 'set') !== undefined && pairsOf(find(fault, ['set'])).length === 0
+  const isEmptied = (fault: unknown): boolean =>
+    pairOf(fault, 'set') !== undefined && pairsOf(find(fault, ['set'])).length === 0
   if (itemsOf(find(contents, ['faults'])).some(isEmptied)) removeItems(document, 'faults', isEmptied)
 }
 

@@ -1,5 +1,5 @@
-import { similarNames } from '../../contract/similar-names.ts'
 import type { ParamValue } from '../../contract/param.ts'
+import { similarNames } from '../../contract/similar-names.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import { reserveReplicas } from './replicas.ts'
 import { listSettings, type SpecSetting } from './settings.ts'

@@ -245,7 +245,9 @@ faults: [${faults}]`
       'rate: 200, timeout: 1s',
       'a: { workers: 2, calls: [b], operations: { auth: {} } }, b: { calls: { a: { operation: auth } } }',
     )
-    expect(why(text, 3000, 'traffic-a-call.timesOut').join(' ')).toContain('a → b → a form a cycle, which caused a deadlock')
+    expect(why(text, 3000, 'traffic-a-call.timesOut').join(' ')).toContain(
+      'a → b → a form a cycle, which caused a deadlock',
+    )
     expect(caption(text, 3000)).toContain('deadlock: its workers wait for the calls a → b → a')
   })
 })

@@ -11,7 +11,11 @@ export const runSweep = (sweep: Sweep): readonly SweepRunResult[] =>
   listRunIndexes(sweep).map((run) => measureRun(system, sweep, run))
 
 /** Searches until the order of the fixes is final, which saves the runs under other faults. */
-export async function findFixes(spec: string, options: FixOptions = {}, acts: readonly PlannedAct[] = []): Promise<FixReport> {
+export async function findFixes(
+  spec: string,
+  options: FixOptions = {},
+  acts: readonly PlannedAct[] = [],
+): Promise<FixReport> {
   const declared = specScenario(derive(spec))
   const scenario = { ...declared, acts: sortActs([...declared.acts, ...acts]) }
   const cancelled = new Error('The order is final.')

@@ -23,7 +23,10 @@ faults:
   const { probes, story } = await run({ system }, { until: 30_000, jobs: 1 })
   const { destroyed, late, lost, sources, stuck, waiting } = story!
   expect([destroyed, destroyed + late + waiting]).toEqual([probes['failed'], lost + stuck])
-  expect(sources).toMatchObject([{ late, waiting: 0 }, { destroyed: 0, late: 0, waiting: stuck }])
+  expect(sources).toMatchObject([
+    { late, waiting: 0 },
+    { destroyed: 0, late: 0, waiting: stuck },
+  ])
   expect(Math.min(late, stuck)).toBeGreaterThan(20)
 })
 

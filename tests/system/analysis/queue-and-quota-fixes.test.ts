@@ -79,9 +79,13 @@ faults: [{ at: 30s, queue: poison, burst: 1 }]`
     const report = await search(spec)
     const first = report.fixes[0]!
     expect(first).toMatchObject({ set: { 'poison.maxDeliveries': 3 }, verdict: 'resolves', outcome: { undoneWork: 1 } })
-    const [, late, waiting] = /(\d+) of \d+ deliveries are processed late.*, (\d+) are still waiting/.exec(summarizeFixes(report))!
+    const [, late, waiting] = /(\d+) of \d+ deliveries are processed late.*, (\d+) are still waiting/.exec(
+      summarizeFixes(report),
+    )!
     expect(describeGain(first, report)).toMatch(
-      new RegExp(`rejected messages: 1 instead of 0.*late: \\d+ instead of ${late}\\..*end: 0 instead of ${waiting}\\.`),
+      new RegExp(
+        `rejected messages: 1 instead of 0.*late: \\d+ instead of ${late}\\..*end: 0 instead of ${waiting}\\.`,
+      ),
     )
   })
 

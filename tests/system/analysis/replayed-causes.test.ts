@@ -64,7 +64,10 @@ faults: [{ at: 10s, for: 90s, service: app, operation: export, slow: 3 }]`
     return `traffic: { to: app, operation: page, rate: ${workers}, timeout: 20s }
 services:
   app: { workers: ${workers}, operations: { page: { serviceTime: 30ms, calls: ${call(0)} }, inner: {} } }
-${names.slice(1).map((name, i) => `  ${name}: { calls: ${call(i + 1)} }`).join('\n')}
+${names
+  .slice(1)
+  .map((name, i) => `  ${name}: { calls: ${call(i + 1)} }`)
+  .join('\n')}
 faults: [{ at: 10s, for: 10s, ${fault} }]`
   }
 
@@ -86,7 +89,8 @@ faults: [{ at: 10s, for: 10s, ${fault} }]`
     const diagnoses = listDiagnoses(spec, until)
     const harm = harmOf(spec, until)
     expect(diagnoses).not.toEqual([])
-    for (const { label, set } of listMechanisms(diagnoses)) expect(harmOf(spec, until, set), label).toBeLessThan(harm / 2)
+    for (const { label, set } of listMechanisms(diagnoses))
+      expect(harmOf(spec, until, set), label).toBeLessThan(harm / 2)
     const injected = requireSystem(start(spec).lab).plannedActs.map((act) => act.do!)
     if (diagnoses.some(({ claims }) => claims.some(({ faults }) => faults?.some((key) => injected.includes(key)))))
       expect(harmOf(withTrigger(spec), until)).toBeLessThan(harm / 2)
@@ -133,7 +137,7 @@ faults: [${faults}]`
     const errors = ['db', 'pay'].map((service) => `{ at: 10s, for: 20s, service: ${service}, errors: 100% }`)
     const spec = overloaded([...errors, '{ at: 5s, service: web, slow: 1.1 }'].join())
     const { confirmed } = (await storyOf(spec, 40_000)).periods[0]!
-    expect(confirmed).toMatchObject([{ kind: 'action', label: expect.stringMatching(/^“pay .* and “db [^“]*$/) }])
+    expect(confirmed).toMatchObject([{ kind: 'action', label: expect.stringMatching(/^“db [^“]* and “pay [^“]*$/) }])
   })
 })
 

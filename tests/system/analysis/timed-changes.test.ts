@@ -7,7 +7,13 @@ import { trialScenario } from '../../../src/scenario/sweep/trial.ts'
 import { findOneFix } from '../../../src/system/analysis/fixes/search.ts'
 import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
 import { Dice } from '../../../src/system/drills/dice.ts'
-import { removeService, removeTraffic, removeValue, renameOperation, renameService } from '../../../src/system/format/edit.ts'
+import {
+  removeService,
+  removeTraffic,
+  removeValue,
+  renameOperation,
+  renameService,
+} from '../../../src/system/format/edit.ts'
 import { renameQueue } from '../../../src/system/format/edit-queues.ts'
 import { MAX_FAULTS } from '../../../src/system/format/limits.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
@@ -44,7 +50,9 @@ describe('“set” in faults', () => {
     ['for: 5s, set: { web.replicas: 1 }', /no duration/],
     ['service: web, set: { web.replicas: 1 }', /Remove “service”/],
   ])('rejects %s', (fault, message) => {
-    expect(parseSystem(withFault(fault)).diagnostics).toMatchObject([{ line: 4, message: expect.stringMatching(message) }])
+    expect(parseSystem(withFault(fault)).diagnostics).toMatchObject([
+      { line: 4, message: expect.stringMatching(message) },
+    ])
   })
 
   const shop = `traffic: [{ to: web, rate: 1 }, { to: web, operation: list, rate: 2 }]
@@ -60,7 +68,12 @@ faults:
 
   test.each<[string, string, string, string | undefined]>([
     ['a renamed service', renameService(shop, 'db', 'sql'), 'web.calls.db.timeout', 'web.calls.sql.timeout'],
-    ['a renamed operation', renameOperation(shop, 'web', 'list', 'all'), 'web.operations.list.serviceTime', 'web.operations.all.serviceTime'],
+    [
+      'a renamed operation',
+      renameOperation(shop, 'web', 'list', 'all'),
+      'web.operations.list.serviceTime',
+      'web.operations.all.serviceTime',
+    ],
     ['a renamed queue', renameQueue(shop, 'jobs', 'mail'), 'jobs.rate', 'mail.rate'],
     ['an earlier source that is removed', removeTraffic(shop, 0), 'traffic.1.rate', 'traffic.rate'],
     ['a removed service', removeService(shop, 'db'), 'web.calls.db.timeout', undefined],
@@ -80,7 +93,10 @@ describe('the search for fixes', () => {
   })
 
   test('fits a long drag into the faults, and ends it at its last value', async () => {
-    const acts = Array.from({ length: 3 * MAX_FAULTS }, (_, i) => ({ at: 1000 + 10 * i, set: { 'traffic.rate': 61 + i } }))
+    const acts = Array.from({ length: 3 * MAX_FAULTS }, (_, i) => ({
+      at: 1000 + 10 * i,
+      set: { 'traffic.rate': 61 + i },
+    }))
     const incident = await describeIncident(system, { ...specScenario(derive(scaledDown)), acts }, undefined)
     expect([incident.acts.length, incident.acts.at(-1)]).toEqual([MAX_FAULTS, acts.at(-1)])
   })
@@ -102,8 +118,14 @@ services:
     const incidents: readonly (readonly PlannedAct[])[] = [
       [{ at, set: { 'web.replicas': 1, 'web.workers': 1 } }],
       [{ at, set: { 'traffic.rate': 4 * rate } }],
-      [{ at, set: { 'db.serviceTime': 400 } }, { at: at + 20_000, set: { 'db.serviceTime': 40 } }],
-      [{ at, set: { 'db.workers': 1 } }, { at: at + 5000, do: 'db.slow', with: { factor: 4 } }],
+      [
+        { at, set: { 'db.serviceTime': 400 } },
+        { at: at + 20_000, set: { 'db.serviceTime': 40 } },
+      ],
+      [
+        { at, set: { 'db.workers': 1 } },
+        { at: at + 5000, do: 'db.slow', with: { factor: 4 } },
+      ],
     ]
     const acts = incidents[seed % incidents.length]!
     const { fixes, until } = await findFixes(spec, { seeds: 1 }, acts)

@@ -46,7 +46,8 @@ function describeChange({ plan, world }: Observed, cause: Cause): Claim | undefi
   const { name, replicas: declared } = plan.services[scaled]!.spec
   const count = Math.max(1, declared)
   return {
-    text: changeOf(scaled) < 0 ? `${subject} down to ${replicas}.` : `${subject} up to ${replicas}, which send more calls.`,
+    text:
+      changeOf(scaled) < 0 ? `${subject} down to ${replicas}.` : `${subject} up to ${replicas}, which send more calls.`,
     mechanism: {
       label: `the autoscaler of ${serviceName(plan, scaled)}`,
       set: { [`${name}.autoscaler.min`]: count, [`${name}.autoscaler.max`]: count },

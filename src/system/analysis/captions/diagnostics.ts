@@ -50,7 +50,9 @@ function diagnose(run: Observed): Diagnosis | undefined {
     second && otherCauses[0] ? { text: otherCauses[0], ...blameCause(plan, second) } : undefined,
     ...testable,
   ]
-  const sentences = [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter((text) => text !== undefined)
+  const sentences = [...new Set([statement, otherCauses[0], factor, scaling, limit])].filter(
+    (text) => text !== undefined,
+  )
   const loaded = findLoaded(plan, first)
   return {
     kind: first.kind,

@@ -164,7 +164,8 @@ export async function* confirmFixes(judge: Judge, candidates: readonly Candidate
     // Other values of the same settings get a turn only if this one disappoints, and if their runs differed from its own.
     const isSettled = judged !== undefined && judged.isResolved >= next.isResolved
     const isRepeat = ({ fingerprint, remedy }: Candidate): boolean =>
-      (isSettled && nameOf(remedy) === nameOf(next.remedy)) || (judged !== undefined && fingerprint === next.fingerprint)
+      (isSettled && nameOf(remedy) === nameOf(next.remedy)) ||
+      (judged !== undefined && fingerprint === next.fingerprint)
     waiting = waiting.filter((other) => other !== next && !isRepeat(other))
     if (judged) confirmed.push(judged)
     yield shortlist(confirmed).map(({ fix }) => fix)

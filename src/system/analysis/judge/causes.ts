@@ -132,7 +132,9 @@ function createRemove(trouble: Trouble, replay: Replay): Remove {
 function reviseClaim(claim: Claim, results: readonly Result[]): string | undefined {
   const { faults, limit, mechanism, text } = claim
   const ids = faults ?? [idOf((limit ?? mechanism)?.set)]
-  const own = results.filter(({ removed, suspects }) => !Number.isNaN(removed) && suspects.some(({ id }) => ids.includes(id)))
+  const own = results.filter(
+    ({ removed, suspects }) => !Number.isNaN(removed) && suspects.some(({ id }) => ids.includes(id)),
+  )
   if (own.some(({ removed }) => removed >= MOST)) return text
   // Without a replay, what is left of a fault or a limit is what the model recorded.
   if (own.length === 0) return mechanism ? undefined : text
@@ -160,7 +162,11 @@ export async function testCauses(trouble: Trouble, diagnoses: readonly Diagnosis
   const results = [...actions, ...retried, ...settings]
   return {
     confirmed: results.some(({ removed }) => !Number.isNaN(removed))
-      ? [...listConfirmed('action', actions), ...listConfirmed('retries', retried), ...listConfirmed('setting', settings)]
+      ? [
+          ...listConfirmed('action', actions),
+          ...listConfirmed('retries', retried),
+          ...listConfirmed('setting', settings),
+        ]
       : undefined,
     revise(diagnosis) {
       const [statement, ...rest] = diagnosis.claims.map((claim) => reviseClaim(claim, results))
@@ -174,7 +180,8 @@ export async function testCauses(trouble: Trouble, diagnoses: readonly Diagnosis
 export function describeCauses([first, ...others]: readonly ConfirmedCause[]): string | undefined {
   if (!first) return undefined
   // Rounding must not claim that no harm remains.
-  const share = ({ removed }: ConfirmedCause): string => (removed === 1 ? 'all' : formatPercent(Math.min(0.99, removed)))
-  const rest = others.map((cause) => `one without ${cause.label} removes ${share(cause)}`)
+  const share = ({ removed }: ConfirmedCause): string =>
+    removed === 1 ? 'all' : formatPercent(Math.min(0.99, removed))
+  const rest = others.map((cause) => `one without ${cause.label} removes ${share(cause)} of it`)
   return `${[`A replay without ${first.label} removes ${share(first)} of the harm`, ...rest].join('; ')}.`
 }

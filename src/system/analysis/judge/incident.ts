@@ -43,7 +43,11 @@ export async function describeIncident(
   const isInitial = (act: PlannedAct): boolean =>
     act.at === 0 && act.do === undefined && !current.plannedActs.some((planned) => isSameAct(act, planned))
   const acts = scenario.acts.filter((act) => !isInitial(act))
-  const params: ParamValues = Object.assign({}, scenario.params, ...scenario.acts.filter(isInitial).map(({ set }) => set))
+  const params: ParamValues = Object.assign(
+    {},
+    scenario.params,
+    ...scenario.acts.filter(isInitial).map(({ set }) => set),
+  )
   const declared = current.params as Params
   const changes = Object.entries(params).filter(([key, value]) => declared[key]?.default !== value)
   const isUsed = (key: string): boolean => declared[key]?.shownWhen?.(params) !== false
@@ -76,7 +80,9 @@ export async function describeIncident(
     until,
     notices: [
       ...[describeGuesses(lab, values) ?? []].flat(),
-      ...(changed.length > 0 ? [`The change of ${formatList(changed)} is part of the incident, so no fix undoes it.`] : []),
+      ...(changed.length > 0
+        ? [`The change of ${formatList(changed)} is part of the incident, so no fix undoes it.`]
+        : []),
       ...(lastAct >= until ? ['The runs end before the faults do, so they cannot show recovery.'] : []),
       ...notices,
     ],

@@ -58,7 +58,11 @@ export class Judge {
         ...(batch.some(({ acts }) => acts.length === 0) ? listNormalProbes(this.incident.inspection) : []),
         ...batch.flatMap(({ hang }) => (hang ? listHangProbes(hang) : [])),
       ]
-      const results = await this.#simulate(batch, { until, probes, settling: maySettle ? planSettling(this.incident) : undefined })
+      const results = await this.#simulate(batch, {
+        until,
+        probes,
+        settling: maySettle ? planSettling(this.incident) : undefined,
+      })
       for (const [i, run] of batch.entries())
         this.#cache.set(run.spec, (this.#cache.get(run.spec) ?? new Map()).set(keyOf(run), results[i]!))
     }
@@ -86,7 +90,11 @@ export class Judge {
       const [run, healthy, unchanged] = runsOf(testCase, seed).map((planned) => this.#curves(planned))
       const faultEnd = Math.min(until, acts.at(-1)?.at ?? 0)
       const stuckReplicas = unchanged && countStuck(incident, unchanged)
-      return measure({ ...incident, inspection, faultEnd, until, stuckReplicas, hang }, completeCurves(incident, run!, healthy!), healthy!)
+      return measure(
+        { ...incident, inspection, faultEnd, until, stuckReplicas, hang },
+        completeCurves(incident, run!, healthy!),
+        healthy!,
+      )
     }
     return testCases.map((testCase) => average(seeds.map((seed) => measureOn(testCase, seed))))
   }

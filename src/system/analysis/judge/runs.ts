@@ -49,7 +49,13 @@ export const createSimulate =
     const { id: lab, semantics } = incident.lab
     const sweep: Sweep = {
       // Only the thread that runs a variant compiles it.
-      scenarios: plans.map(({ acts, seed, set, spec }) => ({ lab, semantics, seed, params: { ...set, [SPEC]: spec }, acts })),
+      scenarios: plans.map(({ acts, seed, set, spec }) => ({
+        lab,
+        semantics,
+        seed,
+        params: { ...set, [SPEC]: spec },
+        acts,
+      })),
       cells: [{}],
       until,
       probes: [],

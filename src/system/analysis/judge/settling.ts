@@ -12,7 +12,14 @@ const QUIET = 1 / 3
 const MIN_REACTION: Millis = 30_000
 const MAX_REACTION: Millis = 900_000
 
-export function planSettling({ addends, inspection, lab, observationTime, reactionTime, workloads }: Incident): Settling {
+export function planSettling({
+  addends,
+  inspection,
+  lab,
+  observationTime,
+  reactionTime,
+  workloads,
+}: Incident): Settling {
   const rollouts = inspection.services.map((name) => `${name}.outdated`).filter((probe) => probe in lab.probes)
   return {
     quiet: QUIET * Math.max(MIN_REACTION, Math.min(MAX_REACTION, reactionTime), observationTime),

@@ -3,12 +3,7 @@ import { formatList } from '../../../base/word-list.ts'
 import type { Outline, Question } from '../../../contract/system/weakness.ts'
 import { describeCosts, listChanges } from '../fixes/text.ts'
 import type { Outcome } from '../judge/outcome.ts'
-import {
-  describeBounds,
-  describeBreakingPoint,
-  describeParts,
-  workNoun,
-} from '../weak-points/conclusion-text.ts'
+import { describeBounds, describeBreakingPoint, describeParts, workNoun } from '../weak-points/conclusion-text.ts'
 import { describeLoss, isBaselineUnhealthy, listTimingWarnings } from '../weak-points/text.ts'
 import { entitleRisk, explainRisk } from './cause.ts'
 import type { ProvisionalReview, Review, ReviewOpening, Risk } from './review.ts'

@@ -1,5 +1,6 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import { combineRemedies, type Remedy } from '../../../contract/system/remedies.ts'
+import { expectedLatencies } from '../../model/expected.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { edgeSpec } from '../../model/topology.ts'
 import { linkName } from '../names.ts'
@@ -54,6 +55,22 @@ const explainRetryLoad = ({ incident }: RemedyEvidence, { attempts, cancelOnTime
     ? `A request that times out is started up to ${attempts} times, and each attempt needs a worker of its own.`
     : 'Each retry adds to the load of a service that is already overloaded.'
 
+const stopRetrying = (evidence: RemedyEvidence, edge: EdgePlan): Remedy | false =>
+  evidence.isSaturated(evidence.plan.services[edge.to]!) && {
+    label: `Stop retrying ${linkName(evidence.plan, edge)}`,
+    reason: explainRetryLoad(evidence, edge),
+    set: { [`${edge.key}.retry`]: null },
+  }
+
+/** Of calls side by side, the one whose retries take most time is tried early, although it may have the fewest. */
+function proposeForHeaviest(evidence: RemedyEvidence): Remedy | false {
+  const { incident, plan } = evidence
+  const timeOf = ({ index, key }: EdgePlan): Millis =>
+    incident.total(`${key}.retries`) * expectedLatencies(plan)[index]!.usual
+  const [first, ...others] = listRetrying(evidence).toSorted((a, b) => timeOf(b) - timeOf(a))
+  return first !== undefined && others.some(({ to }) => to === first.to) && stopRetrying(evidence, first)
+}
+
 const firstBackoff = (evidence: RemedyEvidence, edge: EdgePlan): Millis =>
   tidy(Math.max(MIN_BACKOFF, 2 * usualLatency(evidence, edge)))
 
@@ -97,12 +114,7 @@ function proposeRetries(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
             set: { [`${key}.retry.backoff`]: duration(delay), [`${key}.retry.jitter`]: 'full' },
           },
       ),
-    hasRetried &&
-      evidence.isSaturated(plan.services[edge.to]!) && {
-        label: `Stop retrying ${link}`,
-        reason: explainRetryLoad(evidence, edge),
-        set: { [`${key}.retry`]: null },
-      },
+    hasRetried && stopRetrying(evidence, edge),
     proposeAttempts(evidence, edge),
   ]
 }
@@ -150,6 +162,7 @@ export const retryRemedies: Remedies = {
     },
   ],
   path: (evidence) => [
+    proposeForHeaviest(evidence),
     ...proposeForLayers(evidence),
     proposeForAll(evidence, proposeTimeout),
     proposeForAll(evidence, proposeAttempts),

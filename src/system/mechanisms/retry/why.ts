@@ -41,7 +41,10 @@ function measureLoads(world: SystemWorld, plan: Plan, service: number): readonly
     known[index] ??=
       owner === service
         ? Math.max(MIN_WORK, operationLatency(plan, index).usual) * (world.operations[index]?.slowdown ?? 1)
-        : edges.reduce((sum, edge, i) => sum + callsPerRequest(calls[i]!, calls) * workOf(plan.edges[edge]!.operation), 0)
+        : edges.reduce(
+            (sum, edge, i) => sum + callsPerRequest(calls[i]!, calls) * workOf(plan.edges[edge]!.operation),
+            0,
+          )
     return known[index]
   }
   return listUpstreamEdges(plan, service).map((edge) => {

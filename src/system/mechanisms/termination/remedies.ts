@@ -24,7 +24,9 @@ export const terminationRemedies: Remedies = {
     const sleep = endpointDelay > preStop ? endpointDelay + MARGIN : preStop
     const longest = Math.max(...operations.map((operation) => operationLatency(plan, operation).usual))
     const grace = sleep + tidy(Math.max(MARGIN, DRAIN_FACTOR * longest))
-    const isReplaced = spec.autoscaler !== undefined || plan.spec.faults.some((fault) => fault.service === name || fault.set?.[`${name}.replicas`] !== undefined)
+    const isReplaced =
+      spec.autoscaler !== undefined ||
+      plan.spec.faults.some((fault) => fault.service === name || fault.set?.[`${name}.replicas`] !== undefined)
     const longer = grace > terminationGracePeriod && { [`${name}.terminationGracePeriod`]: duration(grace) }
     if (!isReplaced) return []
     if (sleep > preStop)
