@@ -42,7 +42,7 @@ describe('in the incident', () => {
     [
       'autoscaling-overload',
       100,
-      ['database: slow', 'database: overloaded'],
+      ['database: slow', 'database: overloaded, orders.calls.database: retry storm'],
       'orders: waiting for database',
       /database is overloaded.*Retries sustain/,
     ],
@@ -60,11 +60,11 @@ describe('in the incident', () => {
     [
       'retry-amplification',
       30,
-      ['database: returning errors', 'database: overloaded'],
+      ['database: returning errors', 'database: overloaded, inventory.calls.database: retry storm'],
       'gateway: waiting for orders, orders: waiting for inventory, inventory: waiting for database',
       /database is overloaded.*Retries sustain/,
     ],
-    ['cold-cache', 25, ['catalog: cold cache'], 'database: overloaded by cache misses', /catalog lost.*cannot refill/],
+    ['cold-cache', 25, ['catalog: cold cache, catalog.calls.database: cache misses'], 'database: overloaded by cache misses', /catalog lost.*cannot refill/],
     ['probe-cascade', 90, ['api: replicas crashed', 'api: failing probes'], '', /probes/],
     ['expensive-operation', 70, ['web: overloaded by export'], '', /export hold \d of its 6.*12×/],
     ['connection-exhaustion', 25, ['api: idle connections'], 'database: connections held by api', /api holds 237/],
@@ -78,7 +78,7 @@ describe('in the incident', () => {
     [
       'redelivery-backlog',
       70,
-      ['database: slow', 'database: overloaded'],
+      ['database: slow', 'database: overloaded, invoices: redeliveries'],
       'worker: waiting for database, invoices: waiting for worker',
       /database is overloaded.*Redeliveries .* sustain/,
     ],

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { run } from '../../../src/api/index.ts'
 import { describeGain, summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
+import { writeValues } from '../../../src/system/format/write.ts'
 import { start } from '../run.ts'
 import { findFixes } from './first-fix.ts'
 import { deadLetters, slowDrain } from './reported-incidents.ts'
@@ -31,8 +32,11 @@ faults:
 })
 
 test('a fix whose backlog drains ranks above one that destroys messages', async () => {
-  const report = await findFixes(slowDrain, { seeds: 1 })
+  // A smaller system and fewer candidates lower the cost.
+  const quarter = { 'outbox.rate': 0.25, 'enricher.workers': 2 }
+  const report = await findFixes(writeValues(slowDrain, quarter), { seeds: 1, fixed: ['enricher.calls', 'enricher.pools'] })
   const first = report.fixes[0]!
+  expect(Object.keys(first.set)).toEqual(['outbox.maxDeliveries'])
   expect(start(first.spec).until(7_200_000).read('outbox.deadLettered')).toBe(0)
   expect(summarizeFixes(report)).toMatch(/deliveries are dead-lettered or rejected in .*, [\d,]+ are processed late/)
   expect(describeGain(first, report)).toMatch(/100% fewer dead-lettered or rejected messages: 0 instead of/)

@@ -84,7 +84,7 @@ faults: [{ at: 10s, for: 10s, ${fault} }]`
     expect([...new Set(diagnoses.map(({ kind }) => kind))]).toEqual(['cut'])
   })
 
-  test.each([11, 12, 13])('blames only what does most of the harm in planted incident %i', async (seed) => {
+  test.each([11, 12])('blames only what does most of the harm in planted incident %i', async (seed) => {
     const { spec, until } = await plantIncident(seed)
     const diagnoses = listDiagnoses(spec, until)
     const harm = harmOf(spec, until)

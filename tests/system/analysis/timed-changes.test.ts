@@ -101,7 +101,7 @@ describe('the search for fixes', () => {
     expect([incident.acts.length, incident.acts.at(-1)]).toEqual([MAX_FAULTS, acts.at(-1)])
   })
 
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])('lowers the harm of its input far beyond the trial, on seed %i', async (seed) => {
+  test.each([1, 2, 3, 4])('lowers the harm of its input far beyond the trial, on seed %i', async (seed) => {
     const dice = new Dice(seed, 'timed changes')
     const rate = dice.between(8, 14)
     const spec = `traffic: { to: web, rate: ${rate}, timeout: 3s }

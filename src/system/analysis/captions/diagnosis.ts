@@ -50,7 +50,10 @@ function isRelieved({ plan, world }: Observed, service: number): boolean {
   const { overflowed, shed } = world.health.services[service]!.recent
   const { consumes, workers } = plan.services[service]!
   const hasBacklog = consumes.some((queue) => world.messaging.queues[queue]!.broker.waiting > 0)
-  return queued + overflowed + shed === 0 && !hasBacklog && calling + processing < workers * pool.readySlots.length
+  // An open breaker only holds the load back.
+  const isShielded = plan.edges.some(({ index, to }) => to === service && world.health.edges[index]!.recent.rejected > 0)
+  if (hasBacklog || isShielded) return false
+  return queued + overflowed + shed === 0 && calling + processing < workers * pool.readySlots.length
 }
 
 function describeDeadlock({ plan, world }: Observed, service: number): string | undefined {

@@ -116,6 +116,9 @@ export async function confirm(
   return { fix, edit, rank, isResolved: fix.verdict === 'resolves', remaining: remainingHarm(comparison) }
 }
 
+const sharesMechanism = (a: Edit, b: Edit): boolean =>
+  a.mechanisms.some(({ id }) => b.mechanisms.some((other) => other.id === id))
+
 const doesFarLessHarm = (own: Standing, other: Standing): boolean =>
   own.remaining + NEGLIGIBLE < PREVENTED * other.remaining
 
@@ -125,11 +128,10 @@ const doesFarLessHarm = (own: Standing, other: Standing): boolean =>
  */
 function isOutdone(own: Standing, better: Standing): boolean {
   if (better.rank > own.rank) return false
-  const [ids, otherIds] = [own, better].map(({ edit }) => edit.mechanisms.map(({ id }) => id))
   const [price, otherPrice] = [own, better].map(({ edit }) => highestPrice(edit.growth))
   if (own.isResolved && (!better.isResolved || doesFarLessHarm(own, better))) return false
   if (price! < otherPrice!) return false
-  return ids!.some((id) => otherIds!.includes(id)) || (better.isResolved && (!own.isResolved || price! > otherPrice!))
+  return sharesMechanism(own.edit, better.edit) || (better.isResolved && (!own.isResolved || price! > otherPrice!))
 }
 
 /** Picks the best of different remedies. One that does far less harm than the leaders gets the last place, at any cost. */
@@ -163,9 +165,9 @@ export async function* confirmFixes(judge: Judge, candidates: readonly Candidate
     const judged = await confirm(judge, next)
     // Other values of the same settings get a turn only if this one disappoints, and if their runs differed from its own.
     const isSettled = judged !== undefined && judged.isResolved >= next.isResolved
-    const isRepeat = ({ fingerprint, remedy }: Candidate): boolean =>
-      (isSettled && nameOf(remedy) === nameOf(next.remedy)) ||
-      (judged !== undefined && fingerprint === next.fingerprint)
+    const isRepeat = (other: Candidate): boolean =>
+      (isSettled && nameOf(other.remedy) === nameOf(next.remedy)) ||
+      (judged !== undefined && other.fingerprint === next.fingerprint && sharesMechanism(other.edit, next.edit))
     waiting = waiting.filter((other) => other !== next && !isRepeat(other))
     if (judged) confirmed.push(judged)
     yield shortlist(confirmed).map(({ fix }) => fix)

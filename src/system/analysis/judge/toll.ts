@@ -29,7 +29,7 @@ const flows = ['published', 'processed', 'deadLettered']
 
 export const tollProbes = (workloads: readonly WorkSource[]): readonly string[] =>
   workloads.flatMap(({ key }) =>
-    ['stalledWork', 'late', 'stranded', 'backlog', 'inFlight', 'retrying', 'oldestAge', 'redelivered', ...flows].map(
+    ['stalledWork', 'late', 'stranded', 'backlog', 'inFlight', 'retrying', 'oldestAge', 'redelivered', 'exhausted', ...flows].map(
       (probe) => `${key}.${probe}`,
     ),
   )
@@ -68,10 +68,11 @@ export const readTolls = (
     const circulating = calm > 0 && final('oldestAge') >= calm ? final('retrying') : 0
     const waiting = Math.max(circulating, final('stranded'), exceedsNoise(stored, usual) ? stored - usual : 0)
     const late = final('late')
-    const draining = waiting && waiting * estimateDraining(run, key, waiting, calm / until)
+    const viable = Math.max(0, waiting - final('exhausted'))
+    const draining = viable && viable * estimateDraining(run, key, viable, calm / until)
     const undone = Math.max(0, lost - late - final('stranded')) + waiting - draining
     // A message that keeps returning costs more than one that is dead-lettered, as a hang costs more than a failure.
-    const stalled = final('stalledWork') + Math.max(circulating, draining)
+    const stalled = final('stalledWork') + circulating + draining
     const redelivered = final('redelivered')
     return {
       name,

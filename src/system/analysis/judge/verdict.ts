@@ -152,11 +152,11 @@ function resolves(comparison: Comparison): boolean {
   return !addsHangs(comparison) && !keepsUsersWaiting(comparison)
 }
 
-/** A smaller difference is not worth a change. Neither are a few requests, unless they are most of the harm. */
+/** A smaller difference is not worth a change. Neither are a few requests, unless they are a fifth of the harm. */
 function lowersHarm(comparison: Comparison): boolean {
   const remaining = remainingHarm(comparison)
   const saved = (1 - remaining) * comparison.before.tolls.reduce((sum, toll) => sum + costOf(toll), 0)
-  return remaining <= ENDS_OUTAGE || (remaining <= NOTICEABLE && saved >= MIN_LOSS)
+  return remaining <= 1 - PREVENTED || (remaining <= NOTICEABLE && saved >= MIN_LOSS)
 }
 
 /** Repeated restarts are a problem in themselves, so ending them helps even if no more work gets done. */

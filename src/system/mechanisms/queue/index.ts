@@ -9,7 +9,7 @@ import { countOverdue } from '../../model/overdue.ts'
 import type { System } from '../../model/system.ts'
 import type { QueueNode } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
-import { countRetrying, oldestStored } from './broker.ts'
+import { countRetrying, countStuckDelivered, oldestStored } from './broker.ts'
 import { overdueAge } from './health.ts'
 import { type QueueState, storedIn, sumQueues } from './state.ts'
 
@@ -21,7 +21,7 @@ function oldestAge({ broker }: QueueState, now: Millis): Millis {
   return oldest === NONE ? 0 : now - broker.messages.publishedAt[oldest]!
 }
 
-export function queueProbes({ index, title }: QueueNode): Probes {
+export function queueProbes({ index, name, title }: QueueNode): Probes {
   const count = (label: string, read: (state: QueueState) => number): QueueProbe =>
     counter(`${title}: ${label}`, 'messages', ({ messaging }) => read(messaging.queues[index]!))
   const level = (
@@ -42,6 +42,9 @@ export function queueProbes({ index, title }: QueueNode): Probes {
     backlog: level('backlog', 'messages', ({ broker }) => broker.waiting),
     inFlight: level('in flight', 'messages', (state) => storedIn(state) - state.broker.waiting),
     retrying: level('being retried', 'messages', ({ broker }) => countRetrying(broker)),
+    exhausted: gauge(`${title}: about to be dead-lettered`, 'messages', ({ messaging }, params) =>
+      countStuckDelivered(messaging.queues[index]!.broker, -Infinity, Number(params[`${name}.maxDeliveries`] ?? Infinity)),
+    ),
     overdue: level('overdue', 'messages', ({ overdue }) => overdue),
     oldestAge: level('age of the oldest message', 'ms', oldestAge),
     meanLatency: level('mean latency', 'ms', ({ latency, processed }) => latency / processed),
