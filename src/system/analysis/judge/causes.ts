@@ -10,7 +10,7 @@ import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 // A diagnosis names what is present. It is a cause only if a replay without it removes most of the harm.
 
 /** The share of the harm that a replay must remove. */
-const MOST = 0.5
+const MIN_REMOVED = 0.5
 /** If no suspect removes this share on its own, several are removed together. */
 const NEARLY_ALL = 0.75
 /** A suspect is one of several causes if it does this share of the harm without the others. */
@@ -110,12 +110,12 @@ async function testTogether(suspects: readonly Suspect[], remove: Remove): Promi
   const alone = await remove(suspects.map((suspect) => [suspect]))
   if (suspects.length < 2 || alone.some(({ removed }) => removed >= NEARLY_ALL)) return alone
   const [all] = await remove([suspects])
-  if (!(all!.removed >= MOST)) return alone
+  if (!(all!.removed >= MIN_REMOVED)) return alone
   const others = await remove(suspects.map((kept) => suspects.filter((suspect) => suspect !== kept)))
   const harmful = suspects.filter((_, i) => all!.removed - others[i]!.removed >= MIN_PART)
   const [joint] = harmful.length > 1 ? await remove([harmful]) : []
-  if (joint && joint.removed >= MOST) return [joint, ...alone.filter((it) => !harmful.includes(it.suspects[0]!))]
-  return alone.some(({ removed }) => removed >= MOST) ? alone : [all!]
+  if (joint && joint.removed >= MIN_REMOVED) return [joint, ...alone.filter((it) => !harmful.includes(it.suspects[0]!))]
+  return alone.some(({ removed }) => removed >= MIN_REMOVED) ? alone : [all!]
 }
 
 function createRemove(trouble: Trouble, replay: Replay): Remove {
@@ -135,7 +135,7 @@ function reviseClaim(claim: Claim, results: readonly Result[]): string | undefin
   const own = results.filter(
     ({ removed, suspects }) => !Number.isNaN(removed) && suspects.some(({ id }) => ids.includes(id)),
   )
-  if (own.some(({ removed }) => removed >= MOST)) return text
+  if (own.some(({ removed }) => removed >= MIN_REMOVED)) return text
   // Without a replay, what is left of a fault or a limit is what the model recorded.
   if (own.length === 0) return mechanism ? undefined : text
   return limit && `${text} Most of the harm remains without ${limit.label}.`
@@ -143,7 +143,7 @@ function reviseClaim(claim: Claim, results: readonly Result[]): string | undefin
 
 const listConfirmed = (kind: ConfirmedCause['kind'], results: readonly Result[]): readonly ConfirmedCause[] =>
   results
-    .filter(({ removed }) => removed >= MOST)
+    .filter(({ removed }) => removed >= MIN_REMOVED)
     .map(({ removed, suspects }) => ({ kind, label: formatList(suspects.map(({ label }) => label)), removed }))
     .sort((a, b) => b.removed - a.removed)
 
