@@ -13,7 +13,7 @@ const MAX_EVENTS = 10_000_000
 const MAX_GROWTH = { factor: 3, events: 100_000 }
 
 /** The times between which the harm of a period is measured. */
-export interface Window {
+interface Window {
   readonly from: Millis
   readonly to: Millis
 }

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { sortByBottleneck } from '../../../src/app/features/builder/system/service-order.ts'
 import { MAX_CAPTION_LENGTH } from '../../../src/contract/caption.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { example } from '../../../src/system/examples/example.ts'
 import { system } from '../../../src/system/lab.ts'
 import type { GraphData } from '../../../src/system/view-data.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { type Run, start } from '../run.ts'
 import { why } from './explained.ts'
 
@@ -64,7 +64,13 @@ describe('in the incident', () => {
       'gateway: waiting for orders, orders: waiting for inventory, inventory: waiting for database',
       /database is overloaded.*Retries sustain/,
     ],
-    ['cold-cache', 25, ['catalog: cold cache, catalog.calls.database: cache misses'], 'database: overloaded by cache misses', /catalog lost.*cannot refill/],
+    [
+      'cold-cache',
+      25,
+      ['catalog: cold cache, catalog.calls.database: cache misses'],
+      'database: overloaded by cache misses',
+      /catalog lost.*cannot refill/,
+    ],
     ['probe-cascade', 90, ['api: replicas crashed', 'api: failing probes'], '', /probes/],
     ['expensive-operation', 70, ['web: overloaded by export'], '', /export hold \d of its 6.*12×/],
     ['connection-exhaustion', 25, ['api: idle connections'], 'database: connections held by api', /api holds 237/],

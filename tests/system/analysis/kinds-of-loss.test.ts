@@ -34,7 +34,10 @@ faults:
 test('a fix whose backlog drains ranks above one that destroys messages', async () => {
   // A smaller system and fewer candidates lower the cost.
   const quarter = { 'outbox.rate': 0.25, 'enricher.workers': 2 }
-  const report = await findFixes(writeValues(slowDrain, quarter), { seeds: 1, fixed: ['enricher.calls', 'enricher.pools'] })
+  const report = await findFixes(writeValues(slowDrain, quarter), {
+    seeds: 1,
+    fixed: ['enricher.calls', 'enricher.pools'],
+  })
   const first = report.fixes[0]!
   expect(Object.keys(first.set)).toEqual(['outbox.maxDeliveries'])
   expect(start(first.spec).until(7_200_000).read('outbox.deadLettered')).toBe(0)

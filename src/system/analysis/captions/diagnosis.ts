@@ -51,7 +51,9 @@ function isRelieved({ plan, world }: Observed, service: number): boolean {
   const { consumes, workers } = plan.services[service]!
   const hasBacklog = consumes.some((queue) => world.messaging.queues[queue]!.broker.waiting > 0)
   // An open breaker only holds the load back.
-  const isShielded = plan.edges.some(({ index, to }) => to === service && world.health.edges[index]!.recent.rejected > 0)
+  const isShielded = plan.edges.some(
+    ({ index, to }) => to === service && world.health.edges[index]!.recent.rejected > 0,
+  )
   if (hasBacklog || isShielded) return false
   return queued + overflowed + shed === 0 && calling + processing < workers * pool.readySlots.length
 }

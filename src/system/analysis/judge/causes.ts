@@ -31,7 +31,7 @@ export interface Variant {
 export type Replay = (variants: readonly Variant[]) => Promise<readonly number[]>
 
 /** A period of a run, and the harm in it. */
-export interface Trouble {
+interface Trouble {
   readonly lab: AnyLab
   readonly scenario: Pick<Scenario, 'acts' | 'params'>
   readonly from: Millis
@@ -49,7 +49,7 @@ export interface ConfirmedCause {
   readonly removed: number
 }
 
-export interface Findings {
+interface Findings {
   /** By kind, and within each kind the larger cause first. Undefined if no replay could be made. */
   readonly confirmed: readonly ConfirmedCause[] | undefined
   /** Leaves out the sentences that the replays do not support. Returns undefined if they refute the main one. */

@@ -29,9 +29,18 @@ const flows = ['published', 'processed', 'deadLettered']
 
 export const tollProbes = (workloads: readonly WorkSource[]): readonly string[] =>
   workloads.flatMap(({ key }) =>
-    ['stalledWork', 'late', 'stranded', 'backlog', 'inFlight', 'retrying', 'oldestAge', 'redelivered', 'exhausted', ...flows].map(
-      (probe) => `${key}.${probe}`,
-    ),
+    [
+      'stalledWork',
+      'late',
+      'stranded',
+      'backlog',
+      'inFlight',
+      'retrying',
+      'oldestAge',
+      'redelivered',
+      'exhausted',
+      ...flows,
+    ].map((probe) => `${key}.${probe}`),
   )
 
 /** The toll of a traffic source or call, which stores no messages. */

@@ -43,7 +43,11 @@ export function queueProbes({ index, name, title }: QueueNode): Probes {
     inFlight: level('in flight', 'messages', (state) => storedIn(state) - state.broker.waiting),
     retrying: level('being retried', 'messages', ({ broker }) => countRetrying(broker)),
     exhausted: gauge(`${title}: about to be dead-lettered`, 'messages', ({ messaging }, params) =>
-      countStuckDelivered(messaging.queues[index]!.broker, -Infinity, Number(params[`${name}.maxDeliveries`] ?? Infinity)),
+      countStuckDelivered(
+        messaging.queues[index]!.broker,
+        -Infinity,
+        Number(params[`${name}.maxDeliveries`] ?? Infinity),
+      ),
     ),
     overdue: level('overdue', 'messages', ({ overdue }) => overdue),
     oldestAge: level('age of the oldest message', 'ms', oldestAge),
