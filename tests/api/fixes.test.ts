@@ -39,7 +39,7 @@ test('suggestFixes takes a weak point, reports as it goes and returns what the c
 
 test('the command lists each fix with its settings, and says when it ran out of time', async () => {
   expect((await cli(link, '--suggest-fixes')).stdout).toMatch(
-    /has not recovered when the run ends\.\n\n1\. .+\n {3}Recovers .+\n {5}[\w.]+: /s,
+    /has not recovered when the run ends\. A replay without “api 10× slower”.+\n\n1\. .+\n {3}Recovers .+\n {5}[\w.]+: /s,
   )
   expect(await cli(link, '--suggest-fixes', '--within=0')).toMatchObject({
     status: 4,

@@ -85,7 +85,7 @@ describe('in the incident', () => {
       'redelivery-backlog',
       70,
       ['database: slow', 'database: overloaded, invoices: redeliveries'],
-      'worker: waiting for database, invoices: waiting for worker',
+      'worker: waiting for database',
       /database is overloaded.*Redeliveries .* sustain/,
     ],
   ])('%s, the cause follows the failure without flickering', (key, until, causes, victims, caption) => {

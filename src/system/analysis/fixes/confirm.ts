@@ -165,9 +165,8 @@ export async function* confirmFixes(judge: Judge, candidates: readonly Candidate
     const judged = await confirm(judge, next)
     // Other values of the same settings get a turn only if this one disappoints, and if their runs differed from its own.
     const isSettled = judged !== undefined && judged.isResolved >= next.isResolved
-    const isRepeat = (other: Candidate): boolean =>
-      (isSettled && nameOf(other.remedy) === nameOf(next.remedy)) ||
-      (judged !== undefined && other.fingerprint === next.fingerprint && sharesMechanism(other.edit, next.edit))
+    const isRepeat = ({ fingerprint, remedy }: Candidate): boolean =>
+      nameOf(remedy) === nameOf(next.remedy) && (isSettled || fingerprint === next.fingerprint)
     waiting = waiting.filter((other) => other !== next && !isRepeat(other))
     if (judged) confirmed.push(judged)
     yield shortlist(confirmed).map(({ fix }) => fix)
