@@ -343,6 +343,11 @@ describe('Moodle', () => {
     )
   })
 
+  test('paragraphs of online text stay in their row of the worksheet', async () => {
+    const worksheet = `Identifier,Full name,Online text\nParticipant 101,Al One,<p>${RIGHT}</p><p>${OTHER}</p>`
+    expect((await grade({ 'worksheet.csv': worksheet }, BOTH)).sheet).toEqual(['Al One|Al One|solved|solved'])
+  })
+
   test('an anonymous worksheet has one row per participant', async () => {
     const worksheet = 'Identifier,Status,Grade\nParticipant 101,Submitted for grading,\nParticipant 102,No submission,'
     const { sheet } = await grade({

@@ -99,6 +99,8 @@ function joinWrappedLinks(text: string): string {
 }
 
 const QUOTED_CELL = /(?<=^|[,;\t])"([^"]*(?:""[^"]*)*)"(?=[,;\t]|$)/gm
+/** Paragraphs without spaces need no quotes in a table, until their ends become line breaks. */
+const HTML_CELL = /(?<=[,\t])<p>[^\s,"]*<\/p>(?=[,\t]|$)/gm
 /** The first line of a design, also in a cell without quotes. */
 const DESIGN_IN_LINE = new RegExp(`(?:^[ \\t]*|(?<=[,;\\t]))(?:${DESIGN_WORDS})[^,;\\t\\n]*`, 'gm')
 
@@ -122,7 +124,7 @@ export function markLinks(raw: string): MarkedText {
   const lines = raw.replace(/\r\n?/g, '\n').replace(/[\uE000\uFEFF\u200B]/g, '')
   const rows = lines.replace(QUOTED_CELL, (whole, cell: string) => markDesign(whole, cell.replaceAll('""', '"')))
   const blocks = rows.replace(FENCED_BLOCK, markDesign)
-  const plain = toPlainText(blocks)
+  const plain = toPlainText(blocks.replace(HTML_CELL, '"$&"'))
   const text = undoUrlDefense(joinWrappedLinks(plain))
     .replace(DESIGN_IN_LINE, () => mark(UNFENCED))
     .replace(WORD, (word) => {
