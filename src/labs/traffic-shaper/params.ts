@@ -146,13 +146,7 @@ const more = (min: number, max: number, shownWhen: typeof classful) => ({ min, m
 
 export const params = defineParams({
   ...group('load', {
-    uploads: numberParam(
-      4,
-      '',
-      'Uploads',
-      'Bulk transfers from household A that use all available bandwidth.',
-      senders(16),
-    ),
+    uploads: numberParam(4, '', 'Uploads', 'Bulk transfers that use all available bandwidth.', senders(16)),
     calls: numberParam(10, 'calls', 'Voice calls', 'Each call sends 200 bytes every 20 ms (0.08 Mbit/s).', senders(60)),
     films: numberParam(
       1,

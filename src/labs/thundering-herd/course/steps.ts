@@ -332,8 +332,10 @@ export const lesson: Lesson<P> = {
       },
       result:
         'Readers notice nothing, but the [database](database) is running **{running} queries**. Refreshing at a ' +
-        'fixed age only moves the stampede to an earlier time.',
+        'fixed age only moves the stampede to an earlier time. The entry stays [fresh](entry.fresh): the State ' +
+        'strip turns red because the database is overloaded.',
       claims: [
+        { state: 'entry.fresh' },
         { value: 'slowest', equals: 0 },
         { value: 'running', above: 200 },
         { value: 'against.queries', equals: 1 },

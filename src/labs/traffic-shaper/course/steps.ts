@@ -40,10 +40,12 @@ export const lesson: Lesson<typeof params> = {
       key: 'bufferbloat',
       title: 'Uploads fill the queue',
       text:
-        'Four file uploads are about to start. An upload uses TCP, which keeps sending faster until it loses a ' +
+        'A file upload is about to start. It uses TCP, which keeps sending faster until it loses a ' +
         'packet. The [router](router) drops packets only when its queue is full, at {room} packets.',
-      scenario: { ...uploadsStart, set: steady },
-      pauseAt: { at: 8000 },
+      // Several uploads would delay each other's acknowledgements, time out and slow down without any loss.
+      scenario: { keepActs: false, set: { ...steady, uploads: 0 }, acts: [{ at: 1000, set: { uploads: 1 } }] },
+      speed: 0.25,
+      pauseAt: { at: 1800 },
       screen: { diagram: 'calls', metrics: ['callP99', 'dropped'], ...voiceDelay },
       prediction: {
         question: 'What happens to the voice packets?',
@@ -59,18 +61,18 @@ export const lesson: Lesson<typeof params> = {
               { value: 'callP99', above: 200 },
               { value: 'dropped', equals: 0 },
             ],
-            feedback: 'The uploads lose nothing, so they keep adding to the queue.',
+            feedback: 'The upload loses nothing, so it keeps adding to the queue.',
           },
           {
             label: 'Many of them are dropped',
             claims: [{ value: 'dropped', above: 100 }],
-            feedback: 'The queue holds them all. That is why the uploads get no signal to slow down.',
+            feedback: 'The queue holds them all. That is why the upload gets no signal to slow down.',
           },
         ],
       },
       why: { question: 'Why did the calls degrade?', part: 'calls.suffers' },
       result:
-        '[Voice](voice) packets wait **{callP99}** behind the [uploads](uploads). Delay caused by a large queue that ' +
+        '[Voice](voice) packets wait **{callP99}** behind the [upload](uploads). Delay caused by a large queue that ' +
         'stays filled is called **bufferbloat**.',
       claims: [{ value: 'dropped', equals: 0 }, { value: 'callP99', above: 200 }, { state: 'calls.suffering' }],
     },
