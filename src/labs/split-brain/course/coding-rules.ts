@@ -1,8 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Check } from '../../../contract/check.ts'
+import type { Check, Judge } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Requirement } from '../../../course/model/check.ts'
-import { allOf, drawChecks, judgeCalls } from '../../../course/model/check.ts'
+import { allOf, drawChecks } from '../../../course/model/check.ts'
 import { majority } from '../../../engines/raft/node.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
@@ -32,7 +32,9 @@ const run = (situation: string, { acts, servesFrom, set, share }: Case): Check<t
 /** A stale candidate does not always win, so this run also fails if it gets a single vote. */
 function strictRun(situation: string, story: Case): Check<typeof params, ClusterWorld> {
   const { createJudge, ...check } = run(situation, story)
-  return { ...check, createJudge: () => allOf([createJudge!(), judgeCalls<typeof params>(findStaleVote)()]) }
+  const judgeVotes: Judge<typeof params, ClusterWorld> = ({ calls, isEnd }) =>
+    isEnd ? findStaleVote(calls) : undefined
+  return { ...check, createJudge: () => allOf([createJudge!(), judgeVotes]) }
 }
 
 const A = 0
