@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { listHiddenEdges } from '../../../src/app/diagram/hidden-edges.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { hierarchicalControl as lab } from '../../../src/labs/hierarchical-control/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { startRun } from '../../contract/running.ts'
 
 /** The total rate that the picture sends to the database, and the rate that the run admits over the next second. */
