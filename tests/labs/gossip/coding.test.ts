@@ -15,6 +15,7 @@ const { alternative } = answers
 
 await describeCodingTask(gossip, {
   answers,
+  changesSettings: true,
   bugs: {
     'one failed probe is fatal': { replace: ["= 'suspect'", "= 'dead'"], rule: 'suspect' },
     'all members share a status': {

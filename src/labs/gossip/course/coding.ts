@@ -5,7 +5,10 @@ import solution from '../solution/suspicion.ts?raw'
 import { rules, stall } from './coding-rules.ts'
 
 const skeleton = `export interface Config {
-  /** A member that stays suspect for this many ms is dead. */
+  /**
+   * A member that stays suspect for this many ms is dead.
+   * It can grow when members join, before any is suspected.
+   */
   suspicionTimeout: number
 }
 
