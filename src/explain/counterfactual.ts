@@ -51,6 +51,8 @@ interface Removal {
 /** What becomes of an effect in a replay. A weaker one is still reported, but occurs at most half as often. */
 interface Fate {
   readonly kind: 'gone' | 'weaker' | 'remains'
+  /** Whether the caption's condition goes, and not only the event that illustrates it. */
+  readonly isConditionGone?: boolean
   /** The share that remains. */
   readonly share: number
 }
@@ -124,7 +126,7 @@ class Replays {
     }
     const [captions, parts] = [shareOf('captions'), shareOf('parts')]
     const share = Math.min(...[captions, parts, 1].filter(Number.isFinite))
-    if (captions <= MAX_REMAINING.recent || parts <= MAX_REMAINING_PARTS) return { kind: 'gone', share }
+    if (captions <= MAX_REMAINING.recent || parts <= MAX_REMAINING_PARTS) return { kind: 'gone', share, isConditionGone: captions <= MAX_REMAINING.recent }
     const tone = lab.partRegistry.texts[part ?? -1]?.tone
     const isHarm = caption?.kind === undefined ? tone !== undefined && tone !== 'fine' : !isCalm(caption)
     return isHarm && parts <= MAX_REMAINING.recent ? { kind: 'weaker', share } : REMAINS
@@ -185,6 +187,8 @@ function* findCausalControls(
   for (const uses of tested) fates.set(uses, yield* replays.findFate({ acts: uses }))
   const select = (kind: Fate['kind']): readonly ControlUses[] =>
     tested.filter((uses) => fates.get(uses)!.kind === kind).sort((a, b) => fates.get(a)!.share - fates.get(b)!.share)
+  const decisive = select('gone').filter((uses) => fates.get(uses)!.isConditionGone)
+  if (decisive.length > 0) return { controls: decisive, areEachSufficient: false }
   if (select('gone').length > 0) return { controls: select('gone'), areEachSufficient: false }
   // More load makes any failure more frequent, so that counts only if no action is necessary.
   if (tested.length < 2 || (yield* replays.findFate({ acts: tested.flat() })).kind !== 'gone')

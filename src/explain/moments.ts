@@ -102,9 +102,10 @@ function listEvents(source: MomentSource, series: readonly Series[], reported: R
   const { lab } = source
   const toneOf = (part: number) => lab.partRegistry.texts[part]!.tone ?? 'plain'
   const rank = ([{ part }]: Group<Series>): number => (reported.has(part) ? 0 : toneOf(part) === 'failed' ? 1 : 2)
+  const isMain = ([{ part }]: Group<Series>): boolean => lab.partRegistry.names[part]!.startsWith(`${lab.main}.`)
   const parts = listGroups(series, ({ part }) => part)
     .filter(([{ part }]) => reported.has(part) || !source.findRoutine().has(part))
-    .sort((a, b) => rank(a) - rank(b))
+    .sort((a, b) => rank(a) - rank(b) || Number(isMain(b)) - Number(isMain(a)))
   // One event can record a part in each of several diagrams.
   return listGroups(parts, ([{ position }]) => position.event)
     .slice(0, MAX_EVENTS_PER_ACTION)

@@ -3,10 +3,10 @@ import type { PlannedAct } from '../../src/contract/preset.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
 
-export function openPlay(lab: AnyLab, acts: readonly PlannedAct[], time: number, set = {}): Session {
+export function openPlay(lab: AnyLab, acts: readonly PlannedAct[], time: number, set = {}, seed?: number): Session {
   const session = new Session([lab], () => 0)
   const play = presetScenario(lab, 'play')
-  const scenario = { ...play, params: { ...play.params, ...set }, acts }
+  const scenario = { ...play, seed: seed ?? play.seed, params: { ...play.params, ...set }, acts }
   session.handle({ id: 0, kind: 'open', scenario, position: { time, event: Infinity } })
   return session
 }

@@ -5,6 +5,8 @@ import { formatApart } from '../../src/base/units.ts'
 import { formatStepResult } from '../../src/contract/step.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
+import { feedbackLoops } from '../../src/labs/feedback-loops/lab.ts'
+import { hysteresis } from '../../src/labs/hysteresis/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
 import { askWhy, openPlay } from './play.ts'
@@ -54,6 +56,22 @@ describe('Why', () => {
       { at: 5000, set: { arrivalRate: 400 } },
     ]
     expect(askWhy(openPlay(circuitBreaker, acts, 5600)).causalActs).toEqual([0])
+  })
+
+  test('does not blame an action that only changes the event beside a condition', () => {
+    const acts = [
+      { at: 4000, set: { errors: 0.8 } },
+      { at: 5600, do: 'pause' },
+    ]
+    expect(askWhy(openPlay(feedbackLoops, acts, 6100, {}, 8795)).causalActs).toEqual([1])
+  })
+
+  test('ends at the present if the switch has changed since the event', () => {
+    const acts = [
+      { at: 16_400, set: { noise: 0.16 } },
+      { at: 26_200, do: 'wild' },
+    ]
+    expect(askWhy(openPlay(hysteresis, acts, 41_200, {}, 8595)).account!.at(-1)).toBe('The pool has since turned off.')
   })
 
   test('tells the first cause that a replay confirms, and not one that is merely present', () => {

@@ -108,10 +108,12 @@ export const explanations = [
       ? `on until readings fall below ${percent(low)}`
       : `off until readings rise above ${percent(high)}`
     const isChange = [...changes, ...comparisonChanges].some((part) => part === inquiry.occurrence?.part)
+    const hasChanged = inquiry.world.own.switch.on !== isOn
+    const since = hasChanged ? `The pool has since turned ${isOn ? 'on' : 'off'}.` : undefined
     return {
       causes: isChange ? listErrors(inquiry) : [],
       rule: describeReading(inquiry.world, inquiry.params),
-      present: isOn === isNeeded ? undefined : `The pool stays ${wait}.`,
+      present: isOn === isNeeded ? since : `The pool stays ${wait}.`,
     }
   }),
   defineEvent([...changes, ...comparisonChanges], { account: (_, run) => ({ causes: listErrors(run) }), evidence }),
