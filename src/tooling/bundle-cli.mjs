@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
 import { licences } from './licences.mjs'
@@ -9,26 +9,46 @@ import { runTool } from './tool.mjs'
 
 const commandEntries = { worker: 'src/api/worker.ts', sim: 'src/cli/sim.ts' }
 
+const LOADER = 'cached-require.cjs'
+/** The runs from which the code cache is made. Each adds the functions that it calls. */
+const WARM_UPS = ['--lab circuit-breaker --until 1m', '--lab system --until 1m']
+
+/**
+ * The source of a module that starts a CommonJS chunk with its code cache.
+ *
+ * @param {string} folder of the chunks, relative to the module
+ * @param {string} chunk
+ */
+const startCached = (folder, chunk) =>
+  `import { createRequire } from 'node:module'\ncreateRequire(import.meta.url)('${folder}/${LOADER}').load('./${chunk}.cjs')`
+
 /**
  * Writes `setpoint-sim.js` with the command's chunks, the licence texts of their libraries, and the JSON Schema of
- * scenario files.
+ * scenario files. The chunks are CommonJS, because Node.js 20 has no code cache for ES modules.
  *
  * @param {string} outDir
  */
 export async function bundleSimCommand(outDir) {
-  await bundleChunks(commandEntries, join(outDir, 'api'), quickJs())
-  renameSync(join(outDir, 'api', 'licences.txt'), join(outDir, 'licences.txt'))
-  writeSimLauncher(outDir)
+  const folder = join(outDir, 'api')
+  await bundleChunks(commandEntries, folder, quickJs(), 'cjs')
+  renameSync(join(folder, 'licences.txt'), join(outDir, 'licences.txt'))
+  copyFileSync(join('src/tooling', LOADER), join(folder, LOADER))
+  writeFileSync(join(folder, 'worker.js'), `${startCached('.', 'worker')}\n`)
+  const warmUp = `const loader = require('./${LOADER}'); process.on('exit', loader.writeCaches); loader.load('./sim.cjs')`
+  for (const options of WARM_UPS)
+    execFileSync(process.execPath, ['--eval', warmUp, 'setpoint-sim', ...options.split(' ')], { cwd: folder })
+  writeSimLauncher(outDir, startCached('./api', 'sim'))
 }
 
 /**
  * Writes `setpoint-sim.js`, which launches the bundled command, and the JSON Schema of scenario files.
  *
  * @param {string} outDir the folder that contains `api/`
+ * @param {string} start the statements that start the command
  */
-export function writeSimLauncher(outDir) {
+export function writeSimLauncher(outDir, start = "import './api/sim.js'") {
   const script = 'setpoint-sim.js'
-  writeFileSync(join(outDir, script), "#!/usr/bin/env node\nimport './api/sim.js'\n")
+  writeFileSync(join(outDir, script), `#!/usr/bin/env node\n${start}\n`)
   const schema = execFileSync(process.execPath, [script, '--schema'], { cwd: outDir, maxBuffer: Infinity })
   writeFileSync(join(outDir, 'scenario.schema.json'), schema)
 }
@@ -69,8 +89,10 @@ export async function bundleApi(outDir, siteDir) {
  * @param {Record<string, string>} input
  * @param {string} outDir
  * @param {import('vite').Plugin} sandbox provides the QuickJS binary
+ * @param {'es' | 'cjs'} format
  */
-async function bundleChunks(input, outDir, sandbox) {
+async function bundleChunks(input, outDir, sandbox, format = 'es') {
+  const extension = format === 'es' ? 'js' : 'cjs'
   await build({
     configFile: false,
     publicDir: false,
@@ -88,8 +110,11 @@ async function bundleChunks(input, outDir, sandbox) {
       rolldownOptions: {
         input,
         output: {
-          entryFileNames: '[name].js',
-          chunkFileNames: '[name]-[hash].js',
+          format,
+          entryFileNames: `[name].${extension}`,
+          chunkFileNames: `[name]-[hash].${extension}`,
+          // A script with a code cache cannot use `import()`.
+          dynamicImportInCjs: false,
           // Editors read the API's documentation from its type declarations.
           comments: { jsdoc: false },
           // Names stay, so that a stack trace can be read.
