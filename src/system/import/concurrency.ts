@@ -77,7 +77,7 @@ function countWorkers(invocation: Invocation): Workers {
     (factor) => readOption(invocation, factor.override) ?? readOption(invocation, factor),
   )
   const counts = readings.map((reading) => reading && toCount(reading))
-  const read = readings.filter((reading, index): reading is Reading => counts[index] !== undefined)
+  const read = readings.flatMap((reading, index) => (reading && counts[index] !== undefined ? reading : []))
   const mode = [server.async, server.serial].map((option) => readOption(invocation, option))
   const unknown =
     readings.find((reading) => reading && !read.includes(reading)) ?? mode.find((own) => own && isUnresolved(own.text))
