@@ -10,6 +10,7 @@ import {
   openTab,
   openTool,
   release,
+  stepUntil,
   tabTo,
   waitForLab,
 } from './page.ts'
@@ -113,8 +114,7 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await expect.poll(() => eventOf(page)).toBe(1)
   await page.keyboard.press(',')
   await expect.poll(() => eventOf(page)).toBe(0)
-  await page.keyboard.press('Shift+.')
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(7000)
+  await stepUntil(page, page.locator('.overview-diagram .d-current[data-state="open"]'))
   await page.keyboard.press(']')
   await expect(page.getByLabel('Speed')).toHaveValue('2')
   await page.keyboard.press('1')

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
-import { button, collectErrors, expectAccessible, openAt, openLab, openView, release } from './page.ts'
+import { button, collectErrors, expectAccessible, openAt, openLab, openView, release, stepUntil } from './page.ts'
 
 const highlighted = (page: Page, text?: string) => page.locator('.listing mark', text ? { hasText: text } : {})
 const notice = (page: Page) => page.locator('.code-panel .inactive-notice')
@@ -17,8 +17,7 @@ test('stepping highlights the lines of a transition, and Copy gives the source f
     ['Open', "this.enter('open', now) // Trip."],
     ['Half-open', "this.enter('half-open', now)"],
   ]) {
-    await page.keyboard.press('Shift+Period')
-    await expect(page.locator('.source-status')).toContainText(`State: ${state}`)
+    await stepUntil(page, page.locator('.source-status', { hasText: `State: ${state}` }))
     await expect(highlighted(page, line)).toBeInViewport()
   }
   await expect(highlighted(page, '// Trip.')).toHaveCount(0)

@@ -154,6 +154,17 @@ export async function playUntil(page: Page, time: number, speed = '10'): Promise
   await expect(button(page, 'Play')).toBeVisible()
 }
 
+/** Presses the shortcut of Next transition until an element appears. Steps also stop at actions and new captions. */
+export async function stepUntil(page: Page, target: Locator): Promise<void> {
+  const position = async (): Promise<string> => `${await clockOf(page)} ${await eventOf(page)}`
+  for (let steps = 0; steps < 10 && !(await target.isVisible()); steps += 1) {
+    const before = await position()
+    await page.keyboard.press('Shift+Period')
+    await expect.poll(position).not.toBe(before)
+  }
+  await expect(target).toBeVisible()
+}
+
 /** Drags a setting's slider to a share of its track. */
 export async function dragSlider(page: Page, name: string, to: number): Promise<void> {
   const { x, y, width, height } = (await page.locator(`[data-param="${name}"]`).getByRole('slider').boundingBox())!

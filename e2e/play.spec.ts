@@ -60,12 +60,15 @@ for (const lab of catalog) {
     await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
     await expect(button(page, 'Play')).toBeVisible()
     expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
-    const paused = await eventOf(page)
     await button(page, 'Next transition').click()
-    await expect.poll(() => eventOf(page)).toBeGreaterThan(paused)
-    const before = await eventOf(page)
+    // The digest appears once the step has arrived, also if there is no further transition.
+    await shownDigest(page)
+    await page.keyboard.press('Escape')
+    // A step can change the time without the event, or the event without the time.
+    const position = async (): Promise<number> => (await eventOf(page)) + (await clockOf(page))
+    const before = await position()
     await button(page, 'Previous transition').click()
-    await expect.poll(() => eventOf(page)).toBeLessThan(before)
+    await expect.poll(position).toBeLessThan(before)
     const digest = await shownDigest(page)
     await expect
       .poll(() => {
