@@ -83,7 +83,7 @@ test('split brain explains two leaders with the quorum of the present', async ()
 describe('push or pull', () => {
   test('says that the controller has restarted', async () => {
     const { text } = await ask('push-or-pull', 9050, [{ at: 3100, do: 'away' }])
-    expect(text).toMatch(/The controller has since restarted\.$/)
+    expect(text).toMatch(/The controller was down, but has since restarted\.$/)
   })
 
   test('blames an agent’s restart, and not an earlier loss', async () => {

@@ -69,10 +69,11 @@ export function caption(run: SwitchingRunState): Caption {
   const wasMisled = on !== isNeeded && !own.late && changeCount > 0
   const reading = latest(readingEdges.between, readingEdges.tooFew, readingEdges.tooSoon, readingEdges.done)
   const hasSwitched = wasMisled || (on && isNeeded && changeCount > 0)
-  // A switch that is right reports the changes that it avoided.
-  const isBetter = on === isNeeded && totals.singleChanges > changeCount
-  const avoided = isBetter ? findRecent(run, FLAPPING_READINGS * CONTROL_PERIOD, ...comparisonChanges) : undefined
-  const event = avoided ?? (hasSwitched ? latest(...changes) : reading)
+  // A switch that is right reports the latest wrong change of the single threshold, if it did not follow it.
+  const change = latest(...changes)
+  const wrong = findRecent(run, FLAPPING_READINGS * CONTROL_PERIOD, on ? singleEdges.falls : singleEdges.rises)
+  const isAvoided = on === isNeeded && totals.singleChanges > changeCount && (wrong?.event ?? 0) > (change?.event ?? 0)
+  const event = isAvoided ? wrong : hasSwitched ? change : reading
   return pool({ ...totals, isOn: on, isNeeded, isPending: consecutiveBreaches > 0, wasMisled }, event)
 }
 

@@ -154,7 +154,7 @@ const describeStrategy = ({ params: { pullEvery, resyncEvery, retryEvery, way } 
 
 const describeRecovery = (recorded: readonly Setback[], { world }: FleetRunState): string | undefined =>
   recorded.includes('down') && !world.controllerDown
-    ? 'The controller has since restarted.'
+    ? 'The controller was down, but has since restarted.'
     : recorded.includes('partition') && !world.partitioned
       ? 'The partition has since healed.'
       : undefined

@@ -173,7 +173,7 @@ function explain({ world }: ShopRunState, rule: string | undefined): Account<typ
 const MAJORITY_RULE = 'A shop accepts a request only if it reaches more than half of the shops.'
 
 const describeGossip = ({ params }: ShopRunState): string =>
-  `Each shop decides from its own replica, and gossips with one peer every ${formatDuration(params.gossipEvery)}`
+  `Each shop decides from its own replica, and gossips with one peer every ${formatDuration(params.gossipEvery)}.`
 
 /** Every caption totals the results so far, so each is explained from the present. */
 export const explanations = [
@@ -181,14 +181,15 @@ export const explanations = [
     if (way === 'majority') return explain(present, MAJORITY_RULE)
     if (way === 'rights')
       return explain(present, 'A shop sells only its own quota, and rejects buyers until a peer hands over more.')
-    return explain(present, `${describeGossip(present)}${bad > 0 ? ', so some had missed sales and sold on' : ''}.`)
+    const stale = 'Each shop decides from its own replica, and some sold tickets before they had heard of all sales.'
+    return explain(present, bad > 0 ? stale : describeGossip(present))
   }),
   explainCaption(likes, (_, { present }) => {
     const way = selectedStrategy(present.params)
     const lww = 'Two shops can raise the same old count, and last-writer-wins keeps only one of the results.'
     return explain(
       present,
-      way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : `${describeGossip(present)}.`,
+      way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : describeGossip(present),
     )
   }),
   explainCaption(basket, (_, { present }) =>
