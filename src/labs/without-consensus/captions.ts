@@ -187,10 +187,7 @@ export const explanations = [
   explainCaption(likes, (_, { present }) => {
     const way = selectedStrategy(present.params)
     const lww = 'Two shops can raise the same old count, and last-writer-wins keeps only one of the results.'
-    return explain(
-      present,
-      way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : describeGossip(present),
-    )
+    return explain(present, way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : describeGossip(present))
   }),
   explainCaption(basket, (_, { present }) =>
     explain(
