@@ -96,8 +96,7 @@ function explainCall(
 }
 
 const listArrows = (end: string) => branchKeys.filter((key) => key !== 'outage').map((key) => algorithm[key + end]!)
-const describeWait = ({ values: { wait = 0 } }: Occurrence): string =>
-  wait > 0 && wait < Infinity ? ` for another ${formatDuration(wait)}` : ''
+const rejections = listArrows('Rejects')
 
 const remedies = {
   outage: { setting: 'server', harmless: 'up' },
@@ -159,35 +158,19 @@ export const explanations = [
     },
   }),
   defineEvent([gates.allows, gates.denies, gates.userDenies, gates.addressDenies, gates.globalDenies], {
-    account: ({ part, values: { request } }, inquiry) =>
-      explainCall(
-        inquiry,
-        'gates',
-        part === gates.allows ? 'allowed' : 'rejected',
-        request,
-        explainDecision(inquiry.world),
-      ),
+    account({ part, values: { request } }, inquiry) {
+      const verb = part === gates.allows ? 'allowed' : 'rejected'
+      return explainCall(inquiry, 'gates', verb, request, explainDecision(inquiry.world))
+    },
     followUpStats: ({ part }, run) => (part === gates.allows ? [] : countTierDecisions(run)),
   }),
-  defineEvent(listArrows('Allows'), {
-    account: ({ values: { left = 0, request = 0 } }: Occurrence, inquiry) =>
-      explainCall(
-        inquiry,
-        inquiry.params.focus,
-        'allowed',
-        request,
-        `there was room for it and ${formatNumber(left)} more`,
-      ),
-  }),
-  defineEvent(listArrows('Rejects'), {
-    account: (call: Occurrence, inquiry) =>
-      explainCall(
-        inquiry,
-        inquiry.params.focus,
-        'rejected',
-        call.values['request']!,
-        `there was no room${describeWait(call)}`,
-      ),
+  defineEvent([...listArrows('Allows'), ...rejections], {
+    account({ part, values: { left = 0, request = 0, wait = 0 } }: Occurrence, inquiry) {
+      const isRejected = rejections.some((each) => each === part)
+      const until = wait > 0 && wait < Infinity ? ` for another ${formatDuration(wait)}` : ''
+      const room = isRejected ? `there was no room${until}` : `there was room for it and ${formatNumber(left)} more`
+      return explainCall(inquiry, inquiry.params.focus, isRejected ? 'rejected' : 'allowed', request, room)
+    },
   }),
   defineEvent([algorithm['outageRejects']!], {
     account: (_, { present }) => ({ present: present.params.server === 'up' ? 'The server is up again.' : undefined }),
