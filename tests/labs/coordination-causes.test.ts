@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { PLAY } from '../../src/contract/play.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
+import { readCaption } from '../../src/explain/caption.ts'
 import { loadExplainer } from '../../src/explain/why-loader.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
+import { startRun } from '../contract/running.ts'
 
 await loadExplainer()
 
@@ -65,7 +67,11 @@ describe('gossip', () => {
   })
 
   test('blames a slow node, and not 1% message loss', async () => {
-    const { blames } = await ask('gossip', 28_000, undefined, 'flapping')
+    const lab = (await loadLab('gossip'))!
+    const run = startRun(lab, presetScenario(lab, 'flapping'))
+    while (readCaption(lab, run).tone !== 'suspect' && run.now < 45_000)
+      run.advance({ time: run.now + 100, event: Infinity })
+    const { blames } = await ask('gossip', run.now, undefined, 'flapping')
     expect(blames).toEqual([{ act: 'slow' }, { act: 'distance' }])
   })
 })
