@@ -62,17 +62,19 @@ export function caption(run: SwitchingRunState): Caption {
   const { loop, own, single } = run.world
   const { changeCount, consecutiveBreaches, on } = own.switch
   const totals = { changes: changeCount, singleChanges: single.switch.changeCount }
-  const states = recentHistoryRows(loop, FLAPPING_READINGS + 1).map((at) => loop.history.own[at])
+  const rows = recentHistoryRows(loop, FLAPPING_READINGS + 1)
+  const states = rows.map((at) => loop.history.own[at])
   const recentChanges = states.filter((state, index) => index > 0 && state !== states[index - 1]).length
   if (recentChanges >= FLAPPING_CHANGES) return flapping({ ...totals, recentChanges }, latest(...changes))
   const isNeeded = isSparePoolNeeded(params)
   const wasMisled = on !== isNeeded && !own.late && changeCount > 0
   const reading = latest(readingEdges.between, readingEdges.tooFew, readingEdges.tooSoon, readingEdges.done)
   const hasSwitched = wasMisled || (on && isNeeded && changeCount > 0)
-  // A switch that is right reports the latest wrong change of the single threshold, if it did not follow it.
+  // Under a steady need, a switch that is right reports the single threshold's wrong change that it did not follow.
   const change = latest(...changes)
   const wrong = findRecent(run, FLAPPING_READINGS * CONTROL_PERIOD, on ? singleEdges.falls : singleEdges.rises)
-  const isAvoided = on === isNeeded && totals.singleChanges > changeCount && (wrong?.event ?? 0) > (change?.event ?? 0)
+  const isRight = on === isNeeded && rows.every((at) => loop.history.needed[at] === Number(isNeeded))
+  const isAvoided = isRight && totals.singleChanges > changeCount && (wrong?.event ?? 0) > (change?.event ?? 0)
   const event = isAvoided ? wrong : hasSwitched ? change : reading
   return pool({ ...totals, isOn: on, isNeeded, isPending: consecutiveBreaches > 0, wasMisled }, event)
 }

@@ -112,7 +112,7 @@ export const storageFlow = defineFlow({
       description: 'The storage accepted a write from a former holder after a newer holder had started working.',
       numbers: ['write', 'client', 'token', 'holder'],
       rule: 'write {write} from client {client} with token {token} arrived after client {holder} took over',
-      message: 'Conflict: client {client} wrote after client {holder} had taken over the lock',
+      message: 'Conflict: client {client} wrote under an earlier grant after client {holder} had acquired the lock',
       tone: 'failed',
     },
   },
