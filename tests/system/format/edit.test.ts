@@ -141,7 +141,7 @@ test('a service keeps its kind under another name, and an unknown kind is an err
     kind: 'database',
   })
   expect(parseSystem(text.replace('database', 'queue')).diagnostics).toMatchObject([
-    { line: 3, message: 'Unknown kind “queue”. Write “service”, “database”, “cache” or “broker”.' },
+    { line: 3, message: 'Unknown kind “queue”. Write “service”, “proxy”, “database”, “cache” or “broker”.' },
   ])
 })
 
