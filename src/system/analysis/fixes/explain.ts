@@ -1,7 +1,7 @@
-import { defaults, type ParamValues } from '../../../contract/param.ts'
 import type { Diagnosis } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import { readAccruedHarm, readPendingHarm } from '../../../contract/system/harm.ts'
+import { specScenario } from '../../../scenario/scenario.ts'
 import { type Replay, testCauses } from '../judge/causes.ts'
 import type { Simulate } from '../judge/runs.ts'
 import type { Observation } from './observe.ts'
@@ -23,7 +23,7 @@ export async function explainIncident(
     const runs = await simulate(missing.map((variant) => ({ spec, seed, ...variant })))
     return variants.map((variant) => harmOf(runs[missing.indexOf(variant)] ?? healthy))
   }
-  const scenario = { acts, params: defaults(lab.params) as ParamValues }
+  const scenario = { ...specScenario(lab), acts }
   const trouble = { lab, scenario, from: acts[0]?.at ?? 0, to: until, harm: harmOf(observed) }
   const { confirmed = [], revise } = await testCauses(trouble, diagnosis ? [diagnosis] : [], replay)
   return { causes: confirmed, diagnosis: diagnosis && revise(diagnosis) }

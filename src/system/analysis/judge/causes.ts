@@ -33,7 +33,7 @@ export type Replay = (variants: readonly Variant[]) => Promise<readonly number[]
 /** A period of a run, and the harm in it. */
 interface Trouble {
   readonly lab: AnyLab
-  readonly scenario: Pick<Scenario, 'acts' | 'params'>
+  readonly scenario: Scenario
   readonly from: Millis
   readonly to: Millis
   readonly harm: number
@@ -93,7 +93,7 @@ function listTriggers({ from, lab, scenario, to }: Trouble, claims: readonly Cla
 function toVariant({ lab, scenario }: Trouble, suspects: readonly Suspect[]): Variant {
   const set: ParamValues = Object.assign({}, ...suspects.map((suspect) => suspect.set))
   const kept = scenario.acts.filter((act) => !suspects.some(({ acts }) => acts.includes(act)))
-  const { acts } = withSettings({ ...scenario, acts: kept } as Scenario, set)
+  const { acts } = withSettings({ ...scenario, acts: kept }, set)
   return { acts: acts.some((act) => isTrigger(lab, act)) ? acts : [], set }
 }
 

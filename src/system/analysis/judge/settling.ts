@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Settling } from '../../../scenario/sweep/sweep.ts'
-import { continueCurves } from '../weak-points/report.ts'
+import { continueCurves } from '../weak-points/recovery.ts'
 import type { Incident } from './incident.ts'
 import { listMeasuredProbes } from './measure.ts'
 

@@ -41,6 +41,23 @@ export function withAddends(sampled: Curves, { addends }: Pick<FaultResponse, 'a
   }
 }
 
+/** Extrapolates the curves of a run that was stopped early, assuming that it follows the baseline from then on. */
+export const continueCurves =
+  (run: Curves, baseline: Curves, cumulative: readonly string[]): Curves =>
+  (probe) => {
+    const own = run(probe)
+    const usual = baseline(probe)
+    const end = own.length - 1
+    if (own.length >= usual.length) return own
+    const offset = own[end]! - usual[end]!
+    const requests = baseline('requests')
+    return usual.map((value, at) => {
+      if (at <= end) return own[at]!
+      if (probe === 'meanLatency') return value + (offset * requests[end]!) / requests[at]!
+      return cumulative.includes(probe) ? value + offset : value
+    })
+  }
+
 export const exceedsNoise = (more: number, fewer: number): boolean => more - fewer > NOISE * Math.sqrt(more + fewer)
 
 /** Compares a run with its baseline after the fault has ended. */

@@ -5,7 +5,7 @@ import { type Harm, readHarm } from '../../../contract/system/harm.ts'
 import type { Scenario, SharedScenario } from '../../../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import { measureRecovery, readCurves, withAddends } from './recovery.ts'
+import { continueCurves, measureRecovery, readCurves, withAddends } from './recovery.ts'
 import type { Fault, WeakPointSearch } from './search.ts'
 
 /** The effect of a fault, relative to the baseline with the same seed. The field names appear in CLI JSON. */
@@ -79,23 +79,6 @@ const descending =
   <Item>(...scores: readonly ((item: Item) => number)[]) =>
   (a: Item, b: Item): number =>
     scores.map((score) => (score(b) || 0) - (score(a) || 0)).find((difference) => difference !== 0) ?? 0
-
-/** Extrapolates the curves of a run that was stopped early, assuming that it follows the baseline from then on. */
-export const continueCurves =
-  (run: Curves, baseline: Curves, cumulative: readonly string[]): Curves =>
-  (probe) => {
-    const own = run(probe)
-    const usual = baseline(probe)
-    const end = own.length - 1
-    if (own.length >= usual.length) return own
-    const offset = own[end]! - usual[end]!
-    const requests = baseline('requests')
-    return usual.map((value, at) => {
-      if (at <= end) return own[at]!
-      if (probe === 'meanLatency') return value + (offset * requests[end]!) / requests[at]!
-      return cumulative.includes(probe) ? value + offset : value
-    })
-  }
 
 function readRun({ response }: WeakPointSearch, sampled: Curves, phases: readonly Phase[] = []) {
   const curves = withAddends(sampled, response)
