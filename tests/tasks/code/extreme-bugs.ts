@@ -83,6 +83,8 @@ export const extremeBugs: Readonly<Record<string, Readonly<Record<string, Bug>>>
     ],
   },
   autoscaling: {
+    'a step to the minimum starts no cooldown': ['settings', ['next !== current', 'next !== current && next > c.minInstances']],
+    'a step to the maximum starts no cooldown': ['settings', ['next !== current', 'next !== current && next < c.maxInstances']],
     'it rounds the reading': [
       'settings',
       ['const { c } = this', 'const { c } = this\ncpu = Math.round(100 * cpu) / 100'],

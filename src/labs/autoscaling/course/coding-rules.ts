@@ -122,6 +122,17 @@ const extremes = [
       [rateAt(5000, IDLE), rateAt(14_000, BUSY), { at: 23_000, do: 'blind' }, { at: 47_000, do: 'heal' }],
     ),
   ),
+  // A step ends at a limit, and the load reverses during its cooldown.
+  ...[
+    [IDLE, BUSY],
+    [BUSY, IDLE],
+  ].map(([rate, later]) =>
+    check(
+      35_000,
+      { rate: rate!, startInstances: 4, minInstances: 3, maxInstances: 5, cooldownUp: 45_000, cooldownDown: 45_000 },
+      [rateAt(12_000, later!)],
+    ),
+  ),
   // CPU exceeds 100%, the fleet is large, and the cooldown lasts for minutes.
   check(360_000, {
     rate: BUSY,
