@@ -59,11 +59,28 @@ describe('Why', () => {
   })
 
   test('does not blame an action that only changes the event beside a condition', () => {
+    const { fills } = templateLab.partRegistry.parts.machine
+    const caption = ({ latest, params }) => ({
+      kind: 'any',
+      text: 'It is slow.',
+      tone: params.serviceTime > 1000 ? 'caution' : 'fine',
+      event: latest(fills),
+    })
+    const acts = [
+      { at: 1000, set: { serviceTime: 1500 } },
+      { at: 3000, set: { rate: 100 } },
+    ]
+    const session = openPlay({ ...templateLab, caption }, acts, 8000, { rate: 1, limit: 32, serviceTime: 10 })
+    expect(askWhy(session).causalActs).toEqual([0])
+  })
+
+  test('the caption of a paused service mentions the failures for which Why blames an earlier fault', () => {
     const acts = [
       { at: 4000, set: { errors: 0.8 } },
       { at: 5600, do: 'pause' },
     ]
-    expect(askWhy(openPlay(feedbackLoops, acts, 6100, {}, 8795)).causalActs).toEqual([1])
+    const { causalActs, subject } = askWhy(openPlay(feedbackLoops, acts, 6100, {}, 8795))
+    expect([causalActs, subject!.caption!.text]).toEqual([[1, 0], expect.stringContaining('have not succeeded')])
   })
 
   test('ends at the present if the switch has changed since the event', () => {

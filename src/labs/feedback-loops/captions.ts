@@ -30,7 +30,8 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, Feedback
 const paused = defineCaption(
   'paused',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
-  (_: { readonly isCollapsed: boolean }) => 'The service is **paused**, and requests are queueing.',
+  ({ isCollapsed }: { readonly isCollapsed: boolean }) =>
+    `The service is **paused**, and requests are queueing.${isCollapsed ? ' Most recent requests have not succeeded.' : ''}`,
 )
 
 const steady = defineCaption('steady', 'fine', () => 'The queue is short, so the service **responds in time**.')
