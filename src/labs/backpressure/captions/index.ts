@@ -161,7 +161,8 @@ const blocking = defineCaption(
 const fullReasons: Readonly<Record<FullReason, string>> = {
   limit: 'the concurrency limit kept consumers idle',
   shrunk: 'its limit was lowered',
-  unchecked: 'a producer ignored backpressure',
+  unchecked: 'nothing slowed the producers',
+  rogue: 'a rogue producer ignored backpressure',
   credit: 'the producers had credit for more than it holds',
   unaware: 'the producers did not slow down in time',
   tooFast: 'the producers slowed down too little',

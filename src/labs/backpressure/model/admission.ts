@@ -57,7 +57,8 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
 
 function findFullReason(world: PressureWorld, { params }: PressureContext, index: number): FullReason {
   if (keepsConsumersIdle(world, params)) return 'limit'
-  if (params.system === 'inbound' || params.reaction === 'ignore' || !isCompliant(params, index)) return 'unchecked'
+  if (params.system === 'inbound' || params.reaction === 'ignore') return 'unchecked'
+  if (!isCompliant(params, index)) return 'rogue'
   if (params.reaction === 'credit') return 'credit'
   return world.producers[index]!.signal === 'green' ? 'unaware' : 'tooFast'
 }

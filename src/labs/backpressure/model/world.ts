@@ -59,9 +59,9 @@ export interface AuditCounts {
 
 /**
  * `limit` is a concurrency limit that kept consumers idle, and `shrunk` a lowered capacity. The others say why the
- * producer still sent: nothing slows it, it had credit, the signal had not reached it, or it slowed down too little.
+ * producer still sent: nothing slows it, it is rogue, it had credit, it had no signal yet, or it slowed down too little.
  */
-export type FullReason = 'limit' | 'shrunk' | 'unchecked' | 'credit' | 'unaware' | 'tooFast'
+export type FullReason = 'limit' | 'shrunk' | 'unchecked' | 'rogue' | 'credit' | 'unaware' | 'tooFast'
 
 /** Details of the latest backpressure episode, for captions and the Why panel. */
 export interface PressureEpisode {
