@@ -35,7 +35,7 @@ test('a slow leader is reported with the writes that timed out', async () => {
   const query = 'nodes=3&votesNeeded=2&copiesNeeded=2&latency=1&slowDelay=2900&acts=10000:slow(node=0)&at=70000'
   expect(await readCaption('split-brain', query)).toEqual({
     tone: 'caution',
-    text: 'A leads term 1, but 390 of 1,416 writes so far timed out: the leader is slow.',
+    text: 'A leads term 1, but 390 of 1,416 writes so far timed out. The leader is slow.',
   })
 })
 

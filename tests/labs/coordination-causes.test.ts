@@ -101,14 +101,15 @@ describe('push or pull', () => {
   })
 })
 
-test('without consensus blames overselling on a partition that has healed', async () => {
+test('without consensus does not blame overselling on the healing of a partition', async () => {
   const acts = [
     { at: 0, set: { rate: 10 } },
     { at: 1000, do: 'cut' },
     { at: 12_000, do: 'heal' },
   ]
   const { text, causalActs } = await ask('without-consensus', 13_000, acts)
-  expect(causalActs).toContain(1)
+  expect(causalActs).toContain(0)
+  expect(causalActs).not.toContain(2)
   expect(text).toMatch(/The partition has since healed\.$/)
 })
 

@@ -52,7 +52,7 @@ test('a gateway whose requests are all slow says so, and Why names the backends'
 test('the Why of two leaders includes the partition', async () => {
   const { askWhy, caption } = await open('split-brain', 'play?acts=2000:part&at=8000')
   expect(caption.kind).toBe('rivals')
-  expect(askWhy().text).toMatch(/^You pressed “Partition the network”\. A partition separates A and B from C, D and E/)
+  expect(askWhy().text).toMatch(/^You pressed “Partition the network”\. A partition separated A and B from C, D and E/)
 })
 
 test('a returning minority that deposes a healthy leader causes an unnecessary election, not a failover', async () => {

@@ -77,7 +77,7 @@ const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, w
   const count = good + bad
   const summary =
     count > stock
-      ? `**${formatCount(count, 'tickets')}** have been sold ${soldBy[way]}, from a stock of ${formatNumber(stock)}.`
+      ? `**${formatCount(count, 'tickets')}** have been sold ${soldBy[way]}, from a stock of ${formatNumber(stock)}, because replicas were stale.`
       : `**${formatNumber(count)} of ${formatCount(stock, 'tickets')}** ` +
         `${pluralize(count, 'has', 'have')} been sold ${soldBy[way]}.`
   if (way === 'majority' && refused > 0)
@@ -100,7 +100,6 @@ const partitioned = defineCaption(
   () => 'The partition hides each side’s sales from the other.',
 )
 const lossy = defineCaption('lossy', 'caution', () => 'Lost gossip keeps the replicas out of date.')
-const oversold = defineCaption('oversold', 'failed', () => 'Shops oversold because their replicas were stale.')
 
 /** Summarizes the results, and says why the replicas of a sale are stale. */
 export function caption(run: ShopRunState): Caption {
@@ -113,8 +112,7 @@ function describeStaleness({ latest, params, world }: ShopRunState): Caption | u
   if (params.shared !== 'tickets' || selectedStrategy(params) !== optimisticStrategy(params)) return undefined
   if (world.wasPartitioned) return partitioned({}, latest(line.cuts))
   const loss = params.loss >= HEAVY_LOSS && world.replicas.network.lost > 0 ? latest(replica.lost) : undefined
-  if (loss) return lossy({}, loss)
-  return selectedResult(world, params).incorrect > 0 ? oversold({}) : undefined
+  return loss && lossy({}, loss)
 }
 
 /** Summarizes the results so far for the selected data type and strategy. */
