@@ -50,6 +50,10 @@ export interface Phase extends Diagnosis {
   readonly duration: Millis
 }
 
+/** A replay tests at most this many groups of retrying calls. */
+export const MAX_RETRY_SUSPECTS = 3
+
+const overlap = (a: Removal, b: Removal): boolean => Object.keys(a.set).some((key) => key in b.set)
 const isSameCause = (a: Diagnosis, b: Diagnosis): boolean => a.kind === b.kind && a.part === b.part
 
 /** Adds a diagnosis that has held for `duration` until `now` to phases, which are in the order of their start. */
@@ -58,8 +62,11 @@ export function addDiagnosis(phases: Phase[], diagnosis: Diagnosis, now: Millis,
   const known = phases[index]
   if (!known) phases.push({ ...diagnosis, from: now, duration })
   else {
-    const worst = diagnosis.severity >= known.severity ? diagnosis : known
-    phases[index] = { ...worst, from: known.from, duration: known.duration + duration }
+    const [worst, other] = diagnosis.severity >= known.severity ? [diagnosis, known] : [known, diagnosis]
+    // A rare but heavy call may not be retrying at the worst moment.
+    const missed = other.retries.filter((removal) => !worst.retries.some((listed) => overlap(listed, removal)))
+    const retries = [...worst.retries, ...missed].slice(0, MAX_RETRY_SUSPECTS)
+    phases[index] = { ...worst, retries, from: known.from, duration: known.duration + duration }
   }
 }
 

@@ -1,6 +1,6 @@
 import { searchBreadthFirst } from '../../../base/graph.ts'
 import type { Millis } from '../../../base/units.ts'
-import type { Removal } from '../../../contract/system/diagnosis.ts'
+import { MAX_RETRY_SUSPECTS, type Removal } from '../../../contract/system/diagnosis.ts'
 import { callsPerRequest } from '../../format/operations.ts'
 import { RATE_MEMORY } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
@@ -17,8 +17,6 @@ const MIN_RETRIES = 3
 const MIN_ATTEMPTS = 10
 /** Even a request without a service time is some work. */
 const MIN_WORK: Millis = 0.01
-/** A replay tests at most this many groups of retrying calls. */
-const MAX_SUSPECTS = 3
 
 /** Whether a request on one edge leads to calls on another, so that the attempts of both multiply. */
 export const leadsTo = ({ edges, operations }: Plan, outer: EdgePlan, inner: EdgePlan): boolean =>
@@ -85,7 +83,7 @@ export function listRetrySuspects(world: SystemWorld, plan: Plan, service: numbe
   const removals = retrying.map(({ edge }) => removeRetries(plan, service, retrying, edge))
   return [...new Map(removals.map((removal) => [Object.keys(removal.set).join(), removal])).values()].slice(
     0,
-    MAX_SUSPECTS,
+    MAX_RETRY_SUSPECTS,
   )
 }
 
