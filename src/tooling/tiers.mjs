@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { listFiles } from './fingerprint.mjs'
 
@@ -41,6 +41,18 @@ export function listUncommittedFiles() {
 }
 
 /**
+ * Every layer of `src` has a file in the quick tier.
+ *
+ * @param {string} file
+ * @param {Durations} recorded
+ */
+function isQuickestOfLayer(file, recorded) {
+  const layer = file.split('/')[1]
+  const others = Object.entries(recorded).filter(([other]) => other.startsWith(`tests/${layer}/`))
+  return existsSync(`src/${layer}`) && others.every(([, seconds]) => seconds >= (recorded[file] ?? Infinity))
+}
+
+/**
  * Whether a tier runs a file. One without a record is slow, unless it is still being written.
  *
  * @param {Tier} tier
@@ -50,7 +62,8 @@ export function listUncommittedFiles() {
  */
 export function isInTier(tier, file, recorded, uncommitted = []) {
   const seconds = recorded[file]
-  const isQuick = seconds === undefined ? uncommitted.includes(file) : seconds <= QUICK_LIMIT
+  const isQuick =
+    seconds === undefined ? uncommitted.includes(file) : seconds <= QUICK_LIMIT || isQuickestOfLayer(file, recorded)
   return IN_BOTH_TIERS.test(file) || isQuick === (tier === 'quick')
 }
 

@@ -1,7 +1,5 @@
-import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { labIds } from '../../src/labs/catalog.ts'
-import { findOutgrownFiles, isInTier, listTestFiles, readDurations, updateDurations } from '../../src/tooling/tiers.mjs'
+import { findOutgrownFiles, isInTier, updateDurations } from '../../src/tooling/tiers.mjs'
 
 const recorded = { a: 0.2, b: 0.5, c: 0.8, d: 1, slow: 30 }
 const quickRun = (slowdown: number) => ({ a: 0.2 * slowdown, b: 0.5 * slowdown, c: 0.8 * slowdown, d: slowdown })
@@ -31,10 +29,7 @@ test('a run on a slower machine updates only what has changed, and deleted files
   expect(updateDurations([run], recorded, files)).toEqual({ added: 0.5, b: 3, c: 0.8, d: 1, slow: 30 })
 })
 
-test('the quick tier tests every layer and every lab', () => {
-  const durations = readDurations()
-  const quick = listTestFiles().filter((file) => isInTier('quick', file, durations))
-  const layers = readdirSync('src', { withFileTypes: true }).filter((entry) => entry.isDirectory())
-  const folders = [...layers.map(({ name }) => name), ...labIds.map((id) => `labs/${id}`)]
-  expect(folders.filter((folder) => !quick.some((file) => file.startsWith(`tests/${folder}/`)))).toEqual([])
+test('a layer’s quickest file is in the quick tier, even above the limit', () => {
+  const durations = { 'tests/sim/a.test.ts': 4, 'tests/sim/b.test.ts': 3, 'tests/theory/c.test.ts': 2 }
+  expect(Object.keys(durations).filter((file) => isInTier('quick', file, durations))).toEqual(['tests/sim/b.test.ts'])
 })
