@@ -9,6 +9,7 @@ import {
   expectAccessible,
   openAt,
   playUntil,
+  stepUntil,
 } from './page.ts'
 
 test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
@@ -48,9 +49,7 @@ test('two runs share their traffic and chart scales, and run B can be kept', asy
   const chosen = await page.locator('[data-param="failuresToOpen"]').getByRole('slider').inputValue()
   await expect(second.getByText(/Failures to open/)).toBeVisible()
   await playUntil(page, 7000)
-  await button(page, 'Next transition').click()
-  const first = comparedRun(page, 'A')
-  await expect(first.locator('.caption')).toContainText(/the breaker opened|probing/)
+  await stepUntil(page, comparedRun(page, 'A').locator('.caption', { hasText: /the breaker opened|probing/ }))
   await expect(second.locator('.caption')).not.toContainText('opened')
   const scales = (run: string): Promise<readonly string[]> =>
     page
