@@ -58,6 +58,7 @@ describe('a run is printed', () => {
       position: simulation.position,
       digest: runDigest(toyLab, simulation),
       caption: expect.stringMatching(/^\w.*\.$/),
+      moments: expect.arrayContaining([{ at: 2000, text: 'The scenario triggered “burst of 9”.' }]),
       probes: { calls: world.calls, refused: world.refused / world.calls },
       parts: Object.fromEntries(toyLab.partRegistry.names.map((name, i) => [name, simulation.tally.counts[i]])),
       invariants: { fits: true, counts: true },
