@@ -147,9 +147,13 @@ function listSetbacks({ params: values, world }: FleetRunState): readonly Setbac
 const describeStrategy = ({ params: { pullEvery, resyncEvery, retryEvery, way } }: FleetRunState): string =>
   ({
     push: 'Push sends each change once, and never compares an agent’s workers with the desired count.',
-    ack: `The controller resends a command every ${formatDuration(retryEvery)} until it is acknowledged, but never checks the workers.`,
+    ack:
+      `The controller resends a command every ${formatDuration(retryEvery)} until it is acknowledged, ` +
+      'but never checks the workers.',
     pull: `Each agent polls every ${formatDuration(pullEvery)}, and corrects its workers when a response arrives.`,
-    watch: `An agent hears of changes only while its stream is open, and checks its workers at each event${resyncEvery > 0 ? ` and every ${formatDuration(resyncEvery)}` : ''}.`,
+    watch:
+      'An agent hears of changes only while its stream is open, and checks its workers at each event' +
+      (resyncEvery > 0 ? ` and every ${formatDuration(resyncEvery)}.` : '.'),
   })[way]
 
 const describeRecovery = (recorded: readonly Setback[], { world }: FleetRunState): string | undefined =>

@@ -77,7 +77,8 @@ const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, w
   const count = good + bad
   const summary =
     count > stock
-      ? `**${formatCount(count, 'tickets')}** have been sold ${soldBy[way]}, from a stock of ${formatNumber(stock)}, because replicas were stale.`
+      ? `**${formatCount(count, 'tickets')}** have been sold ${soldBy[way]}, ` +
+        `from a stock of ${formatNumber(stock)}, because replicas were stale.`
       : `**${formatNumber(count)} of ${formatCount(stock, 'tickets')}** ` +
         `${pluralize(count, 'has', 'have')} been sold ${soldBy[way]}.`
   if (way === 'majority' && refused > 0)

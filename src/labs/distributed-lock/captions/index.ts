@@ -125,9 +125,10 @@ export const explanations = [
       }
     if (pauseLeft === 0) return occurrence ? undefined : { rule: 'A lock stays available until a client asks for it.' }
     const { ttl } = actorOf(world, user).obstacles
+    const limit = ttl > 0 ? `${formatDuration(ttl)} TTL` : 'TTL'
     return {
       causes: [{ blames: sources.pause, text: `Client ${user} was paused while it held the lock.` }],
-      rule: `A paused client sends nothing, so its lock expires unless it resumes within its ${ttl ? `${formatDuration(ttl)} ` : ''}TTL.`,
+      rule: `A paused client sends nothing, so its lock expires unless it resumes within its ${limit}.`,
     }
   }),
   ...electionExplanations,

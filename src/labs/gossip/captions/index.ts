@@ -160,7 +160,8 @@ export const explanations = [
   explainCaption(spreading, ({ fanout, isPush, phase, source }, { present: { params: values, world } }) => ({
     causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
     rule: values.forwards
-      ? `Each ${isPush ? 'infective ' : ''}node contacts ${formatCount(fanout, 'peers')} at random every ${formatDuration(values.roundPeriod)}.`
+      ? `Each ${isPush ? 'infective ' : ''}node contacts ${formatCount(fanout, 'peers')} ` +
+        `at random every ${formatDuration(values.roundPeriod)}.`
       : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
   })),
   defineEvent([parts.begins], {

@@ -67,7 +67,8 @@ export const explanations = [
     account: ({ values: { node, term, votes } }, inquiry) =>
       explainEvent(
         inquiry,
-        `${nodeLetter(node)} reached its election timeout, and won term ${formatNumber(term)} with ${formatCount(votes, 'votes')}.`,
+        `${nodeLetter(node)} reached its election timeout, ` +
+          `and won term ${formatNumber(term)} with ${formatCount(votes, 'votes')}.`,
       ),
   }),
   defineEvent([leaders.vacant], {
@@ -87,7 +88,9 @@ export const explanations = [
       const text = `Without pre-vote, ${nodeLetter(sender)} raised its term at each election timeout.`
       return {
         causes: [unchecked && { blames: [{ setting: 'preVote', harmless: true }], text }],
-        rule: `${nodeLetter(node)} had to step down when a message from ${nodeLetter(sender)} carried the higher term ${formatNumber(term)}.`,
+        rule:
+          `${nodeLetter(node)} had to step down when a message from ${nodeLetter(sender)} ` +
+          `carried the higher term ${formatNumber(term)}.`,
       }
     },
   }),

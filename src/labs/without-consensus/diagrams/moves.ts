@@ -42,12 +42,13 @@ export function describeReplication(move: ShopMove): MoveDetails {
   const way = optimisticStrategy(values)
   const [earlier, now] = [before, world].map((each) => describeReplica(move, each, way))
   const other = `shop ${nodeLetter(peer - 1)}`
+  const isLost = findDropReason(world, shop - 1, peer - 1) === 'loss'
   const merged = `It merged the state of ${other}, and ${earlier === now ? 'still' : 'now'} shows ${now}.`
   const reasons: Readonly<Record<string, string>> = {
     accepts: `Its replica showed ${earlier}, so it accepted the request without asking anyone.`,
     rejects: `Its replica shows ${now}.`,
     oversells: `Its replica showed ${earlier}, but all ${formatNumber(values.stock)} had been sold.`,
-    lost: `Its gossip to ${other} ${findDropReason(world, shop - 1, peer - 1) === 'loss' ? 'was lost' : 'was blocked by the partition'}.`,
+    lost: `Its gossip to ${other} was ${isLost ? 'lost' : 'blocked by the partition'}.`,
     merges: merged,
     takes: merged,
     tells: `It sends its state to ${other}, a random peer.`,
