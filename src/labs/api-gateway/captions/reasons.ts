@@ -16,7 +16,7 @@ const conditions = {
 
 const floods = { noisy: 'one user sent', forged: 'forged tokens came in', accounts: 'many accounts sent' } as const
 
-/** Lists the floods among the recent requests, if they can reach a limit or queue that `isShared`, and then the users' own load. */
+/** Lists the recent floods, if they can reach a limit or queue that `isShared`, and then the users' own load. */
 export function listFloods({ params: values, world }: GatewayRunState, isShared: boolean): readonly GatewayReason[] {
   const senders = new Set([...Object.values(world.recent).flat(), ...world.open].map((request) => request?.sender))
   const seen = (['noisy', 'forged', 'accounts'] as const).filter((who) => isShared && senders.has(who))
@@ -46,7 +46,8 @@ function describeOverload({ params: values, world }: GatewayRunState): GatewayRe
   return {
     clause:
       admitted > capacity
-        ? `${formatQuantity(admitted, '/s')} passed the filters and the backends could serve only ${formatQuantity(capacity, '/s')}`
+        ? `${formatQuantity(admitted, '/s')} passed the filters ` +
+          `and the backends could serve only ${formatQuantity(capacity, '/s')}`
         : 'the load made them queue at the backends',
     blames: [
       { setting: 'arrivalRate', harmless: Math.min(values.arrivalRate, capacity / 2) },

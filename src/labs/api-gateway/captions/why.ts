@@ -81,8 +81,10 @@ export const explanations = [
       return {
         ...blame('Requests piled up', isCrowded ? listPoolReasons(inquiry) : listFloods(inquiry, true), inquiry),
         rule: isCrowded
-          ? `The gateway held its maximum of ${formatCount(inquiry.params.maxRequests, 'requests')}, and rejected further ones with 503.`
-          : `Signature checks of ${formatDuration(inquiry.params.verifyCost)} each had queued for too long, so the gateway rejected requests with 503.`,
+          ? `The gateway held its maximum of ${formatCount(inquiry.params.maxRequests, 'requests')}, ` +
+            'and rejected further ones with 503.'
+          : `Signature checks of ${formatDuration(inquiry.params.verifyCost)} each had queued for too long, ` +
+            'so the gateway rejected requests with 503.',
       }
     },
   }),

@@ -145,7 +145,9 @@ export const explanations = [
   defineEvent([codel.begins, codel.drops], {
     account: (_, inquiry) => ({
       ...blameBacklog(inquiry),
-      rule: `Items waited at least ${formatDuration(inquiry.params.target)} for a whole interval of ${formatDuration(inquiry.params.interval)}, so CoDel dropped the oldest.`,
+      rule:
+        `Items waited at least ${formatDuration(inquiry.params.target)} for a whole interval ` +
+        `of ${formatDuration(inquiry.params.interval)}, so CoDel dropped the oldest.`,
     }),
   }),
   defineEvent([flow.tooLate, flow.givesUp], { account: (_, inquiry) => explainLoss(inquiry) }),
@@ -156,7 +158,9 @@ export const explanations = [
         const tone = recent.answer[at] === ACCEPTED ? 'fine' : recent.answer[at] === BLOCKED ? 'caution' : 'failed'
         return { label: `P${recent.producer[at]! + 1}`, tone, event: recent.event[at]! } as const
       })
-      const title = `The last ${formatCount(items.length, 'items')}, labelled by producer and marked as accepted, blocked or lost.`
+      const title =
+        `The last ${formatCount(items.length, 'items')}, ` +
+        'labelled by producer and marked as accepted, blocked or lost.'
       return { title, items }
     },
   }),

@@ -121,7 +121,9 @@ export const explanations = [
   })),
   explainCaption(unanswered, (_, inquiry) => ({
     ...blame('Calls got no response', [DOWN], inquiry),
-    rule: `The breaker learns of such a failure only when the call times out, after ${formatDuration(inquiry.params.callTimeout)}.`,
+    rule:
+      'The breaker learns of such a failure only when the call times out, ' +
+      `after ${formatDuration(inquiry.params.callTimeout)}.`,
   })),
   explainCaption(tolerating, ({ among, bad, isSlow, lacking, tripCount }, inquiry) => {
     const rest =

@@ -2,7 +2,11 @@ import { OK, type Outcome, TIMEOUT } from '../../../kits/faults.ts'
 import { type BreakerWorld, RECENT_CALLS } from './world.ts'
 
 /** What a call met at the backend. The codes follow those of the injected faults, which are obstacles too. */
-export const [DOWN, SLOWED, QUEUED, LATE] = [8, 9, 10, 11] as const
+export const DOWN = 8
+export const SLOWED = 9
+export const QUEUED = 10
+/** It met nothing, but its work took longer than the timeout. */
+export const LATE = 11
 
 /** Returns why a call ends with this outcome, or OK if nothing stood in its way. */
 export function findObstacle({ requests: { calls } }: BreakerWorld, row: number, outcome: Outcome): number {

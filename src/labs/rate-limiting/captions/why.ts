@@ -114,7 +114,9 @@ export const explanations = [
   })),
   explainCaption(overloaded, ({ peak }, { present }) => ({
     causes: blameLoad(present),
-    rule: `The backend can handle ${formatCount(present.params.backendLimit, 'calls')} in one window, and it received ${formatNumber(peak)}.`,
+    rule:
+      `The backend can handle ${formatCount(present.params.backendLimit, 'calls')} in one window, ` +
+      `and it received ${formatNumber(peak)}.`,
   })),
   explainCaption(violation, ({ cause, limiter, nominal }, { present }) => ({
     ...blameReasons<typeof params>(
@@ -125,17 +127,23 @@ export const explanations = [
       })),
       present.params,
     ),
-    rule: `${capitalize(nameInSentence(limiter))} allowed each call that its own count put within the limit of ${formatNumber(nominal)}.`,
+    rule:
+      `${capitalize(nameInSentence(limiter))} allowed each call ` +
+      `that its own count put within the limit of ${formatNumber(nominal)}.`,
   })),
   explainCaption(queueing, (_, { present }) => ({
     causes: blameLoad(present),
-    rule: `The queue releases only ${formatQuantity(present.params.refill, '/s')}, so each new call waits behind the earlier ones.`,
+    rule:
+      `The queue releases only ${formatQuantity(present.params.refill, '/s')}, ` +
+      'so each new call waits behind the earlier ones.',
   })),
   explainCaption(usedUp, (_, { present: { params: settings } }) => ({
     rule: `Earlier calls still count against the limit of ${describeLimit(settings, settings.focus)}.`,
   })),
   explainCaption(tooLarge, ({ cost, largest }) => ({
-    rule: `The limiter never has room for more than ${formatNumber(largest)}, so waiting cannot make a cost of ${formatNumber(cost)} fit.`,
+    rule:
+      `The limiter never has room for more than ${formatNumber(largest)}, ` +
+      `so waiting cannot make a cost of ${formatNumber(cost)} fit.`,
   })),
   explainCaption(badTtl, () => ({
     rule: 'The naive code sets a TTL of the window plus 1 s, and the server accepts only whole seconds.',

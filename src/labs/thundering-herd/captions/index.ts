@@ -59,7 +59,8 @@ export const crashed = defineCaption(
   'crashed',
   'failed',
   ({ hasDied, lockLeft, waiting }: Numbers<'lockLeft' | 'waiting'> & { readonly hasDied: boolean }) =>
-    `The ${hasDied ? 'refresher **crashed**' : 'refresh **failed**'}, but its lock is held for another ${formatRoundedDuration(lockLeft)}; ` +
+    `The ${hasDied ? 'refresher **crashed**' : 'refresh **failed**'}, ` +
+    `but its lock is held for another ${formatRoundedDuration(lockLeft)}; ` +
     `${describeWaiting(waiting)}.`,
 )
 

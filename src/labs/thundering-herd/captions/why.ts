@@ -39,7 +39,9 @@ function blame(effect: string, run: HerdRunState, { present }: HerdInquiry) {
       blames: [{ act: 'stampede' }, { act: 'crowd' }],
     },
     {
-      clause: `reads arrived at ${formatQuantity(rules.arrivalRate, '/s')} during a query of ${formatDuration(queryTime(run.world))}`,
+      clause:
+        `reads arrived at ${formatQuantity(rules.arrivalRate, '/s')} ` +
+        `during a query of ${formatDuration(queryTime(run.world))}`,
       blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
     },
   ]
@@ -113,7 +115,9 @@ export const explanations = [
   defineEvent([read.storesOutdated], {
     account: ({ values }) => ({
       causes: [{ blames: [{ act: 'write' }], text: 'A write changed the data while a query was running.' }],
-      rule: `No lease stopped that query from storing version ${values.stored}, although the database had version ${values.current}.`,
+      rule:
+        `No lease stopped that query from storing version ${values.stored}, ` +
+        `although the database had version ${values.current}.`,
     }),
   }),
   defineEvent([read.queries], {

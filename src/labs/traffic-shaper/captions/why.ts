@@ -95,10 +95,14 @@ const explainSharing = (effect: string, present: ShaperRunState, victim?: number
 
 export const explanations = [
   explainCaption(bursting, ({ shapedRate }) => ({
-    rule: `Packets spend the bucket’s saved tokens at link speed, and then get only its refill rate of ${formatQuantity(shapedRate, 'Mbit/s')}.`,
+    rule:
+      'Packets spend the bucket’s saved tokens at link speed, ' +
+      `and then get only its refill rate of ${formatQuantity(shapedRate, 'Mbit/s')}.`,
   })),
   explainCaption(windowLimited, (_, { present }) => ({
-    rule: `A sender may have only one socket buffer unacknowledged, and an acknowledgement takes ${formatDuration(present.params.roundTrip)}.`,
+    rule:
+      'A sender may have only one socket buffer unacknowledged, ' +
+      `and an acknowledgement takes ${formatDuration(present.params.roundTrip)}.`,
   })),
   explainCaption(rateLimited, () => ({
     rule: 'A policer drops a packet that finds no tokens in its type’s bucket, and a shaper queues it.',
