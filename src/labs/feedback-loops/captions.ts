@@ -123,19 +123,25 @@ function listCauses({ now, world }: FeedbackRunState): Account<typeof params>['c
     capacity < NOMINAL_CAPACITY
       ? {
           blames: [{ setting: 'waiting', harmless: 'fixed' }],
-          text: `Capacity feedback cut the capacity from ${NOMINAL_CAPACITY} to ${Math.round(capacity)} per second as the queue grew.`,
+          text:
+            `Capacity feedback cut the capacity from ${NOMINAL_CAPACITY} ` +
+            `to ${Math.round(capacity)} per second as the queue grew.`,
         }
       : undefined,
     attempts - retries > NOMINAL_CAPACITY
       ? {
           blames: [{ setting: 'arrivalRate', harmless: NOMINAL_CAPACITY / 5 }, { act: 'surge' }],
-          text: `New requests alone came at ${formatQuantity(attempts - retries, '/s')}, above the normal capacity of ${formatQuantity(NOMINAL_CAPACITY, '/s')}.`,
+          text:
+            `New requests alone came at ${formatQuantity(attempts - retries, '/s')}, ` +
+            `above the normal capacity of ${formatQuantity(NOMINAL_CAPACITY, '/s')}.`,
         }
       : undefined,
     retries > 0 && attempts > capacity
       ? {
           blames: [{ setting: 'tries', harmless: 0 }],
-          text: `Retries refilled the queue: they were ${formatNumber(retries)} of the last second’s ${formatCount(attempts, 'attempts')}.`,
+          text:
+            `Retries refilled the queue: they were ${formatNumber(retries)} ` +
+            `of the last second’s ${formatCount(attempts, 'attempts')}.`,
         }
       : undefined,
     isRecentFailure(now - world.erredAt)

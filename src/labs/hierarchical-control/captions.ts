@@ -212,7 +212,9 @@ export const explanations = [
           },
         ]
       : [],
-    rule: `Together the cells admitted more than the ${perSecond(present.params.budget)} requests per second that the database can take.`,
+    rule:
+      `Together the cells admitted more than the ${perSecond(present.params.budget)} ` +
+      'requests per second that the database can take.',
   })),
   explainCaption(losingReports, (_, { present }) => explainLostReports(present)),
   explainCaption(expiredLeases, (_, { present }) => explainLostReports(present)),
@@ -259,7 +261,9 @@ export const explanations = [
   }),
   defineEvent([budget.moves, budget.again], {
     account: ({ values: { cell } }, { params: values }) => ({
-      rule: `The hotspot moved to cell ${cell}, whose quota could grow only with its reports, every ${formatDuration(values.reportEvery)}.`,
+      rule:
+        `The hotspot moved to cell ${cell}, whose quota could grow only with its reports, ` +
+        `every ${formatDuration(values.reportEvery)}.`,
     }),
   }),
 ]

@@ -123,7 +123,9 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
     hasRepeated(run)
       ? {
           blames: [{ setting: 'delay', harmless: 0 }],
-          text: `Metrics were ${formatDuration(repeat.age)} old, so the controller corrected the same error again before it saw the result.`,
+          text:
+            `Metrics were ${formatDuration(repeat.age)} old, ` +
+            'so the controller corrected the same error again before it saw the result.',
         }
       : undefined,
     blameController(run),
@@ -146,7 +148,10 @@ function describeEvaluation({ world: { acted } }: LoopRunState): string {
   const size = (count: number): string => formatCount(Math.round(Math.abs(count) * 10) / 10, 'instances')
   const seen = `The controller last saw ${size(error)} ${error < 0 ? 'too many' : 'missing'}`
   if (Math.abs(order) < 0.05) return `${seen}, and ${waited ? 'waited for its cooldown' : 'changed nothing'}.`
-  return `${seen}, and ${order > 0 ? 'added' : 'removed'} ${size(order)}${rule === 'share' ? ` at a gain of ${formatPercent(gain)}` : ''}.`
+  return (
+    `${seen}, and ${order > 0 ? 'added' : 'removed'} ` +
+    `${size(order)}${rule === 'share' ? ` at a gain of ${formatPercent(gain)}` : ''}.`
+  )
 }
 
 const describeCount = ({ now, params: values, world }: LoopRunState): string =>

@@ -123,11 +123,15 @@ function describeRule(
   if (applied !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
     return cooldownLeft === undefined
       ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
-      : `After an action, the autoscaler waits for a cooldown of ${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
+      : 'After an action, the autoscaler waits for a cooldown of ' +
+          `${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
   if (applied !== 'hpa' && outcome === 'bounded')
     return 'The count stays within its limits, whatever the policy recommends.'
   if (applied !== 'thresholds') return POLICY_RULES[applied]
-  return `The last evaluation had CPU thresholds of ${formatPercent(upper)} for scaling up and ${formatPercent(lower)} for scaling down.`
+  return (
+    `The last evaluation had CPU thresholds of ${formatPercent(upper)} ` +
+    `for scaling up and ${formatPercent(lower)} for scaling down.`
+  )
 }
 
 function listEvaluations(_: unknown, { world }: ScalingRunState): DecisionEvidence | undefined {

@@ -58,7 +58,9 @@ function blameLoad({ params: values }: ChainRunState): ChainCause | undefined {
   if (values.arrivalRate <= capacity) return undefined
   return {
     blames: [{ setting: 'arrivalRate', harmless: capacity / 2 }],
-    text: `Users sent ${formatCount(values.arrivalRate, 'requests')} per second, but C could finish only ${formatNumber(capacity)}.`,
+    text:
+      `Users sent ${formatCount(values.arrivalRate, 'requests')} per second, ` +
+      `but C could finish only ${formatNumber(capacity)}.`,
   }
 }
 
@@ -124,7 +126,9 @@ export const explanations = [
     if (harms.some((part) => part === occurrence?.part)) return { causes }
     return {
       causes,
-      rule: `C can finish ${formatCount(capacity, 'calls')} per second, and its queue ${line > 0 ? `holds ${formatNumber(line)}` : 'is empty'}.`,
+      rule:
+        `C can finish ${formatCount(capacity, 'calls')} per second, ` +
+        `and its queue ${line > 0 ? `holds ${formatNumber(line)}` : 'is empty'}.`,
     }
   }),
   defineEvent(harms, { account: (_, inquiry) => ({ causes: listCauses(inquiry) }) }),

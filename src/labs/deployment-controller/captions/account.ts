@@ -45,11 +45,15 @@ function blameRequestFailures({ world }: ReleaseState, ...versions: readonly Ver
     const isOwn = version === 1 && world.inheritedErrors === undefined
     const errors: ReleaseCause = {
       blames: isOwn ? [{ setting: 'oldErrors', harmless: 0 }] : RELEASE_ERRORS,
-      text: `${version === 1 && !isOwn ? 'A promoted release' : `Version ${version}`} had an error rate of ${formatQuantity(errorRate, 'share')}.`,
+      text:
+        `${version === 1 && !isOwn ? 'A promoted release' : `Version ${version}`} ` +
+        `had an error rate of ${formatQuantity(errorRate, 'share')}.`,
     }
     const rejections: ReleaseCause = {
       blames: [{ setting: 'capacity', harmless: 500 }],
-      text: `Version ${version} got ${formatNumber(demand)} requests per second, but its ready pods could serve only ${formatNumber(capacity)}.`,
+      text:
+        `Version ${version} got ${formatNumber(demand)} requests per second, ` +
+        `but its ready pods could serve only ${formatNumber(capacity)}.`,
     }
     return [
       { at: erredAt, size: errorRate, cause: errors },
@@ -121,7 +125,9 @@ export const explanations = [
     const demand = meanRate(set, now, now + TICK_INTERVAL) * getTrafficShare(world, version)
     const capacity = countEndpoints(world, version) * set.capacity
     const isRecreating = capacity === 0 && set.strategy === 'recreate' && isReleasing(world.rollout)
-    const rule = `Version ${version} gets ${formatNumber(demand)} requests per second, but its ready pods can serve only ${formatNumber(capacity)}.`
+    const rule =
+      `Version ${version} gets ${formatNumber(demand)} requests per second, ` +
+      `but its ready pods can serve only ${formatNumber(capacity)}.`
     return { causes: blamePods(present), rule: isRecreating ? RECREATE_RULE : rule }
   }),
   explainCaption(captions.inherited, (_, { present }) => ({

@@ -132,7 +132,8 @@ export const explanations = [
   explainCaption(panic, ({ panicThreshold }, { present }) =>
     explainShortage(
       present,
-      `Below the panic threshold of ${formatQuantity(panicThreshold, 'share')}, the load balancer ignores health and uses every replica.`,
+      `Below the panic threshold of ${formatQuantity(panicThreshold, 'share')}, ` +
+        'the load balancer ignores health and uses every replica.',
     ),
   ),
   explainCaption(churn, (_, { present }) =>
@@ -146,7 +147,9 @@ export const explanations = [
       present.world.replicas.map(({ requestFailure }) => requestFailure),
       'requests failed',
     ),
-    rule: `Outlier detection may eject ${formatQuantity(outlierShare, 'share')} of a service’s replicas, which rounds down to none.`,
+    rule:
+      `Outlier detection may eject ${formatQuantity(outlierShare, 'share')} ` +
+      'of a service’s replicas, which rounds down to none.',
   })),
   explainCaption(failures, (_, { present }) => {
     const { failedAt, failedHost, replicas } = present.world
@@ -174,7 +177,9 @@ export const explanations = [
   explainCaption(overloaded, (_, { caption, present }) =>
     caption?.event?.isStandIn
       ? {
-          rule: `A pod has ${formatCount(present.params.capacity, 'threads')}, and fails the requests and probes that find none free.`,
+          rule:
+            `A pod has ${formatCount(present.params.capacity, 'threads')}, ` +
+            'and fails the requests and probes that find none free.',
         }
       : undefined,
   ),
