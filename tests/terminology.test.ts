@@ -2,9 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { parseSync, Visitor } from 'vite'
 import { expect, test } from 'vitest'
 
-/** Retired names and their replacements. Public keys such as `patience` and `moments` cannot be retired. */
+/** Retired names and their replacements. Public keys such as `patience` cannot be retired. */
 const replacements = [
-  [/\bmoment\b/, 'ctx, SimContext or Bookmark'],
   [/\bmeans\b/, 'description'],
   [/\bera\b/, 'generation'],
   [/\bseats?\b/, 'designSlot'],

@@ -83,5 +83,6 @@ function describeChanges(param: Param, values: readonly ParamValue[]): string {
   const isOrdered = param.kind === 'number' && !param.valueNames && from !== to
   const verb = isOrdered ? (to > from ? 'raised' : 'lowered') : 'set'
   const start = isOrdered ? ` from ${show(from)}` : ''
-  return `${verb} “${qualifiedLabel(param)}”${start} to ${show(to)}${later === undefined ? '' : `, then set it to ${show(later)}`}`
+  const then = later === undefined ? '' : `, then set it to ${show(later)}`
+  return `${verb} “${qualifiedLabel(param)}”${start} to ${show(to)}${then}`
 }

@@ -124,9 +124,11 @@ class Replays {
         ? Math.max(between(recent, last), between(recent, asked))
         : 1
     }
-    const [captions, parts] = [shareOf('captions'), shareOf('parts')]
+    const captions = shareOf('captions')
+    const parts = shareOf('parts')
     const share = Math.min(...[captions, parts, 1].filter(Number.isFinite))
-    if (captions <= MAX_REMAINING.recent || parts <= MAX_REMAINING_PARTS) return { kind: 'gone', share, isConditionGone: captions <= MAX_REMAINING.recent }
+    if (captions <= MAX_REMAINING.recent || parts <= MAX_REMAINING_PARTS)
+      return { kind: 'gone', share, isConditionGone: captions <= MAX_REMAINING.recent }
     const tone = lab.partRegistry.texts[part ?? -1]?.tone
     const isHarm = caption?.kind === undefined ? tone !== undefined && tone !== 'fine' : !isCalm(caption)
     return isHarm && parts <= MAX_REMAINING.recent ? { kind: 'weaker', share } : REMAINS

@@ -57,7 +57,10 @@ export type Command =
     }
   /** Moves to a position. Used for playback, stepping and scrubbing. With `jump`, breakpoints are ignored. */
   | { readonly kind: 'go'; readonly to: Position; readonly budget: Millis; readonly jump?: boolean }
-  /** Moves to the next transition of the visible diagram or moment of the run or, with `back`, the previous one. Stays if there is none. */
+  /**
+   * Moves to the next transition of the visible diagram or moment of the run or, with `back`, the previous one. Stays
+   * if there is none.
+   */
   | {
       readonly kind: 'transition'
       readonly budget: Millis
@@ -78,7 +81,10 @@ export type Command =
   | { readonly kind: 'positions'; readonly text: string }
   /** Restores the branch that was abandoned by acting in the past. */
   | { readonly kind: 'restore' }
-  /** Explains a part at `event` or at its latest occurrence. Without one, it explains the frame's moment or step, or else its caption. */
+  /**
+   * Explains a part at `event` or at its latest occurrence. Without one, it explains the frame's moment or step, or
+   * else its caption.
+   */
   | {
       readonly kind: 'why'
       readonly part?: string

@@ -89,7 +89,8 @@ export class Session {
   handle(request: Request): Frame {
     this.#until = this.#clock() + (('budget' in request ? request.budget : undefined) ?? SLICE)
     const done = this.#execute(request)
-    const [step, moment] = [this.#currentStep, this.#currentMoment]
+    const step = this.#currentStep
+    const moment = this.#currentMoment
     const frame = buildFrame(
       this.#current,
       this.#acts,

@@ -65,7 +65,8 @@ test('a review starts with the three numbers of the application behind a proxy, 
 
 Rate × time gives the busy workers: 0.2 of 1.
 
-- How many requests can app handle at once, how long does one take and what is the peak rate? Gunicorn’s default is 1. Look in gunicorn.conf.py. (\`app.workers\`, \`app.serviceTime\`, \`traffic.rate\`)`)
+- How many requests can app handle at once, how long does one take and what is the peak rate? \
+Gunicorn’s default is 1. Look in gunicorn.conf.py. (\`app.workers\`, \`app.serviceTime\`, \`traffic.rate\`)`)
 })
 
 test('a shorter timeout that saves almost nothing is not offered, and the slowest request is asked for', async () => {

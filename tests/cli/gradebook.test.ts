@@ -313,7 +313,8 @@ describe('Blackboard', () => {
 
 describe('Moodle', () => {
   const WORKSHEET =
-    'Identifier,Full name,Email address\nParticipant 101,Al One,a@example.org\nParticipant 102,Al One,b@example.org\nParticipant 103,Bo Two,c@example.org'
+    'Identifier,Full name,Email address\nParticipant 101,Al One,a@example.org\n' +
+    'Participant 102,Al One,b@example.org\nParticipant 103,Bo Two,c@example.org'
   const files = {
     'all/Al One_101_assignsubmission_file/a.txt': RIGHT,
     'all/Al One_102_assignsubmission_file/a.txt': WRONG,
@@ -401,7 +402,9 @@ test.each([
 })
 
 test('joining by name is not advised if it would also join namesakes with different addresses', async () => {
-  const form = `Name,Email,Group,Link\nAda,a@example.org,A,${RIGHT}\nAda,b@example.org,A,${WRONG}\nBea,,A,${RIGHT}\nBea,,B,${WRONG}`
+  const form =
+    `Name,Email,Group,Link\nAda,a@example.org,A,${RIGHT}\nAda,b@example.org,A,${WRONG}\n` +
+    `Bea,,A,${RIGHT}\nBea,,B,${WRONG}`
   const { stderr } = await grade({ 'form.csv': form })
   expect(stderr).toMatch(/“Bea” may be the learner of form.csv:5.*same email address/)
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ParamValues } from '../../src/contract/param.ts'
-import { loadLab } from '../../src/labs/catalog.ts'
 import { readCaption } from '../../src/explain/caption.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
 import { openPlay, playUntil, press } from '../contract/play-session.ts'
 
 const paths: readonly (readonly [lab: string, set: ParamValues, objects: string, part: string, outcome: string])[] = [

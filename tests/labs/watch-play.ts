@@ -2,8 +2,8 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
-import { presetScenario } from '../../src/scenario/scenario.ts'
 import { readCaption } from '../../src/explain/caption.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
 import { startRun } from '../contract/running.ts'
 
 /** Starts Play with other settings. Returns a function that advances to a virtual second and reads what a user sees. */

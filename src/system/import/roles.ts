@@ -123,9 +123,8 @@ export const holdsData = (role: WorkloadRole): boolean => role === 'store' || ro
 
 /** Whether a setting holds the address to which telemetry is sent, or at which a service registers. */
 export const isSupportSetting = (key: string): boolean =>
-  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_|DATADOG|NEW_?RELIC|INSTANA|XRAY|PROMETHEUS_EXPORTER|(?:^|_)APM_/i.test(
-    key,
-  )
+  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_|DATADOG/i.test(key) ||
+  /NEW_?RELIC|INSTANA|XRAY|PROMETHEUS_EXPORTER|(?:^|_)APM_/i.test(key)
 
 /** Whether a setting holds the address of a monitoring agent, which identifies one whatever its name. */
 export const isAgentSetting = (key: string): boolean =>

@@ -66,7 +66,10 @@ const tables = course
   .map(toExercise)
 const diagrams = ['1.1', '2.2', '3.2', '4.1'].map((key) => toExercise(requireTask(course, undefined, key)))
 
-/** Draws one to three tasks, in the order of a sheet's columns. `diagramShare` is the share of the classes that also get one or two diagrams. */
+/**
+ * Draws one to three tasks, in the order of a sheet's columns. `diagramShare` is the share of the classes that also
+ * get one or two diagrams.
+ */
 export function drawTasks(dice: Dice, diagramShare: number): readonly Exercise[] {
   if (!dice.chance(diagramShare)) return tables.slice(0, 1 + dice.below(3))
   const drawn = [dice.pick(diagrams), dice.pick(diagrams), ...tables.slice(0, dice.below(2))]
@@ -115,7 +118,8 @@ const toAscii = (text: string): string =>
     .replace(/[^a-z]/g, '') || 'x'
 
 function drawLogin(dice: Dice, given: string, family: string, number: number): string {
-  const [first, last] = [toAscii(given), toAscii(family)]
+  const first = toAscii(given)
+  const last = toAscii(family)
   return dice.pick([
     `${first}_${last}`,
     `${first}_${last}`,

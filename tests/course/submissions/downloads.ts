@@ -49,14 +49,16 @@ const canvas: Exporter = {
         return [
           [
             `${prefix}_link.html`,
-            `<html><head><meta http-equiv="Refresh" content="0; url=${escapeHtml(attempt.typed)}" /></head><body>${heading}</body></html>`,
+            `<html><head><meta http-equiv="Refresh" content="0; url=${escapeHtml(attempt.typed)}" /></head>` +
+              `<body>${heading}</body></html>`,
           ],
         ]
       if (attempt.typed !== '')
         return [
           [
             `${prefix}_text.html`,
-            `<!DOCTYPE html>\n<html>\n<body>\n${heading}\n<div style="width: 600px">\n${toHtml(attempt.typed)}\n</div>\n</body>\n</html>`,
+            `<!DOCTYPE html>\n<html>\n<body>\n${heading}\n` +
+              `<div style="width: 600px">\n${toHtml(attempt.typed)}\n</div>\n</body>\n</html>`,
           ],
         ]
       // A file that is uploaded again gets a suffix.
@@ -181,7 +183,9 @@ const brightspace: Exporter = {
     ])
     const files = members.flatMap((member) =>
       member.attempts.flatMap(({ files, typed, isLate }, index) => {
-        const prefix = `${member.number}-88 - ${fullName(member)}${gap}- Oct ${isLate ? 19 : 5}, 2026 ${9 + index}12 AM${separator}`
+        const prefix =
+          `${member.number}-88 - ${fullName(member)}${gap}- ` +
+          `Oct ${isLate ? 19 : 5}, 2026 ${9 + index}12 AM${separator}`
         if (typed !== '') return [[`${prefix}submission.html`, `<html><body>${toHtml(typed)}</body></html>`]]
         return files.map(({ name, text }) => [`${prefix}${name}`, text])
       }),

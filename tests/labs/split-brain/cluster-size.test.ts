@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { majority } from '../../../src/engines/raft/node.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { splitBrain } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { runnerOf } from '../runner.ts'
 import { withTools } from '../with-tools.ts'
 

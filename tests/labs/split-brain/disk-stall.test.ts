@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { raftProfiles } from '../../../src/engines/raft/profiles.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
 import { model } from '../../../src/labs/split-brain/model/index.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
 import { readClusterView } from '../../../src/labs/split-brain/view/data.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { runnerOf } from '../runner.ts'
 
 const { play, taken } = runnerOf(lab, model)

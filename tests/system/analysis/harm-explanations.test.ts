@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { GraphData } from '../../../src/system/view-data.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
+import type { GraphData } from '../../../src/system/view-data.ts'
 import { duplicatedJobs, killedJobs, longJobs, scaledInJobs, smallSourceDown, stalledRollout } from '../harm-cases.ts'
 import { type Run, start } from '../run.ts'
 import { caption, why } from './explained.ts'

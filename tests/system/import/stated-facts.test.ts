@@ -451,7 +451,8 @@ kind: Deployment
 metadata: { name: shop }
 spec: { template: { metadata: { labels: { app: shop } }, spec: { ${pod.replace('MAIN', main)} } } }
 ---
-{ apiVersion: v1, kind: Service, metadata: { name: shop }, spec: { selector: { app: shop }, ports: [{ port: 80, targetPort: app }] } }`),
+{ apiVersion: v1, kind: Service, metadata: { name: shop },
+  spec: { selector: { app: shop }, ports: [{ port: 80, targetPort: app }] } }`),
     )
     expect([service('shop').livenessProbe!.separatePort, report.includes('no Service exposes')]).toEqual([
       isSeparate,
@@ -467,7 +468,9 @@ test.each([
   ['SEARCH_TLS_ENABLED: false, SEARCH_URL: "http://other"', ['app>other']],
 ])('a feature that is turned off makes no call: %s', async (variables, calls) => {
   const compose = `services:\n  app: { build: ., environment: { ${variables} } }\n  other: { build: . }`
-  const settings = `{ apiVersion: v1, kind: ConfigMap, metadata: { name: own }, data: { ${variables.replace(/: (true|false)/, ': "$1"')} } }`
+  const settings =
+    `{ apiVersion: v1, kind: ConfigMap, metadata: { name: own }, ` +
+    `data: { ${variables.replace(/: (true|false)/, ': "$1"')} } }`
   const manifests = `${workload('app', 'envFrom: [{ configMapRef: { name: own } }]')}${workload('other')}---\n${settings}`
   for (const text of [compose, manifests]) expect((await imported(importTopology(text))).calls).toEqual(calls)
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { listWarnings } from '../../../src/system/format/warnings/index.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
 import { estimate, start } from '../run.ts'
 
 const system = (clients: string, service: string, faults = ''): string =>

@@ -83,8 +83,14 @@ export const extremeBugs: Readonly<Record<string, Readonly<Record<string, Bug>>>
     ],
   },
   autoscaling: {
-    'a step to the minimum starts no cooldown': ['settings', ['next !== current', 'next !== current && next > c.minInstances']],
-    'a step to the maximum starts no cooldown': ['settings', ['next !== current', 'next !== current && next < c.maxInstances']],
+    'a step to the minimum starts no cooldown': [
+      'settings',
+      ['next !== current', 'next !== current && next > c.minInstances'],
+    ],
+    'a step to the maximum starts no cooldown': [
+      'settings',
+      ['next !== current', 'next !== current && next < c.maxInstances'],
+    ],
     'it rounds the reading': [
       'settings',
       ['const { c } = this', 'const { c } = this\ncpu = Math.round(100 * cpu) / 100'],
@@ -114,7 +120,8 @@ export const extremeBugs: Readonly<Record<string, Readonly<Record<string, Bug>>>
       'traffic',
       [
         'this.until = this.config.ttl + now',
-        'if ((this.beats = this.for === owner ? this.beats + 1 : 1) > 100) return false\nthis.for = owner\nthis.until = this.config.ttl + now',
+        'if ((this.beats = this.for === owner ? this.beats + 1 : 1) > 100) return false\n' +
+          'this.for = owner\nthis.until = this.config.ttl + now',
       ],
     ],
     'a lease ends 5 ms early': ['traffic', ['if (now <= this.until) return', 'if (now <= this.until - 5) return']],

@@ -94,7 +94,9 @@ test.each([
   ['Limit not exceeded?', 'Return an error', 'solved'],
   ['Tokens available?', 'Write to the log', 'failed'],
 ])('a bucket that asks “%s” and otherwise runs “%s” is %s', async (question, otherwise, expected) => {
-  const design = `flowchart TD\nA[Request] --> B[Refill tokens] --> C{${question}}\nC -->|Yes| D[Take a token]\nC -->|No| E[${otherwise}]`
+  const design =
+    `flowchart TD\nA[Request] --> B[Refill tokens] --> C{${question}}\n` +
+    `C -->|Yes| D[Take a token]\nC -->|No| E[${otherwise}]`
   const { verdict, reason } = await check('2.2', design)
   expect(verdict, reason).toBe(expected)
 })

@@ -88,7 +88,8 @@ const minSuccesses =
     const rejected = calls.filter(({ method, result }) => method === 'shouldStart' && !result).length
     const evidence =
       stats.wasted > stats.worked / 10
-        ? `C spent ${formatQuantity(stats.wasted / stats.worked, 'share')} of its work on calls that had too little time left to finish.`
+        ? `C spent ${formatQuantity(stats.wasted / stats.worked, 'share')} of its work ` +
+          `on calls that had too little time left to finish.`
         : `C wasted little work, and shouldStart() rejected ${formatCount(rejected, 'calls')}.`
     return `Only ${formatCount(requests.served.succeeded, 'requests')} succeeded, and ${limit} must. ${evidence}`
   }

@@ -66,7 +66,8 @@ const repeatedLosses = drawChecks(1, (between) => {
 })
 
 const resizing = drawChecks(1, (between) => {
-  const [few, many] = [between(3, 5), between(11, 13)]
+  const few = between(3, 5)
+  const many = between(11, 13)
   const acts = [{ at: 5000, set: { replicas: few } }, kill(40_000, few, 1), { at: 75_000, set: { replicas: many } }]
   const situation = `replicas falls from 10 to ${few} at 5 s. All pods are lost at 40 s, and replicas rises to ${many} at 75 s.`
   return run(situation, 107_000, { acts }, () => [])
@@ -213,7 +214,8 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   {
     key: 'rollback',
     title:
-      'Abort within 40 s once the canary’s current error rate exceeds errorLimit, and complete no release that has done so for 20 s',
+      'Abort within 40 s once the canary’s current error rate exceeds errorLimit, ' +
+      'and complete no release that has done so for 20 s',
     checks: [
       badRelease('The new version fails 15% of its requests.', { newErrors: 0.15 }, 40_000),
       badRelease(

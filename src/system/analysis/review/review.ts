@@ -42,7 +42,10 @@ export interface ReviewOpening {
 
 /** An unfinished review. */
 export interface ProvisionalReview extends ReviewOpening {
-  /** Absent until the weak points are known. `pending` ones have no fix yet, and its test may still move them to the checklist. */
+  /**
+   * Absent until the weak points are known. `pending` ones have no fix yet, and its test may still move them to the
+   * checklist.
+   */
   readonly found?: Pick<Review, 'risks' | 'repair' | 'search'> & { readonly pending: readonly FoundWeakness[] }
 }
 

@@ -41,7 +41,8 @@ async function listSurvivors(
   const results = (await runAll(sweep)).toSorted((a, b) => a.run - b.run)
   return findings.filter((finding, index) => {
     const scenario = faulty[index]!
-    const [result, baseline] = [results[seeds.length + index]!, results[seeds.indexOf(scenario.seed)]!]
+    const result = results[seeds.length + index]!
+    const baseline = results[seeds.indexOf(scenario.seed)]!
     const { point, usual } = assessRun({ ...search, sweep }, finding, scenario, result, baseline)
     const hasSameCause = !finding.diagnosis || !point.diagnosis || finding.diagnosis.part === point.diagnosis.part
     const spreads =

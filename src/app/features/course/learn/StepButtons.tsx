@@ -30,7 +30,10 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
   focusStepTitle()
 }
 
-/** Returns the action that follows the lesson: the evening's next item, the first open task or challenge, or the builder's own tools. */
+/**
+ * Returns the action that follows the lesson: the evening's next item, the first open task or challenge, or the
+ * builder's own tools.
+ */
 function getFollowUp(lab: AnyLab, stop: number | undefined): { label: string; run: () => void } {
   if (isSystem(lab)) return { label: 'Open in the builder', run: continueInPlay }
   const progress = useProgress.getState()
