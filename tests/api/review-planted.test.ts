@@ -75,3 +75,14 @@ services: { edge: { workers: 6, calls: { app: { timeout: 30m } } }, app: { servi
   expect(section(text, 'Risks')).toMatch(/times out only after 30 min[^#]*\*\*No fix found\./)
   expect(section(text, 'Questions')).toContain('How long does the slowest legitimate request from edge to app take?')
 })
+
+test('a review says that the rate of a service behind a cache is that with an empty cache', async () => {
+  const system = `traffic: { to: web, rate: 10 }
+services:
+  web: { calls: { catalog: { cache: { ttl: 1m, keys: 5 } } } }
+  catalog: { workers: 2 }`
+  const stop = new AbortController()
+  const onProvisional = (markdown: string): void => stop.abort(markdown)
+  await expect(reviewSystem({ system }, { jobs: 1, signal: stop.signal, onProvisional })).rejects.toBeDefined()
+  expect(section(stop.signal.reason as string, 'Capacity')).toContain('Peak rate with an empty cache: 10/s')
+})

@@ -8,6 +8,7 @@ import { edgesTo, hasWorkerLimit, isCall, tidy } from '../../mechanisms/remedy.t
 import { operationLatency } from '../../model/expected.ts'
 import type { Plan, ServicePlan } from '../../model/plan.ts'
 import { ratesOf } from '../../model/run-length.ts'
+import { listUpstreamEdges } from '../../model/symptoms.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { ask, describePerReplica, MAX_NAMED, MAX_WORKERS, select, type Unknowns } from './asking.ts'
 import { countStatedWorkers, findGuess, listSources } from './limits.ts'
@@ -119,13 +120,15 @@ export function describeCapacity(unknowns: Unknowns): Capacity | undefined {
   const count = hasWorkerLimit(service) ? `${formatNumber(workers)}${replicas}` : 'unlimited'
   const calls = edges.length > 0 ? ', including its calls' : ''
   const share = hasWorkerLimit(service) ? ` of ${formatNumber(countWorkers(service))}` : ''
+  // The expected rates leave out cache hits.
+  const uncached = listUpstreamEdges(plan, service.index).some(({ cache }) => cache) ? ' with an empty cache' : ''
   return {
     figures: [
       `Workers of ${plainTitle(service)}: ${count}${mark(findGuess(guesses, `${name}.workers`))}`,
       `Request time${calls}: ${formatDuration(round((1000 * busy) / rate))}${mark(times[0])}`,
-      `Peak rate: ${formatNumber(Number(rate.toPrecision(3)))}/s${mark(rates[0])}`,
+      `Peak rate${uncached}: ${formatNumber(Number(rate.toPrecision(3)))}/s${mark(rates[0])}`,
     ],
-    summary: `Rate × time gives the busy workers: ${formatNumber(round(busy))}${share}.`,
+    summary: `Rate × time gives the busy workers${uncached}: ${formatNumber(round(busy))}${share}.`,
     question: askLoad(unknowns, service) ?? askNumbers(unknowns, service),
   }
 }
