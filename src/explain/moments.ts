@@ -126,9 +126,14 @@ function listEvents(source: MomentSource, series: readonly Series[], reported: R
     })
 }
 
-/** Tells the start of harm by its caption. */
-function describeHarm({ caption, position }: Condition): Moment {
-  return { kind: 'harm', position, tone: caption.tone, text: `Symptoms began: “${caption.text.replaceAll('**', '')}”` }
+/** Tells the start of harm, or of another kind of failure, by its caption. */
+function describeHarm({ caption, position }: Condition, verb: 'began' | 'changed'): Moment {
+  return {
+    kind: 'harm',
+    position,
+    tone: caption.tone,
+    text: `Symptoms ${verb}: “${caption.text.replaceAll('**', '')}”`,
+  }
 }
 
 /** Lists what happened from one action to the next. */
@@ -149,13 +154,22 @@ function listPeriod(
   const events = listEvents(source, source.log.series.filter(isWithin), reported)
   const onset = incidents.map(({ conditions: [first] }) => first!).find(isWithin)
   const isTold = events.some(({ part }) => part === source.lab.partRegistry.names[onset?.caption.event?.part ?? -1])
+  // An action during an incident can cause another kind of failure, which no event of the mechanism reports.
+  const changes = incidents.flatMap((incident) => {
+    const earlier = incident.conditions.filter(({ position }) => comparePositions(position, from) < 0)
+    const isNew = ({ caption }: Condition): boolean =>
+      caption.tone === 'failed' &&
+      !earlier.some((each) => each.caption.kind === caption.kind && each.caption.tone === 'failed')
+    const change = earlier.length > 0 ? incident.conditions.filter(isWithin).find(isNew) : undefined
+    return change ? [describeHarm(change, 'changed')] : []
+  })
   // Harm that comes and goes has ended only after its last return.
   const last = incidents.findLast(({ conditions: [first] }) => comparePositions(first!.position, to) < 0)?.recovery
   const recovery: Moment[] =
     last && isWithin({ position: last })
       ? [{ kind: 'recovery', position: last, tone: 'fine', text: 'The symptoms ended.' }]
       : []
-  return [...events, ...(onset && !isTold ? [describeHarm(onset)] : []), ...recovery]
+  return [...events, ...(onset && !isTold ? [describeHarm(onset, 'began')] : []), ...changes, ...recovery]
 }
 
 /** Lists a run's actions, the start of harm, the mechanism's responses, broken invariants and the recovery, in order. */

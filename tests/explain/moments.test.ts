@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
+import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import type { Session } from '../../src/worker/session.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
 import { askWhy, openPlay } from './play.ts'
@@ -65,6 +66,14 @@ test('harm that lasts less than half a second is left out', () => {
   })
   expect(textOf(openPlay(brief(300), [], 10_000))).toBe('')
   expect(momentsOf(openPlay(brief(900), [], 10_000)).map(({ kind }) => kind)).toEqual(['harm', 'recovery'])
+})
+
+test('a second fault that causes another kind of failure is a moment', () => {
+  const acts = [
+    { at: 3000, do: 'hang' },
+    { at: 21_000, do: 'dbDown' },
+  ]
+  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(/database down.*Symptoms changed/s)
 })
 
 test('a broken invariant always counts', () => {
