@@ -14,7 +14,7 @@ test('a bad version is rolled back automatically, and Why lists the failed check
   await expect(system).toContainText('Version 2 has 0% of the traffic.')
 
   await openTab(page, 'Log')
-  await page.getByRole('button', { name: /Version 2 is rolled back/ }).click()
+  await page.getByRole('button', { name: /Version 2 was rolled back/ }).click()
   await openTab(page, 'Why')
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why).toContainText('failed checks 3 > failure limit 2')

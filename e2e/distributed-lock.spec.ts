@@ -22,7 +22,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await card.getByRole('button', { name: 'Open this run' }).click()
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Guard')).toBeVisible()
-  await expect(page.locator('.caption')).toContainText('conflict')
+  await expect(page.locator('.caption')).toContainText('Conflict')
   await expect(page).toHaveURL(/#\/distributed-lock\/.*at=/)
 
   await page.getByLabel('Fencing token check').selectOption('published')
