@@ -83,12 +83,12 @@ describe('Why', () => {
     expect([causalActs, subject!.caption!.text]).toEqual([[1, 0], expect.stringContaining('have not succeeded')])
   })
 
-  test('ends at the present if the switch has changed since the event', () => {
+  test('describes the switch’s present state, and not a reading before its latest change', () => {
     const acts = [
       { at: 16_400, set: { noise: 0.16 } },
       { at: 26_200, do: 'wild' },
     ]
-    expect(askWhy(openPlay(hysteresis, acts, 41_200, {}, 8595)).account!.at(-1)).toBe('The pool has since turned off.')
+    expect(askWhy(openPlay(hysteresis, acts, 41_200, {}, 8595)).account!.at(-1)).toMatch(/the pool stayed off\.$/)
   })
 
   test('tells the first cause that a replay confirms, and not one that is merely present', () => {
