@@ -2,19 +2,23 @@ import type { Millis } from '../base/units.ts'
 import type { Interception } from './interception.ts'
 import type { Params, ParamValues, Values } from './param.ts'
 
-/** A total over the whole run, by which the runs with and without the mechanism are compared. */
-export interface Figure<P extends Params, World> {
+/** A total over the whole run, by which two runs are compared. Lower is better, unless it `isBenefit`. */
+export interface Figure<P extends Params = Params, World = unknown> {
+  /** A short noun phrase for an axis: "Timed-out calls". */
+  readonly label: string
   /** A clause with `{n}` for the value, and `{singular|plural}` for words that agree with it: "{n} {call|calls} failed". */
   readonly text: string
-  /** Called for every frame, so keep it cheap. Work that is stuck or late must not make the value look better. */
+  /** Called for every frame, so keep it cheap. Stuck or late work must not improve it. NaN if it does not apply. */
   readonly read: (world: World, params: Values<P>, now: Millis) => number
   /** Absent for a count, whose noun is in `text`. */
   readonly unit?: 'ms'
-  /**
-   * Set for a count of good things, of which only the difference is told: "5 fewer calls succeeded". Subtract the
-   * requests offered from a noisy count of successes, so that a long healthy period does not widen its margin.
-   */
+  /** Set for a count of good things, of which only the difference is told: "5 fewer calls succeeded". */
   readonly isBenefit?: true
+  /**
+   * Set if `read` counts the good things that are missing, such as requests not served, while `text` tells the good
+   * things: "5 more requests were served". Unlike a count of successes, a long healthy period does not widen its margin.
+   */
+  readonly isShortfall?: true
   /** The smallest difference that matters. Defaults to 1. */
   readonly margin?: number
   /** Set if the runs can differ by chance. The margin then grows with the square root of the value, as chance does. */
@@ -49,6 +53,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly gains: Readonly<Record<string, Figure<P, World>>>
   /** What the mechanism can cost, most important first. */
   readonly prices: Readonly<Record<string, Figure<P, World>>>
+  /** Further effects of the main settings, by which only two runs with different settings are compared. */
+  readonly effects?: Readonly<Record<string, Figure<P, World>>>
 }
 
 /** The declaration of any lab, with its type parameters erased. */
@@ -62,7 +68,7 @@ export interface RunOutcome {
   /** What to try or, if the mechanism is off, why. It can be empty. */
   readonly hint: string
   readonly terms?: Readonly<Record<string, string>>
-  /** The values of the lab's gains and prices, by key. */
+  /** The values of the lab's gains, prices and effects, by key. */
   readonly figures: Readonly<Record<string, number>>
   /** For each drop or delay so far, whether its message was in flight. A run does not always send the other's messages. */
   readonly intercepted?: readonly boolean[]
@@ -92,14 +98,29 @@ export function defineWithout<P extends Params, World>({
   }
 }
 
+/** Returns all of a lab's figures, most important first. */
+export function figuresOf<P extends Params, World>({
+  gains,
+  prices,
+  effects,
+}: Pick<Without<P, World>, 'gains' | 'prices' | 'effects'>): Readonly<Record<string, Figure<P, World>>> {
+  return { ...gains, ...prices, ...effects }
+}
+
+/** Returns the smallest difference that matters between two values of a figure. */
+export function marginOf({ margin = 1, isNoisy }: Pick<Figure, 'margin' | 'isNoisy'>, a: number, b: number): number {
+  return isNoisy ? Math.sqrt(margin * Math.max(margin, Math.abs(a), Math.abs(b))) : margin
+}
+
 /** Reads the outcome of a run at its current position. */
 export function readOutcome<P extends Params, World>(
-  { name, set, hint, isOff, offReason, terms, gains, prices }: Without<P, World>,
+  without: Without<P, World>,
   { world, params, now }: { readonly world: World; readonly params: Values<P>; readonly now: Millis },
   interceptions?: readonly Interception[],
 ): RunOutcome {
+  const { name, set, hint, isOff, offReason, terms } = without
   const figures: Record<string, number> = {}
-  for (const [key, { read }] of Object.entries({ ...gains, ...prices })) figures[key] = read(world, params, now)
+  for (const [key, { read }] of Object.entries(figuresOf(without))) figures[key] = read(world, params, now)
   const off = isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value)
   return {
     name: name(params),

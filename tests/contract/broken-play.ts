@@ -21,8 +21,12 @@ const without = defineWithout<typeof params, ToyWorld>({
   name: 'the gate',
   set: { strict: false },
   hint: 'Send a burst.',
-  gains: { served: { text: 'the slots took {n} {call|calls}', read: ({ calls, refused }) => calls - refused } },
-  prices: { refused: { text: '{n} {call was|calls were} rejected', read: ({ refused }) => refused } },
+  gains: {
+    served: { label: 'Calls', text: 'the slots took {n} {call|calls}', read: ({ calls, refused }) => calls - refused },
+  },
+  prices: {
+    refused: { label: 'Rejected calls', text: '{n} {call was|calls were} rejected', read: ({ refused }) => refused },
+  },
 })
 
 const play = { charts: ['refused'], metrics: ['refused'], without }

@@ -67,12 +67,13 @@ function listDivergedStreams(lab: AnyLab, runs: readonly AnyRun[]): readonly str
 /** Lists the numbers that the text must contain for a figure, in its order. */
 function listExpectedNumbers(lab: AnyLab, key: string, withIt: RunOutcome, withoutIt: RunOutcome): readonly string[] {
   const { gains, prices } = lab.play!.without
-  const { isBenefit, unit } = gains[key] ?? prices[key]!
+  const { isBenefit, isShortfall, unit } = gains[key] ?? prices[key]!
   const own = withIt.figures[key]!
   const other = withoutIt.figures[key]!
   const format = (value: number) =>
     unit === 'ms' ? formatRoundedDuration(value).replace(/^0 ms/, '0 s') : formatNumber(Math.round(value))
-  if (isBenefit) return [`${format(Math.abs(own - other))} ${own > other ? 'more' : 'fewer'}`]
+  const isMore = isShortfall ? own < other : own > other
+  if (isBenefit || isShortfall) return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
   return other === 0 ? [format(own)] : [format(own), `instead of ${format(other)}`]
 }
 

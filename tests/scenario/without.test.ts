@@ -70,7 +70,7 @@ describe('the sentence', () => {
 
   test('ignores a difference that chance explains, unless it was just reported', async () => {
     const health = (await loadLab('health-checks')) as AnyLab
-    const short = (requests: number) => outcome({ succeeded: -requests })
+    const short = (requests: number) => outcome({ succeeded: requests })
     const reported = describeWithout(health, short(70), short(100))
     expect(reported.kind).toBe('helps')
     expect(describeWithout(health, short(85), short(100)).kind).toBe('same')

@@ -1,14 +1,11 @@
 import { formatNumber, formatRoundedDuration, pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
-import type { Params } from '../param.ts'
-import type { Figure, RunOutcome, Without } from '../without.ts'
-
-type AnyFigure = Figure<Params, unknown>
+import { type Figure, figuresOf, marginOf, type RunOutcome, type Without } from '../without.ts'
 
 /** A figure in which the two runs differ. */
 interface Difference {
   readonly key: string
-  readonly figure: AnyFigure
+  readonly figure: Figure
   readonly withValue: number
   readonly withoutValue: number
   readonly gap: number
@@ -36,11 +33,10 @@ function listDifferences(
   reported: readonly string[],
 ): Difference[] {
   return Object.entries(figures).flatMap(([key, figure]) => {
-    const { margin = 1, isNoisy = false, isBenefit = false } = figure
+    const { isBenefit = false } = figure
     const withValue = withIt.figures[key] ?? NaN
     const withoutValue = withoutIt.figures[key] ?? NaN
-    const size = Math.max(margin, Math.abs(withValue), Math.abs(withoutValue))
-    const threshold = (isNoisy ? Math.sqrt(margin * size) : margin) * (reported.includes(key) ? HYSTERESIS : 1)
+    const threshold = marginOf(figure, withValue, withoutValue) * (reported.includes(key) ? HYSTERESIS : 1)
     const gap = Math.abs(withValue - withoutValue)
     const isBetter = isBenefit ? withValue > withoutValue : withValue < withoutValue
     const looksDifferent = formatFigure(figure, withValue) !== formatFigure(figure, withoutValue)
@@ -48,7 +44,8 @@ function listDifferences(
   })
 }
 
-function formatFigure({ unit }: AnyFigure, value: number): string {
+/** Formats a figure's value, with its unit if it has one. */
+export function formatFigure({ unit }: Pick<Figure, 'unit'>, value: number): string {
   if (unit !== 'ms') return formatNumber(Math.round(value))
   return value < 50 ? '0 s' : formatRoundedDuration(value)
 }
@@ -60,7 +57,7 @@ const fillClause = (text: string, count: number, value: string): string =>
 
 /** Tells a difference as a clause. One that does not decide the comparison leaves out “instead of 0”. */
 function describeDifference({ figure, withValue, withoutValue, gap, isBetter }: Difference, decides: boolean): string {
-  if (figure.isBenefit)
+  if (figure.isBenefit || figure.isShortfall)
     return fillClause(figure.text, gap, `${formatFigure(figure, gap)} ${isBetter ? 'more' : 'fewer'}`)
   const clause = fillClause(figure.text, withValue, formatFigure(figure, withValue))
   return withoutValue === 0 && !decides ? clause : `${clause} instead of ${formatFigure(figure, withoutValue)}`
@@ -85,14 +82,19 @@ function findDeciding(gain: Difference, prices: readonly Difference[], previous?
   return (gain.isBetter && prices.find(outweighs)) || gain
 }
 
+function withoutOf(lab: AnyLab): Without {
+  const without = lab.play?.without as Without | undefined
+  if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
+  return without
+}
+
 function compareFigures(
   lab: AnyLab,
   withIt: RunOutcome,
   withoutIt: RunOutcome,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  const without = lab.play?.without as Without | undefined
-  if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
+  const without = withoutOf(lab)
   const { name, hint } = withIt
   if (withIt.isOff)
     return { kind: 'off', text: `Your settings leave both runs without ${name}. ${hint}`.trim(), figures: [] }
@@ -118,7 +120,31 @@ export function describeWithout(
   withoutIt: RunOutcome,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  const account = compareFigures(lab, withIt, withoutIt, previous)
+  return complete(compareFigures(lab, withIt, withoutIt, previous), withIt, withoutIt)
+}
+
+/**
+ * Compares a run after a change of settings with the run before it, at the same instant. `change` reads after "With":
+ * "a recovery timeout of 2 s instead of 5 s". `previous` is as for `describeWithout`.
+ */
+export function describeTuning(
+  lab: AnyLab,
+  after: RunOutcome,
+  before: RunOutcome,
+  change: string,
+  previous?: WithoutAccount,
+): WithoutAccount {
+  const all = listDifferences(figuresOf(withoutOf(lab)), after, before, previous?.figures ?? [])
+  const same: WithoutAccount = {
+    kind: 'same',
+    text: `With ${change}, this run shows no clear difference.`,
+    figures: [],
+  }
+  return complete(all[0] ? weigh(change, all[0], all) : same, after, before)
+}
+
+/** Fills in the settings that the text quotes, and adds a notice if the two runs had different faults. */
+function complete(account: WithoutAccount, withIt: RunOutcome, withoutIt: RunOutcome): WithoutAccount {
   const text = account.text.replace(/\{(\w+)\}/g, (mark, term: string) => withIt.terms?.[term] ?? mark)
   const missedOneRun = withIt.intercepted?.some((hit, index) => hit !== (withoutIt.intercepted?.[index] ?? hit))
   return { ...account, text: missedOneRun ? `${text} ${UNEQUAL_FAULTS}` : text }

@@ -9,16 +9,22 @@ export const without = defineWithout<typeof params, GatewayWorld>({
   hint: ({ backend3 }) => (backend3 === 'healthy' ? 'Break a backend.' : ''),
   gains: {
     succeeded: {
+      label: 'Legitimate requests not served',
       text: '{n} legitimate {request|requests} succeeded',
-      read: ({ counts }) => counts.legitimate - counts.failed - counts.legitimateArrivals,
-      isBenefit: true,
+      read: ({ counts }) => counts.legitimateArrivals - (counts.legitimate - counts.failed),
+      isShortfall: true,
       margin: 4,
       isNoisy: true,
     },
   },
   prices: {
-    limited: { text: '{n} {request was|requests were} rate limited', read: ({ counts }) => counts.responses.limited },
+    limited: {
+      label: 'Rate-limited requests',
+      text: '{n} {request was|requests were} rate limited',
+      read: ({ counts }) => counts.responses.limited,
+    },
     retries: {
+      label: 'Retries',
       text: 'the backends received {n} {retry|retries}',
       read: ({ counts }) => counts.attempts - counts.firstAttempts,
     },

@@ -15,6 +15,7 @@ export const without = defineWithout<typeof params, ScalingWorld>({
   },
   gains: {
     slow: {
+      label: 'Slow or failed requests',
       text: '{n} {request was|requests were} slow, queued or failed',
       read: ({ latency, traffic }) => traffic.arrived - latency.fast,
       margin: 100,
@@ -23,6 +24,7 @@ export const without = defineWithout<typeof params, ScalingWorld>({
   },
   prices: {
     billed: {
+      label: 'Instance-minutes billed',
       text: '{n} {instance-minute was|instance-minutes were} billed',
       read: (world, values, now) => probes.instanceHours.read(world, values, now) * 60,
     },

@@ -20,14 +20,28 @@ export const without = defineWithout<typeof params, PressureWorld>({
   hint: ({ consumerState }) => (consumerState === 'up' ? 'Stop the consumers.' : ''),
   gains: {
     lost: {
+      label: 'Lost or overdue items',
       text: '{n} {item was|items were} lost or overdue',
       read: (world, values, now) => probes.lost.read(world, values, now) + overdue.count(world, values, now),
       isNoisy: true,
     },
   },
   prices: {
-    sent: { text: 'the producers sent {n} {item|items}', read: probes.sent.read, isBenefit: true, margin: 20 },
+    sent: {
+      label: 'Items sent',
+      text: 'the producers sent {n} {item|items}',
+      read: probes.sent.read,
+      isBenefit: true,
+      margin: 20,
+    },
     // CoDel drops items to keep this low, so its losses alone would be half of the comparison.
-    latency: { text: 'the p99 latency is {n}', read: probes.p99.read, unit: 'ms', margin: 1000, isNoisy: true },
+    latency: {
+      label: 'p99 latency',
+      text: 'the p99 latency is {n}',
+      read: probes.p99.read,
+      unit: 'ms',
+      margin: 1000,
+      isNoisy: true,
+    },
   },
 })

@@ -28,13 +28,15 @@ export const without = defineWithout<typeof params, ChainWorld>({
   hint: ({ service }) => (service === 'stopped' ? 'Start C again.' : 'Stop C for a few seconds, and then start it.'),
   gains: {
     succeeded: {
+      label: 'Requests not served',
       text: '{n} {request|requests} succeeded',
-      read: ({ arrivals, requests }) => requests.served.succeeded - arrivals.total,
-      isBenefit: true,
+      read: ({ arrivals, requests }) => arrivals.total - requests.served.succeeded,
+      isShortfall: true,
       margin: 4,
       isNoisy: true,
     },
     wasted: {
+      label: 'Wasted work',
       text: 'C spent {n} on abandoned calls',
       read: (world, _, now) => measureWastedWork(world, now),
       unit: 'ms',
@@ -43,6 +45,7 @@ export const without = defineWithout<typeof params, ChainWorld>({
     },
     // Work that C has yet to waste, which shows while it is stopped or fully busy in both runs.
     queued: {
+      label: 'Abandoned calls in the queue',
       text: 'C’s queue holds {n} abandoned {call|calls}',
       read: ({ requests }) => countAbandonedInQueue(requests, requests.services.busy.length - 1),
       margin: 3,

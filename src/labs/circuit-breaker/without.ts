@@ -27,18 +27,28 @@ export const without = defineWithout<typeof params, BreakerWorld>({
   hint,
   gains: {
     timedOut: {
+      label: 'Timed-out calls',
       text: '{n} {caller|callers} waited for a timeout',
       read: (world, values, now) => world.totals.timedOut + overdue.count(world, values, now),
     },
-    failed: { text: '{n} {call|calls} failed at the backend', read: ({ totals }) => totals.failed },
+    failed: {
+      label: 'Failures at the backend',
+      text: '{n} {call|calls} failed at the backend',
+      read: ({ totals }) => totals.failed,
+    },
   },
   prices: {
     succeeded: {
+      label: 'Successful calls',
       text: '{n} {call|calls} succeeded',
       read: ({ requests }) => requests.served.succeeded,
       isBenefit: true,
       outweighs: 'failed',
     },
-    rejected: { text: '{n} {call was|calls were} rejected', read: ({ totals }) => totals.rejected + totals.fallback },
+    rejected: {
+      label: 'Rejected calls',
+      text: '{n} {call was|calls were} rejected',
+      read: ({ totals }) => totals.rejected + totals.fallback,
+    },
   },
 })

@@ -10,10 +10,17 @@ export const without = defineWithout<typeof params, ReleaseWorld>({
   isOff: (values) => !hasCanaryAnalysis(values),
   hint: ({ newErrors }) => (newErrors === 0 ? 'Break version 2.' : ''),
   gains: {
-    hurt: { text: '{n} {user was|users were} affected', read: ({ calls }) => calls.hurt, margin: 8, isNoisy: true },
+    hurt: {
+      label: 'Affected users',
+      text: '{n} {user was|users were} affected',
+      read: ({ calls }) => calls.hurt,
+      margin: 8,
+      isNoisy: true,
+    },
   },
   prices: {
     rolledBack: {
+      label: 'Needless rollbacks',
       text: '{n} healthy {release was|releases were} rolled back',
       read: ({ totals }) => totals.needlessRollbacks,
     },

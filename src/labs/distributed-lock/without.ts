@@ -21,10 +21,15 @@ export const without = defineWithout<typeof params, LockWorld>({
   offReason: (values) => (hasTokens(values) ? '' : 'Redlock issues no fencing tokens.'),
   hint,
   gains: {
-    stale: { text: 'the storage accepted {n} stale {write|writes}', read: ({ totals }) => totals.conflicts },
+    stale: {
+      label: 'Stale writes accepted',
+      text: 'the storage accepted {n} stale {write|writes}',
+      read: ({ totals }) => totals.conflicts,
+    },
   },
   prices: {
     rejected: {
+      label: 'Harmless writes rejected',
       text: '{n} harmless {write was|writes were} rejected',
       read: ({ totals }) => totals.harmlessRejections,
     },

@@ -13,14 +13,15 @@ export const without = defineWithout<typeof params, FeedbackWorld>({
   hint: ({ errors }) => (errors === 0 ? 'Raise the error rate, or pause the service.' : ''),
   gains: {
     succeeded: {
+      label: 'Requests not served',
       text: '{n} {request|requests} succeeded',
-      read: ({ answered, users }) => answered - users,
-      isBenefit: true,
+      read: ({ answered, users }) => users - answered,
+      isShortfall: true,
       margin: 5,
       isNoisy: true,
     },
   },
   prices: {
-    retries: { text: 'the service received {n} {retry|retries}', read: ({ repeated }) => repeated },
+    retries: { label: 'Retries', text: 'the service received {n} {retry|retries}', read: ({ repeated }) => repeated },
   },
 })

@@ -20,18 +20,21 @@ export const without = defineWithout<typeof params, GossipWorld>({
   gains: {
     // A rumor counts when the next one begins, which happens at the same time in both runs.
     missedEarlier: {
+      label: 'Nodes missed',
       text: 'the rumors before this one missed {n} {node|nodes} in total',
       read: (world, values) => (hasNextRumor(values) ? world.missedNodes : NaN),
       margin: 2,
       isNoisy: true,
     },
     missed: {
+      label: 'Nodes missed',
       text: 'finished rumors missed {n} {node|nodes} in total',
       read: (world, values) => (hasNextRumor(values) ? NaN : countMisses(world)),
       margin: 2,
       isNoisy: true,
     },
     undetected: {
+      label: 'Undetected failures',
       text: '{n} stopped {node is|nodes are} undetected',
       read: ({ detector, replicas, stats }, { rumors }) =>
         rumors ? 0 : detector === 'off' ? replicas.nodes.used - replicas.up : stats.undetected.length,
@@ -39,10 +42,12 @@ export const without = defineWithout<typeof params, GossipWorld>({
   },
   prices: {
     falseDeaths: {
+      label: 'False positives',
       text: 'a running node was declared dead {n} {time|times}',
       read: ({ stats }, { rumors }) => (rumors ? 0 : stats.falseDeaths),
     },
     messages: {
+      label: 'Messages sent',
       text: 'the nodes sent {n} {message|messages}',
       read: (world, values, now) =>
         probes[values.rumors ? 'rumorTraffic' : 'memberTraffic'].read(world, values, now) * values.nodes,

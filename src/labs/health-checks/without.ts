@@ -9,19 +9,22 @@ export const without = defineWithout<typeof params, HealthWorld>({
   hint: ({ hungShare }) => (hungShare === 0 ? 'Hang a process.' : ''),
   gains: {
     succeeded: {
+      label: 'Requests not served',
       text: '{n} {request was|requests were} served',
-      read: ({ totals }) => totals.served - totals.requests,
-      isBenefit: true,
+      read: ({ totals }) => totals.requests - totals.served,
+      isShortfall: true,
       margin: 4,
       isNoisy: true,
     },
   },
   prices: {
     falseRestarts: {
+      label: 'Needless restarts',
       text: '{n} healthy {process was|processes were} restarted',
       read: ({ totals }) => totals.falseRestarts,
     },
     falseRemovals: {
+      label: 'Needless removals',
       text: 'a healthy pod left the rotation {n} {time|times}',
       read: ({ totals }) => totals.falseRemovals,
     },

@@ -10,6 +10,7 @@ export const without = defineWithout<typeof params, BudgetWorld>({
   hint: 'Raise the hotspot multiplier.',
   gains: {
     missed: {
+      label: 'Needless rejections',
       text: '{n} {request was|requests were} rejected despite spare budget',
       read: ({ possible, served }, { way }) => Math.max(0, possible - served[way]),
       margin: 10,
@@ -18,10 +19,12 @@ export const without = defineWithout<typeof params, BudgetWorld>({
   },
   prices: {
     over: {
+      label: 'Requests over budget',
       text: '{n} {request|requests} exceeded the budget',
       read: ({ over }, { way }) => (way === 'handed' ? over : 0),
     },
     messages: {
+      label: 'Messages sent',
       text: 'the cells and the parent exchanged {n} {message|messages}',
       read: (world, { way }, now) => (messageRate(world, way, now) * now) / 1000 || 0,
     },

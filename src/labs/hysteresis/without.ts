@@ -12,6 +12,7 @@ export const without = defineWithout<typeof params, SwitchingWorld>({
   hint: 'Raise the noise.',
   gains: {
     changes: {
+      label: 'State changes',
       text: 'the switch changed state {n} {time|times}',
       read: ({ own }) => own.switch.changeCount,
       margin: 2,
@@ -20,6 +21,7 @@ export const without = defineWithout<typeof params, SwitchingWorld>({
   },
   prices: {
     wrong: {
+      label: 'Time in the wrong state',
       text: 'the switch was in the wrong state for {n}',
       read: ({ own }) => own.wrong,
       unit: 'ms',

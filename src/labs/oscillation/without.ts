@@ -9,6 +9,7 @@ export const without = defineWithout<typeof params, LoopWorld>({
   hint: 'Raise the load.',
   gains: {
     rejected: {
+      label: 'Rejected requests',
       text: '{n} {request was|requests were} rejected',
       read: ({ refused }) => refused,
       margin: 200,
@@ -17,6 +18,7 @@ export const without = defineWithout<typeof params, LoopWorld>({
   },
   prices: {
     idle: {
+      label: 'Idle instance-seconds',
       text: '{n} {instance-second was|instance-seconds were} idle',
       read: ({ idle }) => idle,
       margin: 20,

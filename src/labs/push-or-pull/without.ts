@@ -17,6 +17,7 @@ export const without = defineWithout<typeof params, FleetWorld>({
         : '',
   gains: {
     outOfSync: {
+      label: 'Time out of sync',
       text: 'the average agent was out of sync for {n}',
       read: ({ fleets, unacked }, values, now) =>
         totalOutOfSyncTime(fleets[selectedStrategy(values)]!, now) / unacked.length,
@@ -26,6 +27,12 @@ export const without = defineWithout<typeof params, FleetWorld>({
     },
   },
   prices: {
-    messages: { text: '{n} {message was|messages were} sent', read: probes.sent.read, margin: 4, isNoisy: true },
+    messages: {
+      label: 'Messages sent',
+      text: '{n} {message was|messages were} sent',
+      read: probes.sent.read,
+      margin: 4,
+      isNoisy: true,
+    },
   },
 })

@@ -33,16 +33,19 @@ export const without = defineWithout<typeof params, LimiterWorld>({
   terms: ({ window }) => ({ window: formatDuration(window) }),
   gains: {
     peak: {
+      label: 'Peak calls per window',
       text: 'the backend received at most {n} {call|calls} in any {window}',
       read: (world, values) => (isOnlyKey(values) ? countPeakCalls(world, values) : NaN),
       margin: PEAK_MARGIN,
     },
     peakOfKey: {
+      label: 'Peak calls per window',
       text: 'the backend received at most {n} {call|calls} in any {window} for the key that is shown',
       read: (world, values) => (isOnlyKey(values) ? NaN : countPeakCalls(world, values)),
       margin: PEAK_MARGIN,
     },
     received: {
+      label: 'Calls allowed',
       text: 'the backend received {n} {call|calls}',
       read: (world, values) => world.totals.calls - countRejected(world, values),
       margin: 4,
@@ -50,6 +53,6 @@ export const without = defineWithout<typeof params, LimiterWorld>({
     },
   },
   prices: {
-    rejected: { text: '{n} {call was|calls were} rejected', read: countRejected },
+    rejected: { label: 'Rejected calls', text: '{n} {call was|calls were} rejected', read: countRejected },
   },
 })

@@ -10,14 +10,23 @@ export const without = defineWithout<typeof params, ClusterWorld>({
   isOff: (values) => !hasSafeQuorums(values),
   hint: 'Partition the network, and then heal it.',
   gains: {
-    lost: { text: '{n} committed {write was|writes were} lost', read: ({ ledger }) => ledger.population.lost },
-    conflicts: { text: '{n} {commit|commits} conflicted', read: ({ ledger }) => ledger.contradicted },
+    lost: {
+      label: 'Lost writes',
+      text: '{n} committed {write was|writes were} lost',
+      read: ({ ledger }) => ledger.population.lost,
+    },
+    conflicts: {
+      label: 'Conflicting commits',
+      text: '{n} {commit|commits} conflicted',
+      read: ({ ledger }) => ledger.contradicted,
+    },
   },
   prices: {
     succeeded: {
+      label: 'Writes not committed',
       text: '{n} {write was|writes were} committed',
-      read: ({ writes }) => writes.decided - writes.asked,
-      isBenefit: true,
+      read: ({ writes }) => writes.asked - writes.decided,
+      isShortfall: true,
       margin: 4,
       isNoisy: true,
     },

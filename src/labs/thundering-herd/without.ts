@@ -16,18 +16,27 @@ export const without = defineWithout<typeof params, HerdWorld>({
   hint: 'Start a stampede.',
   gains: {
     failed: {
+      label: 'Failed reads',
       text: '{n} {read|reads} failed',
       read: (world, values, now) => world.reads.failed + overdue.count(world, values, now),
       isNoisy: true,
     },
     peak: {
+      label: 'Peak concurrent queries',
       text: 'the database ran at most {n} {query|queries} at once',
       read: ({ stats }) => stats.peakConcurrency,
       margin: 2,
       isNoisy: true,
     },
-    slow: { text: '{n} {read|reads} waited over 200 ms', read: probes.slow.read, margin: 3, isNoisy: true },
+    slow: {
+      label: 'Slow reads',
+      text: '{n} {read|reads} waited over 200 ms',
+      read: probes.slow.read,
+      margin: 3,
+      isNoisy: true,
+    },
     waited: {
+      label: 'Reads that waited',
       text: '{n} {read|reads} waited for the database',
       // Reads that fail or are stuck would lower this count.
       read: (world, values, now) =>
@@ -37,8 +46,9 @@ export const without = defineWithout<typeof params, HerdWorld>({
     },
   },
   prices: {
-    stale: { text: '{n} {read|reads} got a stale value', read: ({ reads }) => reads.stale },
+    stale: { label: 'Stale reads', text: '{n} {read|reads} got a stale value', read: ({ reads }) => reads.stale },
     queries: {
+      label: 'Database queries',
       text: 'the database ran {n} {query|queries}',
       read: ({ stats }) => stats.queries,
       margin: 5,

@@ -14,6 +14,7 @@ export const without = defineWithout<typeof params, ShaperWorld>({
   hint: ({ uploads }) => (uploads === 0 ? 'Start some uploads.' : ''),
   gains: {
     degraded: {
+      label: 'Time with degraded calls',
       text: 'the calls were degraded for {n}',
       read: ({ calls }) => calls.degradedTime,
       unit: 'ms',
@@ -23,6 +24,7 @@ export const without = defineWithout<typeof params, ShaperWorld>({
   },
   prices: {
     video: {
+      label: 'Video delivered (Mbit)',
       text: 'the video delivered {n} {megabit|megabits}',
       read: ({ flows }) => flows.delivered.totals[VIDEO]! / MBIT / 1000,
       isBenefit: true,
@@ -30,6 +32,7 @@ export const without = defineWithout<typeof params, ShaperWorld>({
       isNoisy: true,
     },
     uploads: {
+      label: 'Uploads delivered (Mbit)',
       text: 'the uploads delivered {n} {megabit|megabits}',
       read: ({ flows }) => flows.delivered.totals[UPLOADS]! / MBIT / 1000,
       isBenefit: true,

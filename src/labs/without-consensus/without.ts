@@ -33,13 +33,21 @@ export const without = defineWithout<typeof params, ShopWorld>({
   set: ({ shared }) => (shared === 'price' ? { writeAnswers: 1, readAnswers: 1 } : { way: 'overwrite' }),
   hint: 'Partition the network, or raise the request rate.',
   gains: {
-    oversold: { text: '{n} {ticket was|tickets were} oversold', read: incorrect('tickets') },
-    forgotten: { text: 'combining the shops’ counts would lose {n} {sale|sales}', read: total('forgotten') },
-    likes: { text: '{n} {like was|likes were} lost', read: incorrect('likes') },
-    items: { text: '{n} {item is|items are} wrong in the basket', read: incorrect('basket') },
-    stale: { text: '{n} {read was|reads were} stale', read: incorrect('price'), isNoisy: true },
+    oversold: { label: 'Oversold tickets', text: '{n} {ticket was|tickets were} oversold', read: incorrect('tickets') },
+    forgotten: {
+      label: 'Sales that a merge would lose',
+      text: 'combining the shops’ counts would lose {n} {sale|sales}',
+      read: total('forgotten'),
+    },
+    likes: { label: 'Lost likes', text: '{n} {like was|likes were} lost', read: incorrect('likes') },
+    items: { label: 'Wrong items', text: '{n} {item is|items are} wrong in the basket', read: incorrect('basket') },
+    stale: { label: 'Stale reads', text: '{n} {read was|reads were} stale', read: incorrect('price'), isNoisy: true },
   },
   prices: {
-    rejected: { text: '{n} {request was|requests were} rejected needlessly', read: total('rejected') },
+    rejected: {
+      label: 'Needless rejections',
+      text: '{n} {request was|requests were} rejected needlessly',
+      read: total('rejected'),
+    },
   },
 })

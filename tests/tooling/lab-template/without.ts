@@ -8,9 +8,17 @@ export const without = defineWithout<typeof params, BulkheadWorld>({
   set: { limit: 10_000 },
   hint: 'Raise the service time.',
   gains: {
-    peak: { text: 'the service held at most {n} {request|requests} at once', read: (world) => world.peakInFlight },
+    peak: {
+      label: 'Peak requests in flight',
+      text: 'the service held at most {n} {request|requests} at once',
+      read: (world) => world.peakInFlight,
+    },
   },
   prices: {
-    rejected: { text: '{n} {request was|requests were} rejected', read: (world) => world.rejected },
+    rejected: {
+      label: 'Rejected requests',
+      text: '{n} {request was|requests were} rejected',
+      read: (world) => world.rejected,
+    },
   },
 })
