@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { formatMetrics } from '../src/contract/display/text.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
-import type { LessonStep, StepMove } from '../src/contract/lesson-step.ts'
+import type { LearnerMove, LessonStep } from '../src/contract/lesson-step.ts'
 import { runDemonstration } from '../src/course/check/demonstration.ts'
 import { findCorrectOptions } from '../src/course/model/claim.ts'
 import { listStepControls, runAfterMove } from '../src/course/model/step-move.ts'
@@ -43,7 +43,7 @@ const next = (page: Page, step: LessonStep): Locator =>
   button(page, step === steps.at(-1) ? /^Next (task|challenge):/ : 'Next')
 
 /** Checks that the page pauses on the same event and shows the same numbers as the headless runner. */
-async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: StepMove): Promise<void> {
+async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: LearnerMove): Promise<void> {
   const at = 'at' in step.pauseAt ? step.pauseAt.at : 0
   const result = runDemonstration(lab, move ? runAfterMove(lab, step, move, at) : step)
   if (!result) throw new Error(`${step.key} has no pause point`)

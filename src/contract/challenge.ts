@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { Check, FurtherCheck } from './check.ts'
-import type { StepScreen } from './lesson-step.ts'
+import type { LessonScreen } from './lesson-step.ts'
 import type { Params, Values } from './param.ts'
 import type { Goal, PlannedAct } from './preset.ts'
 
@@ -24,7 +24,7 @@ export interface Challenge<P extends Params> extends Omit<Check, 'fixed'> {
   /** The controls that do not start at their defaults. */
   readonly starter?: Partial<Values<P>>
   /** The metrics default to the goals' probes, and the chart to the lab's first. */
-  readonly screen?: Partial<StepScreen>
+  readonly screen?: Partial<LessonScreen>
   /**
    * Says why a run missed the goal on the probe `missed`. It must be true for all values of the controls. `{name}` is a
    * value of that run. Without a text, the verdict quotes the run's caption.

@@ -95,7 +95,7 @@ export interface Prediction {
 }
 
 /** What is on screen during a step. Everything else is in Play. */
-export interface StepScreen<P extends Params = Params> {
+export interface LessonScreen<P extends Params = Params> {
   /** Key of a custom view, map or curve, or false for none. Defaults to the lab's system view. */
   readonly picture?: string | false
   /** The least height of one picture in pixels, and its height on a phone. Defaults to the lab's `systemHeight`. */
@@ -140,7 +140,7 @@ export interface StepFault {
 }
 
 /** What the learner has done with a step's controls. Settings apply from time 0. */
-export interface StepMove<P extends Params = Params> {
+export interface LearnerMove<P extends Params = Params> {
   readonly set?: { readonly [Name in keyof P]?: ParamValue | undefined }
   /** Keys of the faults that were added. */
   readonly faults?: readonly string[]
@@ -162,7 +162,7 @@ export interface Miss {
 /** One way to miss a lesson step's goal. */
 export interface TurnMiss<P extends Params = Params> extends Miss {
   /** A plausible move that gets this explanation. `{}` is the run as the step opens it. */
-  readonly example: StepMove<P>
+  readonly example: LearnerMove<P>
 }
 
 /** A goal that the learner reaches with the step's controls. The step's `claims` define it, and `result` confirms it. */
@@ -175,7 +175,7 @@ export interface Turn<P extends Params = Params> {
   /** Which way to go and why, without the answer, in at most 160 characters. */
   readonly hint: string
   /** The move that "Show me" makes. */
-  readonly solution: StepMove<P>
+  readonly solution: LearnerMove<P>
   /** At least two. If none applies, the verdict only says that the goal was not met. */
   readonly misses: readonly TurnMiss<P>[]
 }
@@ -200,7 +200,7 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
   readonly from?: Millis
   /** Defaults to real time. Playback from `from` to the pause point must take between 2 s and 20 s. */
   readonly speed?: Speed
-  readonly screen: StepScreen<P>
+  readonly screen: LessonScreen<P>
   /** Up to three parameters. Changing one reruns the step with that value. A step with a prediction has none. */
   readonly controls?: readonly ((keyof P & string) | StepControl<P>)[]
   /** If present, the step waits at `from` until the user answers or skips. */

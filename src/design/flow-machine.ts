@@ -6,7 +6,7 @@ import { describeUnclear, findRuleError, interpretLabel, reportRules } from './i
 import { type DiagramOutline, getOrDeclareState, type OutlineLabel, type OutlineState } from './outline.ts'
 import { toPlainWords } from './plain-words.ts'
 import type { CompileContext } from './rule.ts'
-import { type Outcome, opposite, readWords } from './words.ts'
+import { type NamedOutcome, opposite, readWords } from './words.ts'
 
 /** Bounds the search, because the number of paths can grow exponentially. */
 const MAX_STEPS = 3000
@@ -17,7 +17,7 @@ interface Trail {
   readonly visited: readonly string[]
   /** False until the path is known to apply to `state`. */
   readonly isAnchored: boolean
-  readonly outcome?: Outcome | undefined
+  readonly outcome?: NamedOutcome | undefined
   readonly condition?: { readonly text: string; readonly isNegated: boolean; readonly line?: number } | undefined
   /** The last edge label that is neither an outcome nor a condition. */
   readonly prose?: string | undefined

@@ -150,7 +150,10 @@ class MachineCheck {
     this.#reportGap(line, message, name, { label: `Add ${added}`, lines: [added] })
   }
 
-  /** A task does not supply what it tests, and a flowchart has no place for a transition's line. */
+  /**
+   * Reports a missing transition and offers to add it. There is no offer in a task, where it would give away the
+   * solution, or for a machine that was derived from a flowchart, whose source cannot hold a transition.
+   */
   #reportGap(line: number, message: string, name: string, completion: Completion | undefined): void {
     const isOffered = !this.#vocabulary.isTask && !this.#outline.isDerived
     if (this.#isInformal) this.#diagnostics.warn(line, message, name, isOffered ? completion : undefined)

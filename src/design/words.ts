@@ -1,16 +1,16 @@
 import { anyOf, toPlainWords } from './plain-words.ts'
 
-export type Outcome = 'success' | 'failure'
-export type Comparison = '>' | '>=' | '<' | '<='
+export type NamedOutcome = 'success' | 'failure'
+export type ComparisonSign = '>' | '>=' | '<' | '<='
 
 /** What an informal label says. Quantities are written as the design language writes them, such as "30 s" or "50%". */
 export interface Words {
   /** The label in lower case, with identifiers split into words and markup removed. */
   readonly text: string
   /** The first outcome that the label mentions. "No errors" is a success. */
-  readonly outcome: Outcome | undefined
+  readonly outcome: NamedOutcome | undefined
   /** The first outcome before negation: what a count or rate in the label measures. */
-  readonly measured: Outcome | undefined
+  readonly measured: NamedOutcome | undefined
   readonly count: string | undefined
   readonly percent: string | undefined
   readonly duration: string | undefined
@@ -22,7 +22,7 @@ export interface Words {
   readonly minimum: string | undefined
   /** Every quantity in the label. A rule that omits one would change the label's meaning. */
   readonly quantities: readonly string[]
-  readonly comparison: Comparison | undefined
+  readonly comparison: ComparisonSign | undefined
   /** True for "below the threshold", "not reached" and "still cooling down". */
   readonly isBelow: boolean
   readonly isConsecutive: boolean
@@ -103,12 +103,12 @@ function findOutcome(text: string): Pick<Words, 'outcome' | 'measured'> {
   return { measured, outcome: isNegated ? opposite(measured) : measured }
 }
 
-export const opposite = (outcome: Outcome): Outcome => (outcome === 'success' ? 'failure' : 'success')
+export const opposite = (outcome: NamedOutcome): NamedOutcome => (outcome === 'success' ? 'failure' : 'success')
 
-const NEGATED: Readonly<Record<Comparison, Comparison>> = { '>': '<=', '>=': '<', '<': '>=', '<=': '>' }
+const NEGATED: Readonly<Record<ComparisonSign, ComparisonSign>> = { '>': '<=', '>=': '<', '<': '>=', '<=': '>' }
 
-function findComparison(text: string): Comparison | undefined {
-  const sign = /[<>]=?/.exec(text)?.[0] as Comparison | undefined
+function findComparison(text: string): ComparisonSign | undefined {
+  const sign = /[<>]=?/.exec(text)?.[0] as ComparisonSign | undefined
   if (sign) return sign
   if (BELOW.test(text)) return '<'
   return /\b(?:more than|over|above|exceed(?:s|ed)?) \d+(?:\.\d+)?(?![\d.]| ?(?:s|sec|min|calls|requests))/.test(text)

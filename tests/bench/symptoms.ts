@@ -41,7 +41,7 @@ export const reportSymptoms = (rounds: number, named: readonly string[]): Promis
     for (const key of named.length > 0 ? named : symptomKeys) {
       const occurrences: (readonly number[])[] = []
       for (let round = 0; round < rounds; round += 1) {
-        // A page that is loaded anew has no warm workers.
+        // A page that is loaded again has no warm workers.
         await page.goto(site, { waitUntil: 'networkidle' })
         occurrences.push(await visit(page, key))
       }

@@ -1,7 +1,7 @@
 import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
 import { labOf, SPEC } from '../../src/contract/derive.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { LessonStep, StepControl, StepMove, Turn } from '../../src/contract/lesson-step.ts'
+import type { LearnerMove, LessonStep, StepControl, Turn } from '../../src/contract/lesson-step.ts'
 import type { ParamValue } from '../../src/contract/param.ts'
 import { runDemonstration } from '../../src/course/check/demonstration.ts'
 import type { DemonstrationResult } from '../../src/course/model/claim.ts'
@@ -17,14 +17,14 @@ import { reportStep, type StepReport } from '../../src/course/model/step-text.ts
 import { checkClaimNames, checkPlaceholders, checkSetup } from './demonstration-rules.ts'
 import { checkLength } from './text-limits.ts'
 
-const labOfMove = (lab: AnyLab, step: LessonStep, move: StepMove): AnyLab =>
+const labOfMove = (lab: AnyLab, step: LessonStep, move: LearnerMove): AnyLab =>
   lab.derive ? labOf(lab, buildScenario(lab, recipeAfterMove(lab, step, move)).params) : lab
 
 /** Runs a step after a move, as the page does, and returns its verdict. */
 export function judgeMove(
   lab: AnyLab,
   step: LessonStep,
-  move: StepMove,
+  move: LearnerMove,
 ): { result: DemonstrationResult; report: StepReport } {
   const at = 'at' in step.pauseAt ? step.pauseAt.at : 0
   const result = runDemonstration(lab, runAfterMove(lab, step, move, at), at)
@@ -42,9 +42,9 @@ function listPositions(lab: AnyLab, control: StepControl): readonly ParamValue[]
 }
 
 /** Lists moves that a learner may try: each control across its range, from the start and from the solution. */
-export function listTrialMoves(lab: AnyLab, step: LessonStep): readonly StepMove[] {
+export function listTrialMoves(lab: AnyLab, step: LessonStep): readonly LearnerMove[] {
   const { solution = {}, faults = [] } = step.turn ?? {}
-  const moves = [{}, solution].flatMap(({ set = {}, faults: added = [] }: StepMove) => [
+  const moves = [{}, solution].flatMap(({ set = {}, faults: added = [] }: LearnerMove) => [
     ...listStepControls(step).flatMap((control) =>
       listPositions(lab, control).map((value) => ({ set: { ...set, [control.param]: value }, faults: added })),
     ),
@@ -57,7 +57,7 @@ export function listTrialMoves(lab: AnyLab, step: LessonStep): readonly StepMove
 }
 
 /** Checks that the step's controls can make a move, and that a link can carry it. */
-function* checkMove(lab: AnyLab, step: LessonStep, move: StepMove): Iterable<string> {
+function* checkMove(lab: AnyLab, step: LessonStep, move: LearnerMove): Iterable<string> {
   const controls = listStepControls(step)
   for (const [name, value] of Object.entries(move.set ?? {})) {
     if (name === SPEC && step.turn?.editsSystem) continue
@@ -75,7 +75,7 @@ function* checkMove(lab: AnyLab, step: LessonStep, move: StepMove): Iterable<str
 }
 
 /** Checks that a move gets a complete verdict with a reason. */
-function* checkVerdict(lab: AnyLab, step: LessonStep, move: StepMove): Generator<string, StepReport> {
+function* checkVerdict(lab: AnyLab, step: LessonStep, move: LearnerMove): Generator<string, StepReport> {
   const { result, report } = judgeMove(lab, step, move)
   const template = report.solved ? step.result : report.miss?.text
   const errors =

@@ -1,7 +1,7 @@
 // Reduces the checked answers of a class to one row per learner.
 import { groupBy } from '../../base/group-by.ts'
 import { DRILL } from '../../course/answers/drill-work.ts'
-import { answers, type Item, isUnknown } from '../../course/submissions/assignment.ts'
+import { answers, type Item, mayAnswerAnyTask } from '../../course/submissions/assignment.ts'
 import type { Learner } from '../../course/submissions/learners.ts'
 import { PLATFORMS } from '../../course/submissions/platforms.ts'
 import { normalizeName, type Submission } from '../../course/submissions/submission.ts'
@@ -65,7 +65,7 @@ function findBestVerdict(learner: Learner, item: Item, verdicts: ReadonlyMap<Sub
   const attempts = submissions.filter((each) => answers(each, item)).map((each) => verdicts.get(each))
   const doubtful = listings.length > 0 ? (doubt?.unlisted ?? []) : []
   const isHandedIn = (each: Submission): boolean => answers(each, item) && verdicts.get(each) !== 'unanswered'
-  if ([...submissions, ...doubtful].some(isUnknown) || doubtful.some(isHandedIn)) attempts.push('unreadable')
+  if ([...submissions, ...doubtful].some(mayAnswerAnyTask) || doubtful.some(isHandedIn)) attempts.push('unreadable')
   return RANKING.find((verdict) => attempts.includes(verdict)) ?? 'unanswered'
 }
 

@@ -77,11 +77,11 @@ const comparisons = {
   below: (value, bound) => value < bound,
 } as const satisfies Readonly<Record<string, (value: number, bound: number) => boolean>>
 
-type Comparison = keyof typeof comparisons
+type BoundKind = keyof typeof comparisons
 
 /** Returns the comparisons that a claim makes. */
-export const listBounds = (claim: ValueClaim): readonly (readonly [Comparison, Bound])[] =>
-  (Object.keys(comparisons) as Comparison[]).flatMap((name) =>
+export const listBounds = (claim: ValueClaim): readonly (readonly [BoundKind, Bound])[] =>
+  (Object.keys(comparisons) as BoundKind[]).flatMap((name) =>
     claim[name] === undefined ? [] : [[name, claim[name]] as const],
   )
 

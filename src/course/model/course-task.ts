@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Check } from '../../contract/check.ts'
-import type { StepControl, StepScreen } from '../../contract/lesson-step.ts'
+import type { LessonScreen, StepControl } from '../../contract/lesson-step.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 import type { Speed } from '../../contract/preset.ts'
 import type { Position } from '../../sim/model.ts'
@@ -30,7 +30,7 @@ export interface TaskBase<P extends Params = Params> {
   /** Why the reference works, in at most 420 characters. It is shown with the reference. */
   readonly explanation: string
   /** What shows the task's run. A diagram task draws the learner's diagram in place of the screen's. */
-  readonly screen: StepScreen<P>
+  readonly screen: LessonScreen<P>
   /** Defaults to real time. */
   readonly speed?: Speed
 }

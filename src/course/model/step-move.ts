@@ -1,7 +1,13 @@
 import type { Millis } from '../../base/units.ts'
 import { SPEC } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { DemonstrationRun, LessonStep, ScenarioRecipe, StepControl, StepMove } from '../../contract/lesson-step.ts'
+import type {
+  DemonstrationRun,
+  LearnerMove,
+  LessonStep,
+  ScenarioRecipe,
+  StepControl,
+} from '../../contract/lesson-step.ts'
 import {
   applyDependentBounds,
   type Param,
@@ -33,7 +39,7 @@ export function narrowParam(param: Param, { min, max, step, options }: StepContr
 export function recipeAfterMove(
   lab: AnyLab,
   step: Pick<LessonStep, 'scenario' | 'controls' | 'turn'>,
-  { set = {}, faults = [] }: StepMove,
+  { set = {}, faults = [] }: LearnerMove,
 ): ScenarioRecipe {
   if (step.turn?.editsSystem && SPEC in set) return { ...step.scenario, set: { [SPEC]: set[SPEC] } as never }
   let values: ParamValues = buildScenario(lab, step.scenario).params
@@ -53,7 +59,7 @@ export function recipeAfterMove(
 }
 
 /** Returns the run that measures a move. It pauses at a fixed time, because a move can prevent the step's own event. */
-export const runAfterMove = (lab: AnyLab, step: LessonStep, move: StepMove, at: Millis): DemonstrationRun => ({
+export const runAfterMove = (lab: AnyLab, step: LessonStep, move: LearnerMove, at: Millis): DemonstrationRun => ({
   scenario: recipeAfterMove(lab, step, move),
   pauseAt: { at },
   ...(step.baseline && { baseline: step.baseline }),
@@ -67,7 +73,7 @@ export const isSameScenario = (a: Scenario, b: Scenario): boolean =>
   a.acts.every((act, i) => isSameAct(act, b.acts[i] ?? act))
 
 /** Returns the move that turns a step's scenario into this one, or undefined if the step's controls cannot. */
-export function findMove(lab: AnyLab, step: LessonStep, scenario: Scenario): StepMove | undefined {
+export function findMove(lab: AnyLab, step: LessonStep, scenario: Scenario): LearnerMove | undefined {
   const initial = buildScenario(lab, step.scenario).params
   const offered = step.turn?.editsSystem ? [{ param: SPEC }] : listStepControls(step)
   const changed = offered.filter(({ param }) => scenario.params[param] !== initial[param])

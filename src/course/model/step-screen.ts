@@ -1,25 +1,25 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { findViewTab, listViewTabs, type ViewTab } from '../../contract/display/layout.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { StepScreen } from '../../contract/lesson-step.ts'
+import type { LessonScreen } from '../../contract/lesson-step.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 
 /** Returns the tab whose picture a step shows, if it shows one. The Overview stands for its system view. */
-export function findStepPicture(lab: AnyLab, { picture }: StepScreen): ViewTab | undefined {
+export function findStepPicture(lab: AnyLab, { picture }: LessonScreen): ViewTab | undefined {
   const tab = findViewTab(lab, picture || listViewTabs(lab).find(({ kind }) => kind === 'overview')?.key)
   const exists = tab.kind !== 'overview' || lab.views?.some(({ key }) => key === tab.key)
   return picture !== false && exists ? tab : undefined
 }
 
 /** Returns the key of the diagram that a step shows, if it shows one. */
-export function findStepDiagram(lab: AnyLab, screen: StepScreen, params: ParamValues): string | undefined {
+export function findStepDiagram(lab: AnyLab, screen: LessonScreen, params: ParamValues): string | undefined {
   if (screen.diagram !== undefined) return screen.diagram || undefined
   const isOverview = !screen.picture || screen.picture === listViewTabs(lab)[0].key
   return isOverview ? lab.layout.overviewDiagram(params as never) : undefined
 }
 
 /** Returns the metrics that a step shows. */
-export const listStepMetrics = (lab: AnyLab, { metrics }: StepScreen): readonly Metric<Params>[] =>
+export const listStepMetrics = (lab: AnyLab, { metrics }: LessonScreen): readonly Metric<Params>[] =>
   metrics.map((metric) => {
     if (typeof metric !== 'string') return metric
     const headline = (lab.metrics as readonly Metric<Params>[]).find(({ probe }) => probe === metric)
@@ -32,7 +32,7 @@ export const listStepMetrics = (lab: AnyLab, { metrics }: StepScreen): readonly 
   })
 
 /** Returns the chart that a step shows, with only the series that it names. */
-export function findStepChart(lab: AnyLab, { chart: name, series }: StepScreen): Chart | undefined {
+export function findStepChart(lab: AnyLab, { chart: name, series }: LessonScreen): Chart | undefined {
   const declared = (lab.charts as readonly Chart[]).find(({ key }) => key === name)
   if (!declared) return undefined
   // The chart stays on screen under the settings of the baseline and of the learner's moves.

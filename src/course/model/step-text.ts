@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import type { LessonStep, StepMove, TurnMiss } from '../../contract/lesson-step.ts'
+import type { LearnerMove, LessonStep, TurnMiss } from '../../contract/lesson-step.ts'
 import { claimHolds, type DemonstrationResult, fillResultText, findMiss } from './claim.ts'
 
 /** Matches a marked term, `[words](target)`, and captures both parts. */
@@ -9,7 +9,7 @@ export const TERM_MARK = /\[([^[\]]+)\]\(([\w.-]+)\)/g
 export const withoutTermMarks = (text: string): string => text.replace(TERM_MARK, '$1')
 
 /** Whether the learner has changed a setting or added a fault. */
-export const hasMoved = ({ set = {}, faults = [] }: StepMove): boolean => Object.keys(set).length + faults.length > 0
+export const hasMoved = ({ set = {}, faults = [] }: LearnerMove): boolean => Object.keys(set).length + faults.length > 0
 
 /** What a step says about its run at the pause point. */
 export interface StepReport {
@@ -27,7 +27,7 @@ export interface StepReport {
 export function reportStep(
   lab: AnyLab,
   { turn, claims, result: text }: LessonStep,
-  move: StepMove,
+  move: LearnerMove,
   result: DemonstrationResult,
 ): StepReport | undefined {
   if (!turn) return hasMoved(move) ? undefined : { text: fillResultText(lab, text, result) }

@@ -20,8 +20,8 @@ export function answers({ about, drill }: Submission, item: Item): boolean {
   return drill !== undefined && (exercise ? exercise === drill.exercise : id === '' || id === drill.id)
 }
 
-/** Whether something was handed in that may answer any task. */
-export const isUnknown = (each: Submission): boolean =>
+/** Whether a submission is unreadable and names no task, so that it could be the answer to any of them. */
+export const mayAnswerAnyTask = (each: Submission): boolean =>
   !!each.isUnreadable && !each.about && !each.isUnassignedChallenge
 
 /** Returns the name of a learner's row without an answer, and the details of all of the learner's entries. */
@@ -39,7 +39,7 @@ function reportMissing(learner: Learner, item: Item): Submission {
   const kind = item.drill ? 'drill' : item.about?.task.kind === 'challenge' ? 'challenge' : 'task'
   const note =
     item.drill || item.about ? `There is no answer to this ${kind}.${other}` : 'There is no answer in this lab.'
-  const unread = submissions.find(isUnknown)
+  const unread = submissions.find(mayAnswerAnyTask)
   return {
     ...item,
     ...labelLearner(learner, entry),
@@ -107,7 +107,7 @@ export function applyAssignment(
     const { submissions: own, last } = learner
     // An unreadable file may hold any answer, and already has a row.
     const handedIn = own.filter((each) => !isBlank(each))
-    if (handedIn.length > 0 && handedIn.every(isUnknown)) return []
+    if (handedIn.length > 0 && handedIn.every(mayAnswerAnyTask)) return []
     // A task's link or a written answer is about one task, so it leaves out no other.
     if (!last.isFile && !own.some(({ isFromBackup }) => isFromBackup) && items.length !== 1) return []
     const missing = items.filter((item) => !own.some((each) => answers(each, item)))

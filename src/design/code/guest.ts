@@ -39,12 +39,12 @@ function log(...items) {
   const text = logged > ${CODE_LIMITS.logLines} ? notice : items.map(format).join(' ')
   lines.push(text.length > ${CODE_LIMITS.logLength} ? text.slice(0, ${CODE_LIMITS.logLength - 1}) + '…' : text)
 }
-const refuse = (name, advice) => function () { throw new Error(name + ' is not available. ' + advice) }
+const unavailable = (name, advice) => function () { throw new Error(name + ' is not available. ' + advice) }
 globalThis.console = { log, info: log, warn: log, error: log, debug: log }
 globalThis.performance = { now: () => now }
-globalThis.Date = Object.assign(refuse('new Date()', 'Use the now argument.'), { now: () => now })
+globalThis.Date = Object.assign(unavailable('new Date()', 'Use the now argument.'), { now: () => now })
 for (const name of ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'])
-  globalThis[name] = refuse(name, 'Store a deadline and compare it with the now argument.')
+  globalThis[name] = unavailable(name, 'Store a deadline and compare it with the now argument.')
 Math.random = () => {
   seed = (seed + 0x6d2b79f5) | 0
   let bits = Math.imul(seed ^ (seed >>> 15), seed | 1)
@@ -99,7 +99,7 @@ const operations = {
   load(_, name, [runSeed], body) {
     seed = runSeed
     const exports = {}
-    body(exports, refuse('import', 'Your code must be a single file.'))
+    body(exports, unavailable('import', 'Your code must be a single file.'))
     Class = exports[name] ?? (exports.default?.name === name ? exports.default : undefined)
     return typeof Class === 'function'
   },

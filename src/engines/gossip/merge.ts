@@ -147,8 +147,8 @@ function mergeRow(
     return { member, remote: incoming, merged: taken, reason: taken === incoming ? 'onlyRemote' : 'suspected' }
   }
   if (remote === undefined) return { member, local, merged: local, reason: 'onlyLocal' }
-  const answer = config.rule === 'incarnation' && member === config.self ? refutation(local, remote) : undefined
-  if (answer && local.state === 'alive') return { member, local, remote, merged: answer, reason: 'refuted' }
+  const refuted = config.rule === 'incarnation' && member === config.self ? refutation(local, remote) : undefined
+  if (refuted && local.state === 'alive') return { member, local, remote, merged: refuted, reason: 'refuted' }
   return { member, local, remote, ...mergeEntry(local, remote, config) }
 }
 

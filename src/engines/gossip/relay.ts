@@ -7,7 +7,7 @@ export interface Relays {
   helper: Uint16Array
   origin: Uint16Array
   probe: Int32Array
-  answered: Uint8Array
+  acked: Uint8Array
   free: Int32Array
   freeCount: number
 }
@@ -16,7 +16,7 @@ export const createRelays = (): Relays => ({
   helper: new Uint16Array(INITIAL_CAPACITY),
   origin: new Uint16Array(INITIAL_CAPACITY),
   probe: new Int32Array(INITIAL_CAPACITY),
-  answered: new Uint8Array(INITIAL_CAPACITY),
+  acked: new Uint8Array(INITIAL_CAPACITY),
   free: Int32Array.from({ length: INITIAL_CAPACITY }, (_, i) => INITIAL_CAPACITY - 1 - i),
   freeCount: INITIAL_CAPACITY,
 })
@@ -29,21 +29,21 @@ export function openRelay(relays: Relays, helper: number, origin: number, probe:
   relays.helper[slot] = helper
   relays.origin[slot] = origin
   relays.probe[slot] = probe
-  relays.answered[slot] = 0
+  relays.acked[slot] = 0
   return slot
 }
 
 /** Records the target's ack, unless the slot has since been reused. */
 export function recordRelayAck(relays: Relays, slot: number, helper: number, origin: number, probe: number): void {
   const same = relays.helper[slot] === helper && relays.origin[slot] === origin && relays.probe[slot] === probe
-  if (same) relays.answered[slot] = 1
+  if (same) relays.acked[slot] = 1
 }
 
 /** Frees the slot. Returns true if no ack arrived. */
 export function closeRelay(relays: Relays, slot: number): boolean {
   relays.free[relays.freeCount] = slot
   relays.freeCount += 1
-  return relays.answered[slot] === 0
+  return relays.acked[slot] === 0
 }
 
 function grow(relays: Relays): void {
@@ -52,7 +52,7 @@ function grow(relays: Relays): void {
   relays.helper = copyInto(relays.helper, new Uint16Array(length))
   relays.origin = copyInto(relays.origin, new Uint16Array(length))
   relays.probe = copyInto(relays.probe, new Int32Array(length))
-  relays.answered = copyInto(relays.answered, new Uint8Array(length))
+  relays.acked = copyInto(relays.acked, new Uint8Array(length))
   relays.free = new Int32Array(length)
   for (let slot = length - 1; slot >= old; slot -= 1) {
     relays.free[relays.freeCount] = slot

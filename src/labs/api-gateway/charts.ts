@@ -9,7 +9,7 @@ const spread = (probe: string) => [
   series(`most${probe}`, 'max'),
   series(`least${probe}`, 'min'),
 ]
-const answers = [
+const responses = [
   series('answered', 'succeeded', 'fine'),
   series('denied', 'unauthorized', 'idle'),
   series('limited', 'rate limited', 'caution'),
@@ -18,7 +18,7 @@ const answers = [
 const bound = { ...series('shareBound', 'fast-fail bound'), theory: 'Upper bound: probability of being sampled' }
 
 export const charts: readonly Chart<typeof params>[] = [
-  bars('answers', 'Responses', 'per second', idle, answers, { tall: true, floor: 4 }),
+  bars('answers', 'Responses', 'per second', idle, responses, { tall: true, floor: 4 }),
   lines('shares', 'Traffic share', '%', idle, [...spread('Share'), bound]),
   lines('hurt', 'Legitimate requests', '%', idle, [series('hurtNow', 'failed', 'failed')], { floor: 0.1 }),
   latencyChart(),

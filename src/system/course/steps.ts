@@ -1,4 +1,4 @@
-import type { Claim, Lesson, LessonStep, StepScreen } from '../../contract/lesson-step.ts'
+import type { Claim, Lesson, LessonScreen, LessonStep } from '../../contract/lesson-step.ts'
 import type { NumberParam, SpecParam } from '../../contract/param.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { shop } from './shop.ts'
@@ -19,7 +19,7 @@ const broken = { set: { spec: shop.complete }, acts: slowdown }
 const successRate = { label: 'Success rate', probe: 'recentSuccessRate', note: 'in the last second' }
 const databaseQueue = { label: 'Database queue', probe: 'database.queue', note: 'queries' }
 
-const screen: StepScreen<ShopParams> = {
+const screen: LessonScreen<ShopParams> = {
   pictureHeight: 340,
   diagram: false,
   metrics: [successRate, 'failed'],

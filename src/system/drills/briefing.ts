@@ -5,7 +5,7 @@ import { trafficKey } from '../format/settings.ts'
 import type { FaultKind, SystemSpec } from '../format/types.ts'
 import { type Change, describeChange } from './changes.ts'
 import type { Dice } from './dice.ts'
-import { type Comparison, isSlower, joinWith, listSymptoms, type ProbeSamples } from './evidence.ts'
+import { type FigureChange, isSlower, joinWith, listSymptoms, type ProbeSamples } from './evidence.ts'
 import type { Exercise, Planted } from './exercise.ts'
 import { nodeOf, titleOfScope } from './places.ts'
 import type { Trigger } from './triggers.ts'
@@ -35,7 +35,7 @@ export function periodOf(incident: Pick<Incident, 'spec' | 'until'>): readonly [
   return [start, Math.min(incident.until, Math.max(end, start + MIN_PERIOD))]
 }
 
-export function compare(incident: Incident, scope: string): Comparison {
+export function compare(incident: Incident, scope: string): FigureChange {
   const { evidence, spec } = incident
   const [start, end] = periodOf(incident)
   const incoming = [

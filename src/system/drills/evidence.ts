@@ -106,7 +106,7 @@ export async function observe(controls: Controls, system: AnyLab, until: Millis)
 }
 
 /** The figures of a place before the trigger, and while it lasted. */
-export interface Comparison {
+export interface FigureChange {
   readonly before: Figures
   readonly during: Figures
 }
@@ -118,11 +118,11 @@ const roundTime = (time: Millis): string => formatDuration(Number(time.toPrecisi
 
 export const roundRate = (rate: number): string => `${formatNumber(Number(rate.toPrecision(2)))}/s`
 
-export const isSlower = ({ before, during }: Comparison): boolean =>
+export const isSlower = ({ before, during }: FigureChange): boolean =>
   during.latency >= NOTICEABLE.latency * before.latency
 
 /** Lists what went wrong at a place, as clauses about "it". For a call, `callee` names where its requests went. */
-export function listSymptoms(comparison: Comparison, isQueue: boolean, callee = 'it'): readonly string[] {
+export function listSymptoms(comparison: FigureChange, isQueue: boolean, callee = 'it'): readonly string[] {
   const { before, during } = comparison
   const failures = isQueue ? 'its deliveries were repeated, late or unsuccessful' : `the requests to ${callee} failed`
   const errors = `${formatPercent(during.errors)} of ${failures}`
@@ -138,7 +138,7 @@ export function listSymptoms(comparison: Comparison, isQueue: boolean, callee = 
 }
 
 /** Describes a place at which nothing went wrong, as the rest of a sentence about it. */
-export function describeHealthy({ before, during }: Comparison): string {
+export function describeHealthy({ before, during }: FigureChange): string {
   const low = Math.min(before.rate, during.rate)
   const high = Math.max(before.rate, during.rate)
   if (high === 0) return 'had no work before or during the incident.'

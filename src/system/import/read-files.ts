@@ -87,7 +87,7 @@ function describeSkipped(files: readonly SourceFile[]): string {
 }
 
 /** Says why a file of no known kind, or one that is too long, cannot be read. */
-async function refuse({ name, text }: SourceFile, kind: string | undefined): Promise<ImportFailure> {
+async function explainRejection({ name, text }: SourceFile, kind: string | undefined): Promise<ImportFailure> {
   if (kind === undefined && isEnvFile(name))
     return { failed: 'This file has only variables. Import it together with its Compose file.' }
   if (text.length > MAX_INPUT_LENGTH) return { failed: nameUnsupported(text) ?? describeTooLong(MAX_INPUT_LENGTH) }
@@ -126,10 +126,10 @@ export async function readSourceFiles(
       byKind.set(kind, [...(byKind.get(kind) ?? []), file])
       continue
     }
-    const refusal = await refuse(file, kind)
+    const rejection = await explainRejection(file, kind)
     // A recognised file cannot be skipped, because the remaining files of its kind would give an incomplete system.
-    if (!options.onSkip || kind !== undefined) return { ...refusal, failed: inFile(file, refusal.failed) }
-    options.onSkip(file.name, refusal.failed)
+    if (!options.onSkip || kind !== undefined) return { ...rejection, failed: inFile(file, rejection.failed) }
+    options.onSkip(file.name, rejection.failed)
   }
   const descriptions: Description[] = []
   for (const kind of Object.keys(sources) as SourceKind[]) {

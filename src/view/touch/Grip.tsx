@@ -20,8 +20,8 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
   const track = useRef<HTMLSpanElement>(null)
   /** Maps the pointer to a value with the geometry at the start of a drag, because each new value redraws the picture. */
   const drag = useRef<(event: PointerEvent) => number>(undefined)
-  const onHandle = setting?.onHandle
-  useLayoutEffect(() => onHandle?.(param), [onHandle, param])
+  const registerHandle = setting?.registerHandle
+  useLayoutEffect(() => registerHandle?.(param), [registerHandle, param])
   if (!setting) return null
   const { stops, text, value } = setting
   const min = stops.valueAt(0)

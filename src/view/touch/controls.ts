@@ -15,7 +15,7 @@ export interface PictureNumber {
   readonly stops: { readonly last: number; valueAt(index: number): number; indexOf(value: number): number }
   readonly set: (value: number) => void
   /** Called while the picture has a handle for the setting. It returns the function to call when the handle is gone. */
-  readonly onHandle?: (param: string) => () => void
+  readonly registerHandle?: (param: string) => () => void
 }
 
 /** What pressing an object asks for: one of the lab's acts, or a value for a setting. */

@@ -25,13 +25,13 @@ test('applies the stored theme before the first paint and tolerates invalid stor
 
 test('shows an error and a reload button if the scripts fail to load', () => {
   early()
-  const anew = vi.spyOn(location, 'reload').mockReturnValue()
+  const reload = vi.spyOn(location, 'reload').mockReturnValue()
   const script = document.createElement('script')
   document.body.append(script)
   script.dispatchEvent(new Event('error'))
   expect(document.querySelector('[role=alert]')?.textContent).toContain('This page could not be loaded.')
   document.querySelector('button')?.click()
-  expect(anew).toHaveBeenCalledOnce()
+  expect(reload).toHaveBeenCalledOnce()
 })
 
 test('leaves a rendered page unchanged when a script fails', () => {

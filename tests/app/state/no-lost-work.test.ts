@@ -23,7 +23,7 @@ vi.stubGlobal('localStorage', {
   },
 })
 
-/** Loads the page's modules anew. The tab hears of other tabs' writes only through `notify`. */
+/** Loads the page's modules again. The tab hears of other tabs' writes only through `notify`. */
 async function openTab() {
   vi.resetModules()
   const page = {

@@ -46,7 +46,7 @@ const argumentsOf = ({ capacity, maxDeliveries }: QueueSpec, deadLetters: string
 
 /**
  * Starts a worker that takes one message at a time. RabbitMQ has no visibility timeout, so after a failure the worker
- * subscribes anew for its next message, and holds the failed one until that time has passed.
+ * subscribes again for its next message, and holds the failed one until that time has passed.
  */
 async function subscribe(
   channel: Channel,

@@ -5,7 +5,7 @@ import { confirm } from '../../../src/system/analysis/fixes/confirm.ts'
 import type { Fix } from '../../../src/system/analysis/fixes/report.ts'
 import { describeGain } from '../../../src/system/analysis/fixes/text.ts'
 import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
-import { Judge } from '../../../src/system/analysis/judge/judge.ts'
+import { SystemJudge } from '../../../src/system/analysis/judge/judge.ts'
 import { createSimulate } from '../../../src/system/analysis/judge/runs.ts'
 import { remedyRules } from '../../../src/system/analysis/remedies/index.ts'
 import { derive, system } from '../shop.ts'
@@ -25,7 +25,7 @@ async function judgeChange(spec: string, set: Remedy['set']): Promise<Fix | unde
     () => undefined,
   )
   const change = { edit: remedyRules.apply(spec, set)!, remedy: { label: '', reason: '', set } }
-  return (await confirm(new Judge(incident, [2], simulate), change))?.fix
+  return (await confirm(new SystemJudge(incident, [2], simulate), change))?.fix
 }
 
 test('a burst of messages gets fewer consumers, and is watched until it has drained', async () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Remedy } from '../../../src/contract/system/remedies.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
-import { Judge } from '../../../src/system/analysis/judge/judge.ts'
+import { SystemJudge } from '../../../src/system/analysis/judge/judge.ts'
 import { judgeAgainstReference } from '../../../src/system/analysis/judge/reference.ts'
 import { createSimulate } from '../../../src/system/analysis/judge/runs.ts'
 import { planIncident } from '../../../src/system/analysis/judge/test-cases.ts'
@@ -133,7 +133,7 @@ test('each seed gets a run of its own, and no run is repeated', async () => {
     },
     () => undefined,
   )
-  const seeded = new Judge(incident, [1, 2], simulate)
+  const seeded = new SystemJudge(incident, [1, 2], simulate)
   const measureOn = (seed: number) => seeded.measure(incident.spec, planIncident(incident), [seed])
   const first = await measureOn(1)
   const second = await measureOn(2)

@@ -4,7 +4,7 @@ import { specScenario } from '../../../src/scenario/scenario.ts'
 import { confirm } from '../../../src/system/analysis/fixes/confirm.ts'
 import { describeGain, summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
 import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
-import { Judge } from '../../../src/system/analysis/judge/judge.ts'
+import { SystemJudge } from '../../../src/system/analysis/judge/judge.ts'
 import { createSimulate } from '../../../src/system/analysis/judge/runs.ts'
 import { remedyRules } from '../../../src/system/analysis/remedies/index.ts'
 import { findObjectionInTexts } from '../../../src/system/drills/changes.ts'
@@ -25,7 +25,8 @@ async function judge(spec: string, set: Remedy['set']) {
     () => undefined,
   )
   const edit = incident.rules.apply(incident.spec, set)!
-  return (await confirm(new Judge(incident, [2], simulate), { edit, remedy: { label: '', reason: '', set } }))?.fix
+  return (await confirm(new SystemJudge(incident, [2], simulate), { edit, remedy: { label: '', reason: '', set } }))
+    ?.fix
 }
 
 describe('a queue gets a concurrency limit', () => {

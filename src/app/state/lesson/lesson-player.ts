@@ -1,6 +1,6 @@
 import { specLabOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { Lesson, StepMove } from '../../../contract/lesson-step.ts'
+import type { LearnerMove, Lesson } from '../../../contract/lesson-step.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
 import { findMove, isSameScenario, recipeAfterMove } from '../../../course/model/step-move.ts'
@@ -121,7 +121,7 @@ async function loadResult(active: ActiveStep): Promise<void> {
 }
 
 /** Returns the step after a move. The previous result is withdrawn. */
-function withMove(active: ActiveStep, wanted: StepMove): ActiveStep {
+function withMove(active: ActiveStep, wanted: LearnerMove): ActiveStep {
   const set = Object.entries(wanted.set ?? {}).filter(([name, value]) => value !== active.initial[name])
   const move = { ...wanted, set: Object.fromEntries(set) }
   const lab = labOfStep(active)
@@ -133,7 +133,7 @@ function withMove(active: ActiveStep, wanted: StepMove): ActiveStep {
 let applyingMove = false
 
 /** Reruns the active step with the learner's settings and faults. It shows the outcome at once, unless it is `played`. */
-export function makeMove(move: StepMove, { played = false } = {}): void {
+export function makeMove(move: LearnerMove, { played = false } = {}): void {
   const { active } = useLesson.getState()
   if (!active) return
   pushUndoStep('your move')

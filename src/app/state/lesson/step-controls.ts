@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { StepMove } from '../../../contract/lesson-step.ts'
+import type { LearnerMove } from '../../../contract/lesson-step.ts'
 import type { ParamValue } from '../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../course/model/step-move.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
@@ -8,13 +8,13 @@ import { createPictureControls } from '../page/picture-controls.ts'
 import type { ActiveStep } from '../session/lesson.ts'
 import { makeMove } from './lesson-player.ts'
 
-export const hasFault = ({ faults = [] }: StepMove, key: string): boolean => faults.includes(key)
+export const hasFault = ({ faults = [] }: LearnerMove, key: string): boolean => faults.includes(key)
 
-export const changeStepSetting = (move: StepMove, name: string, value: ParamValue): void =>
+export const changeStepSetting = (move: LearnerMove, name: string, value: ParamValue): void =>
   makeMove({ ...move, set: { ...move.set, [name]: value } })
 
 /** Adds a fault and plays the step, or removes it. */
-export function toggleStepFault(move: StepMove, key: string): void {
+export function toggleStepFault(move: LearnerMove, key: string): void {
   const others = (move.faults ?? []).filter((other) => other !== key)
   const adds = !hasFault(move, key)
   makeMove({ ...move, faults: adds ? [...others, key] : others }, { played: adds })
@@ -23,7 +23,7 @@ export function toggleStepFault(move: StepMove, key: string): void {
 /** The number of handles or rows of buttons that the step's picture has for each setting. Its text does not repeat them. */
 export const usePictureHandles = create<Readonly<Record<string, number>>>(() => ({}))
 
-function onHandle(param: string): () => void {
+function registerHandle(param: string): () => void {
   const count = (change: number): void =>
     usePictureHandles.setState((counts) => ({ [param]: (counts[param] ?? 0) + change }))
   count(1)
@@ -42,11 +42,11 @@ export function createStepControls(lab: AnyLab, { step, move, scenario }: Active
     onOptions(name, values) {
       const param = narrowParam(lab.params[name], offered.find((control) => control.param === name)!)
       const all = param.kind === 'choice' ? Object.keys(param.options) : ['false', 'true']
-      return all.every((value) => values.includes(value)) ? onHandle(name) : undefined
+      return all.every((value) => values.includes(value)) ? registerHandle(name) : undefined
     },
     number(name) {
       const setting = settings.number(name)
-      return setting && { ...setting, onHandle }
+      return setting && { ...setting, registerHandle }
     },
     action(request) {
       const fault = step.turn?.faults?.find(({ on }) => on !== undefined && on.object === request.object)

@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { DemonstrationRun, LessonStep, StepMove } from '../../../contract/lesson-step.ts'
+import type { DemonstrationRun, LearnerMove, LessonStep } from '../../../contract/lesson-step.ts'
 import type { DemonstrationResult } from '../../../course/model/claim.ts'
 import { runAfterMove } from '../../../course/model/step-move.ts'
 import { runBackgroundJob } from '../run/simulation-connection.ts'
@@ -18,7 +18,7 @@ const results = new Map<LessonStep, Promise<DemonstrationResult>>()
 export async function measureStep(
   lab: AnyLab,
   step: LessonStep,
-  move: StepMove = NO_MOVE,
+  move: LearnerMove = NO_MOVE,
 ): Promise<DemonstrationResult> {
   const original = results.get(step) ?? measure(lab, step)
   results.set(step, original)

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
-import type { Lesson, LessonStep, StepMove } from '../../../contract/lesson-step.ts'
+import type { LearnerMove, Lesson, LessonStep } from '../../../contract/lesson-step.ts'
 import type { DemonstrationResult } from '../../../course/model/claim.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 
@@ -17,7 +17,7 @@ export interface ActiveStep {
   readonly step: LessonStep
   /** The parameter values with which the step opens. */
   readonly initial: Scenario['params']
-  readonly move: StepMove
+  readonly move: LearnerMove
   /** The step's scenario after the move. */
   readonly scenario: Scenario
   readonly phase: StepPhase
@@ -54,7 +54,7 @@ export const leaveLesson = (): void =>
   }))
 
 /** The move of a step whose controls are untouched. It is compared by identity. */
-export const NO_MOVE: StepMove = {}
+export const NO_MOVE: LearnerMove = {}
 
 /** Whether the learner has changed nothing in the step's run, with its controls or elsewhere. */
 export const isStepUnchanged = ({ phase, move }: ActiveStep): boolean => phase !== 'changed' && move === NO_MOVE

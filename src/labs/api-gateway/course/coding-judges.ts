@@ -1,14 +1,14 @@
 import { formatCount, formatDuration, type Millis } from '../../../base/units.ts'
-import type { Judge as AnyJudge } from '../../../contract/check.ts'
+import type { Judge } from '../../../contract/check.ts'
 import { findScopes } from '../design/code.ts'
 import type { GatewayRequest } from '../model/request.ts'
 import type { GatewayCounters, GatewayWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-export type Judge = AnyJudge<typeof params, GatewayWorld>
+export type GatewayJudge = Judge<typeof params, GatewayWorld>
 
 /** Judges each request when it gets its response. */
-function eachResponse(judge: (request: GatewayRequest, now: Millis) => ReturnType<Judge>): Judge {
+function eachResponse(judge: (request: GatewayRequest, now: Millis) => ReturnType<GatewayJudge>): GatewayJudge {
   const seen = { ok: 0, denied: 0, limited: 0, failed: 0 }
   const kinds = Object.keys(seen) as (keyof typeof seen)[]
   return ({ world: { counts, recent }, now }) => {
@@ -35,7 +35,7 @@ function describeFlaw(request: GatewayRequest): string {
 }
 
 /** Bad tokens get their own status, and ordinary users are rejected by no limit other than `allowedLimit`. */
-export const admitsCorrectly = (allowedLimit?: string): Judge =>
+export const admitsCorrectly = (allowedLimit?: string): GatewayJudge =>
   eachResponse((request) => {
     const { number, sender, steps, token, user } = request
     const answer = answers[steps.at(-1)!.gate] ?? 'allow'
@@ -60,7 +60,7 @@ export const admitsCorrectly = (allowedLimit?: string): Judge =>
 const MIN_ALLOWANCE = 0.85
 
 /** The greedy user, or all clients together, get their burst and their rate from `from` on, and no more. */
-export function keepsLimit(scope: 'user' | 'global', from: Millis): Judge {
+export function keepsLimit(scope: 'user' | 'global', from: Millis): GatewayJudge {
   const read = (counts: GatewayCounters): number => (scope === 'user' ? counts.abusiveForwarded : counts.firstAttempts)
   let before = 0
   let worst = { distance: 0, text: '' }
@@ -82,7 +82,7 @@ export function keepsLimit(scope: 'user' | 'global', from: Millis): Judge {
   }
 }
 
-export function respondsWithin(limit: Millis): Judge {
+export function respondsWithin(limit: Millis): GatewayJudge {
   let longest = 0
   return eachResponse(({ at, number, tried: [backend] }, now) => {
     longest = Math.max(longest, now - at)
@@ -96,7 +96,7 @@ export function respondsWithin(limit: Millis): Judge {
 const nameBackend = (index: number): string => `backend ${index + 1} (index ${index})`
 
 /** A backend's percentage of the requests from `from` to the end, or to `until`, is within the bounds. */
-export function sendsShare(index: number, from: Millis, { min = 0, max = 100, until = Infinity }): Judge {
+export function sendsShare(index: number, from: Millis, { min = 0, max = 100, until = Infinity }): GatewayJudge {
   let before = { own: 0, all: 0 }
   let isJudged = false
   return ({ world: { counts }, now, isEnd }) => {
@@ -112,7 +112,7 @@ export function sendsShare(index: number, from: Millis, { min = 0, max = 100, un
 }
 
 /** Limits the requests that fail at a backend in a period. */
-export function failsAtMost(limit: number, from: Millis = 0, until: Millis = Infinity): Judge {
+export function failsAtMost(limit: number, from: Millis = 0, until: Millis = Infinity): GatewayJudge {
   let before = 0
   let failed = 0
   const describe = () =>
@@ -124,7 +124,7 @@ export function failsAtMost(limit: number, from: Millis = 0, until: Millis = Inf
   }
 }
 
-export const alwaysRoutes: Judge = ({ world: { counts }, params: { errorsInRow } }) =>
+export const alwaysRoutes: GatewayJudge = ({ world: { counts }, params: { errorsInRow } }) =>
   counts.stopped.balancer > 0
     ? `route() returned undefined after ${formatCount(counts.stopped.backend, 'failures')}, ` +
       `but failureThreshold is ${errorsInRow}, and only failures in a row count.`
@@ -134,7 +134,7 @@ export const alwaysRoutes: Judge = ({ world: { counts }, params: { errorsInRow }
 const RECOVERY_TIME: Millis = 5000
 
 /** A request may go without a backend only if all of them are down, or were a short time ago. */
-export function routesIfPossible(): Judge {
+export function routesIfPossible(): GatewayJudge {
   let outageAt = -Infinity
   let excused = 0
   return ({ world: { backends, counts }, now }) => {

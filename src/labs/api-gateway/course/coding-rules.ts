@@ -7,7 +7,7 @@ import {
   admitsCorrectly,
   alwaysRoutes,
   failsAtMost,
-  type Judge,
+  type GatewayJudge,
   keepsLimit,
   respondsWithin,
   routesIfPossible,
@@ -47,7 +47,7 @@ function run(
   situation: string,
   until: Millis,
   story: Check<typeof params>,
-  judges: () => readonly Judge[],
+  judges: () => readonly GatewayJudge[],
 ): Check<typeof params, GatewayWorld> {
   return {
     situation,

@@ -1,4 +1,4 @@
-import type { Lesson, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen, ScenarioRecipe } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
 
 type P = typeof params
@@ -19,15 +19,15 @@ const predictive = { policy: 'predictive', startUp: 90_000, lead: 120_000, coold
 
 const fixedCount = { minInstances: 3, maxInstances: 3 } as const
 
-const loadAndCapacity: Pick<StepScreen<P>, 'chart' | 'series'> = { chart: 'load', series: ['offered', 'capacity'] }
-const instanceCount: StepScreen<P> = {
+const loadAndCapacity: Pick<LessonScreen<P>, 'chart' | 'series'> = { chart: 'load', series: ['offered', 'capacity'] }
+const instanceCount: LessonScreen<P> = {
   pictureHeight: 220,
   metrics: ['actions', 'slowShare'],
   chart: 'instances',
   series: ['desired'],
 }
 /** Without a cooldown, the state machine is back in Stable as soon as it acts. The flowchart shows each action. */
-const everyEvaluation: StepScreen<P> = { ...instanceCount, diagram: 'decision' }
+const everyEvaluation: LessonScreen<P> = { ...instanceCount, diagram: 'decision' }
 
 export const lesson: Lesson<P> = {
   goal:

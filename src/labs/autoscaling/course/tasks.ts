@@ -1,5 +1,5 @@
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { StepScreen } from '../../../contract/lesson-step.ts'
+import type { LessonScreen } from '../../../contract/lesson-step.ts'
 import { defineTableTask } from '../../../course/model/table-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
@@ -9,7 +9,7 @@ import { matrixTable } from './matrix-table.ts'
 
 type P = typeof params
 
-const fleet: StepScreen<P> = { metrics: ['actions', 'servedShare'], chart: 'instances' }
+const fleet: LessonScreen<P> = { metrics: ['actions', 'servedShare'], chart: 'instances' }
 
 const flowchart = (...edges: readonly string[]): string =>
   [

@@ -155,7 +155,7 @@ export const explanations = [
   defineEvent([machine.presses, machine.fillsUp, machine.drops, machine.blocks, flow.loses], {
     evidence(_, { world: { recent } }) {
       const items = recentIndices(recent, MAX).map((at) => {
-        const tone = recent.answer[at] === ACCEPTED ? 'fine' : recent.answer[at] === BLOCKED ? 'caution' : 'failed'
+        const tone = recent.result[at] === ACCEPTED ? 'fine' : recent.result[at] === BLOCKED ? 'caution' : 'failed'
         return { label: `P${recent.producer[at]! + 1}`, tone, event: recent.event[at]! } as const
       })
       const title =

@@ -1,5 +1,5 @@
 import { metric } from '../../../contract/declare.ts'
-import type { Lesson, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen, ScenarioRecipe } from '../../../contract/lesson-step.ts'
 import type { Baseline } from '../../../contract/preset.ts'
 import type { params } from '../params/index.ts'
 
@@ -31,8 +31,8 @@ const utilization = metric('Consumer busy', 'utilisation', 'of the time')
 const turnedAway = metric('Lost', 'rejected', 'at the full queue')
 const depth = metric('Queue depth', 'depth', 'items waiting')
 
-const queueOnly: StepScreen<P> = { diagram: false, pictureHeight: 210, metrics: ['served', 'lost'], chart: 'depth' }
-const withDiagram: StepScreen<P> = { pictureHeight: 190, metrics: ['lost'], chart: 'depth' }
+const queueOnly: LessonScreen<P> = { diagram: false, pictureHeight: 210, metrics: ['served', 'lost'], chart: 'depth' }
+const withDiagram: LessonScreen<P> = { pictureHeight: 190, metrics: ['lost'], chart: 'depth' }
 
 export const lesson: Lesson<P> = {
   goal:

@@ -1,7 +1,7 @@
 import type { Check } from '../../../contract/check.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { Miss, StepScreen } from '../../../contract/lesson-step.ts'
+import type { LessonScreen, Miss } from '../../../contract/lesson-step.ts'
 import { checkOfDesignTask, drawChecks, type Requirement, requirement } from '../../../course/model/check.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
@@ -11,7 +11,7 @@ import type { params } from '../params/index.ts'
 type P = typeof params
 
 const served = metric<P>('Served', 'served', 'items', { tone: 'fine' })
-const signalScreen: StepScreen<P> = { metrics: [served, 'lost', 'depth'], chart: 'depth' }
+const signalScreen: LessonScreen<P> = { metrics: [served, 'lost', 'depth'], chart: 'depth' }
 
 /** For runs in which every producer obeys, so that only the signal's delay explains a loss after it was sent. */
 const tooLittleHeadroom: Miss = {

@@ -26,15 +26,15 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
   const depth = queue.fifo.size
   accumulateAverages(world.averages, depth, ctx.now)
   ctx.recordPart(flow.checks, item, depth)
-  const answer = offerToQueue(world, ctx, item)
+  const result = offerToQueue(world, ctx, item)
   if (queue.fifo.size >= rejectThreshold(config)) world.episode.fullBecause = findFullReason(world, ctx, index)
   const evicted = queue.dropped.count > 0
-  const level = answer === 'accepted' && !evicted ? (before === 'green' ? flow.green : flow.yellow) : flow.red
+  const level = result === 'accepted' && !evicted ? (before === 'green' ? flow.green : flow.yellow) : flow.red
   ctx.recordPart(level, item, depth)
   audit.offered += 1
   recordTransitions(world, ctx, item)
   if (world.tracked.id === item) {
-    const text = answer === 'accepted' ? `joined the queue at position ${queue.fifo.size}` : 'found the queue full'
+    const text = result === 'accepted' ? `joined the queue at position ${queue.fifo.size}` : 'found the queue full'
     recordStop(world.tracked, {
       at: ctx.now,
       object: 'queue',
@@ -43,7 +43,7 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
       text,
     })
   }
-  if (answer === 'accepted') {
+  if (result === 'accepted') {
     audit.accepted += 1
     recordArrival(world.recent, index, evicted ? REPLACED_OLDEST : ACCEPTED, ctx.number)
     if (evicted) recordEvictions(world, ctx)
@@ -51,7 +51,7 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
     if (delay > 0) flows.sources.heldUntil[index] = ctx.now + delay
     dispatchToConsumers(world, ctx)
     recordWaitForPermit(world, ctx, item)
-  } else if (answer === 'rejected') rejectItem(world, ctx, item, index)
+  } else if (result === 'rejected') rejectItem(world, ctx, item, index)
   else block(world, ctx, item, index)
 }
 

@@ -10,22 +10,22 @@ const RING_SIZE = 64
 /** Ring buffer of recent arrivals, shown in the Why panel. */
 export interface RecentArrivals {
   readonly producer: Uint8Array
-  readonly answer: Uint8Array
+  readonly result: Uint8Array
   readonly event: Float64Array
   total: number
 }
 
 export const createRecentArrivals = (): RecentArrivals => ({
   producer: new Uint8Array(RING_SIZE),
-  answer: new Uint8Array(RING_SIZE),
+  result: new Uint8Array(RING_SIZE),
   event: new Float64Array(RING_SIZE),
   total: 0,
 })
 
-export function recordArrival(recent: RecentArrivals, producer: number, answer: number, event: number): void {
+export function recordArrival(recent: RecentArrivals, producer: number, result: number, event: number): void {
   const at = recent.total % RING_SIZE
   recent.producer[at] = producer
-  recent.answer[at] = answer
+  recent.result[at] = result
   recent.event[at] = event
   recent.total += 1
 }

@@ -1,11 +1,11 @@
 import { formatCount, formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
-import type { Judge as AnyJudge, Check, CodeCall } from '../../../contract/check.ts'
+import type { Check, CodeCall, Judge } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { ChainWorld } from '../model/world.ts'
 import type { ChainParams, params } from '../params/index.ts'
 
-type Judge = AnyJudge<typeof params, ChainWorld>
+type ChainJudge = Judge<typeof params, ChainWorld>
 type Run = Check<typeof params, ChainWorld>
 
 /** Allows a class to round its times up. */
@@ -19,7 +19,7 @@ const maxCounterIncrease =
     from: Millis,
     explain: (count: number, calls: readonly CodeCall[]) => string,
   ) =>
-  (): Judge => {
+  (): ChainJudge => {
     let before = 0
     return ({ calls, now, world }) => {
       if (now < from) before = read(world)
@@ -60,7 +60,7 @@ const limitsRetries = (from: Millis) =>
   )
 
 /** Objects when a timeout or a backoff holds a worker after its caller has given up. */
-const withinDeadline = (): Judge => {
+const withinDeadline = (): ChainJudge => {
   let seen = 0
   return ({ calls }) => {
     for (; seen < calls.length; seen += 1) {
@@ -82,7 +82,7 @@ const withinDeadline = (): Judge => {
 
 const minSuccesses =
   (limit: number) =>
-  (): Judge =>
+  (): ChainJudge =>
   ({ calls, isEnd, world: { requests, stats } }) => {
     if (!isEnd || requests.served.succeeded >= limit) return undefined
     const rejected = calls.filter(({ method, result }) => method === 'shouldStart' && !result).length
@@ -102,7 +102,11 @@ interface Case {
 }
 
 /** The deadline is judged in every run. */
-const run = (situation: string, { acts = [], set, traffic }: Case, ...factories: readonly (() => Judge)[]): Run => ({
+const run = (
+  situation: string,
+  { acts = [], set, traffic }: Case,
+  ...factories: readonly (() => ChainJudge)[]
+): Run => ({
   situation,
   preset: 'document',
   fixed: set,
@@ -138,10 +142,10 @@ const otherServiceTimes = drawChecks(SERVICE_TIMES.length, (between, turn) => {
 })
 
 const otherDeadlines = drawChecks(2, (between, turn) => {
-  const patience = 10 * between(25, 90)
+  const timeout = 10 * between(25, 90)
   const fault = turn === 0 ? ({ service: 'stopped' } as const) : { errorShare: 1 }
-  return run(`C ${turn === 0 ? 'does not respond' : 'fails every call'}, and users wait ${formatDuration(patience)}.`, {
-    set: { ...fastChain, ...fault, patience },
+  return run(`C ${turn === 0 ? 'does not respond' : 'fails every call'}, and users wait ${formatDuration(timeout)}.`, {
+    set: { ...fastChain, ...fault, patience: timeout },
     traffic: 250,
   })
 })

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { Baseline } from '../../../contract/preset.ts'
 import type { params } from '../params/index.ts'
 
@@ -12,7 +12,7 @@ const rejected = { label: 'Rejected', probe: 'refused', note: 'requests' }
 const queued = { label: 'Queued at C', probe: 'line', note: 'calls' }
 const wasted = { label: 'Wasted work at C', probe: 'forNobody', note: 'in the last 10 s' }
 
-const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
+const compare = (heading: string, screen: LessonScreen<P>): LessonScreen<P> => ({
   compare: heading,
   pictureHeight: 175,
   diagram: 'call',

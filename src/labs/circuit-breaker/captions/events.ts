@@ -3,7 +3,7 @@ import { CLIENT_ERROR, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faul
 import type { BreakerEvent } from '../model/events.ts'
 
 /** Log phrases by call outcome. */
-const answers: Readonly<Record<number, string>> = {
+const responses: Readonly<Record<number, string>> = {
   [TIMEOUT]: 'was processed, but its response was lost',
   [SERVER_ERROR]: 'returned 5xx',
   [CLIENT_ERROR]: 'returned 4xx',
@@ -15,7 +15,7 @@ export function describeEvent(event: BreakerEvent): string | undefined {
     case 'arrive':
       return `Call ${event.call} was sent`
     case 'worked':
-      return `Call ${event.call} ${answers[event.outcome] ?? 'succeeded'}`
+      return `Call ${event.call} ${responses[event.outcome] ?? 'succeeded'}`
     case 'answer':
       return `Call ${event.call} ${event.outcome === REFUSED ? 'found a full queue' : 'failed to connect'}`
     case 'timeout':

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { Baseline } from '../../../contract/preset.ts'
 import type { params } from '../params/index.ts'
 
@@ -11,14 +11,14 @@ const queued = { label: 'Queued at the backend', probe: 'waiting', note: 'calls'
 const failedAttempts = { label: 'Failed', probe: 'failed', note: 'calls, including retries', tone: 'failed' } as const
 
 /** The backend's queue, before the breaker has been introduced. */
-const backendOnly: StepScreen<P> = {
+const backendOnly: LessonScreen<P> = {
   diagram: false,
   pictureHeight: 220,
   metrics: [queued, failedAttempts],
   chart: 'backend',
   series: ['waiting'],
 }
-const bothBackends: StepScreen<P> = {
+const bothBackends: LessonScreen<P> = {
   compare: 'With the breaker',
   pictureHeight: 140,
   metrics: [queued],

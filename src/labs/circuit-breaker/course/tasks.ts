@@ -1,6 +1,6 @@
 import type { Check } from '../../../contract/check.ts'
 import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
-import type { Claim, Miss, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Claim, LessonScreen, Miss } from '../../../contract/lesson-step.ts'
 import { type Requirement, requirement } from '../../../course/model/check.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
@@ -9,7 +9,7 @@ import { requirements } from './diagram-requirements.ts'
 
 type P = typeof params
 
-const outcomes: StepScreen<P> = {
+const outcomes: LessonScreen<P> = {
   metrics: [
     { label: 'Sent to a dead backend', probe: 'wastedShare', note: 'of calls' },
     { label: 'Rejected needlessly', probe: 'needlessShare', note: 'of calls' },

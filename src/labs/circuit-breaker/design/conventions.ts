@@ -1,6 +1,6 @@
 import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
-import type { Outcome, Words } from '../../../design/words.ts'
+import type { NamedOutcome, Words } from '../../../design/words.ts'
 import { params } from '../params/index.ts'
 
 /** Signals that a design cannot read. A label about one of them is not a failure threshold. */
@@ -9,7 +9,7 @@ const OTHER_SIGNALS = /latency|\bp9\d|\bcpu\b|memory|\bcost|budget|\bload\b|queu
 const windowOf = ({ period, sample }: Words): string => ((period ?? sample) ? ` within ${period ?? sample}` : '')
 
 /** A rate is evaluated only after enough results. Otherwise the first failure would be a rate of 100%. */
-function rateRule({ words, from }: InformalArrow, outcome: Outcome): string {
+function rateRule({ words, from }: InformalArrow, outcome: NamedOutcome): string {
   const { comparison = '>=', count, minimum, percent = 'failuresToOpen / windowCalls' } = words
   const enough = minimum ?? count ?? (from === 'HalfOpen' ? 'probesToClose' : 'minimumCalls')
   const rate = `${outcome === 'success' ? '1 - ' : ''}failure rate${windowOf(words)}`
@@ -17,7 +17,7 @@ function rateRule({ words, from }: InformalArrow, outcome: Outcome): string {
   return `[${rate} ${comparison} ${bound} and successes + failures >= ${enough}]`
 }
 
-function countRule({ words, from, resetsOnSuccess }: InformalArrow, outcome: Outcome): string {
+function countRule({ words, from, resetsOnSuccess }: InformalArrow, outcome: NamedOutcome): string {
   const { comparison = '>=', count, isConsecutive, minimum, text } = words
   const isPlural = /\b(?:probes|calls|requests|tests|trials|checks|attempts|all)\b/.test(text)
   const isSingle =
@@ -56,7 +56,7 @@ function leaveOpen({ words: { duration, isBelow, isTimer, outcome, text }, to }:
 function findOutcome({
   words: { count, isThreshold, outcome, percent, text },
   to,
-}: InformalArrow): Outcome | undefined {
+}: InformalArrow): NamedOutcome | undefined {
   if (outcome) return outcome
   if (to === 'Open' && /\btime(?:s|d)? ?outs?\b/.test(text)) return 'failure'
   if (!(isThreshold || count || percent || text === '') || /slow/.test(text)) return undefined

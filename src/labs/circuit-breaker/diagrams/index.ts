@@ -145,7 +145,7 @@ function explainTransition(move: BreakerMove): string | undefined {
 const describeTransition = (move: BreakerMove): MoveDetails => ({ object: 'breaker', reason: explainTransition(move) })
 
 /** A question of the flowchart is decided by the values that the state machine recorded in the same event. */
-function explainAnswer(move: BreakerMove): string | undefined {
+function explainDecision(move: BreakerMove): string | undefined {
   const { before, key, latest, now, numbers, world } = move
   const decided = latest(machine.opens, machine.opensSlow, machine.reopens, machine.closes, machine.tolerates)
   switch (key) {
@@ -191,7 +191,7 @@ export const diagrams: readonly Diagram<typeof params, BreakerWorld>[] = [
     tab: 'Request flow',
     highlight: flowHighlight,
     omits: flowOmits,
-    describeMove: (move) => ({ object: 'breaker', reason: explainAnswer(move) }),
+    describeMove: (move) => ({ object: 'breaker', reason: explainDecision(move) }),
   },
   { key: 'threads', tab: 'Thread safety', highlight: threadsHighlight, labels: threadsLabels, omits: threadsOmit },
 ]

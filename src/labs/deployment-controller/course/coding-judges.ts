@@ -1,12 +1,12 @@
 import { sum } from '../../../base/math.ts'
 import { formatCount, formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
-import type { Judge as AnyJudge } from '../../../contract/check.ts'
+import type { Judge } from '../../../contract/check.ts'
 import { resolvePodLimits } from '../../../engines/rollout/deployment.ts'
 import { isReleasing } from '../../../engines/rollout/rollout.ts'
 import { getRolloutStatus, getTrafficShare, type ReleaseWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-export type Judge = AnyJudge<typeof params, ReleaseWorld>
+export type ReleaseJudge = Judge<typeof params, ReleaseWorld>
 
 /** How long the pods may differ from the replica count, outside a release or after a loss. */
 export const SETTLING_TIME: Millis = 30_000
@@ -21,7 +21,7 @@ function describeErrors({ release, seconds }: ReleaseWorld): string {
 }
 
 /** Crashes and a lower replica count are not the controller's fault, so it is compared with the pods that it found. */
-export const keepsPodLimits: Judge = ({ world }) => {
+export const keepsPodLimits: ReleaseJudge = ({ world }) => {
   const { maxPods, minAvailable } = resolvePodLimits(world.config)
   const { available, pods } = getRolloutStatus(world.rollout)
   if (pods > Math.max(maxPods, world.statusBefore.pods))
@@ -32,7 +32,7 @@ export const keepsPodLimits: Judge = ({ world }) => {
 }
 
 /** Outside a release there are exactly the replicas. During one, lost pods are replaced before long. */
-export function keepsReplicas(): Judge {
+export function keepsReplicas(): ReleaseJudge {
   let fineAt = 0
   /** The replica count and the number of lost pods, while the cluster is settled. */
   let settled: { readonly replicas: number; readonly lost: number } | undefined
@@ -57,7 +57,7 @@ export function keepsReplicas(): Judge {
 
 /** The release that starts at `from` or later completes in time. */
 export const completesWithin =
-  (limit: Millis, from: Millis = 0): Judge =>
+  (limit: Millis, from: Millis = 0): ReleaseJudge =>
   ({ world, now }) => {
     const { at, promoted, undone } = world.release
     if (!(at >= from) || promoted >= 0) return undefined
@@ -71,7 +71,7 @@ export const completesWithin =
 
 /** The release that starts at `from` or later is aborted in time. */
 export const abortsWithin =
-  (limit: Millis, from: Millis = 0): Judge =>
+  (limit: Millis, from: Millis = 0): ReleaseJudge =>
   ({ world, now }) => {
     const { at, promoted, undone } = world.release
     if (!(at >= from)) return undefined
@@ -97,7 +97,7 @@ function describeLateAbort(
 
 /** A release that turns bad at `from` is aborted within `limit`. One that was nearly complete may finish within half of that. */
 export const keepsWatching =
-  (from: Millis, limit: Millis): Judge =>
+  (from: Millis, limit: Millis): ReleaseJudge =>
   ({ world, now }) => {
     const { promoted, undone } = world.release
     if (promoted >= from + limit / 2)
@@ -110,7 +110,7 @@ export const keepsWatching =
   }
 
 /** A release is aborted once its pods have been starting for `limit` without one becoming ready. */
-export function abortsStall(limit: Millis): Judge {
+export function abortsStall(limit: Millis): ReleaseJudge {
   let progress = { at: 0, ready: 0 }
   return ({ world, now }) => {
     const { available, desired } = world.rollout.canary
@@ -122,7 +122,7 @@ export function abortsStall(limit: Millis): Judge {
 }
 
 export const limitsExposure =
-  (max: number, period: Millis): Judge =>
+  (max: number, period: Millis): ReleaseJudge =>
   ({ world, now }) => {
     const share = getTrafficShare(world, 2)
     const age = now - world.release.at

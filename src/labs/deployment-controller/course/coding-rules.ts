@@ -7,11 +7,11 @@ import {
   abortsStall,
   abortsWithin,
   completesWithin,
-  type Judge,
   keepsPodLimits,
   keepsReplicas,
   keepsWatching,
   limitsExposure,
+  type ReleaseJudge,
   SETTLING_TIME,
 } from './coding-judges.ts'
 
@@ -34,7 +34,7 @@ function run(
   situation: string,
   until: Millis,
   story: Check<typeof params>,
-  judges: () => readonly Judge[],
+  judges: () => readonly ReleaseJudge[],
 ): Check<typeof params, ReleaseWorld> {
   return {
     situation,
@@ -274,7 +274,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   },
   {
     key: 'again',
-    title: 'Judge the next release afresh',
+    title: 'ReleaseJudge the next release afresh',
     checks: [
       run(
         'A bad release is followed by a good one at 75 s.',

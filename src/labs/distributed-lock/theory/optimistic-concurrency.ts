@@ -9,7 +9,7 @@ const DEVIATION: Millis = 2
 /** The phase of a client's read-modify-write cycle. */
 const READ = 0
 const WRITE = 2
-const WRITE_ANSWER = 3
+const WRITE_RESPONSE = 3
 
 const WON = -1
 
@@ -45,8 +45,8 @@ export function simulateContention(clients: number, config: BackoffConfig, rando
         version += 1
         seen[next] = WON
       }
-    } else if (kind === WRITE_ANSWER && seen[next] === WON) due[next] = Infinity
-    else if (kind === WRITE_ANSWER) {
+    } else if (kind === WRITE_RESPONSE && seen[next] === WON) due[next] = Infinity
+    else if (kind === WRITE_RESPONSE) {
       attempt[next] = (attempt[next] as number) + 1
       wait[next] = backoffDelay(config, attempt[next] as number, wait[next] as number, random.uniform())
       due[next] = (due[next] as number) + (wait[next] as number)

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { Baseline } from '../../../contract/preset.ts'
 import type { params } from '../params.ts'
 import { pauseAction } from '../presets.ts'
@@ -9,8 +9,8 @@ const withoutBudget: Baseline<P> = { title: 'without a budget', set: { budget: 0
 const queuedWork = { label: 'Queued work', probe: 'work', note: '' }
 const recentSuccess = { label: 'Success rate', probe: 'recent', note: 'in the last 5 s' }
 
-const oneRun: StepScreen<P> = { diagram: 'condition', metrics: [queuedWork, 'late'], chart: 'work' }
-const bothRuns = (compare: string): StepScreen<P> => ({
+const oneRun: LessonScreen<P> = { diagram: 'condition', metrics: [queuedWork, 'late'], chart: 'work' }
+const bothRuns = (compare: string): LessonScreen<P> => ({
   compare,
   pictureHeight: 160,
   diagram: 'condition',

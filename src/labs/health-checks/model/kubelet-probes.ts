@@ -41,7 +41,7 @@ const DEGRADED = 2
 const REFUSED = 3
 
 /** The diagram edge for each probe outcome. */
-const answerParts: readonly Part[] = [flow.saysUnhealthy, flow.saysHealthy, flow.saysDegraded, flow.silent]
+const responseParts: readonly Part[] = [flow.saysUnhealthy, flow.saysHealthy, flow.saysDegraded, flow.silent]
 
 const endpointOf = (source: number): Endpoint =>
   source === STARTUP_PROBE ? 'startup' : source === LIVENESS_PROBE ? 'live' : 'ready'
@@ -134,7 +134,7 @@ export function handleProbeResponse(world: HealthWorld, event: ProbeResponse, ct
   const config = getCheckConfig(world.rules, source)
   const check = getCheckState(replica, source)
   if (!config || run !== check.run || !isInFlight(check)) return
-  ctx.recordPart(answerParts[outcome] as Part, subject, host)
+  ctx.recordPart(responseParts[outcome] as Part, subject, host)
   const passed = outcome === HEALTHY || outcome === DEGRADED
   const { startedAt } = check
   recordResult(world.results, sourceIndex(host, source), ctx.number, ctx.now, passed ? PASSED : FAILED)

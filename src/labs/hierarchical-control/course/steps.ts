@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 
 type P = typeof params
@@ -6,7 +6,7 @@ type P = typeof params
 const staticQuotas = { title: 'with static quotas', set: { way: 'own' } } as const
 const single = { pictureHeight: 290 }
 const paired = { pictureHeight: 180, diagram: 'budget' } as const
-const leasesAndStatic: StepScreen<P> = {
+const leasesAndStatic: LessonScreen<P> = {
   ...paired,
   compare: 'With leases',
   metrics: ['served', 'messages'],

@@ -45,7 +45,7 @@ const createWorld = (params: SwitchingParams, now: Millis) => ({
   at: now,
   /** The settings and result of the last reading, for the invariant checks. */
   rule: userSwitchRules(params),
-  answer: 'unchanged' as SwitchResult,
+  result: 'unchanged' as SwitchResult,
   /** Readings between the last two state changes. `row` is the consecutive count that triggered the last one. */
   apart: Infinity,
   row: 0,
@@ -90,18 +90,18 @@ const moves: Readonly<Record<SwitchState, Partial<Record<SwitchState, number>>>>
 
 /** Records a reading's path through the decision flowchart. */
 function recordReadingPath(
-  { answer, own: { switch: state } }: SwitchingWorld,
+  { result, own: { switch: state } }: SwitchingWorld,
   row: number,
   ctx: SwitchingContext,
 ): void {
   const { mean, readingCount } = state
   ctx.recordPart(reading.compared, readingCount, mean)
-  ctx.recordPart(answer === 'unchanged' ? reading.between : reading.asks, readingCount, mean)
-  if (answer === 'unchanged') return
-  if (answer === 'debouncing') ctx.recordPart(reading.tooFew, readingCount, row)
+  ctx.recordPart(result === 'unchanged' ? reading.between : reading.asks, readingCount, mean)
+  if (result === 'unchanged') return
+  if (result === 'debouncing') ctx.recordPart(reading.tooFew, readingCount, row)
   else {
     ctx.recordPart(reading.enough, readingCount, mean)
-    ctx.recordPart(answer === 'cooldown' ? reading.tooSoon : reading.done, readingCount, mean)
+    ctx.recordPart(result === 'cooldown' ? reading.tooSoon : reading.done, readingCount, mean)
   }
 }
 
@@ -125,9 +125,9 @@ const loop = defineControlLoop<SwitchingWorld, SwitchingContext>({
     const state = world.own.switch
     const before = { state: switchState(state), breaches: state.consecutiveBreaches, since: state.readingsSinceChange }
     world.rule = userSwitchRules(params)
-    world.answer = updateSwitch(state, read, world.rule)
-    const row = world.answer === 'unchanged' ? 0 : before.breaches + 1
-    if (world.answer === 'switched') {
+    world.result = updateSwitch(state, read, world.rule)
+    const row = world.result === 'unchanged' ? 0 : before.breaches + 1
+    if (world.result === 'switched') {
       world.apart = before.since + 1
       world.row = row
     }

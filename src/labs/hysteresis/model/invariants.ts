@@ -7,18 +7,18 @@ export const invariants: readonly Invariant<typeof params, SwitchingWorld>[] = [
   {
     key: 'beyond',
     label: 'The switch never changes state between the thresholds',
-    holds: ({ answer, own: { switch: state }, rule }) =>
-      answer !== 'switched' || (state.on ? state.mean > rule.high : state.mean < rule.low),
+    holds: ({ result, own: { switch: state }, rule }) =>
+      result !== 'switched' || (state.on ? state.mean > rule.high : state.mean < rule.low),
   },
   {
     key: 'row',
     label: 'Every state change has enough consecutive readings',
-    holds: ({ answer, row, rule }) => answer !== 'switched' || row >= rule.inARow,
+    holds: ({ result, row, rule }) => result !== 'switched' || row >= rule.inARow,
   },
   {
     key: 'stay',
     label: 'No state change occurs during the cooldown',
-    holds: ({ answer, apart, rule }) => answer !== 'switched' || apart >= rule.hold,
+    holds: ({ result, apart, rule }) => result !== 'switched' || apart >= rule.hold,
   },
   {
     key: 'same',

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 import { noWorkerFailures } from '../presets.ts'
 
@@ -6,9 +6,9 @@ type P = typeof params
 
 const meanDrift = { label: 'Out of sync on average', probe: 'wrongShare', note: 'of agents' }
 
-const drift: StepScreen<P> = { pictureHeight: 240, metrics: ['wrong'], chart: 'drift', series: ['wrong'] }
-const compareDrift = (compare: string): StepScreen<P> => ({ ...drift, compare, pictureHeight: 140 })
-const compareCost = (compare: string): StepScreen<P> => ({
+const drift: LessonScreen<P> = { pictureHeight: 240, metrics: ['wrong'], chart: 'drift', series: ['wrong'] }
+const compareDrift = (compare: string): LessonScreen<P> => ({ ...drift, compare, pictureHeight: 140 })
+const compareCost = (compare: string): LessonScreen<P> => ({
   compare,
   pictureHeight: 140,
   diagram: 'reconcile',

@@ -1,5 +1,5 @@
 import { metric } from '../../../contract/declare.ts'
-import type { Lesson, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen, ScenarioRecipe } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
 
 type P = typeof params
@@ -45,8 +45,8 @@ const unlimited = { capacity: 1000, refill: 1000 } as const
 const peak = metric('Peak load', 'most', 'calls within {window}')
 const rejected = metric('Rejected', 'refused', 'of {calls} calls')
 
-const backendOnly: StepScreen<P> = { diagram: false, pictureHeight: 230, metrics: [peak], chart: 'outcomes' }
-const tiers: StepScreen<P> = {
+const backendOnly: LessonScreen<P> = { diagram: false, pictureHeight: 230, metrics: [peak], chart: 'outcomes' }
+const tiers: LessonScreen<P> = {
   pictureHeight: 240,
   metrics: [metric('User 1', 'droppedFirst', 'calls rejected'), 'droppedOthers'],
   chart: 'users',

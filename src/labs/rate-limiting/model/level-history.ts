@@ -32,8 +32,8 @@ export function recordLevels(world: LimiterWorld, now: Millis, key: number, inde
 function remainingQuota(tiers: Tiers): number {
   let quota = Infinity
   for (let i = 0; i < tiers.evaluated; i += 1) {
-    const answer = tiers.decisions[i] as { readonly remaining: number }
-    if (answer.remaining < quota) quota = answer.remaining
+    const decision = tiers.decisions[i] as { readonly remaining: number }
+    if (decision.remaining < quota) quota = decision.remaining
   }
   return quota === Infinity ? NaN : quota
 }

@@ -86,7 +86,7 @@ const rows = (column: 0 | 1 | 2): readonly TheoryRow[] =>
     ...(figures && { printed: figures[column] }),
   }))
 
-interface Refusal {
+interface Rejection {
   readonly column: 0 | 1 | 2
   readonly expected: (N: number, rho: number) => number
   readonly config: (N: number) => LimiterConfig
@@ -103,7 +103,7 @@ const windows = { rate: (N: number) => N, requests: batchOfWindows }
 const buckets = { rate: () => 1, requests: batchOfBucket }
 
 /** Axes, curves and measurement shared by the four rejection rate formulas. */
-const refusal = ({ column, expected, config, rate, requests }: Refusal) =>
+const rejection = ({ column, expected, config, rate, requests }: Rejection) =>
   ({
     x: { name: 'rho', label: 'Load ρ: offered rate ÷ limit rate', min: 0.1, max: 2 },
     y: { label: 'Rejection rate' },
@@ -118,14 +118,14 @@ const refusal = ({ column, expected, config, rate, requests }: Refusal) =>
     rows: rows(column),
   }) satisfies Partial<Theory>
 
-const refusals: readonly Theory[] = [
+const rejections: readonly Theory[] = [
   {
     key: 'fixedWindow',
     title: 'Fixed window rejections follow Poisson overflow',
     law: 'rejection rate = 1 − E min(X, N) ÷ A, where X is Poisson with mean A = ρN requests per window',
     source: 'Poisson distribution; derived for N requests per window',
     pitfall: 'Unused quota does not carry over to the next window.',
-    ...refusal({
+    ...rejection({
       ...windows,
       column: 0,
       expected: (N, rho) => poissonOverflow(N, rho * N),
@@ -138,7 +138,7 @@ const refusals: readonly Theory[] = [
     law: 'rejection rate = Erlang B(N, ρN): N slots, each held for exactly one window',
     source: 'A. K. Erlang 1917; the distribution of the holding time does not matter (insensitivity)',
     pitfall: 'Logging rejected requests breaks this result and can lock out a retrying client forever.',
-    ...refusal({
+    ...rejection({
       ...windows,
       column: 1,
       expected: (N, rho) => erlangB(N, rho * N),
@@ -151,7 +151,7 @@ const refusals: readonly Theory[] = [
     law: 'rejection rate = M/D/1/N blocking probability, with service time 1 ÷ rate; N includes the request in service',
     source: 'Markov chain embedded at departures; N is the bucket capacity',
     pitfall: 'This assumes continuous refill. A bucket refilled in discrete steps behaves differently.',
-    ...refusal({
+    ...rejection({
       ...buckets,
       column: 2,
       expected: md1kBlocking,
@@ -164,7 +164,7 @@ const refusals: readonly Theory[] = [
     law: 'rejection rate = M/D/1/N blocking probability, with a tolerance of N − 1 intervals',
     source: 'ATM Forum, equivalence of virtual scheduling and leaky bucket',
     pitfall: 'GCRA’s burst parameter excludes the first request, so a burst of N needs the value N − 1.',
-    ...refusal({
+    ...rejection({
       ...buckets,
       column: 2,
       expected: md1kBlocking,
@@ -174,4 +174,4 @@ const refusals: readonly Theory[] = [
 ]
 
 /** Theoretical results that the limiters are validated against: rejection rates and worst-case bursts. */
-export const limiterTheory: readonly Theory[] = [...refusals, ...worstCases]
+export const limiterTheory: readonly Theory[] = [...rejections, ...worstCases]

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { Baseline } from '../../../contract/preset.ts'
 import type { params } from '../params.ts'
 import { partitionBetween } from '../presets.ts'
@@ -18,7 +18,7 @@ const majorities: Baseline<P> = { title: 'with both quorums at 3', set: { copies
 const leaders = { label: 'Leaders', probe: 'leaders', note: '' }
 const minority = { label: 'Committed by the minority', probe: 'smallSide', note: 'writes' }
 
-const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
+const compare = (heading: string, screen: LessonScreen<P>): LessonScreen<P> => ({
   compare: heading,
   pictureHeight: 170,
   ...screen,

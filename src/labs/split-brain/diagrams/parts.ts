@@ -56,7 +56,7 @@ const leaders = defineMachine({
   },
 })
 
-const answer = (label: string, message: string, description: string) =>
+const response = (label: string, message: string, description: string) =>
   ({ from: 'leader', to: 'user', reply: true, label, message: message, description }) as const
 
 const request = defineSequence({
@@ -92,7 +92,7 @@ const request = defineSequence({
       description: 'A write quorum has stored the entry.',
       reason: 'Leader {node} has its write quorum of {copiesNeeded}, so it commits.',
     },
-    decided: answer(
+    decided: response(
       'committed',
       'A write sent to {node} is committed',
       'The leader acknowledges the write to the client.',
@@ -104,30 +104,30 @@ const request = defineSequence({
       description: 'A follower learns which entries are committed.',
       reason: 'The leader’s message told {node} that more entries are committed.',
     },
-    fresh: answer(
+    fresh: response(
       'current value',
       'A read sent to {node} returns the current value',
       'The read reflects the writes committed before it started.',
     ),
-    stale: answer(
+    stale: response(
       'stale value',
       'A read sent to {node} returns a stale value',
       'The read missed a write that was committed before it started.',
     ),
     unanswered: {
-      ...answer(
+      ...response(
         'timeout',
         'A request to {node} timed out after {waited} without a response',
         'The request timed out, so the client cannot know whether it took effect.',
       ),
       numbers: ['node:node', 'waited:ms'],
     },
-    refused: answer(
+    refused: response(
       'rejected',
       'A request to {node} is rejected',
       'There is no leader, the node is down, or the storage rejected the command.',
     ),
-    queued: answer('queued', 'A write sent to {node} is queued', 'The node queues the write for the next leader.'),
+    queued: response('queued', 'A write sent to {node} is queued', 'The node queues the write for the next leader.'),
     deposes: {
       from: 'majority',
       to: 'leader',

@@ -1,16 +1,16 @@
 import { NONE } from '../../../base/linked-list.ts'
 import { formatDuration, type Millis } from '../../../base/units.ts'
-import type { Judge as AnyJudge, Check } from '../../../contract/check.ts'
+import type { Check, Judge } from '../../../contract/check.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { allOf, drawChecks, type Requirement } from '../../../course/model/check.ts'
 import type { HerdWorld } from '../model/world.ts'
 import type { HerdParams, params } from '../params.ts'
 
-type Judge = AnyJudge<typeof params, HerdWorld>
+type HerdJudge = Judge<typeof params, HerdWorld>
 
 const maxQueries =
   (limit: number, advice: string) =>
-  (): Judge =>
+  (): HerdJudge =>
   ({ world: { stats } }) =>
     stats.queries > limit
       ? () => `The database received ${stats.queries} queries, and the limit is ${limit}. ${advice}`
@@ -19,7 +19,7 @@ const maxQueries =
 /** Limits the wait of every reader. Time before `from` and after `until` does not count. */
 const maxWait =
   (limit: Millis, advice: string, from: Millis = 0, until: Millis = Infinity) =>
-  (): Judge => {
+  (): HerdJudge => {
     let longest = 0
     return ({ now, world: { queries, readers, waiting } }) => {
       const row = waiting.first[0]!
@@ -36,14 +36,14 @@ const maxWait =
 /** Only the readers that refresh may wait. */
 const nobodyWaits =
   (advice: string) =>
-  (): Judge =>
+  (): HerdJudge =>
   ({ calls }) =>
     calls.at(-1)?.result === 'wait'
       ? `A reader was told to wait, although the cached value could be served. ${advice}`
       : undefined
 
 /** Only a query can show that an outage has ended, so no reader may wait longer than `limit` without one. */
-const keepsQuerying = (limit: Millis) => (): Judge => {
+const keepsQuerying = (limit: Millis) => (): HerdJudge => {
   let last = { count: 0, at: 0 }
   return ({ now, world: { readers, stats, waiting } }) => {
     if (stats.queries > last.count) last = { count: stats.queries, at: now }
@@ -57,14 +57,14 @@ const keepsQuerying = (limit: Millis) => (): Judge => {
 
 const isRefreshedBy =
   (time: Millis) =>
-  (): Judge =>
+  (): HerdJudge =>
   ({ now, world: { cache } }) =>
     now >= time && cache.storedAt[0] === 0
       ? `The value has not been replaced by ${formatDuration(time)}. One reader must refresh it without delay.`
       : undefined
 
 const withinGrace =
-  (): Judge =>
+  (): HerdJudge =>
   ({ calls, params: { grace }, world: { violations } }) => {
     if (violations.age === 0) return undefined
     return () => {
@@ -87,7 +87,7 @@ interface Case {
 const run = (
   situation: string,
   { acts = [], set, until }: Case,
-  ...factories: readonly (() => Judge)[]
+  ...factories: readonly (() => HerdJudge)[]
 ): Check<typeof params, HerdWorld> => ({
   situation,
   preset: 'expiry',
@@ -124,7 +124,7 @@ const repeatedCrashes = drawChecks(1, (between) => {
 })
 
 /** Every refresh fails, so the value stays stale. Each run lasts until `margin` after the end of the grace period. */
-function expiriesInOutage(margin: Millis, createJudge: (graceEnd: Millis) => () => Judge) {
+function expiriesInOutage(margin: Millis, createJudge: (graceEnd: Millis) => () => HerdJudge) {
   const expiry = (ttl: Millis, grace: Millis, clients: number) =>
     run(
       `The value expires at ${formatDuration(ttl)} while the database is down.`,

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { Baseline } from '../../../contract/preset.ts'
 import type { params } from '../params.ts'
 
@@ -13,8 +13,8 @@ const waiting = { label: 'Readers waiting', probe: 'waiting', note: '' }
 const started = { label: 'Queries started', probe: 'queries', note: '' }
 
 /** The read flow mentions the lock, so the steps before the lock show the entry's states instead. */
-const beforeLock: StepScreen<P> = { diagram: 'entry', metrics: [running, waiting], chart: 'running' }
-const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
+const beforeLock: LessonScreen<P> = { diagram: 'entry', metrics: [running, waiting], chart: 'running' }
+const compare = (heading: string, screen: LessonScreen<P>): LessonScreen<P> => ({
   compare: heading,
   pictureHeight: 150,
   ...screen,

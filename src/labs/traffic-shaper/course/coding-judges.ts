@@ -1,6 +1,6 @@
 import { sum } from '../../../base/math.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import type { Judge as AnyJudge } from '../../../contract/check.ts'
+import type { Judge } from '../../../contract/check.ts'
 import type { Packet } from '../../../engines/scheduling/packet.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import {
@@ -14,15 +14,19 @@ import {
 } from '../model/world.ts'
 import type { params } from '../params.ts'
 
-export type Judge = AnyJudge<typeof params, ShaperWorld>
+export type ShaperJudge = Judge<typeof params, ShaperWorld>
 
-export const keepsOrder: Judge = ({ world }) =>
+export const keepsOrder: ShaperJudge = ({ world }) =>
   world.packets.reordered > 0
     ? 'A packet overtook an earlier one of its own flow. Send each flow’s packets in order.'
     : undefined
 
 /** No selected packet waits longer than `limit`, whether it is still queued or has just been sent. */
-export function waitsAtMost(limit: Millis, noun = 'Packet', selects: (packet: Packet) => boolean = () => true): Judge {
+export function waitsAtMost(
+  limit: Millis,
+  noun = 'Packet',
+  selects: (packet: Packet) => boolean = () => true,
+): ShaperJudge {
   let longest = 0
   return ({ calls, world, now }) => {
     const sent = world.transmissions.at(-1)
@@ -45,14 +49,14 @@ export function waitsAtMost(limit: Millis, noun = 'Packet', selects: (packet: Pa
   }
 }
 
-export function protectsCalls(): Judge {
+export function protectsCalls(): ShaperJudge {
   const delaysNoCall = waitsAtMost(40, 'The call’s packet', (packet) => getTrafficType(packet) === CALLS)
   return (run) =>
     run.world.flows.dropped.totals[CALLS]! > 0 ? 'Your code dropped a packet of the call.' : delaysNoCall(run)
 }
 
 /** A bucket may go into debt by one packet. */
-export function keepsRate(): Judge {
+export function keepsRate(): ShaperJudge {
   let worst = 0
   return ({ world: { router }, params: { shaperBurst } }) => {
     worst = Math.max(worst, router.audit.excess)
@@ -64,7 +68,7 @@ export function keepsRate(): Judge {
 }
 
 /** From `from` to the end, at least 90% of the rate is used. */
-export function usesRate(from: Millis): Judge {
+export function usesRate(from: Millis): ShaperJudge {
   let before = 0
   return ({ world, params: values, now, isEnd }) => {
     if (now <= from) before = total(world.linkBytes)
@@ -77,7 +81,7 @@ export function usesRate(from: Millis): Judge {
   }
 }
 
-export const dropsNothing: Judge = ({ world }) =>
+export const dropsNothing: ShaperJudge = ({ world }) =>
   totalDropped(world) > 0
     ? `Your code dropped ${formatCount(totalDropped(world), 'packets')}, although they fit in the burst.`
     : undefined
@@ -95,7 +99,7 @@ const busySenders: Readonly<Record<string, string>> = {
 export const MIN_SHARE = 20
 
 /** From `from` to the end, each busy flow gets its percentage of an equal share. Calls take what they need. */
-export function sharesFairly(from: Millis, uploadShare = 60): Judge {
+export function sharesFairly(from: Millis, uploadShare = 60): ShaperJudge {
   const bytes: Record<number, number> = {}
   let lastId = 0
   return ({ world, now, isEnd }) => {

@@ -5,11 +5,11 @@ import type { ShaperWorld } from '../model/world.ts'
 import type { params, ShaperParams } from '../params.ts'
 import {
   dropsNothing,
-  type Judge,
   keepsOrder,
   keepsRate,
   MIN_SHARE,
   protectsCalls,
+  type ShaperJudge,
   sharesFairly,
   usesRate,
   waitsAtMost,
@@ -33,7 +33,7 @@ function run(
   situation: string,
   until: Millis,
   story: Check<typeof params>,
-  judges: () => readonly Judge[],
+  judges: () => readonly ShaperJudge[],
 ): Check<typeof params, ShaperWorld> {
   return {
     situation,

@@ -1,4 +1,4 @@
-import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 import { partitionBetween } from '../presets.ts'
 
@@ -8,7 +8,7 @@ const counted = { label: 'Counted', probe: 'good', note: 'likes, once merged' }
 const lost = { label: 'Lost', probe: 'bad', note: 'likes' }
 const likesStop = { at: 13_000, set: { rate: 0 } }
 
-const bothRuns = (compare: string, series: 'bad' | 'refused'): StepScreen<P> => ({
+const bothRuns = (compare: string, series: 'bad' | 'refused'): LessonScreen<P> => ({
   compare,
   pictureHeight: 165,
   metrics: ['sold', 'bad', 'refused'],

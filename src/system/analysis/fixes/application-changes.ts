@@ -1,5 +1,5 @@
 import type { Remedy } from '../../../contract/system/remedies.ts'
-import type { Judge } from '../judge/judge.ts'
+import type { SystemJudge } from '../judge/judge.ts'
 import { touches } from './candidates.ts'
 import { confirm } from './confirm.ts'
 import { type Observation, toObservations } from './observe.ts'
@@ -7,14 +7,14 @@ import type { Fix } from './report.ts'
 
 // Changes to the application, which the user must confirm. They are offered only where no setting does the job.
 
-async function judgeChange(judge: Judge, remedy: Remedy, fixed: readonly string[]): Promise<Fix | undefined> {
+async function judgeChange(judge: SystemJudge, remedy: Remedy, fixed: readonly string[]): Promise<Fix | undefined> {
   const { rules, spec } = judge.incident
   const edit = !touches(remedy, fixed) && rules.apply(spec, remedy.set)
   return edit ? (await confirm(judge, { edit, remedy }))?.fix : undefined
 }
 
 export async function findFallback(
-  judge: Judge,
+  judge: SystemJudge,
   observation: Observation,
   fixes: readonly Fix[],
   fixed: readonly string[],
@@ -29,7 +29,7 @@ export async function findFallback(
 
 /** Returns the cache with the most keys that resolves the incident, or else the one with the most keys that helps. */
 export async function findCache(
-  judge: Judge,
+  judge: SystemJudge,
   observation: Observation,
   fixes: readonly Fix[],
   fixed: readonly string[],

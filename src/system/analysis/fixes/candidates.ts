@@ -2,7 +2,7 @@ import type { Curves } from '../../../contract/system/fault-response.ts'
 import { combineRemedies, type Edit, overlaps, type Remedy } from '../../../contract/system/remedies.ts'
 import { type Measured, measure, type Yardstick } from '../judge/measure.ts'
 import { POINTS, type Simulate } from '../judge/runs.ts'
-import { type Comparison, hasRecovered, remainingHarm, verdictOf } from '../judge/verdict.ts'
+import { type ChangeEffect, hasRecovered, remainingHarm, verdictOf } from '../judge/verdict.ts'
 import { findHorizon, type Observation, toObservations } from './observe.ts'
 import { rankOf, scoreOf } from './rank.ts'
 
@@ -30,7 +30,7 @@ const MARGIN = 0.05
 const ENOUGH = 0.2
 
 /** A remedy or a pair of them, applied and simulated on the seed of the incident. */
-export interface Candidate extends Comparison {
+export interface Candidate extends ChangeEffect {
   readonly remedy: Remedy
   readonly edit: Edit
   readonly score: number

@@ -1,11 +1,11 @@
 import { capitalize, formatNumber } from '../../../base/units.ts'
 import type { Edit } from '../../../contract/system/remedies.ts'
-import { type Judge, listTradeOffs } from '../judge/judge.ts'
+import { listTradeOffs, type SystemJudge } from '../judge/judge.ts'
 import { MIN_LOSS, toOutcome } from '../judge/measure.ts'
 import { planIncident, planNormalDay, planVaried } from '../judge/test-cases.ts'
 import { costOf } from '../judge/toll.ts'
 import {
-  type Comparison,
+  type ChangeEffect,
   describeCost,
   describeToll,
   findRegression,
@@ -45,7 +45,7 @@ interface Confirmed extends Standing {
 }
 
 /** Names the workloads whose harm a fix prevents. The list is empty if that applies to all harmed workloads. */
-function listProtected({ before, run }: Comparison): readonly string[] {
+function listProtected({ before, run }: ChangeEffect): readonly string[] {
   const harmed = before.tolls.flatMap((then, i) => {
     const { late, name, undone } = run.tolls[i]!
     return costOf(then) >= MIN_LOSS ? { name, isRescued: undone + late <= PREVENTED * costOf(then) } : []
@@ -55,7 +55,7 @@ function listProtected({ before, run }: Comparison): readonly string[] {
 }
 
 /** Describes the workloads of which more is never done with the fix than without it, as when it fails fast. */
-const describeSacrifices = ({ before, run }: Comparison): readonly string[] =>
+const describeSacrifices = ({ before, run }: ChangeEffect): readonly string[] =>
   before.tolls.flatMap((then, i) => {
     const [own, other] = [run.tolls[i]!, then].map((toll) => ({ ...toll, late: 0 }))
     const isSacrificed = NOTICEABLE * own!.undone > then.undone && own!.undone - then.undone >= MIN_LOSS
@@ -63,7 +63,7 @@ const describeSacrifices = ({ before, run }: Comparison): readonly string[] =>
   })
 
 /** Says so if a change no longer resolves the incident when that varies. */
-async function describeRelapse(judge: Judge, spec: string): Promise<string | undefined> {
+async function describeRelapse(judge: SystemJudge, spec: string): Promise<string | undefined> {
   const testCase = planVaried(judge.incident)
   const relapse = await judge.findRelapse(spec)
   if (!relapse || verdictOf(await judge.compare(spec, testCase)) === 'resolves') return undefined
@@ -71,7 +71,7 @@ async function describeRelapse(judge: Judge, spec: string): Promise<string | und
 }
 
 /** Whether a change lets calls hang that the unchanged system ends. */
-async function removesNeededTimeout(judge: Judge, { mechanisms, spec }: Edit): Promise<boolean> {
+async function removesNeededTimeout(judge: SystemJudge, { mechanisms, spec }: Edit): Promise<boolean> {
   const opposites = await judge.planOpposites(mechanisms, judge.incident.until)
   for (const testCase of opposites.filter(({ hang }) => hang))
     if ((await judge.measure(spec, testCase)).heldCalls > 0 && holdsCalls(await judge.compare(spec, testCase)))
@@ -84,7 +84,7 @@ async function removesNeededTimeout(judge: Judge, { mechanisms, spec }: Edit): P
  * does not help, or does so by giving up a timeout.
  */
 export async function confirm(
-  judge: Judge,
+  judge: SystemJudge,
   { edit: proposed, remedy }: Pick<Candidate, 'edit' | 'remedy'>,
 ): Promise<Confirmed | undefined> {
   const { incident, seeds } = judge
@@ -148,7 +148,10 @@ function shortlist<Entry extends Standing>(entries: readonly Entry[]): readonly 
  * Confirms the candidates on the shortlist, on seeds that did not select them. Each result replaces the estimate from
  * screening, which can give another candidate a place. Yields the fixes so far, best first.
  */
-export async function* confirmFixes(judge: Judge, candidates: readonly Candidate[]): AsyncGenerator<readonly Fix[]> {
+export async function* confirmFixes(
+  judge: SystemJudge,
+  candidates: readonly Candidate[],
+): AsyncGenerator<readonly Fix[]> {
   const confirmed: Confirmed[] = []
   let waiting = candidates.map((candidate) => {
     const verdict = verdictOf(candidate)

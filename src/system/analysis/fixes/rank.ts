@@ -1,6 +1,6 @@
 import type { Edit, Growth, Remedy } from '../../../contract/system/remedies.ts'
 import { log2 } from '../../../sim/exact.ts'
-import { type Comparison, hasRecovered, remainingHarm, type Verdict } from '../judge/verdict.ts'
+import { type ChangeEffect, hasRecovered, remainingHarm, type Verdict } from '../judge/verdict.ts'
 
 // Each cost is the fraction of the incident's harm that a change must prevent to make up for it.
 
@@ -24,7 +24,7 @@ export const highestPrice = (growth: readonly Growth[]): number => Math.max(0, .
 export function scoreOf(
   { set }: Remedy,
   { addsMechanism, followsWarning, growth, risks }: Edit,
-  comparison: Comparison,
+  comparison: ChangeEffect,
 ): number {
   const { before, run } = comparison
   const declared = growth.reduce((sum, resource) => sum + priceOf(resource) * log2(resource.factor), 0)
@@ -52,7 +52,7 @@ const REPAIRED = 0.5
 export function rankOf(
   { isRepair }: Remedy,
   score: number,
-  comparison: Comparison,
+  comparison: ChangeEffect,
   verdict: Verdict | undefined,
 ): number {
   const rank = score + (verdict === 'resolves' ? 0 : PARTIAL_COST)

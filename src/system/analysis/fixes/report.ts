@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { Diagnosis } from '../../../contract/system/diagnosis.ts'
 import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { ConfirmedCause } from '../judge/causes.ts'
-import type { Outcome } from '../judge/outcome.ts'
+import type { IncidentOutcome } from '../judge/outcome.ts'
 
 // The field names of these types appear in the CLI's JSON and in the API.
 
@@ -16,7 +16,7 @@ export interface Fix {
   readonly set: Remedy['set']
   /** With `resolves`, the system recovers and loses far less work, also in a longer fault, and loses none when healthy. */
   readonly verdict: 'resolves' | 'improves'
-  readonly outcome: Outcome
+  readonly outcome: IncidentOutcome
   readonly addedReplicas: number
   /** The capacity that it needs: "3× the workers of api". */
   readonly needs: readonly string[]
@@ -45,7 +45,7 @@ export interface FixReport {
   readonly seed: number
   readonly seeds: readonly number[]
   /** The unchanged system: on `seed` at first, and on `seeds` once fixes are judged. */
-  readonly incident: Outcome | undefined
+  readonly incident: IncidentOutcome | undefined
   /** Whether the incident loses enough work to look for a fix. Undefined until it has run. */
   readonly hasProblem: boolean | undefined
   /** What replays confirmed as the incident's causes, and those sentences of its diagnosis that they support. */

@@ -4,7 +4,7 @@ import type { Finding, Weakness } from '../../../contract/system/weakness.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { MAX_REPLAYS } from '../judge/causes.ts'
 import { describeIncident, type Incident } from '../judge/incident.ts'
-import { Judge } from '../judge/judge.ts'
+import { SystemJudge } from '../judge/judge.ts'
 import { toOutcome } from '../judge/measure.ts'
 import { createSimulate, type SweepRunner } from '../judge/runs.ts'
 import { planIncident, type TestCase } from '../judge/test-cases.ts'
@@ -95,7 +95,7 @@ export async function searchFixes(
   const unservable = listUnservable(observation, runs)
 
   update({ stage: 'confirming', tried, unservable }, judging)
-  const judge = new Judge(incident, seeds, simulate)
+  const judge = new SystemJudge(incident, seeds, simulate)
   const measureUnchanged = async () => toOutcome(await judge.measure(incident.spec, planIncident(incident), seeds))
   const explain = (fix: Fix): Fix => withCause(fix, explanation.diagnosis)
   for await (const fixes of confirmFixes(judge, candidates))
@@ -145,7 +145,7 @@ export async function findOneFix(
     stage: 'done',
     hasProblem: isProblem(before),
   } as const
-  const judge = new Judge(incident, report.seeds, simulate)
+  const judge = new SystemJudge(incident, report.seeds, simulate)
   /** Adding a missing timeout is worth it for shorter waits alone. Any other change must get more work done. */
   async function test(candidate: Parameters<typeof confirm>[1]) {
     const confirmed = await confirm(judge, candidate)

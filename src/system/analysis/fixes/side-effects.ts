@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { specScenario } from '../../../scenario/scenario.ts'
 import type { Incident } from '../judge/incident.ts'
-import type { Judge } from '../judge/judge.ts'
+import type { SystemJudge } from '../judge/judge.ts'
 import type { TestCase } from '../judge/test-cases.ts'
 import { burdenOf } from '../judge/toll.ts'
 import { describeCost } from '../judge/verdict.ts'
@@ -26,7 +26,7 @@ export function planSingleFaults({ lab }: Incident, limit: Millis = Infinity): r
 }
 
 /** Adds the test cases in which a fix does worse than the unchanged system, worst first. */
-export async function addSideEffects(judge: Judge, fix: Fix, planned: readonly TestCase[]): Promise<Fix> {
+export async function addSideEffects(judge: SystemJudge, fix: Fix, planned: readonly TestCase[]): Promise<Fix> {
   // A hang is judged by probes that the healthy run lacks, so its run cannot be continued with that one.
   const testCases = planned.map((testCase) => (testCase.hang ? testCase : { ...testCase, maySettle: true }))
   const unchanged = await judge.measureAll(judge.incident.spec, testCases)

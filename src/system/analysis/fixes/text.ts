@@ -10,7 +10,7 @@ import { formatList } from '../../../base/word-list.ts'
 import type { WrittenValue } from '../../../contract/system/remedies.ts'
 import { describeCauses } from '../judge/causes.ts'
 import { MIN_LOSS } from '../judge/measure.ts'
-import type { Outcome } from '../judge/outcome.ts'
+import type { IncidentOutcome } from '../judge/outcome.ts'
 import { NOTICEABLE } from '../judge/verdict.ts'
 import type { Fix, FixReport } from './report.ts'
 
@@ -29,11 +29,11 @@ const words = {
 }
 
 /** The work that is never done, apart from the messages that are destroyed or still waiting. */
-const countLost = ({ destroyedMessages, undoneWork, waitingMessages }: Outcome): number =>
+const countLost = ({ destroyedMessages, undoneWork, waitingMessages }: IncidentOutcome): number =>
   Math.max(0, undoneWork - destroyedMessages - waitingMessages)
 
 /** Gives the counts that each fix is compared with. */
-function describeLoss(outcome: Outcome, { until, work }: FixReport): string {
+function describeLoss(outcome: IncidentOutcome, { until, work }: FixReport): string {
   const { destroyedMessages, lateMessages, undoneWork, usefulWork, waitingMessages } = outcome
   const { lost, noun } = words[work]
   const counts = [
@@ -50,13 +50,13 @@ function describeLoss(outcome: Outcome, { until, work }: FixReport): string {
   ].join(', ')
 }
 
-function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
+function describeRecovery({ harmedAtEnd, recoveryTime }: IncidentOutcome): string {
   if (harmedAtEnd || Number.isNaN(recoveryTime)) return 'has not recovered when the run ends'
   return recoveryTime > 0 ? `recovers in ${seconds(recoveryTime)}` : 'recovers at once'
 }
 
 /** Mentions the successes that are far slower than usual, but within their clients' timeout and so not lost. */
-const describeStall = ({ late, lostWork }: Outcome): string | false =>
+const describeStall = ({ late, lostWork }: IncidentOutcome): string | false =>
   late - lostWork >= MIN_LOSS && `${formatRounded(late)} requests stall before they succeed.`
 
 const describeCount = (label: string, now: number, then: number): string | false =>

@@ -6,7 +6,7 @@ import { average, countStuck, listHangProbes, listNormalProbes, type Measured, m
 import type { Simulate } from './runs.ts'
 import { completeCurves, planSettling } from './settling.ts'
 import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type TestCase } from './test-cases.ts'
-import { type Comparison, findRegression, isClearlyWorse } from './verdict.ts'
+import { type ChangeEffect, findRegression, isClearlyWorse } from './verdict.ts'
 
 interface Run extends Pick<TestCase, 'acts' | 'until' | 'hang' | 'maySettle'> {
   readonly spec: string
@@ -24,7 +24,7 @@ export const listTradeOffs = ({ mechanisms }: Change): readonly string[] => [
 ]
 
 /** Runs versions of one system through test cases, for suggested fixes, drills and challenges. It repeats no run. */
-export class Judge {
+export class SystemJudge {
   readonly incident: Incident
   readonly seeds: readonly number[]
   readonly #simulate: Simulate
@@ -105,7 +105,7 @@ export class Judge {
   }
 
   /** Measures a version beside the unchanged system. */
-  async compare(spec: string, testCase: TestCase, seeds?: readonly number[]): Promise<Comparison> {
+  async compare(spec: string, testCase: TestCase, seeds?: readonly number[]): Promise<ChangeEffect> {
     return {
       run: await this.measure(spec, testCase, seeds),
       before: await this.measure(this.incident.spec, testCase, seeds),

@@ -3,7 +3,7 @@ import type { Curves, FaultResponse } from '../../../contract/system/fault-respo
 import { HARMED_FROM, type Harm, harmProbes, readHarm } from '../../../contract/system/harm.ts'
 import type { Inspection } from '../../../contract/system/remedies.ts'
 import { exceedsNoise, measureRecovery, recoveryProbes } from '../weak-points/recovery.ts'
-import type { Outcome } from './outcome.ts'
+import type { IncidentOutcome } from './outcome.ts'
 import { noMessages, readTolls, type Toll, tollProbes } from './toll.ts'
 
 /** The time after the fault is divided into this many equal intervals, and recovery is assessed in the last one. */
@@ -33,7 +33,7 @@ export interface Yardstick extends Pick<FaultResponse, 'workloads' | 'queues' | 
   readonly hang?: Hang | undefined
 }
 
-export interface Measured extends Outcome {
+export interface Measured extends IncidentOutcome {
   readonly harm: Harm
   /** The gradual harm to each workload. Verdicts and the order of fixes rest on it. */
   readonly tolls: readonly Toll[]
@@ -225,7 +225,7 @@ export const average = (runs: readonly Measured[]): Measured => ({
   recoveryTime: Math.max(...runs.map(({ recoveryTime }) => recoveryTime)),
 })
 
-export function toOutcome(run: Measured): Outcome {
+export function toOutcome(run: Measured): IncidentOutcome {
   const { calls, harm, heldCalls, isHeldBack, isStopped, queued, replicasByService, retries, tolls, ...outcome } = run
   return outcome
 }

@@ -3,7 +3,7 @@ import type { Millis } from '../../../base/units.ts'
 // These field names appear in the CLI's JSON and in the API.
 
 /** How a system fares in the incident. Counts are means over seeds, and each message counts as a request. */
-export interface Outcome {
+export interface IncidentOutcome {
   readonly requests: number
   /** Includes rejected requests and dead-lettered messages. */
   readonly failed: number

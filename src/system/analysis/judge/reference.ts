@@ -7,7 +7,7 @@ import { specScenario } from '../../../scenario/scenario.ts'
 import { listRunIndexes, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { BUDGET_CHECK_INTERVAL } from '../../../sim/budget.ts'
 import { describeIncident } from './incident.ts'
-import { Judge, listTradeOffs, type RunCache } from './judge.ts'
+import { listTradeOffs, type RunCache, SystemJudge } from './judge.ts'
 import type { Measured } from './measure.ts'
 import { createSimulate, type SweepRunner } from './runs.ts'
 import { planIncident, planNormalDay, planVaried, type TestCase } from './test-cases.ts'
@@ -71,7 +71,7 @@ async function createJudge(
   const incident = { ...(await describeIncident(system, specScenario(system), until)), spec }
   const cache: RunCache = new Map([spec, reference].map((text) => [text, caches.get(system)?.get(text) ?? new Map()]))
   caches.set(system, cache)
-  return new Judge(
+  return new SystemJudge(
     incident,
     seeds,
     createSimulate(incident, runInThisThread(system, afterRun), () => undefined),
@@ -80,7 +80,7 @@ async function createJudge(
 }
 
 /** Leaves out the arguments that the answer's system lacks, such as a failed readiness probe if it has none. */
-function toFailure({ incident, seeds }: Judge, answer: string, testCase: TestCase, text: string): Failure {
+function toFailure({ incident, seeds }: SystemJudge, answer: string, testCase: TestCase, text: string): Failure {
   const declared = requireSystem(incident.lab).derive(answer).lab!.acts
   const acts = testCase.acts.map((act) => {
     const known = Object.entries(act.with ?? {}).filter(([name]) => declared[act.do!]?.args?.[name])
@@ -100,7 +100,7 @@ function findShortfall({ answer, before, reference }: Judgement['incident']): st
 }
 
 /** Plans the runs beyond the incident, each with the systems that an answer must be clearly worse than to fail. */
-async function planTestCases(judge: Judge, { reference, spec }: Submission, { mechanisms }: Change) {
+async function planTestCases(judge: SystemJudge, { reference, spec }: Submission, { mechanisms }: Change) {
   const { incident } = judge
   const intended = incident.rules.compare(spec, reference).mechanisms.map(({ id }) => id)
   const planOpposites = (isIntended: boolean) =>
@@ -115,7 +115,7 @@ async function planTestCases(judge: Judge, { reference, spec }: Submission, { me
 }
 
 /** Says how an answer is clearly worse than the first rival, if it is worse than all: on the first seed, and over all seeds. */
-async function findDefeat(judge: Judge, answer: string, testCase: TestCase, rivals: readonly string[]) {
+async function findDefeat(judge: SystemJudge, answer: string, testCase: TestCase, rivals: readonly string[]) {
   const found: string[] = []
   for (const seeds of [judge.seeds.slice(0, 1), judge.seeds])
     for (const rival of rivals) {
@@ -129,7 +129,7 @@ async function findDefeat(judge: Judge, answer: string, testCase: TestCase, riva
 }
 
 async function findFailure(
-  judge: Judge,
+  judge: SystemJudge,
   submission: Submission,
   onTestCase?: (share: number) => void,
 ): Promise<Failure | undefined> {

@@ -2,7 +2,7 @@ import { capitalize, formatDuration, formatNumber } from '../../../base/units.ts
 import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import { exceedsNoise } from '../weak-points/recovery.ts'
 import { type Measured, MIN_LOSS } from './measure.ts'
-import type { Outcome } from './outcome.ts'
+import type { IncidentOutcome } from './outcome.ts'
 import type { TestCase } from './test-cases.ts'
 import { burdenOf, costOf, shareOf, type Toll } from './toll.ts'
 
@@ -17,7 +17,7 @@ const ENDS_OUTAGE = 0.5
 export const NEGLIGIBLE = HARMED_FROM / 2
 
 /** A run with a change, beside that of the unchanged system. */
-export interface Comparison {
+export interface ChangeEffect {
   readonly run: Measured
   readonly before: Measured
   /** The fraction of the incident's lost work that falls within these runs, if they end before the incident does. */
@@ -26,11 +26,11 @@ export interface Comparison {
 
 export type Verdict = 'resolves' | 'improves'
 
-export const hasRecovered = ({ harmedAtEnd, recoveryTime }: Outcome): boolean =>
+export const hasRecovered = ({ harmedAtEnd, recoveryTime }: IncidentOutcome): boolean =>
   !harmedAtEnd && !Number.isNaN(recoveryTime)
 
 /** The harm with the change, as a fraction of that without it. A shortened run that has recovered loses no more. */
-export const remainingHarm = ({ before, coverage = 1, run }: Comparison): number =>
+export const remainingHarm = ({ before, coverage = 1, run }: ChangeEffect): number =>
   ((hasRecovered(run) ? coverage : 1) * burdenOf(run)) / burdenOf(before)
 
 type Test = (own: Toll, other: Toll) => boolean
@@ -58,7 +58,7 @@ export function describeToll(own: Toll, other: Toll): string {
 }
 
 /** Under a hang, requests fail with or without a timeout, so the tolls alone do not show that one is missing. */
-export const holdsCalls = ({ before, run }: Comparison): boolean => run.heldCalls > 0 && before.heldCalls === 0
+export const holdsCalls = ({ before, run }: ChangeEffect): boolean => run.heldCalls > 0 && before.heldCalls === 0
 
 /** Says how a run is worse than another by `test`, as a clause. On a normal day, optional calls count too. */
 export function findRegression(kind: TestCase['kind'], run: Measured, other: Measured, test: Test): string | undefined {
@@ -81,7 +81,7 @@ export function findRegression(kind: TestCase['kind'], run: Measured, other: Mea
 const losesMore = (run: Measured, other: Measured): boolean =>
   run.tolls.some((toll, i) => isNoticeablyWorse(toll, other.tolls[i]!))
 
-function describeSlowdown({ before, run }: Comparison): string | undefined {
+function describeSlowdown({ before, run }: ChangeEffect): string | undefined {
   // Successes can take longer than prompt failures, so neither matters if less work is lost.
   if (losesMore(before, run)) return undefined
   if (hasRecovered(before) && !hasRecovered(run)) return 'the system no longer recovers before the run ends'
@@ -90,20 +90,20 @@ function describeSlowdown({ before, run }: Comparison): string | undefined {
 }
 
 /** States what a change gives up in a test case, if anything. */
-export function describeCost({ condition, kind }: TestCase, comparison: Comparison): readonly string[] {
+export function describeCost({ condition, kind }: TestCase, comparison: ChangeEffect): readonly string[] {
   const cost =
     findRegression(kind, comparison.run, comparison.before, isNoticeablyWorse) ?? describeSlowdown(comparison)
   return cost ? [`${capitalize(condition)}, ${cost}.`] : []
 }
 
 /** A change cannot help if the load then outgrows the simulation, or if it avoids the fault by never releasing. */
-function isDisqualified({ before, run }: Comparison): boolean {
+function isDisqualified({ before, run }: ChangeEffect): boolean {
   const blocksRelease = run.isHeldBack && !before.isHeldBack
   return run.isStopped || blocksRelease
 }
 
 /** A message that can never succeed does the same harm at each delivery, however far apart the deliveries are. */
-const delaysRedelivery = ({ before, run }: Comparison): boolean =>
+const delaysRedelivery = ({ before, run }: ChangeEffect): boolean =>
   before.tolls.some((then, i) => {
     const now = run.tolls[i]!
     const keepsMessages =
@@ -112,55 +112,55 @@ const delaysRedelivery = ({ before, run }: Comparison): boolean =>
   })
 
 /** Under a lasting overload, a longer queue or more memory only stores the requests that were lost, until it is full too. */
-function storesLostWork({ before, run }: Comparison): boolean {
+function storesLostWork({ before, run }: ChangeEffect): boolean {
   const stored = run.queued - before.queued
   const saved = before.undoneWork - run.undoneWork
   return saved > 0 && stored >= Math.max(MIN_LOSS, saved / 2)
 }
 
 /** The run shows less harm only because it ends before the harm is due. */
-const postponesHarm = (comparison: Comparison): boolean => delaysRedelivery(comparison) || storesLostWork(comparison)
+const postponesHarm = (comparison: ChangeEffect): boolean => delaysRedelivery(comparison) || storesLostWork(comparison)
 
 /** Ending an outage that would have gone on is worth more than the harm that the run has time to show. */
-function preventsHarm(comparison: Comparison): boolean {
+function preventsHarm(comparison: ChangeEffect): boolean {
   const allowed = hasRecovered(comparison.before) ? PREVENTED : ENDS_OUTAGE
   return remainingHarm(comparison) <= allowed
 }
 
 /** Failing faster also lowers the harm, so at least half of the lost work must get done. */
-function savesWork({ before, coverage = 1, run }: Comparison): boolean {
+function savesWork({ before, coverage = 1, run }: ChangeEffect): boolean {
   const allowed = Math.max(MIN_LOSS, ENDS_OUTAGE * before.lostWork)
   return coverage * run.undoneWork <= allowed
 }
 
 /** The incident is not over while requests are still overdue or queued at the end of the run. */
-const clearsBacklog = ({ run }: Comparison): boolean => run.unfinished < MIN_LOSS
+const clearsBacklog = ({ run }: ChangeEffect): boolean => run.unfinished < MIN_LOSS
 
 /** A request that hangs is worse than one that fails, so a change must not turn failures into hangs. */
-const addsHangs = ({ before, run }: Comparison): boolean => run.hung > before.hung && run.hung >= MIN_LOSS
+const addsHangs = ({ before, run }: ChangeEffect): boolean => run.hung > before.hung && run.hung >= MIN_LOSS
 
 /** Users who wait for a long client timeout would not say that the incident is over, even if they get a response. */
-function keepsUsersWaiting({ before, run }: Comparison): boolean {
+function keepsUsersWaiting({ before, run }: ChangeEffect): boolean {
   const lateRequests = run.late - run.lateMessages
   const affectedBefore = Math.max(before.lostWork, before.late)
   return lateRequests >= MIN_LOSS && lateRequests > PREVENTED * affectedBefore
 }
 
-function resolves(comparison: Comparison): boolean {
+function resolves(comparison: ChangeEffect): boolean {
   if (!preventsHarm(comparison) || !savesWork(comparison)) return false
   if (!hasRecovered(comparison.run) || !clearsBacklog(comparison)) return false
   return !addsHangs(comparison) && !keepsUsersWaiting(comparison)
 }
 
 /** A smaller difference is not worth a change. Neither are a few requests, unless they are a fifth of the harm. */
-function lowersHarm(comparison: Comparison): boolean {
+function lowersHarm(comparison: ChangeEffect): boolean {
   const remaining = remainingHarm(comparison)
   const saved = (1 - remaining) * comparison.before.tolls.reduce((sum, toll) => sum + costOf(toll), 0)
   return remaining <= 1 - PREVENTED || (remaining <= NOTICEABLE && saved >= MIN_LOSS)
 }
 
 /** Repeated restarts are a problem in themselves, so ending them helps even if no more work gets done. */
-function endsRestarts({ before, run }: Comparison): boolean {
+function endsRestarts({ before, run }: ChangeEffect): boolean {
   const hasEnded = before.restarts > 1 && run.restarts === 0
   return hasEnded && hasRecovered(run) && !losesMore(run, before)
 }
@@ -170,7 +170,7 @@ const countWaits = ({ tolls }: Measured): number =>
   tolls.reduce((sum, { isQueue, late }) => sum + (isQueue ? 0 : late), 0)
 
 /** Prompt failures are better than long waits, unless the work that they cost outweighs the waits. */
-function failsFast(comparison: Comparison): boolean {
+function failsFast(comparison: ChangeEffect): boolean {
   const { before, run } = comparison
   const hadManyWaits = countWaits(before) >= Math.max(MIN_LOSS, run.undoneWork) / 2
   const endsWaits = countWaits(run) <= PREVENTED * countWaits(before)
@@ -178,7 +178,7 @@ function failsFast(comparison: Comparison): boolean {
 }
 
 /** Whether a change gets no more work done, and helps only because requests fail sooner. */
-export function onlyFailsSooner(comparison: Comparison): boolean {
+export function onlyFailsSooner(comparison: ChangeEffect): boolean {
   const withoutWaits = (run: Measured): Measured => ({
     ...run,
     tolls: run.tolls.map((toll) => (toll.isQueue ? toll : { ...toll, late: 0 })),
@@ -188,7 +188,7 @@ export function onlyFailsSooner(comparison: Comparison): boolean {
 }
 
 /** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */
-export function verdictOf(comparison: Comparison): Verdict | undefined {
+export function verdictOf(comparison: ChangeEffect): Verdict | undefined {
   if (isDisqualified(comparison) || postponesHarm(comparison)) return undefined
   if (resolves(comparison)) return 'resolves'
   if (lowersHarm(comparison) || endsRestarts(comparison) || failsFast(comparison)) return 'improves'

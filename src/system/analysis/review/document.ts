@@ -2,7 +2,7 @@ import { formatCount, formatDuration, formatNumber, formatRounded, pluralize } f
 import { formatList } from '../../../base/word-list.ts'
 import type { Outline, Question } from '../../../contract/system/weakness.ts'
 import { describeCosts, listChanges } from '../fixes/text.ts'
-import type { Outcome } from '../judge/outcome.ts'
+import type { IncidentOutcome } from '../judge/outcome.ts'
 import { describeBounds, describeBreakingPoint, describeParts, workNoun } from '../weak-points/conclusion-text.ts'
 import { describeLoss, isBaselineUnhealthy, listTimingWarnings } from '../weak-points/text.ts'
 import { entitleRisk, explainRisk } from './cause.ts'
@@ -32,12 +32,12 @@ const MAX_GUESSES = 6
 const heading = (level: 1 | 2 | 3, text: string): Block => ({ kind: 'heading', level, text })
 const paragraph = (...sentences: readonly string[]): Block => ({ kind: 'paragraph', text: sentences.join(' ') })
 
-function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
+function describeRecovery({ harmedAtEnd, recoveryTime }: IncidentOutcome): string {
   if (harmedAtEnd || Number.isNaN(recoveryTime)) return 'Not within the run'
   return recoveryTime > 0 ? formatDuration(1000 * Math.ceil(recoveryTime / 1000)) : 'At once'
 }
 
-const toRow = (label: string, link: string | undefined, outcome: Outcome): Row => ({
+const toRow = (label: string, link: string | undefined, outcome: IncidentOutcome): Row => ({
   label,
   link,
   cells: [

@@ -6,8 +6,8 @@ import { abandonedAt } from './recorder.ts'
 import type { SpanRecord } from './span-record.ts'
 import { finalFailures } from './steps.ts'
 
-type Outcome = readonly [text: string, tone: Tone]
-type Outcomes<K extends 'result' | 'exit'> = Partial<Record<NonNullable<SpanRecord[K]>['step'], Outcome>>
+type SpanOutcome = readonly [text: string, tone: Tone]
+type Outcomes<K extends 'result' | 'exit'> = Partial<Record<NonNullable<SpanRecord[K]>['step'], SpanOutcome>>
 
 const results: Outcomes<'result'> = {
   succeeds: ['Succeeded', 'fine'],
@@ -48,9 +48,9 @@ const exits: Outcomes<'exit'> = {
   cancelled: ['Cancelled', 'caution'],
 }
 
-const FAILED: Outcome = ['Failed', 'failed']
+const FAILED: SpanOutcome = ['Failed', 'failed']
 
-function outcomeOf({ exit, kind, phases, result }: SpanRecord): Outcome {
+function outcomeOf({ exit, kind, phases, result }: SpanRecord): SpanOutcome {
   if (!result) return [kind === 'message' && phases.at(-1)!.activity === 'queue' ? 'Waiting' : 'In flight', 'idle']
   if (kind === 'request' && result.step !== 'succeeds') return FAILED
   return results[result.step] ?? (exit && exits[exit.step]) ?? FAILED

@@ -26,23 +26,23 @@ function addAutoscaler(service: ServicePlan): Remedy | false {
 }
 
 /** The shortest delays that operators use. */
-const QUICKEST = { metricDelay: TYPICAL_METRIC_DELAY, period: MIN_USUAL_PERIOD }
+const MIN_USUAL_DELAYS = { metricDelay: TYPICAL_METRIC_DELAY, period: MIN_USUAL_PERIOD }
 
 /** Applies to a metric that is older than it need be. A shorter sync period alone gains too little. */
 function shortenDelays(service: ServicePlan, { metricDelay = 0, period }: AutoscalerSpec): Remedy | false {
   const key = `${service.name}.autoscaler`
-  const syncs = period > QUICKEST.period
+  const syncs = period > MIN_USUAL_DELAYS.period
   return (
-    metricDelay > QUICKEST.metricDelay && {
+    metricDelay > MIN_USUAL_DELAYS.metricDelay && {
       label:
-        `Scale ${plainTitle(service)} on a metric that is ${formatDuration(QUICKEST.metricDelay)} old` +
-        (syncs ? `, every ${formatDuration(QUICKEST.period)}` : ''),
+        `Scale ${plainTitle(service)} on a metric that is ${formatDuration(MIN_USUAL_DELAYS.metricDelay)} old` +
+        (syncs ? `, every ${formatDuration(MIN_USUAL_DELAYS.period)}` : ''),
       reason:
         `Its autoscaler sees a rise in load only after ${formatDuration(metricDelay)}, ` +
         `and acts on it up to ${formatDuration(period)} later.`,
       set: {
-        [`${key}.metricDelay`]: duration(QUICKEST.metricDelay),
-        ...(syncs && { [`${key}.period`]: duration(QUICKEST.period) }),
+        [`${key}.metricDelay`]: duration(MIN_USUAL_DELAYS.metricDelay),
+        ...(syncs && { [`${key}.period`]: duration(MIN_USUAL_DELAYS.period) }),
       },
       isRepair: true,
     }

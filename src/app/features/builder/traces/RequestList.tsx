@@ -3,7 +3,7 @@ import type { RecentRequests } from '../../../../contract/system/tracing.ts'
 import { openTrace } from '../../../state/page/traces.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useReplay } from './use-replay.ts'
-import { Outcome } from './Waterfall.tsx'
+import { OutcomeLabel } from './Waterfall.tsx'
 
 export type Filter = keyof RecentRequests['lists']
 
@@ -59,7 +59,7 @@ export function RequestList({ filter }: { readonly filter: Filter }) {
             <button type="button" onClick={() => openTrace({ request })}>
               <b>Request {request}</b>
               <span className="request-time">{formatTimestamp(start)}</span>
-              <Outcome
+              <OutcomeLabel
                 span={hasFailed ? { outcome: 'Failed', tone: 'failed' } : { outcome: 'Succeeded', tone: 'fine' }}
               />
               <span className="request-latency">{formatDuration(latency)}</span>

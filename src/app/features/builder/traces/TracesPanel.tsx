@@ -7,7 +7,7 @@ import { closeTrace, openTrace, useTraceQuery } from '../../../state/page/traces
 import { FailurePath } from '../../play/inspect/CausalChain.tsx'
 import { type Filter, FilterButtons, RequestList } from './RequestList.tsx'
 import { useReplay } from './use-replay.ts'
-import { Outcome, Waterfall } from './Waterfall.tsx'
+import { OutcomeLabel, Waterfall } from './Waterfall.tsx'
 
 /** The Traces tab: a list of recent requests, or the waterfall of one. */
 export default function TracesPanel() {
@@ -83,7 +83,7 @@ function Trace({ trace: { failurePath, isComplete, request, spans } }: { readonl
     <>
       <div className="trace-head" role="status">
         <h2>Request {request}</h2>
-        <Outcome span={root} />
+        <OutcomeLabel span={root} />
         <span className="note">
           {formatDuration(root.end - root.start)}, sent at {formatTimestamp(root.start)}
           {!isComplete && '. Some work is still in flight. Play further and pause to see the rest.'}

@@ -19,7 +19,7 @@ const activities: Readonly<Record<Activity, string>> = {
   coalesced: 'coalesced miss',
 }
 
-export function Outcome({ span: { outcome, tone } }: { readonly span: Pick<Span, 'outcome' | 'tone'> }) {
+export function OutcomeLabel({ span: { outcome, tone } }: { readonly span: Pick<Span, 'outcome' | 'tone'> }) {
   return (
     <span className="trace-outcome" data-tone={tone}>
       <ToneShape tone={tone} />
@@ -90,7 +90,7 @@ export function Waterfall({ spans }: { readonly spans: readonly Span[] }) {
                   </span>
                 )}
                 <span>
-                  <Outcome span={span} />{' '}
+                  <OutcomeLabel span={span} />{' '}
                   {span.kind !== 'local' && <small>{formatDuration(span.end - span.start)}</small>}
                 </span>
               </div>

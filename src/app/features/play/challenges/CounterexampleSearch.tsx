@@ -78,7 +78,7 @@ function SearchCard({ lab, search }: CardProps) {
           {job.running && formatJobProgress(job)}
         </span>
       </div>
-      <Outcome lab={lab} search={search} result={result} running={job.running} />
+      <SearchOutcome lab={lab} search={search} result={result} running={job.running} />
       {job.failure !== undefined && <LoadError what="The search" failure={job.failure} onRetry={job.retry} />}
     </article>
   )
@@ -87,12 +87,12 @@ function SearchCard({ lab, search }: CardProps) {
 const validRuns = (runs: number, fallback: number): number =>
   Number.isFinite(runs) ? Math.min(MAX_RUNS, Math.max(1, Math.round(runs))) : fallback
 
-interface OutcomeProps extends CardProps {
+interface SearchOutcomeProps extends CardProps {
   readonly result: SearchResult | undefined
   readonly running: boolean
 }
 
-function Outcome({ lab, search, result, running }: OutcomeProps) {
+function SearchOutcome({ lab, search, result, running }: SearchOutcomeProps) {
   if (!result || running) return null
   const { runs, found } = result
   return (

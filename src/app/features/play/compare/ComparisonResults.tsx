@@ -169,7 +169,7 @@ function Outcomes({ lab, pair: { scenario, versus } }: PairProps) {
             <tr key={'AB'.charAt(cell)}>
               <th scope="row">{'AB'.charAt(cell)}</th>
               {metrics.map(({ label, probe }, i) => (
-                <Outcome
+                <CellOutcome
                   key={label}
                   of={summarizeCells(sweep, results, i)[cell]!}
                   unit={lab.probes[probe]?.unit ?? ''}
@@ -194,7 +194,7 @@ function Outcomes({ lab, pair: { scenario, versus } }: PairProps) {
   )
 }
 
-function Outcome({ of: cell, unit }: { readonly of: SweepCellSummary; readonly unit: Unit }) {
+function CellOutcome({ of: cell, unit }: { readonly of: SweepCellSummary; readonly unit: Unit }) {
   const { p5, p95, known, played, unfinished } = cell
   return (
     <td>

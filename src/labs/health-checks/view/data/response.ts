@@ -25,12 +25,12 @@ export function callEndpoint(
   const request = `GET ${name}${endpointPath[endpoint]}`
   if (reach === 'refused') return { request, line: 'connection refused: no process is listening', tone: 'failed' }
   if (reach === 'silent') return { request, line: 'no response: the process is hung', tone: 'suspect' }
-  const answer = evaluateEndpoint(endpoint, service, rules, now)
+  const response = evaluateEndpoint(endpoint, service, rules, now)
   return {
     request,
-    line: `${answer.http} ${reasons[answer.http] ?? ''}`,
-    tone: tones[answer.status],
+    line: `${response.http} ${reasons[response.http] ?? ''}`,
+    tone: tones[response.status],
     type: healthMediaType,
-    body: formatHealthBody(buildHealthBody(answer, service, rules, now)),
+    body: formatHealthBody(buildHealthBody(response, service, rules, now)),
   }
 }

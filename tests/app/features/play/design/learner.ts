@@ -8,7 +8,7 @@ import {
 import {
   applyDraft,
   applyIntent,
-  type Outcome,
+  type EditResult,
   removeElement,
 } from '../../../../../src/app/features/play/design/drawing/edits.ts'
 import {
@@ -67,7 +67,7 @@ export class Learner {
     )
   }
 
-  #take(outcome: Outcome): this {
+  #take(outcome: EditResult): this {
     this.problem = 'problem' in outcome ? outcome.problem : undefined
     if (!('problem' in outcome)) [this.design, this.draft] = [outcome.design, outcome.draft]
     return this

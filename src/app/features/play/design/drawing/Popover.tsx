@@ -7,7 +7,7 @@ import { explainTransition } from '../../../../state/run/inspection.ts'
 import { useSession } from '../../../../state/session/session.ts'
 import { IconButton } from '../../../../ui/IconButton.tsx'
 import { type Draft, draftArrow, draftNewArrow, draftNewNode, elementOf } from './drafts.ts'
-import { applyDraft, type Edit, type Outcome, removeElement } from './edits.ts'
+import { applyDraft, type Edit, type EditResult, removeElement } from './edits.ts'
 import { DraftForm } from './Forms.tsx'
 import type { Point, Scene } from './geometry.ts'
 import { placePopover, type Subject } from './placement.ts'
@@ -130,7 +130,7 @@ function WhyButton({ design, draft, editor }: Pick<Props, 'design' | 'draft' | '
   )
 }
 
-function Buttons({ outcome, ...props }: Pick<Props, 'design' | 'draft' | 'editor'> & { readonly outcome: Outcome }) {
+function Buttons({ outcome, ...props }: Pick<Props, 'design' | 'draft' | 'editor'> & { readonly outcome: EditResult }) {
   const { design, draft, editor } = props
   const element = elementOf(design, draft)
   const removed = element && removeElement(design, element)
@@ -168,13 +168,13 @@ export function Popover({ editor, design, draft, scene, subject }: Props) {
   const [wasSubmitted, setSubmitted] = useState(false)
   const place = usePlace(root, scene, subject)
   const outcome = applyDraft(design, draft)
-  const isRefused = 'problem' in outcome
-  const remark = !isRefused && draft.kind === 'transition' && describeVariable(design, draft, outcome.design)
+  const isRejected = 'problem' in outcome
+  const remark = !isRejected && draft.kind === 'transition' && describeVariable(design, draft, outcome.design)
   useFieldFocus(root, draft.kind === 'state' && !draft.old)
-  useOutsidePress(root, () => (isRefused ? editor.cancel() : editor.apply(outcome)))
+  useOutsidePress(root, () => (isRejected ? editor.cancel() : editor.apply(outcome)))
   const submit = (event: React.SyntheticEvent): void => {
     event.preventDefault()
-    if (isRefused) setSubmitted(true)
+    if (isRejected) setSubmitted(true)
     else editor.apply(outcome)
   }
   const onKeyDown = (event: React.KeyboardEvent): void => {
@@ -195,7 +195,7 @@ export function Popover({ editor, design, draft, scene, subject }: Props) {
       <form onSubmit={submit}>
         <DraftForm design={design} draft={draft} onChange={editor.revise} />
         {remark && <p className="design-remark">{remark}</p>}
-        <p role="status">{isRefused && (wasSubmitted || !outcome.isIncomplete) && outcome.problem}</p>
+        <p role="status">{isRejected && (wasSubmitted || !outcome.isIncomplete) && outcome.problem}</p>
         <Buttons design={design} draft={draft} editor={editor} outcome={outcome} />
       </form>
     </div>

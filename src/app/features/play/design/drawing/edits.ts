@@ -34,17 +34,17 @@ export interface Edit {
 }
 
 /** Why an edit cannot be made. If `isIncomplete` is set, the user just has more to fill in. */
-export interface Refusal {
+export interface Rejection {
   readonly problem: string
   readonly isIncomplete?: boolean
 }
 
-export type Outcome = Edit | Refusal
+export type EditResult = Edit | Rejection
 
-const ask = (problem: string): Refusal => ({ problem, isIncomplete: true })
+const ask = (problem: string): Rejection => ({ problem, isIncomplete: true })
 
 /** Returns the design with another source, unless that adds a fault or moves a flowchart's start. */
-function withText(design: EditedDesign, text: string, element?: Element): Outcome {
+function withText(design: EditedDesign, text: string, element?: Element): EditResult {
   if (text === design.text) return { design, element }
   const { review } = design.slot
   const known = review(design.text).diagnostics.map(({ message }) => message)
@@ -62,7 +62,7 @@ function withText(design: EditedDesign, text: string, element?: Element): Outcom
   return { design: { ...design, text, parts }, element }
 }
 
-function applyTransition(design: EditedDesign, draft: TransitionDraft, label?: string): Outcome {
+function applyTransition(design: EditedDesign, draft: TransitionDraft, label?: string): EditResult {
   const { old, from, to, sentence } = draft
   if (to === '') return ask('Choose where the arrow leads.')
   if (label === undefined && sentence.trigger === undefined) return ask('Choose when the arrow is taken.')
@@ -72,7 +72,7 @@ function applyTransition(design: EditedDesign, draft: TransitionDraft, label?: s
 }
 
 /** Applies an arrow with a variable timer, after the arrow that sets its variable. */
-function applyWithSetter(design: EditedDesign, draft: TransitionDraft, setter: TransitionDraft): Outcome {
+function applyWithSetter(design: EditedDesign, draft: TransitionDraft, setter: TransitionDraft): EditResult {
   const prepared = applyTransition(design, setter)
   if ('problem' in prepared) return prepared
   const element = elementOf(design, draft)
@@ -80,7 +80,7 @@ function applyWithSetter(design: EditedDesign, draft: TransitionDraft, setter: T
   return applyTransition(prepared.design, { ...draft, old })
 }
 
-function applyEdge(design: EditedDesign, { old, from, to, branch }: EdgeDraft): Outcome {
+function applyEdge(design: EditedDesign, { old, from, to, branch }: EdgeDraft): EditResult {
   if (to === '') return ask('Choose where the arrow leads.')
   if (from === to) return { problem: 'An arrow in a flowchart must lead to another box.' }
   const outcome = withText(
@@ -92,7 +92,10 @@ function applyEdge(design: EditedDesign, { old, from, to, branch }: EdgeDraft): 
   return { ...outcome, element: { kind: 'arrow', index } }
 }
 
-function applyState(design: EditedDesign, { old, from, rules, decision, isInitial, name: typed }: StateDraft): Outcome {
+function applyState(
+  design: EditedDesign,
+  { old, from, rules, decision, isInitial, name: typed }: StateDraft,
+): EditResult {
   const isRenamed = typed !== old?.label
   const name = isRenamed ? toStateName(typed) : old.name
   if (name === '') return ask('Enter a name.')
@@ -122,7 +125,7 @@ function writeBox({ slot, text }: EditedDesign, { shape, name, sentence }: BoxDr
   return [name.trim(), ...sentence.actions.map(spell)].filter((line) => line !== '').join('<br/>')
 }
 
-function applyBox(design: EditedDesign, draft: BoxDraft): Outcome {
+function applyBox(design: EditedDesign, draft: BoxDraft): EditResult {
   const { old, from, on, shape } = draft
   const parts = design.parts as FlowchartParts
   const label = writeBox(design, draft)
@@ -133,10 +136,10 @@ function applyBox(design: EditedDesign, draft: BoxDraft): Outcome {
   return connectNew(added, on ? undefined : from, name)
 }
 
-const connectNew = (added: Outcome, from: string | undefined, to: string): Outcome =>
+const connectNew = (added: EditResult, from: string | undefined, to: string): EditResult =>
   'problem' in added || from === undefined ? added : applyIntent(added.design, { kind: 'connect', from, to })
 
-function applyLabel(design: EditedDesign, draft: LabelDraft): Outcome {
+function applyLabel(design: EditedDesign, draft: LabelDraft): EditResult {
   const { diagnostic, sentence } = draft
   const { after, before, isCondition } = diagnostic.question!
   const rule = isCondition ? sentence.conditions.join(' and ') : sentence.trigger !== undefined && writeRule(sentence)
@@ -146,7 +149,7 @@ function applyLabel(design: EditedDesign, draft: LabelDraft): Outcome {
 }
 
 /** Writes a draft into the source. A draft that the user has not changed leaves the source as it is written. */
-export function applyDraft(design: EditedDesign, draft: Draft): Outcome {
+export function applyDraft(design: EditedDesign, draft: Draft): EditResult {
   const element = elementOf(design, draft)
   if (element && JSON.stringify(draftElement(design, element)) === JSON.stringify(draft)) return { design, element }
   if (draft.kind === 'edge') return applyEdge(design, draft)
@@ -168,13 +171,13 @@ export function applyDraft(design: EditedDesign, draft: Draft): Outcome {
 }
 
 /** Applies an edge at once, unless the user has to say on which branch of its question it lies. */
-const applyOrAsk = (design: EditedDesign, draft: EdgeDraft): Outcome =>
+const applyOrAsk = (design: EditedDesign, draft: EdgeDraft): EditResult =>
   draft.from !== draft.to && isQuestion(design, draft.from) && listOpenBranches(design, draft.from).length !== 1
     ? { design, draft }
     : applyEdge(design, draft)
 
 /** Carries out a gesture: it changes the design, opens a popover, or both. */
-export function applyIntent(design: EditedDesign, intent: Intent): Outcome {
+export function applyIntent(design: EditedDesign, intent: Intent): EditResult {
   if (intent.kind === 'press') return { design, draft: draftElement(design, intent.element) }
   if (intent.kind === 'connect') {
     if (intent.to === undefined) return { design, draft: draftNewNode(design, { from: intent.from }) }
@@ -191,7 +194,7 @@ export function applyIntent(design: EditedDesign, intent: Intent): Outcome {
 }
 
 /** Deletes an arrow, a state with its arrows, or a box. The arrows into a box continue to the box after it. */
-export function removeElement(design: EditedDesign, element: Element): Outcome {
+export function removeElement(design: EditedDesign, element: Element): EditResult {
   const { parts, text } = design
   if (element.kind === 'arrow') {
     const old = parts.arrows[element.index]!

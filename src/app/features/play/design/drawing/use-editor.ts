@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import type { DesignSlot } from '../../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { type Draft, type Element, elementOf } from './drafts.ts'
-import type { Outcome } from './edits.ts'
+import type { EditResult } from './edits.ts'
 import { NO_HISTORY, type Revision, record, redo, undo } from './history.ts'
 import type { EditedDesign } from './sentence.ts'
 
@@ -17,7 +17,7 @@ export interface Editor {
   readonly focus: { readonly element: Element | undefined } | undefined
   /** Why the latest gesture changed nothing. */
   readonly problem: string | undefined
-  readonly apply: (outcome: Outcome) => void
+  readonly apply: (outcome: EditResult) => void
   readonly revise: (draft: Draft) => void
   readonly cancel: () => void
   readonly setText: (text: string, isTyped?: boolean) => void
@@ -49,7 +49,7 @@ export function useEditor(slot: DesignSlot<AnyLab>, text: string, onChange: (tex
     if (after !== text) setSession({ opened })
     change(after, isTyped)
   }
-  const apply = (outcome: Outcome): void => {
+  const apply = (outcome: EditResult): void => {
     if ('problem' in outcome) {
       setSession({ opened, design, problem: outcome.problem })
       return
