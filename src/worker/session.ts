@@ -124,6 +124,8 @@ export class Session {
       case 'restore':
         return this.#begin(this.#restore())
       case 'why':
+        // An earlier question would finish after this one, and its answer would replace the newer one.
+        this.#unfinished = this.#unfinished.filter(({ underway }) => !underway.isExplaining)
         return this.#resume(this.#why(command))
       case 'requests':
         return this.#resume(this.#listRequests())

@@ -8,11 +8,11 @@ import { crowdingLab, doorLab } from './door.ts'
 const scenario: Scenario = presetScenario(doorLab)
 const FAR = { time: 900_000, event: Infinity }
 
-/** A session whose clock ticks once per read, so that a budget of n allows n checks. */
-function opened(lab: typeof doorLab = doorLab) {
+/** A session whose clock ticks once per read, so that a budget of n ticks allows n checks. */
+function opened(lab: typeof doorLab = doorLab, tick = 1) {
   let clock = 0
   const session = new Session([lab], () => {
-    clock += 1
+    clock += tick
     return clock
   })
   let id = 0
@@ -57,6 +57,13 @@ describe('long commands run in time slices:', () => {
     expect(answered.why?.taken).toBeDefined()
     expect(answered.underway?.to).toEqual(FAR)
     expect(through({ kind: 'resume' }).at(-1)?.position.time).toBe(FAR.time)
+  })
+
+  test('a Why query replaces an unfinished one, whose answer never arrives', () => {
+    const { say, through } = opened(doorLab, 20)
+    through({ kind: 'open', scenario, position: { time: 200_000, event: Infinity } })
+    expect(say({ kind: 'why', part: 'way.stays' }).underway?.isExplaining).toBe(true)
+    expect(through({ kind: 'why', part: 'door.jams' }).flatMap(({ why }) => why?.part ?? [])).toEqual(['door.jams'])
   })
 
   test('restoring replays the abandoned branch and returns to the branch point', () => {
