@@ -24,7 +24,14 @@ import { RedrawScheduler } from './redraw-scheduler.ts'
 import { StateRow } from './StateRow.tsx'
 import { type ShownSeries, selectSeries } from './shown-series.ts'
 import { TimeRangeContext, TimeShift } from './TimeShift.tsx'
-import { chartThresholds, goalThresholds, plottedGauges, type Threshold } from './thresholds.ts'
+import {
+  chartThresholds,
+  goalThresholds,
+  listSettingsPeriods,
+  plottedGauges,
+  type SettingsPeriod,
+  type Threshold,
+} from './thresholds.ts'
 import { getMainStateMachine, stateLabel } from './tones.ts'
 import { useChartPointer } from './use-pointer.ts'
 import { useRedraw } from './use-redraw.ts'
@@ -49,10 +56,10 @@ export default function Charts(props: ChartsProps) {
   const latest = useLatest(props)
   const gauges = useSameValue(charts.map((chart) => (cursor === undefined ? gaugesOf(chart, props.gauges) : undefined)))
   const width = Math.max(80, props.width - layout.left - layout.right)
-  const marks = useMarks(props, params, charts)
+  const marks = useMarks(props, params, charts, usePeriods(props))
   const marksBeside = useMarks(props, beside?.params ?? params, charts)
   const levels = useMemo(
-    () => marks.map((own, i) => [...own, ...(marksBeside[i] ?? [])].map(({ value }) => value)),
+    () => marks.map((own, i) => [...own, ...(marksBeside[i] ?? [])].flatMap(valuesOf)),
     [marks, marksBeside],
   )
   const [scheduler] = useState(() => new RedrawScheduler())
@@ -114,19 +121,34 @@ function useLatest<Value>(newest: Value): RefObject<Value> {
   return ref
 }
 
+const valuesOf = ({ steps = [], value }: Threshold): readonly number[] => [
+  value,
+  ...steps.flatMap((step) => step.value ?? []),
+]
+
+/** The settings that applied in the time range, up to the furthest time played. */
+function usePeriods({ end, lab, params, scenario, view }: ChartsProps): readonly SettingsPeriod[] | undefined {
+  const played = scenario?.acts.findLastIndex(({ at }) => at <= end) ?? -1
+  return useMemo(
+    () => scenario && listSettingsPeriods(lab, { ...scenario, acts: scenario.acts.slice(0, played + 1) }, params, view),
+    [lab, scenario, played, params, view],
+  )
+}
+
 /** The threshold lines of each chart. The arrays keep their identity until their content changes. */
 function useMarks(
   { lab, goals }: ChartsProps,
   params: ChartsProps['params'],
   charts: readonly Chart[],
+  periods?: readonly SettingsPeriod[],
 ): readonly (readonly Threshold[])[] {
   const marks = useMemo(
     () =>
       charts.map((chart) => [
-        ...chartThresholds(chart, lab.params, params),
+        ...chartThresholds(chart, lab.params, params, periods),
         ...goalThresholds(lab, parseGoals(lab, goals), plottedGauges(lab, chart)),
       ]),
-    [lab, goals, params, charts],
+    [lab, goals, params, charts, periods],
   )
   return useSameValue(marks)
 }

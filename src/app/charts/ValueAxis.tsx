@@ -1,10 +1,11 @@
-import { memo, useRef } from 'react'
+import { memo, useContext, useRef } from 'react'
 import type { Chart } from '../../contract/chart.ts'
 import { memoByValue } from '../../view/memo-by-value.ts'
 import { type AxisRange, rangeTicks } from './range.ts'
 import type { ChartRowData } from './row-data.ts'
+import { TimeRangeContext } from './TimeShift.tsx'
 import { placeThresholdLabels, type ThresholdLabel } from './threshold-labels.ts'
-import type { Threshold } from './thresholds.ts'
+import { listThresholdPieces, type Threshold } from './thresholds.ts'
 import { formatTick } from './value-format.ts'
 
 interface ValueAxisProps {
@@ -50,11 +51,21 @@ export const ThresholdLines = memo(function ThresholdLines({ chart, marks, data,
   const last = useRef<readonly ThresholdLabel[]>(undefined)
   const drawn = placeThresholdLabels(chart, marks, data, [width, height], last.current)
   last.current = drawn
+  const view = useContext(TimeRangeContext)
+  const toX = (time: number): string => (((time - view.from) / (view.to - view.from)) * width).toFixed(1)
+  const pathOf = (mark: Threshold): string =>
+    listThresholdPieces(mark, view)
+      .filter(({ value }) => value >= data.range.bottom && value <= data.range.top)
+      .map(({ from, to, value }, index, all) => {
+        const command = all[index - 1]?.to === from ? 'L' : 'M'
+        return `${command}${toX(from)} ${valueToY(value, data.range, height).toFixed(1)}H${toX(to)}`
+      })
+      .join('')
   return (
     <>
       <svg className="chart-marks" width={width} height={height} aria-hidden="true" focusable="false">
-        {drawn.map(({ y, text }) => (
-          <line key={text} className="chart-mark-line" x1="0" x2={width} y1={y} y2={y} />
+        {marks.map((mark) => (
+          <path key={mark.text} className="chart-mark-line" fill="none" d={pathOf(mark)} />
         ))}
       </svg>
       <svg className="chart-words" width={width} height={height} aria-hidden="true" focusable="false">

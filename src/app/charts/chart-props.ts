@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Machine } from '../../machine/machine.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
 import type { FrameDetail, HarmSpan, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 
@@ -29,6 +30,8 @@ export interface ChartsProps {
   /** Index of the cluster node to show in the state strip. Defaults to showing the main state machine. */
   readonly followed?: number | undefined
   readonly params: ParamValues
+  /** With it, a threshold that changed is drawn as it was at each time. */
+  readonly scenario?: Scenario | undefined
   /** The latest chart data. Without it, only the axes are drawn. */
   readonly detail: FrameDetail | undefined
   /** Gauge values at `position`. With them, legends follow every frame instead of the less frequent redraws. */

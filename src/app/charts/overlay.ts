@@ -1,5 +1,6 @@
 import type { Chart } from '../../contract/chart.ts'
 import type { Readings, Samples } from '../../worker/protocol.ts'
+import { isCounter } from './rates.ts'
 import { gaugeValueAt } from './samples.ts'
 
 type Gauges = Readings['levels']
@@ -33,9 +34,12 @@ export function overlayGauges(chart: Chart, own: Gauges | undefined, other: Gaug
 export function overlaySamples(chart: Chart, samples: Samples, other: Samples | undefined): Samples {
   const probe = chart.series[0]?.probe ?? ''
   const read = (time: number): number => (other ? gaugeValueAt(other, probe, time) : Number.NaN)
+  const { levels, totals } = samples.here
   return {
     ...samples,
     values: { ...samples.values, [OTHER]: samples.time.map(read) },
-    here: { ...samples.here, levels: { ...samples.here.levels, [OTHER]: read(samples.here.time) } },
+    here: isCounter(samples, probe)
+      ? { ...samples.here, totals: { ...totals, [OTHER]: other?.here.totals[probe] ?? Number.NaN } }
+      : { ...samples.here, levels: { ...levels, [OTHER]: read(samples.here.time) } },
   }
 }

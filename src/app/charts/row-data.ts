@@ -3,14 +3,8 @@ import type { Chart } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import { type AxisRange, updateAxisRange } from './range.ts'
-import {
-  type BarChartData,
-  type ChartPoint,
-  getSampleInterval,
-  pointAtEnd,
-  samplesToBars,
-  samplesToPoints,
-} from './samples.ts'
+import { type BarChartData, barHeightAt, chooseBarSpan, isCounter, samplesToBars } from './rates.ts'
+import { type ChartPoint, getSampleInterval, pointAtEnd, samplesToPoints } from './samples.ts'
 
 /** The data that a chart plots until its next redraw. */
 export interface ChartRowData {
@@ -26,8 +20,8 @@ export interface ChartRowData {
   readonly beside: Pick<ChartRowData, 'rows' | 'bars'>
 }
 
-/** Maximum number of bars in a chart. It is fixed so that bar values do not depend on the screen size. */
-const MAX_BARS = 30
+/** The y-axis extends this far above a threshold, so that its line is not taken for the edge of the plot. */
+const THRESHOLD_HEADROOM = 1.1
 
 interface Input {
   readonly chart: Chart
@@ -46,13 +40,18 @@ interface Input {
 export function prepareRowData(input: Input, before: AxisRange | undefined, at: Millis): ChartRowData {
   const { chart, samples, view, levels, hidden } = input
   const probes = [...new Set(chart.series.map(({ probe }) => probe))]
-  const { rows, settled, bars } = toRows(input, samples, probes)
+  const { rows, bars } = toRows(input, samples, probes)
   const stacked = chart.kind === 'bars'
   const visible = probes.filter((probe) => !hidden.has(probe))
   const beside = toRows(input, input.beside, probes)
-  const shown = extent([...settled, ...beside.settled], visible, stacked)
+  const shown = extent([...rows, ...beside.rows], visible, stacked)
   const all = extent(input.isOverlaid ? [...rows, ...beside.rows] : rows, probes, stacked)
-  const high = Math.max(shown.high, chart.floor ?? 0, ...levels)
+  const floor = chart.floor ?? 0
+  const high = Math.max(
+    shown.high,
+    floor,
+    ...levels.map((level) => (level > floor ? level * THRESHOLD_HEADROOM : level)),
+  )
   // Two compared charts have different histories, so their common scale must depend on the data alone.
   const range = updateAxisRange(
     input.beside && !input.isOverlaid ? undefined : before,
@@ -67,18 +66,28 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
 
 /** Converts samples to points or bars. */
 function toRows({ chart, view }: Input, samples: Samples | undefined, probes: readonly string[]) {
-  if (!samples) return { rows: [], settled: [], bars: undefined }
-  const shortest = (view.to - view.from) / MAX_BARS
-  // In bars of 0.8 s, a steady two requests per second would look uneven.
-  const min = shortest > 500 ? Math.ceil(shortest / 1000) * 1000 : shortest
-  const bars = chart.kind === 'bars' ? samplesToBars(samples, probes, min) : undefined
-  const margin = bars ? bars.span / 2 : getSampleInterval(samples)
-  const rows = (bars ? bars.rows : [...samplesToPoints(samples, probes), ...pointAtEnd(samples, probes)]).filter(
-    ({ time }) => time + margin >= view.from && time - margin <= view.to,
-  )
-  // A single call makes a sliver of a bar very high, so a bar counts for the y-axis once it is half complete.
-  const settled = bars ? rows.filter(({ time }) => time <= (samples.time.at(-1) ?? 0)) : rows
-  return { rows, settled, bars }
+  if (!samples) return { rows: [], bars: undefined }
+  const isStacked = chart.kind === 'bars'
+  const binned = isStacked ? probes : probes.filter((probe) => isCounter(samples, probe))
+  const bars = binned.length > 0 ? samplesToBars(samples, binned, chooseBarSpan(view)) : undefined
+  const margin = isStacked && bars ? bars.span / 2 : getSampleInterval(samples)
+  const all = isStacked && bars ? bars.rows : toLinePoints(samples, probes, binned, bars)
+  return { rows: all.filter(({ time }) => time + margin >= view.from && time - margin <= view.to), bars }
+}
+
+/** One sample of a counter holds too few events, so its line follows the tops that its bars would have. */
+function toLinePoints(
+  samples: Samples,
+  probes: readonly string[],
+  counters: readonly string[],
+  bars: BarChartData | undefined,
+): readonly ChartPoint[] {
+  const points = [...samplesToPoints(samples, probes), ...pointAtEnd(samples, probes)]
+  if (!bars) return points
+  return points.map((point) => {
+    const rates = counters.map((probe) => [probe, barHeightAt(samples, bars, probe, point.time)] as const)
+    return { ...point, ...Object.fromEntries(rates.map(([probe, rate]) => [probe, Number.isNaN(rate) ? null : rate])) }
+  })
 }
 
 /** The minimum and maximum, including 0. Stacked series are summed. */

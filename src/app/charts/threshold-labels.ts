@@ -1,6 +1,6 @@
 import type { Chart } from '../../contract/chart.ts'
 import type { ChartRowData } from './row-data.ts'
-import type { Threshold } from './thresholds.ts'
+import { listThresholdPieces, type Threshold } from './thresholds.ts'
 
 /** A threshold's label, in pixels from the plot's top left corner. */
 export interface ThresholdLabel {
@@ -49,7 +49,7 @@ function listInk(
 }
 
 /**
- * Puts each label beside its line, clear of the other labels and, if possible, of the data. A label moves from where it
+ * Puts each label beside the latest piece of its line, clear of the other labels and, if possible, of the data. A label moves from where it
  * was `before` only to a clear place, so that it does not wander during playback.
  */
 export function placeThresholdLabels(
@@ -61,15 +61,24 @@ export function placeThresholdLabels(
 ): readonly ThresholdLabel[] {
   const { bottom, top } = data.range
   const toY = (value: number): number => ((top - value) / (top - bottom)) * height
-  const shown = marks.filter(({ value }) => value >= bottom && value <= top)
+  const toX = (time: number): number => ((time - data.view.from) / (data.view.to - data.view.from)) * width
+  const shown = marks.flatMap((mark) => {
+    const piece = listThresholdPieces(mark, data.view).findLast(({ value }) => value === mark.value)
+    return piece && piece.value >= bottom && piece.value <= top ? [{ ...piece, text: mark.text }] : []
+  })
   const ink = shown.length > 0 ? listInk(chart, data, width, toY) : []
-  const lines = shown.map(({ value }): Box => [0, width, toY(value), toY(value)])
+  const lines = marks
+    .flatMap((mark) => listThresholdPieces(mark, data.view))
+    .map(({ from, to, value }): Box => [toX(from), toX(to), toY(value), toY(value)])
   const placed: ThresholdLabel[] = []
-  for (const { text, value } of shown) {
+  for (const { from, text, to, value } of shown) {
     const y = toY(value)
-    const free = Math.max(0, width - 2 * INSET - CHARACTER_WIDTH * text.length)
+    const rightmost = Math.max(INSET, toX(to) - INSET - CHARACTER_WIDTH * text.length)
+    const leftmost = Math.min(toX(from) + INSET, rightmost)
     const sides = y < 8 ? [true] : y > height - LABEL_HEIGHT ? [false] : [false, true]
-    const all = PLACES.flatMap((share) => sides.map((isBelow) => ({ text, y, x: INSET + share * free, isBelow })))
+    const all = PLACES.flatMap((share) =>
+      sides.map((isBelow) => ({ text, y, x: leftmost + share * (rightmost - leftmost), isBelow })),
+    )
     const last = before.find((label) => label.text === text)
     const candidates = [...all.filter(({ x, isBelow }) => x === last?.x && isBelow === last.isBelow), ...all]
     const clearOf = (boxes: readonly Box[]): ThresholdLabel | undefined =>

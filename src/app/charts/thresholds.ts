@@ -1,15 +1,55 @@
-import { formatNumber, formatQuantity, type Unit } from '../../base/units.ts'
-import type { Chart } from '../../contract/chart.ts'
+import { formatNumber, formatQuantity, type Millis, type Unit } from '../../base/units.ts'
+import type { Chart, Probe } from '../../contract/chart.ts'
 import { describeGoal } from '../../contract/condition.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 import type { Goal } from '../../contract/preset.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 
 /** A threshold line with its current value and label. */
 export interface Threshold {
   readonly value: number
   readonly text: string
+  /** Its values over time, if it has changed. Each holds until the next, and one without a value is a gap. */
+  readonly steps?: readonly { readonly from: Millis; readonly value: number | undefined }[]
+}
+
+/** The settings that applied from a time on. */
+export interface SettingsPeriod {
+  readonly from: Millis
+  readonly values: ParamValues
+}
+
+/** Of the changes within one such part of the time range, only the last is drawn. It bounds the work for a long drag. */
+const RESOLUTION = 1 / 200
+
+/**
+ * Lists the settings that applied within a time range. A chart shows the whole history of the algorithm that is selected
+ * now, so that selection comes from `current`.
+ */
+export function listSettingsPeriods(
+  lab: AnyLab,
+  { acts, params }: Pick<Scenario, 'acts' | 'params'>,
+  current: ParamValues,
+  view: TimeRange,
+): readonly SettingsPeriod[] {
+  const selectors = Object.values<Pick<Probe<Params, never>, 'selectedBy'>>(lab.probes).flatMap(
+    ({ selectedBy }) => selectedBy ?? [],
+  )
+  const selection = Object.fromEntries(selectors.map((name) => [name, current[name]!]))
+  const cellOf = (at: Millis): number => Math.ceil(Math.max(0, at - view.from) / (view.to - view.from) / RESOLUTION)
+  const changes = [
+    { at: 0, set: params },
+    ...acts.map(({ at, do: name = '', set }) => ({ at, set: { ...lab.acts[name]?.sets, ...set } })),
+  ]
+  const values = {}
+  return changes.flatMap(({ at, set }, index) => {
+    Object.assign(values, set)
+    const isSuperseded = cellOf(changes[index + 1]?.at ?? Infinity) === cellOf(at)
+    return isSuperseded || at > view.to ? [] : [{ from: at, values: { ...values, ...selection } }]
+  })
 }
 
 /** Units that are written after the number. Counts are written without a unit. */
@@ -27,12 +67,39 @@ export function formatThresholdLabel(label: string, declared: Params, values: Pa
   })
 }
 
-/** The threshold lines of a chart for the current parameters. */
-export function chartThresholds(chart: Chart, declared: Params, values: ParamValues): readonly Threshold[] {
+/** The threshold lines of a chart. One that the current `values` do not have is labelled as it last was. */
+export function chartThresholds(
+  chart: Chart,
+  declared: Params,
+  values: ParamValues,
+  periods: readonly SettingsPeriod[] = [],
+): readonly Threshold[] {
   return (chart.marks ?? []).flatMap((mark) => {
-    const value = mark.value(values as never)
-    if (value === undefined || !Number.isFinite(value)) return []
-    return [{ value, text: formatThresholdLabel(mark.label, declared, values) }]
+    const read = (settings: ParamValues): number | undefined => {
+      const value = mark.value(settings as never)
+      return Number.isFinite(value) ? value : undefined
+    }
+    const labelled = [...periods.map((period) => period.values), values].findLast((each) => read(each) !== undefined)
+    if (!labelled) return []
+    const steps = periods
+      .map((period) => ({ from: period.from, value: read(period.values) }))
+      .filter(({ value }, index, all) => index === 0 || value !== all[index - 1]!.value)
+    const threshold = { value: read(labelled)!, text: formatThresholdLabel(mark.label, declared, labelled) }
+    return [steps.some(({ value }) => value !== threshold.value) ? { ...threshold, steps } : threshold]
+  })
+}
+
+/** A level piece of a threshold's line. */
+export interface ThresholdPiece extends TimeRange {
+  readonly value: number
+}
+
+/** Cuts a threshold's line into its level pieces within a time range, from left to right. */
+export function listThresholdPieces({ steps, value }: Threshold, view: TimeRange): readonly ThresholdPiece[] {
+  return (steps ?? [{ from: 0, value }]).flatMap((step, index, all) => {
+    const from = Math.max(step.from, view.from)
+    const to = Math.min(all[index + 1]?.from ?? Infinity, view.to)
+    return step.value === undefined || from > to ? [] : [{ from, to, value: step.value }]
   })
 }
 

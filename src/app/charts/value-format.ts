@@ -1,7 +1,8 @@
 import { formatNumber, type Millis, type Unit } from '../../base/units.ts'
 import type { Chart, Probe, Series } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
-import { type BarChartData, gaugeValueAt, rateAt } from './samples.ts'
+import { type BarChartData, isCounter, rateAt } from './rates.ts'
+import { gaugeValueAt } from './samples.ts'
 
 type AnyProbe = Pick<Probe<never, never>, 'unit' | 'kind'>
 
@@ -34,7 +35,7 @@ export function seriesValueAt(
   bars: BarChartData | undefined,
   at: Millis,
 ): number {
-  return chart.kind === 'bars' && bars
+  return bars && (chart.kind === 'bars' || isCounter(samples, series.probe))
     ? rateAt(samples, bars, series.probe, at)
     : gaugeValueAt(samples, series.probe, at)
 }

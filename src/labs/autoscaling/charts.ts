@@ -42,9 +42,9 @@ export const charts: readonly Chart<typeof params>[] = [
     '',
     'The chart starts when the run plays.',
     [
-      series('desired', 'desired'),
-      series('ready', 'ready', 'fine'),
-      { probe: 'starting', label: 'starting', tone: 'caution', dash: 'dashed' },
+      series('desired', 'desired', 'dashed'),
+      { probe: 'ready', label: 'ready', tone: 'fine', dash: 'solid' },
+      { probe: 'starting', label: 'starting', tone: 'caution', dash: 'dotted' },
       { probe: 'warming', label: 'warming up', tone: 'suspect', dash: 'dotted' },
       { probe: 'pending', label: 'pending', tone: 'failed', dash: 'dotted' },
     ],

@@ -19,11 +19,11 @@ const followsWatermarks = (values: PressureParams): boolean =>
   usesWatermarks(values) && (designOf(values) === '' || /\b(?:high|low)[ _-]?(?:water ?)?mark/i.test(designOf(values)))
 
 const depthMarks: NonNullable<Chart<typeof params>['marks']> = [
-  referenceLine('full', ({ bounded, capacity }) => (bounded ? capacity : undefined)),
-  referenceLine('high', (values) =>
+  referenceLine('full at {capacity}', ({ bounded, capacity }) => (bounded ? capacity : undefined)),
+  referenceLine('high watermark', (values) =>
     followsWatermarks(values) && values.high < 1 ? values.high * values.capacity : undefined,
   ),
-  referenceLine('low', (values) =>
+  referenceLine('low watermark', (values) =>
     followsWatermarks(values) && hasLowWatermark(values) ? values.low * values.capacity : undefined,
   ),
 ]

@@ -1,5 +1,5 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { bars, lines, metric, series } from '../../contract/declare.ts'
+import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import { getActiveDetector } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
 
@@ -44,7 +44,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('informed', 'measured', 'fine'),
       { probe: 'expected', label: 'expected', theory: 'epidemic model, Demers et al. 1987' },
     ],
-    { stepped: true, tall: true, floor: 1, shownWhen: hasRumors },
+    { stepped: true, tall: true, floor: 1, shownWhen: hasRumors, marks: [referenceLine('all nodes', () => 1)] },
   ),
   bars(
     'tellings',

@@ -50,7 +50,7 @@ export const charts: readonly Chart<typeof params>[] = [
     tall: true,
     floor: 10,
     shownWhen: (settings) => alone(settings) && hasBucket(settings),
-    marks: [referenceLine('capacity', ({ capacity }) => capacity)],
+    marks: [referenceLine('capacity {capacity}', ({ capacity }) => capacity)],
   }),
   lines(
     'userTokens',
@@ -61,7 +61,7 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       floor: 10,
       shownWhen: (settings) => several(settings) && hasBucket(settings),
-      marks: [referenceLine('capacity', ({ capacity }) => capacity)],
+      marks: [referenceLine('capacity {capacity}', ({ capacity }) => capacity)],
     },
   ),
   lines(

@@ -199,7 +199,7 @@ test('an off-screen chart is not redrawn until it is visible', () => {
 
 test('a line ends at the value that its legend shows between two samples', () => {
   const rowsAt = (time: number) => {
-    const here = { time, levels: { p50: 9 }, grown: {} }
+    const here = { time, levels: { p50: 9 }, totals: {}, grown: {} }
     const samples = { time: [100, 200], values: { p50: [1, 2], p99: [3, 4] }, here } as unknown as Samples
     return prepareRowData(
       { chart: latency, samples, view: { from: 0, to: 400 }, levels: [], hidden: new Set() },
@@ -209,20 +209,6 @@ test('a line ends at the value that its legend shows between two samples', () =>
   }
   expect(rowsAt(250).at(-1)).toEqual({ time: 250, p50: 9, p99: null })
   expect(rowsAt(150).map(({ time }) => time)).toEqual([100, 200])
-})
-
-test('a bar stretches the y-axis only once it is half complete', () => {
-  const topOf = (answered: number[]) => {
-    const samples = {
-      time: answered.map((_, i) => 250 * (i + 1)),
-      values: { answered },
-      here: nowhere,
-    } as unknown as Samples
-    const input = { chart: calls, samples, view: { from: 0, to: 30_000 }, levels: [], hidden: new Set<string>() }
-    return prepareRowData(input, undefined, 0).range.top
-  }
-  expect(topOf([4, 4, 4, 4, 80])).toBe(topOf([4, 4, 4, 4]))
-  expect(topOf([4, 4, 4, 4, 80, 80])).toBeGreaterThanOrEqual(80)
 })
 
 test('a threshold label avoids the curve and other labels, and stays where it is clear', () => {

@@ -1,12 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  findSampleIndex,
-  gaugeValueAt,
-  rateAt,
-  samplesToBars,
-  samplesToPoints,
-} from '../../../src/app/charts/samples.ts'
+import { rateAt, samplesToBars } from '../../../src/app/charts/rates.ts'
+import { findSampleIndex, gaugeValueAt, samplesToPoints } from '../../../src/app/charts/samples.ts'
 import type { Samples } from '../../../src/worker/protocol.ts'
 import { nowhere } from './lab.ts'
 
@@ -39,22 +34,33 @@ test('bar boundaries do not depend on the start of the window', () => {
   expect(later).toEqual(all.slice(2))
 })
 
-test('an incomplete bar has the rate of the time that it covers', () => {
+test('an incomplete bar has the rate of the last bar’s duration', () => {
   const { rows } = samplesToBars(samples(100, [10, 20, 30]), ['calls'], 200)
-  expect(rows.at(-1)).toEqual({ time: 300, calls: 30 })
+  expect(rows.at(-1)).toEqual({ time: 300, calls: 25 })
 })
 
-test('bars preserve the total count', () => {
-  const rates = fc.array(fc.integer({ min: 0, max: 50 }), { minLength: 1, maxLength: 150 })
+test('the complete bars of a counter preserve the total count, and each is within one event of its own', () => {
+  const rates = fc.array(fc.integer({ min: 0, max: 2 }), { minLength: 1, maxLength: 150 })
   fc.assert(
-    fc.property(rates, fc.integer({ min: 1, max: 2000 }), (calls, min) => {
-      const { span, rows } = samplesToBars(samples(100, calls), ['calls'], min)
-      const widthOf = ({ time }: { time: number }) => Math.min(span, calls.length * 100 - time + span / 2)
-      const drawn = rows.reduce((sum, row) => sum + (row['calls'] ?? 0) * widthOf(row), 0)
-      expect(drawn).toBeCloseTo(
-        calls.reduce((sum, rate) => sum + rate * 100, 0),
-        4,
-      )
+    fc.property(rates, fc.integer({ min: 1, max: 2000 }), (counts, min) => {
+      const counter = {
+        ...samples(
+          100,
+          counts.map((count) => count * 10),
+        ),
+        here: { ...nowhere, totals: { calls: 0 } },
+      }
+      const { span, rows } = samplesToBars(counter, ['calls'], min)
+      let excess = 0
+      for (const { time, calls } of rows.filter(({ time }) => time + span / 2 <= counts.length * 100)) {
+        const own = counts
+          .slice((time - span / 2) / 100, (time + span / 2) / 100)
+          .reduce((sum, count) => sum + count, 0)
+        const drawn = (calls! * span) / 1000
+        expect(Math.abs(drawn - own)).toBeLessThan(own === 0 ? 1e-9 : 1)
+        excess += drawn - own
+      }
+      expect(excess).toBeCloseTo(0, 4)
     }),
   )
 })

@@ -88,6 +88,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
     <Charts
       lab={lab}
       params={frame.params}
+      scenario={frame.scenario}
       detail={detail}
       beside={beside}
       reference={reference}

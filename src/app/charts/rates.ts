@@ -1,0 +1,128 @@
+import type { Millis } from '../../base/units.ts'
+import type { Samples } from '../../worker/protocol.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
+import { type ChartPoint, getSampleInterval } from './samples.ts'
+
+/** Rates per second in equal intervals, aligned to time 0. A gauge has its mean instead. */
+export interface BarChartData {
+  /** Duration of one bar. */
+  readonly span: Millis
+  /** One row per bar, whose `time` is the middle of the bar's interval. */
+  readonly rows: readonly ChartPoint[]
+}
+
+/** The numbers of bars are fixed, so that their values do not depend on the screen size. */
+const MAX_BARS = 30
+const MIN_BARS = 6
+const SECOND: Millis = 1000
+/** Allows for floating-point error in a number of events. */
+const EPSILON = 1e-6
+
+/** The least duration of a bar. Below a second, it holds too few events, so only a short range has such bars. */
+export function chooseBarSpan({ from, to }: TimeRange): Millis {
+  return Math.min(Math.ceil((to - from) / MAX_BARS / SECOND) * SECOND, (to - from) / MIN_BARS)
+}
+
+export const isCounter = ({ here }: Samples, probe: string): boolean => probe in here.totals
+
+const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)
+
+/** Whether evenly spaced events can give these counts: their running total stays within one event of a straight line. */
+function isEven(counts: readonly number[]): boolean {
+  const mean = sumOf(counts) / counts.length
+  let excess = 0
+  return (
+    Math.max(...counts) - Math.min(...counts) < 1 + EPSILON &&
+    counts.every((count) => {
+      excess += count - mean
+      return count > 0 && Math.abs(count - Math.round(count)) < EPSILON && Math.abs(excess) < 1 - EPSILON
+    })
+  )
+}
+
+/**
+ * Events are whole, so a constant 2.5 per bar is counted as 2, 3, 2, 3. Replaces each such stretch by its mean. The
+ * total stays, no bar changes by a whole event, and an empty bar stays empty.
+ */
+function levelCounts(counts: readonly number[]): readonly number[] {
+  const levelled: number[] = []
+  while (levelled.length < counts.length) {
+    const start = levelled.length
+    let end = start + 1
+    while (end < counts.length && isEven(counts.slice(start, end + 1))) end += 1
+    const stretch = counts.slice(start, end)
+    // One step is a change of rate, and two are a single odd event.
+    const changes = stretch.slice(1).filter((count, i) => Math.abs(count - stretch[i]!) > EPSILON).length
+    if (changes === 0 || changes > 2) levelled.push(...stretch.map(() => sumOf(stretch) / stretch.length))
+    else levelled.push(counts[start]!)
+  }
+  return levelled
+}
+
+/** Sums the values that are not NaN and divides by the sample count. Returns NaN if there are none. */
+function meanOf(values: Float64Array | undefined, from: number, to: number): number {
+  const known = Array.from(values?.slice(from, to) ?? []).filter((value) => !Number.isNaN(value))
+  return known.length === 0 ? Number.NaN : sumOf(known) / (to - from)
+}
+
+/** Levels the rates of a counter's bars. An incomplete last bar keeps the level before it, if it is within one event. */
+function levelRates(rates: readonly number[], span: Millis, isLastComplete: boolean): readonly number[] {
+  const counts = rates.map((rate) => (rate * span) / SECOND)
+  const levelled = [...levelCounts(isLastComplete ? counts : counts.slice(0, -1))]
+  if (levelled.length < counts.length) {
+    const last = counts.at(-1)!
+    const before = levelled.at(-1) ?? Number.NaN
+    levelled.push(isEven([last]) && Math.abs(last - before) < 1 - EPSILON ? before : last)
+  }
+  return levelled.map((count, i) => (count === counts[i] ? rates[i]! : (count * SECOND) / span))
+}
+
+/**
+ * Groups samples into bars that last at least `min`. An incomplete last bar shows the last `span` of the samples, because
+ * a single event would make a sliver very high. An incomplete first bar is dropped.
+ */
+export function samplesToBars(samples: Samples, probes: readonly string[], min: Millis): BarChartData {
+  const { time } = samples
+  const step = getSampleInterval(samples) || (time[0] ?? 0)
+  if (step === 0) return { span: 0, rows: [] }
+  const each = Math.max(1, Math.ceil(min / step - EPSILON))
+  const span = each * step
+  const firstCell = Math.round(time[0]! / step) - 1
+  const starts = [...time.keys()].filter((i) => (firstCell + i) % each === 0)
+  const ends = starts.map((start) => Math.min(start + each, time.length))
+  const columns = probes.map((probe) => {
+    const means = ends.map((end) => meanOf(samples.values[probe], Math.max(0, end - each), end))
+    return isCounter(samples, probe) ? levelRates(means, span, (firstCell + time.length) % each === 0) : means
+  })
+  const rows = starts.map((start, bar): ChartPoint => {
+    const values = probes.map((probe, i) => [probe, Number.isNaN(columns[i]![bar]) ? null : columns[i]![bar]])
+    return { ...Object.fromEntries(values), time: (firstCell + start) * step + span / 2 }
+  })
+  return { span, rows }
+}
+
+/** The height of the bar at a time, or NaN if unknown. The last bar also stands for the time until the next sample. */
+export function barHeightAt(samples: Samples, { rows, span }: BarChartData, probe: string, at: Millis): number {
+  if (at > (samples.time.at(-1) ?? 0) + Math.max(getSampleInterval(samples), 1)) return Number.NaN
+  return rows.findLast((row) => at > row.time - span / 2)?.[probe] ?? Number.NaN
+}
+
+/**
+ * The value that a legend shows, which is normally the height of the bar. At the playback position, a gauge has its exact
+ * value. A counter has the rate of one bar's duration up to there, if that differs from the bar by an event or more.
+ */
+export function rateAt(samples: Samples, bars: BarChartData, probe: string, at: Millis): number {
+  const { here, time } = samples
+  const height = barHeightAt(samples, bars, probe, at)
+  if (at !== here.time || bars.span === 0) return height
+  const grown = here.grown[probe]
+  if (grown === undefined) return here.levels[probe] ?? height
+  const step = getSampleInterval(samples) || time[0]!
+  const end = time.findLastIndex((sampleTime) => sampleTime <= at) + 1
+  const start = Math.max(0, end - Math.round(bars.span / step))
+  if (end === 0 || Number.isNaN(height)) return height
+  const sampled = ((end - start) * step) / SECOND
+  const seconds = sampled + (at - time[end - 1]!) / SECOND
+  const count = meanOf(samples.values[probe], start, end) * sampled + grown
+  return isEven([count]) && height > 0 && Math.abs(count - height * seconds) < 1 - EPSILON ? height : count / seconds
+}
