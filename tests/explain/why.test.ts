@@ -22,6 +22,14 @@ describe('Why', () => {
     expect(askWhy(openPlay(circuitBreaker, acts, 8000)).causalActs).toEqual([1])
   })
 
+  // This is the example in docs/contributing/adding-a-lab.md.
+  test('blames a slow service for a full bulkhead', () => {
+    const why = askWhy(openPlay(templateLab, [slowDown], 10_000))
+    expect(why.part).toBe('machine.fills')
+    expect(why.causalActs).toEqual([0])
+    expect(why.blames).toMatchObject([{ setting: 'serviceTime' }])
+  })
+
   test('names both of two actions if each is enough', () => {
     const acts = [slowDown, { at: 3000, set: { rate: 100 } }]
     expect(askWhy(openPlay(templateLab, acts, 20_000, { limit: 8 })).causalActs?.toSorted()).toEqual([0, 1])

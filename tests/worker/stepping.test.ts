@@ -49,3 +49,14 @@ test('without an earlier transition, the position does not change', () => {
   expect(position.time).toBe(1000)
   expect(stop?.what).toContain('No previous transition')
 })
+
+test('a path through a flowchart gives the reason of its last deciding arrow', () => {
+  const session = new Session([circuitBreaker], () => 0)
+  session.handle({ id: 0, kind: 'open', scenario: presetScenario(circuitBreaker, 'stampede') })
+  const diagram = { key: 'threads', compact: false }
+  const next = () => session.handle({ id: 0, kind: 'transition', back: false, diagram, budget: Infinity }).step
+  // Both `walksIn` and `loses` decide, and the lost update comes later.
+  const lost = Array.from({ length: 4 }, next).find((step) => step?.arrows.some(({ key }) => key === 'loses'))
+  expect(lost?.arrows.map(({ key }) => key)).toContain('walksIn')
+  expect(lost?.reason).toContain('undid the update of another thread')
+})
