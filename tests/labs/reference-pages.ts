@@ -1,67 +1,79 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { escapeText } from '../../src/base/markdown.ts'
 import { formatSetting } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
-import { type Grid, validRange } from '../../src/contract/range.ts'
+import { type Ranged, validRange } from '../../src/contract/range.ts'
 
 const GENERATED = "This page is generated from the labs' declarations. Update it with `npm run regenerate`."
 
 const INTRODUCTION = `# Labs
 
-For each lab: the shared code in \`src/\` that it runs on, the results that \`npm run theory\` checks it against, its export
+For each lab: the results that \`npm run theory\` checks it against, its export
 formats and what its model omits. [Evidence](../evidence.md#export-evidence) explains the evidence levels in brackets,
 [Formats](formats.md) lists the imports, and [Ranges](lab-ranges.md) the limits of each parameter.
 
 ${GENERATED}
 `
 
+function describeRange(param: Ranged): string {
+  const { min, max } = validRange(param)
+  return `${formatSetting(min, param.unit)} to ${formatSetting(max, param.unit)}`
+}
+
+/** A slider for each kind of value that has no limits of its own. */
+const kinds: Readonly<Record<string, Ranged>> = {
+  Duration: { unit: 'ms', min: 1, max: 2, step: 1 },
+  Rate: { unit: '/s', min: 1, max: 2, step: 1 },
+  Bandwidth: { unit: 'Mbit/s', min: 1, max: 2, step: 1 },
+  CPU: { unit: 'CPUs', min: 1, max: 2, step: 1 },
+  Memory: { unit: 'MiB', min: 1, max: 2, step: 1 },
+  Size: { unit: 'bytes', min: 1, max: 2, step: 1 },
+  Count: { unit: '', min: 1, max: 2, step: 1 },
+  'Other number': { unit: '', min: 0.1, max: 2, step: 0.1 },
+  Multiplier: { unit: 'x', min: 1, max: 2, step: 0.1 },
+  Ratio: { unit: 'share', min: 0.1, max: 1, step: 0.1 },
+}
+
 const RANGES_INTRODUCTION = `# Parameter ranges
 
-The numeric parameters of each [lab](labs.md). A slider covers the usual values. Typed values, links, files and imports can
-use the whole valid range.
+A slider covers the usual values of a parameter. Typed values, links, files and imports can use its whole valid range, which
+follows from its kind:
+
+| Kind | Valid range |
+| --- | --- |
+${Object.entries(kinds)
+  .map(([kind, param]) => `| ${kind} | ${describeRange(param)} |`)
+  .join('\n')}
+
+The range always includes the slider's, so it starts at 0 if the slider does. A ratio stays below 100% if its slider does, and
+reaches 10,000% if its slider exceeds 100%. A parameter that selects something, such as a node, has only its slider's values.
+The sections below list the other exceptions, and \`setpoint-sim --lab <id> --list\` prints every range.
 
 ${GENERATED}
 `
 
-function sharedFolders(id: string): string[] {
-  const root = join('src/labs', id)
-  const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'))
-  const imports = files.flatMap(
-    (file) => readFileSync(join(root, file), 'utf8').match(/(engines|kits)\/[\w-]+(?=\/)/g) ?? [],
-  )
-  return [...new Set(imports)].sort()
-}
-
 const list = (items: readonly string[]) => items.map((item) => `- ${escapeText(item)}`).join('\n')
 
-/** A table of the numeric parameters, with the slider's range and the valid range. Those with equal ranges share a row. */
+/** A table of the parameters that have limits of their own. Those with equal limits share a row. */
 function ranges(lab: AnyLab): string {
-  const namesByRanges = new Map<string, readonly string[]>()
+  const namesByLimits = new Map<string, readonly string[]>()
   for (const [name, param] of Object.entries(lab.params as Params)) {
-    if (param.kind !== 'number') continue
-    const valid = validRange(param)
-    const span = ({ min, max }: Grid): string =>
-      `${formatSetting(min, param.unit)} to ${formatSetting(max, param.unit)}`
-    const reason = valid.reason ? `, because ${escapeText(valid.reason)}` : ''
-    const cells = `${span(param)} | ${span(valid)}${reason}`
-    namesByRanges.set(cells, [...(namesByRanges.get(cells) ?? []), `\`${name}\``])
+    if (param.kind !== 'number' || typeof param.limits !== 'object') continue
+    const cell = `${describeRange(param)}, because ${escapeText(param.limits.reason)}`
+    namesByLimits.set(cell, [...(namesByLimits.get(cell) ?? []), `\`${name}\``])
   }
-  const rows = Array.from(namesByRanges, ([cells, names]) => `| ${names.join(', ')} | ${cells} |`)
-  const table = ['| Parameter | Slider | Valid range |', '| --- | --- | --- |', ...rows]
-  return `## ${lab.number}. ${lab.title}\n\n${table.join('\n')}`
+  const rows = Array.from(namesByLimits, ([cell, names]) => `| ${names.join(', ')} | ${cell} |`)
+  const table = ['| Parameter | Valid range |', '| --- | --- |', ...rows].join('\n')
+  return `## ${lab.number}. ${lab.title}\n\n${rows.length > 0 ? table : 'No exceptions.'}`
 }
 
 async function section(lab: AnyLab): Promise<string> {
-  const folders = sharedFolders(lab.id).map((folder) => `\`${folder}\``)
   const formats = lab.exporters.map(
     ({ evidence, key, label }) => `${escapeText(label)} (\`${key}\`, ${evidence?.level ?? 'unchecked'})`,
   )
   return [
     `## ${lab.number}. ${lab.title}`,
     `\`${lab.id}\`: ${lab.question}`,
-    `**Built on:** ${folders.join(', ')}.`,
     `**Exports:** ${formats.join('; ') || 'none'}.`,
     '**Theory and sources**',
     list(((await lab.loadTheory?.()) ?? []).map(({ title, source }) => `${title}: ${source}`)),

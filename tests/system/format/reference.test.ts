@@ -70,16 +70,34 @@ function describeVariant(base: Section, variant: NonNullable<Section['variant']>
     path,
     '###',
     new Set(),
+    new Map(),
   )
 }
 
-/** Describes a section and then its nested ones. A section that was already described gets only a link. */
-function describeSection(section: Section, path: string, level: string, seen: Set<Section>): readonly string[] {
+const linkTo = (label: string): string => `[${label}](#${label.toLowerCase().replaceAll(' ', '-')})`
+
+/** Names the rows that earlier sections have in full. `homes` has the label of the first section with each row. */
+function describeRepeats(rows: readonly (readonly string[])[], homes: ReadonlyMap<string, string>): readonly string[] {
+  const keysByHome = new Map<string, readonly string[]>()
+  for (const row of rows) {
+    const home = homes.get(row.join())
+    if (home !== undefined) keysByHome.set(home, [...(keysByHome.get(home) ?? []), row[0]!])
+  }
+  return Array.from(keysByHome, ([home, keys]) => `As in ${linkTo(home)}: ${keys.join(', ')}.`)
+}
+
+/** Describes a section and then its nested ones. A section or key that was already described gets only a link. */
+function describeSection(
+  section: Section,
+  path: string,
+  level: string,
+  seen: Set<Section>,
+  homes: Map<string, string>,
+): readonly string[] {
   if (seen.has(section)) return []
   seen.add(section)
   const nested = Object.entries(section.sections ?? {})
   const rows = [
-    ['Key', 'Values', 'Default', 'Description'],
     ...Object.entries(section.otherKeys ?? {}).map(([key, help]) => [`\`${key}\``, '', '', help]),
     ...Object.entries(section.fields).map(([key, field]) => [
       `\`${key}\``,
@@ -91,20 +109,25 @@ function describeSection(section: Section, path: string, level: string, seen: Se
       `\`${key}\``,
       whenFalse ? 'Mapping or `false`' : 'Mapping',
       '',
-      `See [${label}](#${label.toLowerCase().replaceAll(' ', '-')}).${whenFalse ? ` \`false\`: ${whenFalse}` : ''}`,
+      `See ${linkTo(label)}.${whenFalse ? ` \`false\`: ${whenFalse}` : ''}`,
     ]),
   ]
+  const repeats = describeRepeats(rows, homes)
+  const own = rows.filter((row) => !homes.has(row.join()))
+  for (const row of own) homes.set(row.join(), section.label)
   return [
     `${level} ${section.label}`,
     `${path && `\`${path}\`: `}${section.help}`,
-    formatTable(rows),
+    ...(own.length > 0 ? [formatTable([['Key', 'Values', 'Default', 'Description'], ...own])] : []),
+    ...repeats,
     ...(section.variant ? describeVariant(section, section.variant, path) : []),
-    ...nested.flatMap(([key, child]) => describeSection(child, key, '###', seen)),
+    ...nested.flatMap(([key, child]) => describeSection(child, key, '###', seen, homes)),
   ]
 }
 
 function describeFormat(): string {
   const seen = new Set<Section>()
+  const homes = new Map<string, string>()
   const sections = [
     [systemSection, ''],
     [trafficSection, 'traffic'],
@@ -126,7 +149,7 @@ function describeFormat(): string {
   ] as const
   const blocks = [
     INTRODUCTION,
-    ...sections.flatMap(([section, path]) => describeSection(section, path, '##', seen)),
+    ...sections.flatMap(([section, path]) => describeSection(section, path, '##', seen, homes)),
     '## Not modelled',
     system.omissions.map((sentence) => `- ${sentence}`).join('\n'),
   ]
