@@ -67,6 +67,14 @@ function ranges(lab: AnyLab): string {
   return `## ${lab.number}. ${lab.title}\n\n${rows.length > 0 ? table : 'No exceptions.'}`
 }
 
+/** Names each source once, after the results that it gives. */
+async function listSources(lab: AnyLab): Promise<readonly string[]> {
+  const titlesBySource = new Map<string, readonly string[]>()
+  for (const { title, source } of (await lab.loadTheory?.()) ?? [])
+    titlesBySource.set(source, [...(titlesBySource.get(source) ?? []), title])
+  return Array.from(titlesBySource, ([source, titles]) => `${titles.join('; ')} (${source})`)
+}
+
 async function section(lab: AnyLab): Promise<string> {
   const formats = lab.exporters.map(
     ({ evidence, key, label }) => `${escapeText(label)} (\`${key}\`, ${evidence?.level ?? 'unchecked'})`,
@@ -76,7 +84,7 @@ async function section(lab: AnyLab): Promise<string> {
     `\`${lab.id}\`: ${lab.question}`,
     `**Exports:** ${formats.join('; ') || 'none'}.`,
     '**Theory and sources**',
-    list(((await lab.loadTheory?.()) ?? []).map(({ title, source }) => `${title}: ${source}`)),
+    list(await listSources(lab)),
     '**Not modelled**',
     list(lab.omissions),
   ].join('\n\n')
