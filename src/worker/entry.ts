@@ -22,7 +22,7 @@ export type WorkerMessage =
 /** The labs loaded so far. */
 const labs: AnyLab[] = []
 const session = new Session(labs, () => performance.now())
-const answer = (message: unknown): void => self.postMessage(message)
+const post = (message: unknown): void => self.postMessage(message)
 
 const reason = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
@@ -32,9 +32,9 @@ let turn: Promise<void> = Promise.resolve()
 self.onmessage = ({ data }: MessageEvent<WorkerMessage>): void => {
   // A failed preload is retried, and reported, when the lab is opened.
   if ('prepare' in data) fetchLab(data.prepare).catch(() => undefined)
-  else if ('sources' in data) readSources(data.sources).catch((error: unknown) => answer({ failed: reason(error) }))
+  else if ('sources' in data) readSources(data.sources).catch((error: unknown) => post({ failed: reason(error) }))
   else if ('imported' in data)
-    checkImported(data.imported, data.evidence).catch((error: unknown) => answer({ failed: reason(error) }))
+    checkImported(data.imported, data.evidence).catch((error: unknown) => post({ failed: reason(error) }))
   else turn = 'request' in data ? turn.then(() => respond(data.request)) : handleJob(data.job)
 }
 
@@ -45,21 +45,21 @@ async function respond(request: Request): Promise<void> {
     if (request.kind === 'open') await fetchLab(request.scenario.lab)
     if (request.kind === 'open' || request.kind === 'act') await fetchRunners(request)
     if (request.kind === 'why') await loadExplainer().catch(failToLoad)
-    if (request.kind === 'open') answer({ id: request.id, begun: true })
+    if (request.kind === 'open') post({ id: request.id, begun: true })
     const frame = session.handle(request)
-    answer(omitUnchangedSettings(frame, newest))
+    post(omitUnchangedSettings(frame, newest))
     newest = frame
   } catch (error) {
-    answer({ id: request.id, failed: reason(error) })
+    post({ id: request.id, failed: reason(error) })
   }
 }
 
 async function handleJob(job: Job): Promise<void> {
   try {
     await (isDrillJob(job) ? runDrillJob(job) : runLabJob(job))
-    answer({ finished: true })
+    post({ finished: true })
   } catch (error) {
-    answer({ failed: reason(error) })
+    post({ failed: reason(error) })
   }
 }
 
@@ -69,23 +69,23 @@ async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
   const [[{ executeCheck, executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
   await fetchRunners(job)
-  if (job.kind === 'check') return answer(await executeCheck(labs, job))
+  if (job.kind === 'check') return post(await executeCheck(labs, job))
   const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
   const lab = labs.find(({ id }) => id === job.lab)
   const toolsOf = (params = {}) => lab && labOf(lab, params).loadTools().catch(failToLoad)
   const theories = job.kind === 'theory' ? await (await toolsOf())?.loadTheory?.().catch(failToLoad) : []
   const searches = job.kind === 'search' ? (await toolsOf(job.params))?.searches : []
-  for (const progress of executeJob(labs, job, tasks, theories, searches)) answer(progress satisfies JobProgress)
+  for (const progress of executeJob(labs, job, tasks, theories, searches)) post(progress satisfies JobProgress)
 }
 
 async function runDrillJob(job: DrillJob): Promise<void> {
   const [{ executeDrillJob }] = await Promise.all([import('./drill-job.ts').catch(failToLoad), fetchLab(job.lab)])
-  await executeDrillJob(labs.find(({ id }) => id === job.lab)!, job, answer)
+  await executeDrillJob(labs.find(({ id }) => id === job.lab)!, job, post)
 }
 
 async function readSources(request: ReadRequest): Promise<void> {
   const { readInput } = await import('../system/import/read-input.ts')
-  await readInput(request, decodeText, answer)
+  await readInput(request, decodeText, post)
 }
 
 function failToLoad(): never {
@@ -93,7 +93,7 @@ function failToLoad(): never {
 }
 
 async function checkImported(text: string, evidence: TraceEvidence): Promise<void> {
-  answer((await import('../system/import-check.ts')).checkImport(text, evidence))
+  post((await import('../system/import-check.ts')).checkImport(text, evidence))
 }
 
 /** Loads what runs a diagram or a class, if the input has one. A check may run its task's own. */

@@ -268,7 +268,7 @@ test('a system that is unhealthy without a fault gets that as its first risk, an
   ])
 })
 
-test('an unfinished review prints nothing, and unsuitable input is refused', async () => {
+test('an unfinished review prints nothing, and unsuitable input is rejected', async () => {
   expect(await sim(link, '--review', '--within', '1ms')).toMatchObject({ status: 4, stdout: '' })
   expect(await sim(link, '--review', '--csv')).toMatchObject({ status: 2 })
   await expect(reviewSystem({ lab: 'gossip' })).rejects.toThrow('needs a system')

@@ -65,9 +65,9 @@ function fromJson(text: string): LoadResult {
     }
   const log = parseK6Log(value)
   if (log) return combineTables([log])
-  const answer = isFields(value) ? value : {}
-  if (answer['status'] === 'error') return { failed: `Prometheus returned an error: ${errorText(answer['error'])}` }
-  const data = isFields(answer['data']) ? answer['data'] : answer
+  const response = isFields(value) ? value : {}
+  if (response['status'] === 'error') return { failed: `Prometheus returned an error: ${errorText(response['error'])}` }
+  const data = isFields(response['data']) ? response['data'] : response
   if (data['resultType'] === 'vector' || data['resultType'] === 'scalar')
     return { failed: 'This is the result of an instant query. Use a range query (query_range) instead.' }
   const tables = tablesInJson(value)

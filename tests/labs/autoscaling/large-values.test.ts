@@ -32,7 +32,7 @@ test('a stabilization window of two hours holds the replica count for two hours'
   expect(run.world.fleet.desired).toBe(1)
 })
 
-test('a maximum beyond the limit is refused with its reason', async () => {
+test('a maximum beyond the limit is rejected with its reason', async () => {
   expect(await readHpa('kind: HorizontalPodAutoscaler\nspec: { maxReplicas: 9000 }')).toMatchObject({
     failed: expect.stringContaining('each instance is simulated'),
   })

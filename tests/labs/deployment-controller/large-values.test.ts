@@ -29,7 +29,7 @@ test.each([
   },
 )
 
-test('a replica count beyond the limit is refused with its reason', async () => {
+test('a replica count beyond the limit is rejected with its reason', async () => {
   expect(await importDeployment(5001, 1, 0)).toMatchObject({ failed: expect.stringContaining('each pod is simulated') })
 })
 

@@ -88,7 +88,7 @@ test('a link says which of its settings the code replaces', () => {
   expect(JSON.stringify(read)).toContain('Changed nodes from 5000 to 8, which code needs.')
 })
 
-test('a cluster that is too large for code is refused', async () => {
+test('a cluster that is too large for code is rejected', async () => {
   const large = runLab({ lab: 'gossip' }, { set: { design: alternative, nodes: 5000 } })
   await expect(large).rejects.toThrow('code runs only with nodes=8, not 5000')
 })

@@ -56,7 +56,7 @@ test('a non-numeric value is reported and ignored', async () => {
   expect(answer).not.toHaveProperty('set.electionTimeout')
 })
 
-test('an unreachable Sentinel quorum is refused, regardless of directive case', async () => {
+test('an unreachable Sentinel quorum is rejected, regardless of directive case', async () => {
   expect(await read('SENTINEL MONITOR main 10.0.0.1 6379 3\nSentinel Known-Sentinel main b 26379 id')).toMatchObject({
     failed: expect.stringContaining('2 Sentinels can never reach a quorum of 3'),
   })

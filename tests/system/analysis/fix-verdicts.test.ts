@@ -66,7 +66,7 @@ test('a second replica is offered as redundancy, with its assumption', async () 
   })
 })
 
-test('more replicas leave the autoscaler room, and a change that adds a warning is refused', async () => {
+test('more replicas leave the autoscaler room, and a change that adds a warning is rejected', async () => {
   const { fixes } = await search(cases.slowAutoscaler.replace('60s', '20s'), 50, ['api.cores', 'traffic'])
   const { autoscaler } = parseSystem(fixes[0]!.spec).spec!.services[0]!
   expect(autoscaler!.min).toBeGreaterThan(2)

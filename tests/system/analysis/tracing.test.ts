@@ -160,7 +160,7 @@ describe('a trace', () => {
     expect(trace.isComplete).toBe(false)
   })
 
-  test('is refused for health probes and for requests that have not been sent', () => {
+  test('is rejected for health probes and for requests that have not been sent', () => {
     const { trace } = open({ traffic: oncePerSecond, services: { web: { readinessProbe: {} } } }, 3500)
     expect(() => trace(4)).toThrow('Request 4 has not been sent yet. Enter a number from 1 to 3.')
     for (const request of [0, 1.5, NaN]) expect(() => trace(request)).toThrow('a whole number from 1')

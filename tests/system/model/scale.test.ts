@@ -21,7 +21,7 @@ test('100 services with 500 calls and their policies run, and fit in a link', ()
   expect(readLink(link, [system])).toHaveProperty(['shared', 'scenario', 'params', 'spec'], text)
 })
 
-test('a 501st call is refused', () => {
+test('a 501st call is rejected', () => {
   const { diagnostics } = parseSystem(text.replace('    replicas: 3\n', '$&    calls: [service-001]\n'))
   expect(diagnostics).toMatchObject([{ message: expect.stringContaining('501 calls, and the limit is 500') }])
 })
@@ -38,7 +38,7 @@ test('every call can share its settings through an alias', () => {
   })
 })
 
-test('aliases that stand for millions of calls are refused without being read', () => {
+test('aliases that stand for millions of calls are rejected without being read', () => {
   const list = (count: number, line: (index: number) => string): string =>
     Array.from({ length: count }, (_, i) => line(i)).join(', ')
   const calls = `{ ${list(499, (i) => `c${i}: { to: db }`)} }`

@@ -39,7 +39,7 @@ const tasks: readonly DesignTask[] = [
     goals: atMost(0.12, 0.01),
     hints: [
       'Every call to a dead backend waits for its timeout and fails.',
-      'Count “failures in a row”, and go to a state that answers “call” with “reject”.',
+      'Count “failures in a row”, and go to a state that responds to “call” with “reject”.',
     ],
     solution: stateDiagram(START, IN_A_ROW, REJECTS),
   },

@@ -71,7 +71,7 @@ const tasks: readonly DesignTask[] = [
     ...correctVerdict,
     hints: [
       'A release that nobody stops reaches all users.',
-      'When a “window ends”, look at “new errors” and answer “roll back”.',
+      'When a “window ends”, look at “new errors” and decide “roll back”.',
     ],
     solution: abortsAt('window ends [new errors > 5%]'),
     explanation:
@@ -105,7 +105,7 @@ const tasks: readonly DesignTask[] = [
     draw: releaseAt(0.01),
     until: 300_000,
     ...correctVerdict,
-    hints: ['A pause is there to gather evidence.', 'Answer “widen” once a window contains enough requests.'],
+    hints: ['A pause is there to gather evidence.', 'Decide “widen” once a window contains enough requests.'],
     solution: abortsAt(WORSE, 'Watching : window ends [requests seen >= 800 * share] / widen'),
     explanation:
       'A pause exists to gather evidence, so the controller advances as soon as a window has enough responses ' +

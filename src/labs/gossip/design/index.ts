@@ -74,7 +74,7 @@ const tasks: readonly DesignTask[] = [
     goals: [{ probe: 'unburied', atMost: 10_000 }, NO_FALSE_POSITIVES],
     hints: [
       'A crashed node does not respond to probes. Another node usually detects that before yours does.',
-      'Leave Alive on “silent” and on “accused”, and answer “asked” with “dead”.',
+      'Leave Alive on “silent” and on “accused”, and respond to “asked” with “dead”.',
     ],
     solution: stateDiagram(
       '[*] --> Alive',
@@ -100,7 +100,7 @@ const tasks: readonly DesignTask[] = [
     goals: [{ probe: 'trustedDead', atMost: 10_000 }, { probe: 'doubtedAlive', atMost: 300_000 }, NO_FALSE_POSITIVES],
     hints: [
       'A single probe cannot distinguish a slow node from a crashed one.',
-      'Answer “suspect” first, until it is “declared dead”.',
+      'Decide “suspect” first, until it is “declared dead”.',
     ],
     solution: stateDiagram(...SUSPECTING),
     explanation:

@@ -31,7 +31,7 @@ const tasks: readonly DesignTask[] = [
     goals: [noticed, fair],
     hints: [
       'A hung process returns no error. Its probes time out.',
-      'On “timeout”, go to a state that answers “asked” with “out”.',
+      'On “timeout”, go to a state that responds to “asked” with “out”.',
     ],
     solution: outAt(''),
   },

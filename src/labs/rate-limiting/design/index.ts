@@ -35,7 +35,7 @@ const tasks: readonly DesignTask[] = [
     ],
     hints: [
       'Two per second is one every 500 ms.',
-      'Answer “allow” on a transition to a state that rejects requests, and return “after 500 ms”.',
+      'Decide “allow” on a transition to a state that rejects requests, and return “after 500 ms”.',
     ],
     solution: stateDiagram(
       '[*] --> Ready',
