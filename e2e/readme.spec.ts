@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
 import { inLockstep, installClock } from './lockstep.ts'
-import { button, clockOf, collectErrors, eventOf, shownDigest } from './page.ts'
+import { button, clockOf, collectErrors, dragSlider, eventOf, shownDigest } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
-test('the README’s four steps: break the backend, ask why, see the run without the breaker, and share it', async ({
+test('the README’s steps: break the backend, ask why, see the run without the breaker, tune it, and share it', async ({
   page,
   browser,
 }) => {
@@ -30,6 +30,15 @@ test('the README’s four steps: break the backend, ask why, see the run without
   await page.getByRole('switch', { name: 'Without the breaker' }).click()
   await expect(page.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
 
+  await dragSlider(page, 'failuresToOpen', 0)
+  await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+  await expect(page.locator('.without-account')).toContainText(/failures to open at 1\scall instead of 5/)
+  await expect(page.getByRole('figure', { name: 'Trade-off of Failures to open' })).toHaveAttribute(
+    'aria-busy',
+    'false',
+  )
+  const sentence = await page.locator('.without-account').textContent()
+
   const digest = await shownDigest(page)
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
   const event = await eventOf(page)
@@ -41,7 +50,7 @@ test('the README’s four steps: break the backend, ask why, see the run without
   const recipient = await browser.newPage()
   await recipient.goto(link)
   await expect.poll(() => eventOf(recipient)).toBe(event)
-  await expect(recipient.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
+  await expect(recipient.locator('.without-account')).toHaveText(sentence!)
   expect(await shownDigest(recipient)).toBe(digest)
   await recipient.close()
   expect(errors).toEqual([])

@@ -189,6 +189,7 @@ function powers(report: (offence: string) => void): VisitorObject {
 /** Contract modules that may be imported at runtime: they only read declarations, and parse and format values. */
 const runtimeModules = [
   '/contract/display/layout.ts',
+  '/contract/display/tuning-text.ts',
   '/contract/caption.ts',
   '/contract/condition.ts',
   '/contract/param.ts',

@@ -130,7 +130,13 @@ export function* resolveRequest(
   }
   return {
     lab,
-    shared: { ...checked.shared, position: end, trial, ...(shared.without && lab.play?.without && { without: true }) },
+    shared: {
+      ...checked.shared,
+      position: end,
+      trial,
+      ...(shared.without && lab.play?.without && { without: true }),
+      ...(shared.tuning && { tuning: shared.tuning }),
+    },
     isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
     notices: [
       ...notices,

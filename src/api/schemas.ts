@@ -78,6 +78,7 @@ const scenarioFields = {
     trial: fields({ seeds, until: time, fromStart: v.optional(v.boolean('true or false')) }),
     versus: settings,
     without: v.boolean('true or false'),
+    tuning: text,
   }),
 } satisfies Record<keyof Pick<ScenarioInput, ScenarioFileField>, v.GenericSchema>
 

@@ -41,6 +41,8 @@ export interface ScenarioInput {
   readonly versus?: Settings
   /** The page also shows the same run without the mechanism. It has no effect on results. */
   readonly without?: boolean
+  /** The page shows the `versus` run as Before, with the trade-off of this setting. It has no effect on results. */
+  readonly tuning?: string
 }
 
 /** The content of a system file. */

@@ -60,6 +60,8 @@ export interface Playground<P extends Params, World> {
   readonly sendOne?: SendOne<World>
   /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
   readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
+  /** The main setting that the hint suggests changing. Defaults to the first one with a slider. */
+  readonly firstToTune?: keyof P & string
   /** The same run without the mechanism. */
   readonly without: Without<P, World>
 }

@@ -3,6 +3,7 @@ import { UNFINISHED } from '../contract/chart.ts'
 import { labOf, withSpecDefaults } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
+import { readOutcome } from '../contract/without.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { affordableDuration } from './affordable.ts'
@@ -63,6 +64,7 @@ export function* measureRunResumably(
   const unfinished = probes.filter((probe, i) => values[i] === UNFINISHED && isTimed(probe))
   const overdue = probes.some((probe) => lab.overdue?.worstCases[probe]) ? countOverdue(lab, run) : 0
   const measurements = measured()
+  const figures = sweep.hasFigures && lab.play && readOutcome(lab.play.without, run as never).figures
   releaseSweepRun(run, scenario, sweep)
   return {
     run: number,
@@ -70,6 +72,7 @@ export function* measureRunResumably(
     ...(unfinished.length > 0 && { unfinished }),
     ...(overdue > 0 && { overdue }),
     goals: measurements,
+    ...(figures && { figures }),
     ...(phases.length > 0 && { phases }),
     ...(curves && (sweep.sampled ? { curves } : { curve: curves[0]! })),
   }

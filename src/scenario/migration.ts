@@ -20,6 +20,7 @@ export interface RawScenario {
   readonly trial?: unknown
   readonly versus?: unknown
   readonly without?: unknown
+  readonly tuning?: unknown
 }
 
 /** Upgrades a raw scenario from one format version to the next, without validating it. */

@@ -40,6 +40,8 @@ export interface ExperimentConfig {
   readonly versus?: Scenario['params'] | undefined
   /** The page shows the same run without the lab's mechanism beside it. `versus` takes precedence. */
   readonly without?: true | undefined
+  /** The page shows the `versus` run as Before and this one as After, with the trade-off of this setting. */
+  readonly tuning?: string | undefined
 }
 
 /** The content of a link or file: a scenario with its position, breakpoints, goals, trial and comparison. */

@@ -23,6 +23,7 @@ import {
   specScenario,
   type TrialConfig,
 } from './scenario.ts'
+import { isTunable } from './tuning.ts'
 import {
   collectErrors,
   declaredParam,
@@ -191,12 +192,23 @@ function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: E
   const trial = raw.trial !== undefined && validTrial(raw.trial, report)
   const versus = raw.versus !== undefined && validVersus(raw, lab, scenario, report)
   const without = validWithout(raw.without, lab, report)
+  const tuning = validTuning(raw.tuning, lab, versus, report)
   return {
     ...(goals.length > 0 && { goals }),
     ...(trial && { trial }),
     ...(versus && { versus }),
     ...(without && { without }),
+    ...(tuning && { tuning }),
   }
+}
+
+function validTuning(raw: unknown, lab: AnyLab, versus: unknown, report: ErrorReporter): string | undefined {
+  if (raw === undefined) return undefined
+  if (typeof raw !== 'string' || !lab.play || !isTunable(lab, raw))
+    report(`“tuning” must name a setting of the lab’s mechanism, not ${quoteUntrusted(raw)}`, IGNORED)
+  else if (!versus) report('“tuning” needs the settings of the Before run in “versus”', IGNORED)
+  else return raw
+  return undefined
 }
 
 function validWithout(raw: unknown, lab: AnyLab, report: ErrorReporter): boolean {

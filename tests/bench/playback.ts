@@ -23,7 +23,7 @@ async function sampleThread(page: Page, session: CDPSession): Promise<Record<'cp
 }
 
 /** Requesting animation frames is itself work for the main thread, so they are counted apart from the CPU time. */
-const countFrames = (page: Page): Promise<number> =>
+export const countFrames = (page: Page): Promise<number> =>
   page.evaluate(async (span) => {
     const start = performance.now()
     let frames = 0

@@ -25,4 +25,5 @@ export const play: Playground<typeof params, GatewayWorld> = {
     return undefined
   },
   without,
+  firstToTune: 'userRate',
 }

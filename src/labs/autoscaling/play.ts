@@ -24,4 +24,5 @@ export const play: Playground<typeof params, ScalingWorld> = {
     }
   },
   without,
+  firstToTune: 'upper',
 }

@@ -17,4 +17,5 @@ export const play: Playground<typeof params, PressureWorld> = {
       : undefined,
   sendOne: { act: 'sendOne', noun: 'item', stops: ({ tracked }) => tracked.stops },
   without,
+  firstToTune: 'capacity',
 }

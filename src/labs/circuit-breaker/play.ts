@@ -12,4 +12,5 @@ export const play: Playground<typeof params, BreakerWorld> = {
       ? { text: 'The breaker is disabled, so it never opens.', label: 'Enable breaker', set: {}, act: 'reset' }
       : undefined,
   without,
+  firstToTune: 'openWait',
 }

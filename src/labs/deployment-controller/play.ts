@@ -17,4 +17,5 @@ export const play: Playground<typeof params, ReleaseWorld> = {
     }
   },
   without,
+  firstToTune: 'failureLimit',
 }

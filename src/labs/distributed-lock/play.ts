@@ -28,4 +28,5 @@ export const play: Playground<typeof params, LockWorld> = {
   },
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
   without,
+  firstToTune: 'ttl',
 }

@@ -30,4 +30,5 @@ export const play: Playground<typeof params, HealthWorld> = {
     }
   },
   without,
+  firstToTune: 'readyFall',
 }

@@ -16,4 +16,5 @@ export const play: Playground<typeof params, BudgetWorld> = {
         }
       : undefined,
   without,
+  firstToTune: 'reportEvery',
 }

@@ -15,4 +15,5 @@ export const play: Playground<typeof params, SwitchingWorld> = {
     }
   },
   without,
+  firstToTune: 'band',
 }

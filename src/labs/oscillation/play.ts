@@ -15,4 +15,5 @@ export const play: Playground<typeof params, LoopWorld> = {
         }
       : undefined,
   without,
+  firstToTune: 'gain',
 }

@@ -16,4 +16,5 @@ export const play: Playground<typeof params, FleetWorld> = {
       : undefined,
   sendOne: { act: 'sendOne', noun: 'change', stops: ({ tracked }) => tracked.stops },
   without,
+  firstToTune: 'spread',
 }

@@ -20,4 +20,5 @@ export const play: Playground<typeof params, LimiterWorld> = {
         ? { text: 'The limit is too high to protect the backend.', label: 'Set a limit', set: playLimits }
         : undefined,
   without,
+  firstToTune: 'capacity',
 }

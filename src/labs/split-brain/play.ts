@@ -19,4 +19,5 @@ export const play: Playground<typeof params, ClusterWorld> = {
   },
   sendOne: { act: 'sendOne', noun: 'write', stops: ({ tracked }) => tracked.stops },
   without,
+  firstToTune: 'electionTimeout',
 }

@@ -16,4 +16,5 @@ export const play: Playground<typeof params, HerdWorld> = {
         }
       : undefined,
   without,
+  firstToTune: 'ttl',
 }

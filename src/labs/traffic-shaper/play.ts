@@ -16,4 +16,5 @@ export const play: Playground<typeof params, ShaperWorld> = {
       : undefined,
   sendOne: { act: 'sendOne', noun: 'packet', stops: ({ tracked }) => tracked.stops },
   without,
+  firstToTune: 'shapedTo',
 }

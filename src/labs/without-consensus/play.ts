@@ -8,4 +8,5 @@ export const play: Playground<typeof params, ShopWorld> = {
   metrics: ['bad', 'refused'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
   without,
+  firstToTune: 'gossipEvery',
 }

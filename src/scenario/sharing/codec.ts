@@ -91,7 +91,7 @@ function actPairs(acts: Scenario['acts'], maxLength: number): Pairs {
   return [text.length > maxLength ? ['packed', compressText(text)] : ['acts', text]]
 }
 
-const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without }: SharedScenario): Pairs =>
+const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without, tuning }: SharedScenario): Pairs =>
   pairsOf({
     ...(position && { at: positionText(position) }),
     ...(breakpoints.length > 0 && { stop: breakpoints.join(',') }),
@@ -99,6 +99,7 @@ const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without 
     ...(trial && { trial: serializeRecord({ ...trial }) }),
     ...(versus && { versus: serializeRecord(withPackedText(versus)) }),
     ...(without && { without }),
+    ...(tuning && { tuning }),
   })
 
 const pairsOf = (values: Scenario['params']): Pairs =>

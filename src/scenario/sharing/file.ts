@@ -27,6 +27,7 @@ const fields = [
   'trial',
   'versus',
   'without',
+  'tuning',
 ] as const
 
 /** The top-level fields of a scenario file. */

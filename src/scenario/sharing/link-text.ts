@@ -24,6 +24,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'trial',
   'versus',
   'without',
+  'tuning',
   'say',
   'picture',
   'speed',
@@ -131,6 +132,7 @@ function toRawScenario(path: string, values: ReadonlyMap<string, string>, report
     trial: value('trial', parseRecord),
     versus: value('versus', (text) => withUnpackedText(parseRecord(text), report)),
     without: value('without'),
+    tuning: value('tuning'),
   }
 }
 

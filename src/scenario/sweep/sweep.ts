@@ -27,6 +27,8 @@ export interface Sweep {
   readonly points?: number
   /** Records these probes as `curves`, instead of the first probe as `curve`. */
   readonly sampled?: readonly string[]
+  /** Also reads the figures by which a lab compares two runs. */
+  readonly hasFigures?: true
   /** Diagnoses a system at each sample after `sharedUntil`, and records the `phases`. */
   readonly isDiagnosed?: boolean
   /** No scenario acts by this time, so those with equal seeds and parameters resume from one checkpoint. Needs `drawn`. */
@@ -55,6 +57,8 @@ export interface SweepRunResult {
   /** Requests that were overdue at the end. `values` counts them as failed, and latencies are unfinished. */
   readonly overdue?: number
   readonly goals: readonly Measurement[]
+  /** The lab's figures by key, if the sweep asks for them. */
+  readonly figures?: Readonly<Record<string, number>>
   readonly curve?: Float64Array
   readonly curves?: readonly Float64Array[]
   readonly phases?: readonly Phase[]

@@ -6,13 +6,7 @@ import { presentRun } from '../../features/sharing/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
-import {
-  compareSettings,
-  startComparison,
-  stopComparing,
-  useComparison,
-  useIsWithout,
-} from '../../state/run/compare.ts'
+import { compareSettings, startComparison, stopComparing, useComparison, usePairing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -85,11 +79,11 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
 }
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
-  const isWithout = useIsWithout()
-  const comparing = useComparison((state) => state.on) || isWithout
+  const isPaired = usePairing() !== undefined
+  const comparing = useComparison((state) => state.on) || isPaired
   return [
     { key: 'compare', label: 'Compare', checked: comparing, onSelect: comparing ? stopComparing : startComparison },
-    ...(isWithout ? [{ key: 'versus', label: 'Compare other settings', onSelect: compareSettings }] : []),
+    ...(isPaired ? [{ key: 'versus', label: 'Compare other settings', onSelect: compareSettings }] : []),
     { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
     { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
     { key: 'details', label: 'Run details', onSelect: () => showResultsTab('details') },

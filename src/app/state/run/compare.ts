@@ -8,7 +8,7 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { RunPair } from '../../../worker/protocol.ts'
 import { createRetryActions } from '../page/history.ts'
 import { isEmbedded } from '../session/embedded.ts'
-import { type Session, showNotice, updateExperimentConfig, useSession } from '../session/session.ts'
+import { type Session, setTuning, showNotice, updateExperimentConfig, useSession } from '../session/session.ts'
 import { openScenario, setParam } from './run.ts'
 import { SecondaryRun } from './secondary-run.ts'
 
@@ -40,8 +40,16 @@ useSession.subscribe(({ lab }, before) => {
   updateExperimentConfig({ versus })
 })
 
-/** Whether Play shows the same run without the mechanism. The view that shows it also runs it. */
-export const useIsWithout = (): boolean => useSession(({ study }) => study.without === true && !isEmbedded)
+// Undo can bring back a tuning, which takes the place of a comparison.
+useSession.subscribe(({ study }) => {
+  if (study.tuning && useComparison.getState().on) closeComparison()
+})
+
+/** The run that Play shows beside the user's, if any. The view that shows it also runs it. */
+export type Pairing = 'without' | 'before'
+
+export const usePairing = (): Pairing | undefined =>
+  useSession(({ study }) => (isEmbedded ? undefined : study.tuning ? 'before' : study.without && 'without'))
 
 /** Shows or hides the run without the mechanism, in place of any other comparison. */
 export function setWithout(on: boolean): void {
@@ -66,10 +74,11 @@ export function compareWith(overrides: ParamValues, editing: Comparison['editing
 }
 
 /** Applies the goals, seed count, run length and comparison from a link or file. */
-export function applyExperimentConfig({ goals, trial, versus, without }: ExperimentConfig): void {
+export function applyExperimentConfig({ goals, trial, versus, without, tuning }: ExperimentConfig): void {
   updateExperimentConfig({ goals, trial })
   // An embed shows one run, but retains the comparison for its link to the full lab.
-  if (isEmbedded) updateExperimentConfig({ versus, without })
+  if (isEmbedded) updateExperimentConfig({ versus, without, tuning })
+  else if (versus && tuning) setTuning({ before: versus, setting: tuning })
   else if (versus) compareWith(versus)
   else setWithout(without === true)
 }
@@ -80,11 +89,15 @@ export function openComparison({ scenario, versus }: RunPair, time: Millis): voi
   compareWith(versus, 'first')
 }
 
-/** Ends the comparison. The first run continues. */
-export function stopComparing(): void {
+function closeComparison(): void {
   useComparison.setState(inactive)
   secondaryRun?.close()
-  updateExperimentConfig({ versus: undefined, without: undefined })
+}
+
+/** Ends any comparison. The first run, or the After run, continues. */
+export function stopComparing(): void {
+  closeComparison()
+  updateExperimentConfig({ versus: undefined, without: undefined, tuning: undefined })
 }
 
 export const selectEditedRun = (editing: Comparison['editing']): void => useComparison.setState({ editing })

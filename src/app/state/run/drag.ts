@@ -1,7 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import type { ParamValue } from '../../../contract/param.ts'
 import { useSession } from '../session/session.ts'
-import { setParam } from './run.ts'
+import { isTuned, setParam } from './run.ts'
+import { getPendingOpenCommand } from './simulation-connection.ts'
 
 /** The least wall-clock time between two recorded values of a drag. Each value makes the link longer. */
 const DRAG_INTERVAL: Millis = 250
@@ -28,7 +29,7 @@ const isDue = (): boolean => performance.now() - (drag?.appliedAt ?? -Infinity) 
 useSession.subscribe(({ dragged, playing, frame }, before) => {
   if (!dragged || (frame === before.frame && playing === before.playing)) return
   if (!dragged.isSent && (!playing || isDue())) flush()
-  else if (dragged.isSent && (frame?.params[dragged.name] === dragged.value || isDue()))
+  else if (dragged.isSent && (frame?.params[dragged.name] === dragged.value || (isDue() && !getPendingOpenCommand())))
     useSession.setState({ dragged: undefined })
 })
 
@@ -41,7 +42,11 @@ export function dragParam(name: string, value: ParamValue): void {
   const { playing, lab, drill } = useSession.getState()
   const param = lab?.params[name]
   const isRecorded = playing && !drill && param?.kind === 'number' && !param.restarts && !param.replays
-  if (isRecorded && drag?.name === name && !isDue()) useSession.setState({ dragged: { name, value, isSent: false } })
+  if (isTuned(name)) {
+    apply(name, value)
+    if (getPendingOpenCommand()) useSession.setState({ dragged: { name, value, isSent: true } })
+  } else if (isRecorded && drag?.name === name && !isDue())
+    useSession.setState({ dragged: { name, value, isSent: false } })
   else {
     useSession.setState({ dragged: isRecorded ? { name, value, isSent: true } : undefined })
     apply(name, value)

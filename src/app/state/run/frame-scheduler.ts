@@ -84,7 +84,7 @@ export class FrameScheduler {
   }
 
   /**
-   * Queues a command. Consecutive setting changes are merged, and a newer seek replaces an older one. An `open`
+   * Queues a command. Consecutive setting changes are merged, and a newer seek or run replaces an older one. An `open`
    * command is sent immediately if idle, so that the worker starts while the page is still rendering.
    */
   enqueue(command: Command): Promise<Frame> {
@@ -236,7 +236,7 @@ export class FrameScheduler {
 export const isSameWindow = (a: ChartWindow, b: ChartWindow): boolean => a.from === b.from && a.to === b.to
 
 function merge(before: Command, after: Command): Command | undefined {
-  if (before.kind === 'go' && after.kind === 'go') return after
+  if (before.kind === after.kind && (after.kind === 'go' || after.kind === 'open')) return after
   if (before.kind !== 'act' || after.kind !== 'act') return undefined
   if (before.act.do !== undefined || after.act.do !== undefined) return undefined
   return { ...after, act: { set: { ...before.act.set, ...after.act.set } } }

@@ -24,10 +24,12 @@ import {
   withSettings,
 } from '../../../scenario/scenario.ts'
 import { withSpec } from '../../../scenario/spec-positions.ts'
+import { isTunable, retune, type TunedRun, type Tuning } from '../../../scenario/tuning.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { leaveLesson, useLesson } from '../session/lesson.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
-import { pendingOpen } from '../session/pending-open.ts'
+import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import {
   createRestartScenario,
   createTargetedAction,
@@ -36,7 +38,7 @@ import {
   pickDifferentSeed,
   withSeed,
 } from '../session/scenario-edits.ts'
-import { initialRunState, type UndoStep, useSession } from '../session/session.ts'
+import { getTuning, initialRunState, setTuning, type UndoStep, useSession } from '../session/session.ts'
 import { selectView, usePreferences } from '../storage/preferences.ts'
 import { getPendingOpenCommand, sendCommand, sendOpenCommand } from './simulation-connection.ts'
 
@@ -45,6 +47,9 @@ const UNDO_MERGE_WINDOW: Millis = 1200
 const MAX_UNDO_STEPS = 100
 /** During playback, an act waits at most this long in wall-clock time for a round virtual time, which is short in a link. */
 const ACT_DELAY: Millis = 20
+
+/** A replay that takes less wall-clock time than this shows only its end, so that the picture holds still in a drag. */
+const TUNING_BUDGET: Millis = 400
 
 /** The latest undo step and its wall-clock time, for merging rapid changes. */
 let gesture: { readonly step: UndoStep; readonly wall: Millis } | undefined
@@ -62,6 +67,8 @@ interface OpenOptions {
   readonly undoable?: boolean
   /** The system that this run is an edit of. Without it, a run with another text is another system. */
   readonly system?: string | undefined
+  /** Set if the run is the After run of a tuning. Any other run ends the tuning. */
+  readonly tunedWith?: Tuning | undefined
 }
 
 /** Replaces the current run. Within the same lab, the selected transition, goals and comparison are preserved. */
@@ -75,6 +82,7 @@ export function openSession({
   position = guided ? getPresetStart(named, preset) : undefined,
   undoable,
   system,
+  tunedWith,
 }: OpenOptions): Promise<Frame> {
   const before = useSession.getState()
   const lab = labOf(named, requested.params)
@@ -100,6 +108,7 @@ export function openSession({
     playing: play,
     opened: { guided, undone: undoable === true, system },
   })
+  setTuning(tunedWith)
   if (guided || !same || preset !== before.preset) useSession.setState({ speed: findPreset(lab, preset)?.speed ?? 1 })
   if (!same && !undoable) useSession.setState({ past: [], future: [] })
   const opened = sendOpenCommand({ kind: 'open', scenario, breakpoints, ...(position && { position }) })
@@ -155,10 +164,11 @@ export function openPresetWithoutActions(): Promise<unknown> {
 }
 
 /** Returns the run that is opening, or else the one that is shown. An opening run may have no frame yet. */
-function getLatestRun(): Pick<UndoStep, 'scenario' | 'position' | 'system'> | undefined {
-  const { frame, system } = useSession.getState()
-  const run = getPendingOpenCommand() ?? frame
-  return run && { scenario: run.scenario, position: run.position ?? { time: 0, event: 0 }, system }
+export function getLatestRun(): Pick<UndoStep, 'scenario' | 'position' | 'system' | 'tunedWith'> | undefined {
+  const session = useSession.getState()
+  const run = getPendingOpenCommand() ?? session.frame
+  const position = run?.position ?? { time: 0, event: 0 }
+  return run && { scenario: run.scenario, position, system: session.system, tunedWith: getTuning(session) }
 }
 
 /** Pushes the current or pending run onto the undo stack. Rapid repeats are merged unless `separate` is set. */
@@ -215,10 +225,10 @@ export function setParam(name: string, value: ParamValue): void {
   // The controls appear before the run's first frame, so an early change waits for it.
   if (!frame && getPendingOpenCommand())
     void sendCommand({ kind: 'inspect' }).then(() => useSession.getState().lab === lab && setParam(name, value))
-  if (!lab || !param || !frame || frame.params[name] === value) return
+  if (tune({ [name]: value }) || !lab || !param || !frame || frame.params[name] === value) return
   pushUndoStep(param.label)
   const change = withImpliedChanges(lab.params, name, value, frame.params)
-  if (param.replays || drill) replay(frame, change)
+  if (param.replays || drill) replay(withSettings((getPendingOpenCommand() ?? frame).scenario, change))
   else if (param.restarts) {
     void openSession({
       lab,
@@ -232,24 +242,46 @@ export function setParam(name: string, value: ParamValue): void {
 }
 
 /**
- * Replays the run with other settings, such as the node or client to observe. It preserves the automatic pause and the
+ * Replaces the run with a variation of it, by default at the same position. It preserves the automatic pause and the
  * chart zoom.
  */
-function replay(frame: Frame, change: Scenario['params']): void {
-  const { scenario, position } = getPendingOpenCommand() ?? frame
-  const { breakpoints, pinned } = useSession.getState()
+function replay(scenario: Scenario, options: Pick<OpenCommand, 'position' | 'budget'> = {}): void {
+  const { breakpoints, pinned, frame } = useSession.getState()
+  const position = (getPendingOpenCommand() ?? frame)?.position
   useSession.setState({ pinnedEvent: undefined, why: undefined })
-  void sendOpenCommand({
-    kind: 'open',
-    scenario: withSettings(scenario, change),
-    breakpoints,
-    ...(position && { position }),
-  })
+  void sendOpenCommand({ kind: 'open', scenario, breakpoints, ...(position && { position }), ...options })
   if (pinned !== undefined) void sendCommand({ kind: 'why', part: pinned })
+}
+
+/** Shows a variation of the run, paused at the same instant. With a `tuning`, it is that one's After run. */
+export function showAtSameInstant({ after, tuning }: Pick<TunedRun, 'after'> & Partial<TunedRun>): void {
+  const { time } = getLatestRun()?.position ?? { time: 0 }
+  useSession.setState({ playing: false, stop: undefined, pauseAt: undefined })
+  replay(after, { position: { time, event: LAST_EVENT }, budget: TUNING_BUDGET })
+  setTuning(tuning)
+}
+
+/** Whether a change to a setting rewrites the whole After run, instead of acting from now on. */
+export function isTuned(name: string): boolean {
+  const { lab, study } = useSession.getState()
+  return study.tuning !== undefined && lab !== undefined && isTunable(lab, name)
+}
+
+/** Rewrites the After run with these settings. Returns false, and does nothing, unless they are being tuned. */
+function tune(values: ParamValues): boolean {
+  const { lab } = useSession.getState()
+  const { scenario, tunedWith: tuning } = getLatestRun() ?? {}
+  const [name = ''] = Object.keys(values)
+  if (!lab || !scenario || !tuning || !isTuned(name)) return false
+  if (Object.entries(values).every(([key, value]) => scenario.params[key] === value)) return true
+  pushUndoStep(lab.params[name].label)
+  showAtSameInstant(retune(lab, scenario, tuning, values))
+  return true
 }
 
 /** Sets several parameters at once. */
 export function setParams(values: ParamValues): Promise<Frame> {
+  if (tune(values)) return sendCommand({ kind: 'resume' })
   pushUndoStep('settings')
   return intervene({ set: values })
 }
@@ -282,7 +314,8 @@ export function restartWithSeed(seed?: number): void {
   if (!lab || !frame) return
   pushUndoStep('seed')
   const next = seed ?? pickDifferentSeed(frame.scenario.seed, Math.random())
-  void openSession({ lab, scenario: withSeed(frame.scenario, next), preset, breakpoints, play: true })
+  const tunedWith = getTuning(useSession.getState())
+  void openSession({ lab, scenario: withSeed(frame.scenario, next), preset, breakpoints, play: true, tunedWith })
 }
 
 /** Restarts the run with these settings applied from time 0. `change` labels the undo step. */

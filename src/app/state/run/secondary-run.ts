@@ -14,6 +14,12 @@ const BUDGET = 8
 /** How far the run may trail during playback before it says so, in wall-clock milliseconds. */
 const TOLERATED_LAG = 400
 
+/** A run that is on its way to a time counts as being there, so that both runs travel at once. */
+const settled = ({ position, underway, scenario }: Frame): Pick<Frame, 'position' | 'scenario'> => ({
+  position: underway?.to && underway.to.time < Infinity ? underway.to : position,
+  scenario,
+})
+
 const atTime = ({ position }: Pick<Frame, 'position'>) => ({ time: position.time, event: Number.MAX_SAFE_INTEGER })
 
 const goTo = (to: Pick<Frame, 'position'>): Command => ({ kind: 'go', to: atTime(to), jump: true, budget: BUDGET })
@@ -111,8 +117,9 @@ export class SecondaryRun {
   }
 
   /** Returns the next command needed to catch up with the primary run, or undefined if in sync. */
-  #due({ frame: first, playing, view, scopes }: Session): Command | undefined {
-    if (!first) return undefined
+  #due({ frame, playing, view, scopes }: Session): Command | undefined {
+    if (!frame) return undefined
+    const first = settled(frame)
     const wanted = this.#options.vary(first.scenario)
     const { frame: second } = this.#store.getState()
     if (!this.#shown || !second || !isScenarioPrefix(this.#shown, wanted)) {
@@ -129,7 +136,7 @@ export class SecondaryRun {
         this.#shown = wanted
         return { kind: 'open', scenario: wanted, position: atTime(first) }
       }
-      if (act.at > second.position.time) return goTo({ ...first, position: { time: act.at, event: 0 } })
+      if (act.at > second.position.time) return goTo({ position: { time: act.at, event: 0 } })
       const { at: _, ...action } = act
       this.#shown = { ...this.#shown, acts: wanted.acts.slice(0, this.#shown.acts.length + 1) }
       return { kind: 'act', act: action }

@@ -26,6 +26,7 @@ let host: SchedulerHost | undefined
 let scheduler: FrameScheduler | undefined
 let createClient: (() => SimulationClient) | undefined
 let failures = 0
+let mustWait: (() => boolean) | undefined
 /** The notice of a step that found nowhere to go, and the event at which the run stayed. */
 let stayed: { readonly title: string; readonly event: number } | undefined
 
@@ -117,6 +118,15 @@ export const preloadLab = (lab: string): void => scheduler?.prepare(lab)
 /** Wakes the scheduler after the playback state has changed. */
 export const wakeScheduler = (): void => scheduler?.wake()
 
+/** Until the returned function is called, playback waits whenever `isHeld` is true, and then needs waking. */
+export function holdPlaybackWhile(isHeld: () => boolean): () => void {
+  mustWait = isHeld
+  return () => {
+    if (mustWait === isHeld) mustWait = undefined
+    wakeScheduler()
+  }
+}
+
 /** Requests fresh chart, log and invariant data. Does nothing before the first run, whose first frame includes it. */
 export function refreshFrameDetail(): void {
   if (currentScenario()) scheduler?.refresh()
@@ -124,7 +134,7 @@ export function refreshFrameDetail(): void {
 
 function playTo(elapsed: Millis): Command | undefined {
   const { playing, frame, speed, pauseAt, isReplaying } = useSession.getState()
-  if (!playing || !frame || isReplaying) return undefined
+  if (!playing || !frame || isReplaying || mustWait?.()) return undefined
   // Round to microseconds, because links store action and pause times at full precision.
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
   const to = pauseAt && time >= pauseAt.time ? pauseAt : { time, event: Infinity }

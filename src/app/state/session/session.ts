@@ -3,6 +3,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValue, ParamValues } from '../../../contract/param.ts'
 import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
+import type { Tuning } from '../../../scenario/tuning.ts'
 import type { Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import type { TimeRange } from './time-range.ts'
@@ -21,6 +22,7 @@ export interface UndoStep {
   readonly position: Frame['position']
   readonly preset: string | undefined
   readonly system?: string | undefined
+  readonly tunedWith?: Tuning | undefined
   /** Label of the change, such as "Arrival rate" or "Burst". */
   readonly change: string
 }
@@ -100,6 +102,8 @@ export interface Session {
   readonly breakpoints: readonly string[]
   /** Goals, seed count, run length and comparison. Preserved across scenarios of the same lab. */
   readonly study: ExperimentConfig
+  /** The parts of a tuning that are not in `study`, because a link does not carry them. */
+  readonly tuningMemory?: Pick<Tuning, 'base' | 'replaced'>
   /** Why the run paused. Cleared on resume. */
   readonly stop: StopReason | undefined
   readonly notices: readonly Notice[]
@@ -156,6 +160,22 @@ export const subscribeToRun = (listener: (session: Session, before: Session) => 
 /** Updates the goals, trial or comparison. */
 export const updateExperimentConfig = (change: ExperimentConfig): void =>
   useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
+
+/** Returns the comparison with the Before run, while the user's run is its After run. */
+export function getTuning({ study: { versus, tuning }, tuningMemory }: Session): Tuning | undefined {
+  return versus && tuning ? { before: versus, setting: tuning, ...tuningMemory } : undefined
+}
+
+/** Starts or changes the comparison with the Before run in place of any other, or ends it. */
+export function setTuning(tuning: Tuning | undefined): void {
+  const { study } = useSession.getState()
+  if (!tuning && !study.tuning) return
+  const comparison = { versus: tuning?.before, tuning: tuning?.setting, without: undefined }
+  useSession.setState({
+    study: { ...study, ...comparison },
+    tuningMemory: { base: tuning?.base, replaced: tuning?.replaced },
+  })
+}
 
 let lastNoticeId = 0
 

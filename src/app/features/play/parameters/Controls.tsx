@@ -4,13 +4,18 @@ import { type Param, type ParamValue, type ParamValues, withDependentBounds } fr
 import { setSecondRunParam, useComparison } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { TraceControl } from '../../../ui/controls/TraceControl.tsx'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+import { useAfterRelease } from '../../../ui/use-after-release.ts'
 import { isSettingVisible, useSettings } from './use-settings.ts'
 import { WarningNote } from './WarningNote.tsx'
+
+const TradeOff = lazyComponent('The trade-off', () => import('../tuning/TradeOff.tsx'))
 
 interface ControlsProps {
   readonly lab: AnyLab
@@ -22,6 +27,7 @@ interface ControlsProps {
 /** Controls and warnings for the named parameters. Those without effect in the current mode are omitted. */
 export function Controls({ lab, names, qualified = false }: ControlsProps) {
   const { values, baseline } = useSettings(lab)
+  const tuned = useAfterRelease(useSession((state) => state.study.tuning))
   return names
     .filter((name) => isSettingVisible(lab, name, values))
     .map((name) => {
@@ -32,6 +38,7 @@ export function Controls({ lab, names, qualified = false }: ControlsProps) {
       return (
         <div key={name} data-param={name}>
           <Control name={name} param={param} values={values} baseline={baseline} />
+          {name === tuned && <TradeOff lab={lab} setting={name} />}
           {warning && <WarningNote lab={lab} warning={warning} values={values} />}
         </div>
       )

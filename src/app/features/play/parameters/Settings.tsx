@@ -3,6 +3,7 @@ import { listMainSettings } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { FaultButtons } from '../playback/FaultButton.tsx'
 import { SendOne } from '../tracking/SendOne.tsx'
+import { TuningSwitch } from '../tuning/TuningSwitch.tsx'
 import { AllSettings } from './AllSettings.tsx'
 import { Scenarios } from './Scenarios.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
@@ -46,6 +47,7 @@ export function Settings({ lab, featured }: SettingsProps) {
         </div>
       </SettingsGroup>
       <WithoutSwitch lab={lab} />
+      <TuningSwitch />
       <SettingsGroup lab={lab} title={lab.title} params={main} />
       <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
       <Scenarios lab={lab} />

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listVisibleCharts } from '../../../charts/column-layout.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
-import { useComparison, useIsWithout } from '../../../state/run/compare.ts'
+import { useComparison, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -13,7 +13,7 @@ import { Headline } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
-import { WithoutViews } from './lazy-views.tsx'
+import { PairedViews } from './lazy-views.tsx'
 import { Metrics } from './Metrics.tsx'
 import { TabView } from './Views.tsx'
 
@@ -22,7 +22,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
   const tab = useSelectedTab(lab)
   const chart = useSession((state) => listVisibleCharts(lab, state.frame?.params)[0])
   const comparing = useComparison((state) => state.on)
-  const isWithout = useIsWithout()
+  const pairing = usePairing()
   const narrow = useMediaQuery('(max-width: 479px)')
   useViewData(lab, tab)
   return (
@@ -48,8 +48,8 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
         ) : (
           <div className="figure-body" data-follows-state>
             <div id="view" className="figure-view">
-              {isWithout ? (
-                <WithoutViews lab={lab} tab={tab} natural={narrow} compact={narrow} />
+              {pairing ? (
+                <PairedViews pairing={pairing} lab={lab} tab={tab} natural={narrow} compact={narrow} />
               ) : (
                 <TabView lab={lab} tab={tab} natural={narrow} compact={isEmbedded} />
               )}

@@ -2,7 +2,7 @@ import { formatMetrics, formatProbes } from '../../../../contract/display/text.t
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { useIsWithout } from '../../../state/run/compare.ts'
+import { usePairing } from '../../../state/run/compare.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../../state/run/preset-playback.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectStepResult, useLesson } from '../../../state/session/lesson.ts'
@@ -26,7 +26,7 @@ interface BaselineReadings {
 
 /**
  * Returns the metrics to compare with: the built-in mechanism's while a design is edited, or else the
- * baseline of the lesson step, or of the preset at its pause point. The run without the mechanism comes before all.
+ * baseline of the lesson step, or of the preset at its pause point. The run beside the user's comes before all.
  */
 function useBaseline(): BaselineReadings | undefined {
   const playback = usePresetPlayback()
@@ -39,8 +39,8 @@ function useBaseline(): BaselineReadings | undefined {
   const isLive = useBaselineRun((state) => state.frame !== undefined)
   const isBehind = useBaselineRun((state) => state.catchingUp)
   const stepReadings = isLive ? live : measured
-  const isWithout = useIsWithout()
-  if (isWithout && isLive) return { title: 'without', readings: live, isBehind }
+  const pairing = usePairing()
+  if (pairing && isLive) return { title: pairing, readings: live, isBehind }
   if (designing) return { title: 'with the reference design', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }
   const { preset, result } = playback

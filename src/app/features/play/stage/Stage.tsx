@@ -4,7 +4,7 @@ import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../.
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { rememberPlayView } from '../../../state/routing/lab-tabs.ts'
-import { useComparison, useIsWithout } from '../../../state/run/compare.ts'
+import { useComparison, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
@@ -16,7 +16,7 @@ import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
-import { ComparedViews, WithoutViews } from './lazy-views.tsx'
+import { ComparedViews, PairedViews } from './lazy-views.tsx'
 import { openView } from './open-view.ts'
 import { FIGURE_TABS, usePhoneFigure } from './use-phone-figure.ts'
 import { MoreViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
@@ -38,8 +38,8 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const tab = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const comparing = useComparison((state) => state.on)
-  const isWithout = useIsWithout()
-  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !isWithout
+  const pairing = usePairing()
+  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
   const hasColumn = usePreferences((state) => state.controlsOpen)
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && !stacked
   const root = useRef<HTMLElement>(null)
@@ -87,8 +87,10 @@ export function Stage({ lab, stacked, children }: StageProps) {
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
-        {isWithout && <WithoutViews lab={lab} tab={tab} natural={stacked} compact={figure !== undefined} />}
-        {!comparing && !showAll && !isWithout && (
+        {pairing && (
+          <PairedViews pairing={pairing} lab={lab} tab={tab} natural={stacked} compact={figure !== undefined} />
+        )}
+        {!comparing && !showAll && !pairing && (
           <TabView lab={lab} tab={tab} natural={stacked} brief={figure === 'both'} caption={inlineCaption && caption} />
         )}
         {chart && <FittedCharts lab={lab} charts={[chart]} />}

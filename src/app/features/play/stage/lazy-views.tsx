@@ -1,4 +1,14 @@
+import { useLayoutEffect } from 'react'
+import { followSlowerRun } from '../../../state/run/pace.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import type { PairedViewsProps } from './PairedViews.tsx'
 
 export const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
-export const WithoutViews = lazyComponent('The comparison', () => import('./WithoutViews.tsx'))
+
+const LoadedPairedViews = lazyComponent('The comparison', () => import('./PairedViews.tsx'))
+
+/** Playback waits from the first render, so that a link does not start playing before both runs are ready. */
+export function PairedViews(props: PairedViewsProps) {
+  useLayoutEffect(followSlowerRun, [])
+  return <LoadedPairedViews {...props} />
+}

@@ -2,7 +2,7 @@ import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../../charts/tones.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { useComparison, useIsWithout, useSecondRun } from '../../../state/run/compare.ts'
+import { useComparison, usePairing, useSecondRun } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -10,12 +10,11 @@ import { useSession } from '../../../state/session/session.ts'
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {
   const on = useComparison((state) => state.on)
-  const isWithout = useIsWithout()
-  const second = isWithout ? useBaselineRun : useSecondRun
+  const name = usePairing()
+  const second = name ? useBaselineRun : useSecondRun
   const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
-  const name = isWithout ? 'without' : undefined
   return useMemo(() => ((on || name) && params ? { params, samples, name } : undefined), [on, name, params, samples])
 }
 

@@ -26,8 +26,8 @@ export function EmbedCode({ paused }: { readonly paused: boolean }) {
 
 function Html({ paused }: { readonly paused: boolean }) {
   const session = useSession()
-  const { goals, versus, without } = session.study
-  const link = createRunLink({ ...session, study: { goals, versus, without } }, paused ? 'position' : 'start')
+  const { goals, versus, without, tuning } = session.study
+  const link = createRunLink({ ...session, study: { goals, versus, without, tuning } }, paused ? 'position' : 'start')
   if (link === undefined) return <p>This run is too long for a link, so it cannot be embedded.</p>
   // Omit the speed for an embed that plays from the start, so that the preset's speed applies.
   const display = { ...getDisplayOptions(session), ...(!paused && { speed: undefined }) }
@@ -41,7 +41,7 @@ function Html({ paused }: { readonly paused: boolean }) {
         {paused
           ? 'The embed opens paused at the current time. Turn off the switch above to play from the start.'
           : 'The embed plays from the start when the reader scrolls to it.'}
-        {versus && ' It shows run A only; its link opens both runs.'}
+        {versus && ` It shows ${tuning ? 'the After run' : 'run A'} only; its link opens both runs.`}
         {without && ' It shows only the run with the mechanism; its link opens both runs.'}
       </p>
       <CopyField label="Code" text={html} />

@@ -36,7 +36,7 @@ const globalCommands = [
 export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonly SearchEntry[] {
   if (!lab) return globalCommands
   return [
-    useComparison.getState().on || useSession.getState().study.without
+    useComparison.getState().on || useSession.getState().study.without || useSession.getState().study.tuning
       ? command('End comparison', 'compare', stopComparing)
       : command('Compare two runs', 'side by side, without', startComparison),
     command('Export', 'configuration, download, yaml, png, svg, mermaid, markdown, csv', () =>

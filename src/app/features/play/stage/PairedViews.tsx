@@ -7,7 +7,8 @@ import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/contro
 import { useWidth } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { useRunWithout } from '../../../state/run/without.ts'
+import type { Pairing } from '../../../state/run/compare.ts'
+import { usePairedRun } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
@@ -22,7 +23,8 @@ const COMPACT_HEIGHT = 180
 /** The second run follows the first, so its picture offers nothing to press or drag. */
 const UNTOUCHABLE: PictureControls = { ...NO_CONTROLS, hasSliders: true }
 
-interface WithoutViewsProps {
+export interface PairedViewsProps {
+  readonly pairing: Pairing
   readonly lab: AnyLab
   readonly tab: ViewTab
   /** The views set their own height, for a page that scrolls. */
@@ -31,9 +33,9 @@ interface WithoutViewsProps {
   readonly compact: boolean
 }
 
-/** The pictures of the runs with and without the mechanism, what they show, and the mechanism's diagram. */
-export default function WithoutViews({ lab, tab, natural, compact }: WithoutViewsProps) {
-  const account = useRunWithout(lab)
+/** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
+export default function PairedViews({ pairing, lab, tab, natural, compact }: PairedViewsProps) {
+  const account = usePairedRun(lab, pairing)
   const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
   const diagram = useSession(({ frame }) =>
     tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
@@ -44,19 +46,25 @@ export default function WithoutViews({ lab, tab, natural, compact }: WithoutView
   const height = compact ? Math.min(usual, COMPACT_HEIGHT) : usual
   const style = { '--picture-height': `${height}px` } as React.CSSProperties
   if (name === undefined) return null
+  const isTuning = pairing === 'before'
+  const own = <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? 'After' : `With ${name}`} />
+  const other = (
+    <DisplayedRunContext value={useBaselineRun}>
+      <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? 'Before' : `Without ${name}`} />
+    </DisplayedRunContext>
+  )
   return (
     <div className="without" data-kind={tab.kind} style={style}>
       {hasPictures ? (
         <div className="without-pictures">
-          <Picture lab={lab} tab={tab} compact={compact} title={`With ${name}`} />
-          <DisplayedRunContext value={useBaselineRun}>
-            <Picture lab={lab} tab={tab} compact={compact} title={`Without ${name}`} />
-          </DisplayedRunContext>
+          {isTuning && other}
+          {own}
+          {!isTuning && other}
         </div>
       ) : (
         <TabView lab={lab} tab={tab} natural={natural} />
       )}
-      <Account account={account} name={name} />
+      <Account account={account} waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`} />
       {diagram && (
         <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
           <div className="view-pane overview-diagram" data-kind="diagram">
@@ -68,7 +76,12 @@ export default function WithoutViews({ lab, tab, natural, compact }: WithoutView
   )
 }
 
-function Picture({ lab, tab, compact, title }: Omit<WithoutViewsProps, 'natural'> & { readonly title: string }) {
+function Picture({
+  lab,
+  tab,
+  compact,
+  title,
+}: Omit<PairedViewsProps, 'natural' | 'pairing'> & { readonly title: string }) {
   const root = useRef<HTMLElement>(null)
   const width = useWidth(root)
   const isOwn = useContext(DisplayedRunContext) === useSession
@@ -103,11 +116,13 @@ function Picture({ lab, tab, compact, title }: Omit<WithoutViewsProps, 'natural'
 }
 
 /** Screen readers hear the sentence while the run is paused, when its figures hold still. */
-function Account({ account, name }: { readonly account: WithoutAccount | undefined; readonly name: string }) {
+function Account({ account, waiting }: { readonly account: WithoutAccount | undefined; readonly waiting: string }) {
+  const share = useBaselineRun(({ frame }) => frame?.underway?.share)
   const playing = useSession((state) => state.playing)
   return (
     <p className="without-account" data-kind={account?.kind} role="status" aria-live={playing ? 'off' : 'polite'}>
-      {account?.text ?? `Replaying your run without ${name}…`}
+      {account?.text ?? `${waiting}…`}
+      {!account && share !== undefined && <progress aria-label={waiting} value={share} />}
     </p>
   )
 }

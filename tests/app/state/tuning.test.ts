@@ -1,0 +1,215 @@
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
+import { toSharedScenario } from '../../../src/app/state/page/history.ts'
+import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
+import {
+  applyExperimentConfig,
+  compareSettings,
+  setWithout,
+  stopComparing,
+  useComparison,
+} from '../../../src/app/state/run/compare.ts'
+import { dragParam } from '../../../src/app/state/run/drag.ts'
+import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
+import { explainSentence } from '../../../src/app/state/run/inspection.ts'
+import { followSlowerRun } from '../../../src/app/state/run/pace.ts'
+import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
+import {
+  openPreset,
+  openSharedScenario,
+  restartRun,
+  setParam,
+  triggerAction,
+  undo,
+} from '../../../src/app/state/run/run.ts'
+import { SecondaryRun } from '../../../src/app/state/run/secondary-run.ts'
+import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
+import { canTune, discardTuning, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
+import { useSession } from '../../../src/app/state/session/session.ts'
+import { backpressure as lab } from '../../../src/labs/backpressure/lab.ts'
+import { encodeShortLink, readLink } from '../../../src/scenario/sharing/codec.ts'
+import { Session } from '../../../src/worker/session.ts'
+
+const calls: ((wall: number) => void)[] = []
+let wall = 0
+let opens = 0
+/** While set, the responses of each newly connected worker wait here. */
+let held: (() => void)[] | undefined
+
+function connect(): SimulationClient {
+  const session = new Session([lab], () => 0)
+  const waiting = held
+  let id = 0
+  return {
+    send(command, detail) {
+      id += 1
+      if (command.kind === 'open') opens += 1
+      const frame = session.handle({ ...command, id, ...(detail && { detail }) })
+      return waiting ? new Promise((resolve) => waiting.push(() => resolve(frame))) : Promise.resolve(frame)
+    },
+    run: () => Promise.reject(new Error('no jobs here')),
+    close: () => undefined,
+  }
+}
+
+async function advanceFrames(count = 4) {
+  for (let i = 0; i < count; i += 1) {
+    wall += 16
+    for (const call of calls.splice(0)) call(wall)
+    await new Promise((resolve) => setImmediate(resolve))
+  }
+}
+
+async function act(gesture: () => unknown) {
+  void gesture()
+  await advanceFrames()
+}
+
+const session = () => useSession.getState()
+const frame = () => session().frame!
+
+/** Stops the consumers at 3 s, and lowers the high watermark at 8 s. */
+async function breakAndChange() {
+  await act(() => triggerAction('stop'))
+  await act(() => seek(8000))
+  await act(() => setParam('high', lowered))
+}
+
+let high = 0
+let low = 0
+let lowered = 0
+
+connectSimulation(connect, (call) => void calls.push(call))
+
+beforeEach(async () => {
+  stopComparing()
+  useSession.setState({ lab: undefined, frame: undefined, past: [], future: [] })
+  void openPreset(lab, 'play')
+  pause()
+  await act(() => seek(3000))
+  high = Number(frame().params['high'])
+  low = Number(frame().params['low'])
+  lowered = (high + low) / 2
+})
+
+afterEach(() => {
+  held = undefined
+})
+
+test('a replay is offered only after a fault and then a change to the mechanism', async () => {
+  await act(() => setParam('high', lowered))
+  expect(canTune(session())).toBe(false)
+  await act(() => triggerAction('stop'))
+  await act(() => setParam('offered', 20))
+  expect(canTune(session())).toBe(false)
+  await act(() => setParam('high', high))
+  expect(canTune(session())).toBe(true)
+  await act(() => seek(2000))
+  expect(canTune(session())).toBe(false)
+})
+
+test('a slider rewrites the After run at the same instant, and leaves the Before run as it is', async () => {
+  await breakAndChange()
+  await act(startTuning)
+  expect(frame().scenario).toMatchObject({ params: { high: lowered }, acts: [{ at: 3000, do: 'stop' }] })
+  play()
+  await act(() => dragParam('capacity', 77))
+  expect(frame().scenario).toMatchObject({ params: { high: lowered, capacity: 77 }, acts: [{ at: 3000, do: 'stop' }] })
+  expect(frame().position.time).toBe(8000)
+  expect(session().study).toMatchObject({ versus: { high, capacity: expect.any(Number) }, tuning: 'capacity' })
+  await act(() => setParam('offered', 20))
+  expect(frame().scenario.acts.at(-1)).toEqual({ at: 8000, set: { offered: 20 } })
+})
+
+test('a quick drag replays its first and last values, and restores a setting that it limited on the way', async () => {
+  await breakAndChange()
+  await act(startTuning)
+  opens = 0
+  for (const value of [low, low / 2, low, high]) dragParam('high', value)
+  await advanceFrames()
+  expect(opens).toBe(2)
+  expect(frame().params).toMatchObject({ high, low })
+  expect(session().study.versus).toEqual({})
+  expect(session().dragged).toBeUndefined()
+})
+
+test('Keep continues with the After run, Undo takes that back, and turning the replay off restores the own run', async () => {
+  await breakAndChange()
+  const { scenario, digest } = frame()
+  await act(startTuning)
+  await act(keepTuning)
+  expect(session().study.tuning).toBeUndefined()
+  expect(frame().scenario.params['high']).toBe(lowered)
+  compareSettings()
+  await act(undo)
+  expect(useComparison.getState().on).toBe(false)
+  expect(session().study).toMatchObject({ versus: { high }, tuning: 'high' })
+  await act(() => setParam('capacity', 77))
+  await act(discardTuning)
+  expect(frame()).toMatchObject({ scenario, digest })
+  expect(session().study.versus).toBeUndefined()
+})
+
+test('a link opens the same comparison, and another scenario ends it', async () => {
+  await breakAndChange()
+  await act(startTuning)
+  const { digest } = frame()
+  const read = readLink(encodeShortLink(toSharedScenario(session())!, lab), [lab])
+  if (read.kind !== 'lab') throw new Error('the link is unreadable')
+  await act(() => openPreset(lab, 'play'))
+  expect(session().study.tuning).toBeUndefined()
+  await act(() => {
+    void openSharedScenario(lab, read.shared, false)
+    applyExperimentConfig(read.shared)
+  })
+  expect(frame().digest).toBe(digest)
+  expect(session().study).toMatchObject({ versus: { high }, tuning: 'high' })
+  await act(discardTuning)
+  expect(frame().params['high']).toBe(high)
+})
+
+test('the hint leads from the fault through Why, Without and the replay, and starts over with the run', async () => {
+  let stage: HintStage = 'break'
+  const unsubscribe = useSession.subscribe((state) => {
+    stage = nextHintStage(stage, state)
+  })
+  const seen: HintStage[] = []
+  for (const gesture of [
+    () => triggerAction('stop'),
+    () => seek(8000),
+    explainSentence,
+    () => setWithout(true),
+    () => setWithout(false),
+    () => setParam('high', lowered),
+    startTuning,
+    keepTuning,
+    restartRun,
+  ]) {
+    await act(gesture)
+    seen.push(stage)
+  }
+  unsubscribe()
+  expect(seen).toEqual(['break', 'why', 'without', 'change', 'change', 'replay', 'tune', 'again', 'break'])
+})
+
+test('playback waits until the second run has opened, and never leaves it behind', async () => {
+  const responses: (() => void)[] = []
+  held = responses
+  const release = followSlowerRun()
+  const second = new SecondaryRun(useBaselineRun, {
+    name: 'Second',
+    vary: (scenario) => scenario,
+    ended: () => undefined,
+  })
+  play()
+  await advanceFrames(30)
+  expect(frame().position.time).toBe(3000)
+  responses.shift()!()
+  await advanceFrames(60)
+  expect(frame().position.time).toBeGreaterThan(3000)
+  expect(frame().position.time).toBeLessThan(3200)
+  second.close()
+  release()
+  await advanceFrames(30)
+  expect(frame().position.time).toBeGreaterThan(3400)
+})

@@ -1,0 +1,118 @@
+import { execFileSync } from 'node:child_process'
+import type { Browser, Page } from '@playwright/test'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { labIds, loadLab } from '../../src/labs/catalog.ts'
+import { serializeActs } from '../../src/scenario/act-text.ts'
+import { drag, playParams, playPreset, virtualTime } from '../contract/play-session.ts'
+import { countFrames } from './playback.ts'
+import { clockOf, onSite } from './site.ts'
+import { median, plain, printTable } from './table.ts'
+
+const SOAK_MINUTES = 5
+
+/** Play after 30 s of playback: the fault button was pressed at 3 s, and the suggested setting moved just now. */
+function addressOf(lab: AnyLab): string {
+  const setting = lab.play!.firstToTune!
+  const { set } = [0.3, 0.7]
+    .map((at) => drag(lab, setting, at))
+    .find((move) => move.set![setting] !== playParams(lab)[setting])!
+  const at = virtualTime(lab, 30)
+  const acts = [
+    ...playPreset(lab).acts,
+    { at: virtualTime(lab, 3), do: playPreset(lab).fault![0] },
+    { at, set: set! },
+  ].toSorted((a, b) => a.at - b.at)
+  return `#/${lab.id}/play?acts=${serializeActs(acts)}&at=${at}`
+}
+
+const openPage = (browser: Browser) =>
+  browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
+const replaySwitch = (page: Page) => page.getByRole('switch', { name: 'Replay with these settings' })
+
+/** Presses the switch, and returns the milliseconds until the curve has five points, and until it is finished. */
+const timeCurve = (page: Page): Promise<number[]> =>
+  replaySwitch(page).evaluate(async (control: HTMLElement) => {
+    const start = performance.now()
+    const curve = () => document.querySelector<HTMLElement>('.trade-off')
+    const isFinished = () => curve()?.ariaBusy === 'false'
+    const times: number[] = []
+    control.click()
+    for (const isReached of [() => Number(curve()?.dataset['points']) >= 5 || isFinished(), isFinished]) {
+      while (!isReached()) await new Promise(requestAnimationFrame)
+      times.push(performance.now() - start)
+    }
+    return times
+  })
+
+/** Moves the slider one stop, and returns the milliseconds until the frame after the sentence has changed. */
+const timeMove = (page: Page, setting: string): Promise<number> =>
+  page.locator(`[data-param="${setting}"] [type="range"]`).evaluate(async (slider: HTMLInputElement) => {
+    const sentence = () => document.querySelector('.without-account')?.textContent
+    const before = sentence()
+    const start = performance.now()
+    const stop = (slider.valueAsNumber + 1) % (Number(slider.max) + 1)
+    Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')!.set!.call(slider, stop)
+    slider.dispatchEvent(new Event('input', { bubbles: true }))
+    while (sentence() === before) await new Promise(requestAnimationFrame)
+    await new Promise(requestAnimationFrame)
+    return performance.now() - start
+  })
+
+/** Prints how long Replay with these settings takes in each lab, and its frame rate. */
+export async function reportTuning(ids: readonly string[]): Promise<void> {
+  const rows = [['Lab', 'Five points, ms', 'Finished, ms', 'Slider move, ms', 'Frames/s']]
+  await onSite(async (browser, site) => {
+    for (const id of ids.length > 0 ? ids : labIds) {
+      const lab = (await loadLab(id))!
+      const page = await openPage(browser)
+      await page.goto(site + addressOf(lab))
+      await replaySwitch(page).waitFor()
+      await page.waitForTimeout(1500)
+      const curve = await timeCurve(page)
+      const moves: number[] = []
+      while (moves.length < 5) moves.push(await timeMove(page, lab.play!.firstToTune!))
+      await page.getByRole('button', { name: 'Play', exact: true }).click()
+      await page.waitForTimeout(500)
+      rows.push([id, ...[...curve, median(moves), await countFrames(page)].map(plain)])
+      await page.close()
+    }
+  })
+  printTable('Replay with these settings', rows)
+}
+
+/** The resident memory of the browser's page processes, which include the workers. */
+async function residentMegabytes(browser: Browser): Promise<number> {
+  const session = await browser.newBrowserCDPSession()
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id)
+  const sizes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' }).trim().split(/\s+/)
+  return sizes.reduce((total, size) => total + Number(size) / 1024, 0)
+}
+
+/** Compares in each lab in turn in one tab, plays the last at top speed with Why open, and prints the tab's memory. */
+export async function reportSoak(ids: readonly string[]): Promise<void> {
+  const rows = [['Seconds', 'Simulated hours', 'Resident MB', 'Page heap MB', 'DOM nodes']]
+  await onSite(async (browser, site) => {
+    const page = await openPage(browser)
+    const session = await page.context().newCDPSession(page)
+    await session.send('Performance.enable')
+    for (const id of ids.length > 0 ? ids : ['gossip', 'distributed-lock', 'backpressure']) {
+      await page.goto(`${site}${addressOf((await loadLab(id))!)}&why=caption&speed=3600`)
+      await replaySwitch(page).and(page.locator(':not(:checked)')).waitFor()
+      await timeCurve(page)
+    }
+    await page.getByRole('button', { name: 'Play', exact: true }).click()
+    for (let seconds = 30; seconds <= SOAK_MINUTES * 60; seconds += 30) {
+      await page.waitForTimeout(30_000)
+      const { metrics } = await session.send('Performance.getMetrics')
+      const metric = (wanted: string): number => metrics.find(({ name }) => name === wanted)?.value ?? NaN
+      const hours = (await clockOf(page)) / 3_600_000
+      rows.push(
+        [seconds, hours, await residentMegabytes(browser), metric('JSHeapUsedSize') / 2 ** 20, metric('Nodes')].map(
+          plain,
+        ),
+      )
+    }
+  })
+  printTable('Memory at top speed', rows)
+}
