@@ -6,8 +6,9 @@ import { isTabInactive } from '../contract/display/layout.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { isSystem } from '../contract/system/lab.ts'
-import { type Scenario, withSettings } from '../scenario/scenario.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { visibleMetrics } from '../scenario/sweep/trial.ts'
+import { withVersus } from '../scenario/variation.ts'
 import { readProbe, startRun } from './condition.ts'
 import { advanceOrThrow } from './limit-diagnosis.ts'
 import { advanceResumably, type Resumable, runWithinBudget } from './resumable.ts'
@@ -109,7 +110,7 @@ function* firstDecision(
   until: Millis,
   expired: () => boolean,
 ): Resumable<RunDifference | undefined> {
-  const other = withSettings(scenario, versus)
+  const other = withVersus(lab, scenario, versus)
   const ignored = findIncomparableParts(lab, scenario, other)
   const first = stepper(lab, scenario, ignored)
   const second = stepper(lab, other, ignored)
@@ -132,7 +133,9 @@ function* firstAnswer(
   until: Millis,
   expired: () => boolean,
 ): Resumable<RunDifference | undefined> {
-  const [designed, another] = [scenario, withSettings(scenario, versus)].filter(({ params }) => designOf(params) !== '')
+  const [designed, another] = [scenario, withVersus(lab, scenario, versus)].filter(
+    ({ params }) => designOf(params) !== '',
+  )
   if (!designed || another || Object.keys(versus).length > 1) return undefined
   const run = startRun(lab, designed)
   if (!(yield* advanceResumably(run, until, { events: Infinity, expired }))) return undefined
@@ -156,7 +159,7 @@ function* firstEffect(
   expired: () => boolean,
   exactFrom = Infinity,
 ): Resumable<RunDifference | undefined> {
-  const scenarios = [pair.scenario, withSettings(pair.scenario, pair.versus)]
+  const scenarios = [pair.scenario, withVersus(lab, pair.scenario, pair.versus)]
   const runs = scenarios.map((scenario) => startRun(lab, scenario))
   const metrics = visibleMetrics(lab, pair.scenario.params).slice(0, 2)
   for (let time = 0, before = 0; ; ) {

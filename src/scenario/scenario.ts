@@ -74,10 +74,14 @@ export const specScenario = (lab: AnyLab): Scenario => ({
   acts: asSystem(lab)?.plannedActs ?? [],
 })
 
-/** Applies settings from time 0 and removes any later changes to them. */
-export function withSettings(scenario: Scenario, settings: Scenario['params']): Scenario {
+/** Applies settings from time 0 and removes any later changes to them, except those in `kept`. */
+export function withSettings(
+  scenario: Scenario,
+  settings: Scenario['params'],
+  kept: readonly PlannedAct[] = [],
+): Scenario {
   const acts = scenario.acts.flatMap((act) => {
-    if (act.set === undefined) return [act]
+    if (act.set === undefined || kept.some((other) => isSameAct(act, other))) return [act]
     const retained = Object.entries(act.set).filter(([name]) => !Object.hasOwn(settings, name))
     return act.do === undefined && retained.length === 0 ? [] : [{ ...act, set: Object.fromEntries(retained) }]
   })

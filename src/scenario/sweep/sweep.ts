@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { SPEC } from '../../contract/derive.ts'
-import type { Goal } from '../../contract/preset.ts'
+import type { Goal, PlannedAct } from '../../contract/preset.ts'
 import type { Phase } from '../../contract/system/diagnosis.ts'
 import { type Scenario, withSettings } from '../scenario.ts'
 import { omitPositions } from '../spec-positions.ts'
@@ -17,6 +17,8 @@ export interface Sweep {
   /** One for each seed, or for each seed and fault in a search for weak points. A system may omit its text's own values. */
   readonly scenarios: readonly Scenario[]
   readonly cells: readonly CellSettings[]
+  /** The scheduled changes that stay in every cell, also in one that gives their setting another initial value. */
+  readonly timedFaults?: readonly PlannedAct[]
   /** When each run ends, and probes and goals are read. */
   readonly until: Millis
   readonly probes: readonly string[]
@@ -73,13 +75,13 @@ export const listRunIndexes = ({ cells, scenarios }: Sweep): readonly number[] =
   Array.from({ length: cells.length * scenarios.length }, (_, run) => run)
 
 /** Builds the scenario for a run index. For the first seed, run and cell indexes are equal. */
-export function getSweepRunScenario({ cells, scenarios }: Sweep, run: number): Scenario {
+export function getSweepRunScenario({ cells, scenarios, timedFaults }: Sweep, run: number): Scenario {
   const cell = cells[run % cells.length] ?? {}
   const base = scenarios[Math.floor(run / cells.length)] as Scenario
   // The parameters of a derived lab contain dots too, and a second specification brings its own.
   const isParam = (name: string): boolean => !name.includes('.') || name in base.params || SPEC in cell
   const settings = Object.entries(cell)
-  const scenario = withSettings(base, Object.fromEntries(settings.filter(([name]) => isParam(name))))
+  const scenario = withSettings(base, Object.fromEntries(settings.filter(([name]) => isParam(name))), timedFaults)
   const acts = scenario.acts.map((act) => {
     const prefix = `${act.do}.`
     const numbers = settings

@@ -9,6 +9,7 @@ import { paramsAt } from '../run.ts'
 import { neededRunLength } from '../run-length.ts'
 import { type ExperimentConfig, isSameAct, type Scenario, type TrialConfig } from '../scenario.ts'
 import { MAX_RUN_DURATION } from '../valid-values.ts'
+import { listTimedFaults } from '../variation.ts'
 import type { Sweep } from './sweep.ts'
 
 /** Default number of seeds in a trial. */
@@ -74,7 +75,8 @@ export function createTrialSweep(
   const tried = trialScenario(lab, scenario, trial)
   const first = Math.min(scenario.seed, Number.MAX_SAFE_INTEGER - trial.seeds + 1)
   const scenarios = Array.from({ length: trial.seeds }, (_, n) => ({ ...tried, seed: first + n }))
-  return { scenarios, cells: [{}], until: trial.until, probes: [], goals: parseGoals(lab, goals) }
+  const timedFaults = listTimedFaults(lab, scenario)
+  return { scenarios, cells: [{}], timedFaults, until: trial.until, probes: [], goals: parseGoals(lab, goals) }
 }
 
 /** Returns the headline metrics that are visible with these settings. */
@@ -90,6 +92,7 @@ export const createComparisonSweep = (
 ): Sweep => ({
   ...createTrialSweep(lab, scenario, { ...trial, fromStart: false }, goals),
   cells: [{}, versus],
+  timedFaults: listTimedFaults(lab, scenario, versus),
   probes: visibleMetrics(lab, scenario.params).map(({ probe }) => probe),
 })
 

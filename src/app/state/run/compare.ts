@@ -3,8 +3,9 @@ import type { Millis } from '../../../base/units.ts'
 import { SPEC } from '../../../contract/derive.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
-import { type ExperimentConfig, type Scenario, withSettings } from '../../../scenario/scenario.ts'
+import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { withVersus } from '../../../scenario/variation.ts'
 import type { RunPair } from '../../../worker/protocol.ts'
 import { createRetryActions } from '../page/history.ts'
 import { isEmbedded } from '../session/embedded.ts'
@@ -69,7 +70,8 @@ export function compareWith(overrides: ParamValues, editing: Comparison['editing
   stopComparing()
   useComparison.setState({ on: true, editing, overrides })
   updateExperimentConfig({ versus: overrides })
-  const vary = (scenario: Scenario): Scenario => withSettings(scenario, useComparison.getState().overrides)
+  const vary = (scenario: Scenario): Scenario =>
+    withVersus(useSession.getState().lab!, scenario, useComparison.getState().overrides)
   secondaryRun = new SecondaryRun(useSecondRun, { name: 'The second run of the comparison', vary, ended })
 }
 
