@@ -57,6 +57,17 @@ export interface Question {
   readonly settings: readonly { readonly key: string; readonly label: string; readonly guess: string }[]
 }
 
+/** A setting that a review lets its reader enter. */
+export interface ReviewField {
+  /** Identifies its entry: the `id` of a guess, or else the key of the setting. */
+  readonly id: string
+  readonly key: string
+  readonly label: string
+  /** Its current value, as it is written. */
+  readonly text: string
+  readonly isGuess: boolean
+}
+
 /** The three numbers that decide a review: the workers, the request time and the peak rate of the application server. */
 export interface Capacity {
   /** One line for each, which says whether it is a guess. */
@@ -64,6 +75,8 @@ export interface Capacity {
   readonly summary: string
   /** Asks about those that are guessed. */
   readonly question: Question | undefined
+  /** The settings behind all three, whether guessed or stated, and any others that `question` asks for. */
+  readonly fields: readonly ReviewField[]
 }
 
 /** A system's structure, for a reader. */

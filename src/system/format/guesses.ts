@@ -64,6 +64,12 @@ export function listUnstatedAttempts(spec: SystemSpec): readonly Guess[] {
     .map(({ key }) => toGuess(spec, { key: `${key}.retry.attempts`, scope: key, field, value: 1, isGuessed: true }))
 }
 
+/** Describes some settings like guesses, whether or not they are guessed. */
+export const describeSettings = (spec: SystemSpec, isWanted: (key: string) => boolean): readonly Guess[] =>
+  listSettings(spec)
+    .filter(({ key }) => isWanted(key))
+    .map((setting) => toGuess(spec, setting))
+
 /** Shows the guess of the setting `key`, given as it is written. */
 export const describeGuessedValue = (key: string, text: string): string =>
   key.endsWith('.timeout') && text === '0' ? 'no timeout' : text
@@ -82,16 +88,23 @@ const toScalar = (input: string): string | number | boolean =>
 /** The YAML with the user's values applied, or an error message with the `id` of the invalid entry, if known. */
 type SettledGuesses = { readonly text: string } | { readonly failed: string; readonly id?: string }
 
-/** Replaces guesses with what the user has entered for their `id`. Entering the same value confirms it. */
+/**
+ * Replaces guesses with what the user has entered for their `id`, and other settings with the entry for their key.
+ * Entering the same value confirms a guess.
+ */
 export function settleGuesses(text: string, entered: ReadonlyMap<string, string>): SettledGuesses {
   const spec = parseSystem(text).spec!
   const queues = queueNames(spec)
   const changes: (readonly [ReturnType<typeof pathOf>, Value])[] = []
-  for (const { field, id, key } of listOpenValues(spec)) {
+  const entries = [
+    ...listOpenValues(spec).map((guess) => [guess.id, guess] as const),
+    ...describeSettings(spec, (key) => entered.has(key)).map((setting) => [setting.key, setting] as const),
+  ]
+  for (const [id, { field, id: label, key }] of entries) {
     const input = entered.get(id)?.trim()
     if (input === undefined) continue
     const reading = readValue(field, toScalar(input))
-    if ('problem' in reading) return { failed: `${id} ${reading.problem}`, id }
+    if ('problem' in reading) return { failed: `${label} ${reading.problem}`, id }
     changes.push([pathOf(key, queues), toYamlValue(field, reading.value)])
   }
   const settled = setValues(text, changes)

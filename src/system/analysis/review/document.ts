@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatRounded, pluralize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
-import type { Outline, Question } from '../../../contract/system/weakness.ts'
+import type { Outline, Question, ReviewField } from '../../../contract/system/weakness.ts'
 import { describeCosts, listChanges } from '../fixes/text.ts'
 import type { IncidentOutcome } from '../judge/outcome.ts'
 import { describeBounds, describeBreakingPoint, describeParts, workNoun } from '../weak-points/conclusion-text.ts'
@@ -13,7 +13,8 @@ export type Block =
   | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
   | { readonly kind: 'paragraph'; readonly lead?: string; readonly text: string; readonly code?: readonly string[] }
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  | { readonly kind: 'questions'; readonly questions: readonly Question[] }
+  /** With `fields`, the page offers those instead of the questions' own settings. */
+  | { readonly kind: 'questions'; readonly questions: readonly Question[]; readonly fields?: readonly ReviewField[] }
   | { readonly kind: 'graph'; readonly outline: Outline }
   | { readonly kind: 'table'; readonly columns: readonly string[]; readonly rows: readonly Row[] }
 
@@ -221,12 +222,12 @@ function describeRisks(review: Review): readonly Block[] {
 
 function describeCapacity({ capacity }: ReviewOpening): readonly Block[] {
   if (!capacity) return []
-  const { figures, question, summary } = capacity
+  const { fields, figures, question, summary } = capacity
   return [
     heading(2, 'Capacity'),
     { kind: 'list', items: figures },
     paragraph(summary),
-    ...(question ? [{ kind: 'questions', questions: [question] } as const] : []),
+    { kind: 'questions', questions: question ? [question] : [], fields },
   ]
 }
 

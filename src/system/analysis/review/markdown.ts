@@ -93,7 +93,7 @@ export function writeMarkdown(blocks: readonly Block[]): string {
         ].join('\n')
     }
   }
-  const body = blocks.map(write).join('\n\n')
+  const body = blocks.map(write).filter(Boolean).join('\n\n')
   const definitions = addresses.map((address, index) => `[run-${index + 1}]: ${escapeUrl(address)}`)
   return `${[body, '', ...definitions].join('\n').trimEnd()}\n`
 }

@@ -1,8 +1,8 @@
 import { sum } from '../../../base/math.ts'
 import { capitalize, formatDuration, formatNumber } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
-import type { Capacity, Question } from '../../../contract/system/weakness.ts'
-import type { Guess } from '../../format/guesses.ts'
+import type { Capacity, Question, ReviewField } from '../../../contract/system/weakness.ts'
+import { describeSettings, type Guess } from '../../format/guesses.ts'
 import { inferStores, isProxy } from '../../format/kinds.ts'
 import { edgesTo, hasWorkerLimit, isCall, tidy } from '../../mechanisms/remedy.ts'
 import { operationLatency } from '../../model/expected.ts'
@@ -104,6 +104,27 @@ function askNumbers(unknowns: Unknowns, service: ServicePlan): Question | undefi
   return ask('capacity', text, [...[workers ?? [], time ?? []].flat(), ...rates])
 }
 
+/** Lists the workers, the service time of the busiest operation and the rates, followed by other guesses to ask for. */
+function listFields({ guesses, plan }: Unknowns, service: ServicePlan, question?: Question): readonly ReviewField[] {
+  const work = (index: number): number => ratesOf(plan).operations[index]! * operationLatency(plan, index).usual
+  const [busiest] = service.operations.toSorted((a, b) => work(b) - work(a))
+  const loads = listSources(plan, service.index).slice(0, MAX_NAMED)
+  const keys = new Set([
+    `${service.name}.workers`,
+    `${plan.operations[busiest!]!.key}.serviceTime`,
+    // Closed-loop traffic has clients instead of a rate.
+    ...loads.flatMap((source) => [`${source}.rate`, `${source}.clients`]),
+    ...(question?.settings ?? []).map(({ key }) => key),
+  ])
+  const settings = describeSettings(plan.spec, (key) => keys.has(key))
+  return [...keys]
+    .flatMap((key) => settings.find((setting) => setting.key === key) ?? [])
+    .map(({ id, key, text }) => {
+      const isGuess = findGuess(guesses, key) !== undefined
+      return { id: isGuess ? id : key, key, label: id, text, isGuess }
+    })
+}
+
 const round = (value: number): number => Number(value.toPrecision(2))
 
 /** States the workers, the request time and the peak rate of the application, and asks about those that are guessed. */
@@ -122,6 +143,7 @@ export function describeCapacity(unknowns: Unknowns): Capacity | undefined {
   const share = hasWorkerLimit(service) ? ` of ${formatNumber(countWorkers(service))}` : ''
   // The expected rates leave out cache hits.
   const uncached = listUpstreamEdges(plan, service.index).some(({ cache }) => cache) ? ' with an empty cache' : ''
+  const question = askLoad(unknowns, service) ?? askNumbers(unknowns, service)
   return {
     figures: [
       `Workers of ${plainTitle(service)}: ${count}${mark(findGuess(guesses, `${name}.workers`))}`,
@@ -129,6 +151,7 @@ export function describeCapacity(unknowns: Unknowns): Capacity | undefined {
       `Peak rate${uncached}: ${formatNumber(Number(rate.toPrecision(3)))}/s${mark(rates[0])}`,
     ],
     summary: `Rate × time gives the busy workers${uncached}: ${formatNumber(round(busy))}${share}.`,
-    question: askLoad(unknowns, service) ?? askNumbers(unknowns, service),
+    question,
+    fields: listFields(unknowns, service, question),
   }
 }

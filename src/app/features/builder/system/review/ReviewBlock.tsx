@@ -63,7 +63,7 @@ export function ReviewBlock({ block, ...answering }: Answering & { readonly bloc
         </ul>
       )
     case 'questions':
-      return <ReviewQuestions questions={block.questions} {...answering} />
+      return <ReviewQuestions questions={block.questions} fields={block.fields} {...answering} />
     case 'graph':
       return (
         <div className="review-graph">

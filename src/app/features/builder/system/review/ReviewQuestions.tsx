@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import type { Question } from '../../../../../contract/system/weakness.ts'
+import type { Question, ReviewField } from '../../../../../contract/system/weakness.ts'
 import { describeGuessedValue, settleGuesses } from '../../../../../system/format/guesses.ts'
 import type { Entered } from '../journey/entries.ts'
 import { editSystem } from '../run-system.ts'
@@ -14,58 +14,69 @@ export interface Answering {
   readonly onAnswer: () => void
 }
 
-/** Lists a review's questions with a field for each guess. Answering edits the system, which repeats the review. */
-export function ReviewQuestions({
-  entered,
-  onAnswer,
-  onEnter,
-  questions,
-  system,
-}: Answering & { readonly questions: readonly Question[] }) {
+interface ReviewQuestionsProps extends Answering {
+  readonly questions: readonly Question[]
+  /** The deciding numbers, which take the place of the questions' own settings. */
+  readonly fields: readonly ReviewField[] | undefined
+}
+
+const CONFIRM = 'This service has the busiest workers. Are these its real numbers at your peak?'
+
+const toFields = ({ settings }: Question): readonly ReviewField[] =>
+  settings.map(({ guess, key, label }) => ({ id: label, key, label, text: guess, isGuess: true }))
+
+/** Lists a review's questions with a field for each setting. Answering edits the system, which repeats the review. */
+export function ReviewQuestions({ entered, fields, onAnswer, onEnter, questions, system }: ReviewQuestionsProps) {
   const [failure, setFailure] = useState<{ readonly failed: string; readonly id?: string }>()
   const answers = new Map([...entered].filter(([, value]) => value.trim() !== ''))
+  const groups = fields
+    ? [{ text: questions[0]?.text ?? CONFIRM, fields }]
+    : questions.map((question) => ({ text: question.text, fields: toFields(question) }))
+  const shown = groups.flatMap((group) => group.fields)
+  const hasGuesses = shown.some(({ isGuess }) => isGuess)
   function apply(event: FormEvent): void {
     event.preventDefault()
     const settled = settleGuesses(system, answers)
-    if (answers.size === 0) setFailure({ failed: 'Answer at least one question.' })
+    if (answers.size === 0) setFailure({ failed: `${hasGuesses ? 'Enter' : 'Change'} at least one value.` })
     else if ('failed' in settled) setFailure(settled)
     else {
+      setFailure(undefined)
       onAnswer()
       editSystem('answering the review’s questions', () => settled.text)
     }
   }
   return (
     <form className="review-questions" onSubmit={apply}>
-      {questions.map(({ settings, text }) =>
-        settings.length === 0 ? (
-          <p key={text}>{text}</p>
+      {groups.map((group) =>
+        group.fields.length === 0 ? (
+          <p key={group.text}>{group.text}</p>
         ) : (
-          <fieldset key={text}>
-            <legend>{text}</legend>
-            {settings.map(({ guess, key, label }) => (
-              <label key={label}>
+          <fieldset key={group.text}>
+            <legend>{group.text}</legend>
+            {group.fields.map(({ id, isGuess, key, label, text }) => (
+              <label key={key}>
                 {label}
                 <input
-                  aria-invalid={failure?.id === label}
+                  aria-invalid={failure?.id === id}
                   autoComplete="off"
                   spellCheck={false}
-                  placeholder={`Guess: ${describeGuessedValue(key, guess)}`}
-                  value={entered.get(label) ?? ''}
-                  onChange={({ target }) => onEnter(new Map(entered).set(label, target.value))}
+                  placeholder={isGuess ? `Guess: ${describeGuessedValue(key, text)}` : text}
+                  value={entered.get(id) ?? (isGuess ? '' : text)}
+                  onChange={({ target }) => onEnter(new Map(entered).set(id, target.value))}
                 />
               </label>
             ))}
           </fieldset>
         ),
       )}
-      {questions.some(({ settings }) => settings.length > 0) && (
+      {shown.length > 0 && (
         <>
           <p className="note">
-            Answer what you know:{' '}
-            {questions.every(({ kind }) => kind === 'capacity')
-              ? 'a number, or a time such as 200ms'
+            Enter what you know:{' '}
+            {fields
+              ? 'the workers of one replica, a time without calls such as 200ms, or a rate per second'
               : 'a number, a time such as 2s, 0 for no timeout, or true or false'}
-            . Empty fields stay guesses.
+            .{hasGuesses && ' Empty fields stay guesses.'}
           </p>
           <p role="alert" className="failed-text">
             {failure?.failed}
