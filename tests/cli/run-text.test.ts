@@ -111,7 +111,8 @@ faults: [{ at: 10s, queue: reminders, burst: 1500 }]`
   const cause = 'Messages of reminders hold the workers of worker that messages of logins need.'
   const { caption, story } = JSON.parse(await print(batch, ['--until', '2m', '--json']))
   expect(caption).toContain(cause)
-  expect(story.periods).toMatchObject([{ causes: [{ text: cause }], peaks: [{ count: 1500 }, { part: 'logins' }] }])
+  const text = `${cause} Queue reminders received a burst of 1,500 messages.`
+  expect(story.periods).toMatchObject([{ causes: [{ text }], peaks: [{ count: 1500 }, { part: 'logins' }] }])
 })
 
 test('messages without another delivery are blamed on what failed them, not on the visibility timeout', async () => {

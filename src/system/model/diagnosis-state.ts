@@ -64,7 +64,7 @@ export interface Cause extends Origin {
 
 /** A node or call that sends an overloaded service its extra load. The graph marks it as a cause beside that service. */
 export interface LoadSource extends Pick<Origin, 'node' | 'edge'> {
-  readonly kind: 'spike' | 'retries' | 'redeliveries' | 'misses'
+  readonly kind: 'spike' | 'burst' | 'retries' | 'redeliveries' | 'misses'
   /** When the diagnosis last found it. */
   readonly foundAt: Millis
 }

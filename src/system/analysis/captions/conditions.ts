@@ -1,10 +1,18 @@
-import { formatDuration, formatNumber, formatPercent, formatQuantity, type Millis } from '../../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+  type Millis,
+} from '../../../base/units.ts'
 import type { Claim } from '../../../contract/system/diagnosis.ts'
 import { findFallback, findFlushedCache } from '../../mechanisms/cache/server.ts'
 import { describeHerd } from '../../mechanisms/closed-loop/describe.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../../mechanisms/names.ts'
 import { isRecent, type Observed } from '../../mechanisms/observed.ts'
+import { findBurst } from '../../mechanisms/queue/burst.ts'
 import { findRetries } from '../../mechanisms/retry/why.ts'
 import { describeWarmup } from '../../mechanisms/warmup/why.ts'
 import { currentRelease, isDefective, isRolling } from '../../model/controllers/deployment.ts'
@@ -12,6 +20,7 @@ import { countReplicas, isServing } from '../../model/controllers/pool.ts'
 import { describeExtent } from '../../model/partial-faults.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { findCrowdingOperation, findFaultyOperation, hasSlowNetwork } from '../../model/symptoms.ts'
+import { plainTitle } from '../../model/titles.ts'
 
 // Sentences about one service or link. None of them searches the graph: the diagnosis says where to look.
 
@@ -224,7 +233,7 @@ export function describeMisses(run: Observed, service: number): string | undefin
   return cold && `Most reads miss the cache ${linkOf(run, cold)}.`
 }
 
-/** Describes what raises the load on a service: retries, a cold cache or a traffic spike. */
+/** Describes what raises the load on a service: retries, a cold cache, a burst of messages or a traffic spike. */
 export function describeLoad(run: Observed, service: number): Claim | undefined {
   const { plan, world } = run
   const retries = findRetries(world, plan, service)
@@ -235,6 +244,11 @@ export function describeLoad(run: Observed, service: number): Claim | undefined 
   }
   const surge = describeMisses(run, service) ?? describeHerd(run)
   if (surge) return { text: surge }
+  const queue = findBurst(world, plan, service)
+  if (queue) {
+    const messages = formatCount(world.messaging.queues[queue.index]!.burst.messages, 'messages')
+    return { text: `Queue ${plainTitle(queue)} received a burst of ${messages}.`, faults: [`${queue.name}.burst`] }
+  }
   if (world.spike > 1) return { text: `Traffic is ${formatNumber(world.spike)}× its usual rate.`, faults: ['spike'] }
   const source = plan.edges.find(({ index }) => world.edges[index]!.spike > 1)
   if (!source) return undefined

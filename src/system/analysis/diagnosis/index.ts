@@ -9,7 +9,7 @@ import type { EdgePlan, Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { countFailures, gatherEvidence, ratioOf, timeOf } from './evidence.ts'
 import { MIN_FAILURES } from './faults.ts'
-import { findLoadSources } from './load-sources.ts'
+import { findLoadSources, isDrainedBurst, loadKinds } from './load-sources.ts'
 import { CauseSearch } from './search.ts'
 
 // The diagnosis is part of the world, so that it is the same after a seek and changes only between seconds.
@@ -156,8 +156,12 @@ export function findTrigger(world: SystemWorld): Cause | undefined {
 function updateLoadSources(world: SystemWorld, plan: Plan, now: Millis): void {
   const { diagnosis } = world
   const found = listCauses(world).flatMap((cause) => findLoadSources(world, plan, cause))
+  const isOverloaded = listCauses(world).some(({ kind }) => loadKinds.includes(kind))
   const kept = diagnosis.loadSources.flatMap((known) => {
-    const isFound = found.some(({ edge, node }) => node === known.node && edge === known.edge)
+    // The work that a burst held up can continue the overload after it. The burst stays as the place where that started.
+    const isFound =
+      found.some(({ edge, node }) => node === known.node && edge === known.edge) ||
+      (isOverloaded && isDrainedBurst(world, known) && found.every(({ kind }) => kind !== 'burst'))
     return isFound ? { ...known, foundAt: now } : now - known.foundAt <= STEP_MEMORY ? known : []
   })
   for (const source of found) if (kept.every(({ kind }) => kind !== source.kind)) kept.push({ ...source, foundAt: now })

@@ -4,6 +4,7 @@ import { findCrowdingOperation, findCrowdingQueue } from '../../model/symptoms.t
 import type { SystemWorld } from '../../model/world.ts'
 import { findTrigger, listCauses } from './index.ts'
 import { causeWordings } from './kinds.ts'
+import { isDrainedBurst } from './load-sources.ts'
 import { listWorstSteps } from './worst-steps.ts'
 
 /** The part that a node or call plays in the current failure. It changes at most once per second. */
@@ -15,6 +16,8 @@ export interface IncidentRole {
 
 export const FINE: IncidentRole = { kind: 'fine', text: '' }
 
+const STARTED_HERE = 'started here'
+
 const sufferings: Readonly<Record<CausalStep['effect'], (title: string) => string>> = {
   waits: (title) => `waiting for ${title}`,
   errors: (title) => `errors from ${title}`,
@@ -25,6 +28,7 @@ const sufferings: Readonly<Record<CausalStep['effect'], (title: string) => strin
 
 const loadLabels: Readonly<Record<LoadSource['kind'], string>> = {
   spike: 'traffic spike',
+  burst: 'message burst',
   retries: 'retry storm',
   redeliveries: 'redeliveries',
   misses: 'cache misses',
@@ -57,8 +61,9 @@ export function assignRoles(world: SystemWorld, plan: Plan): IncidentRoles {
     nodes.set(from, { kind: 'victim', text: sufferings[effect](title) })
   }
   for (const { edge } of steps) if (edge !== undefined) calls.set(edge, { kind: 'victim', text: '' })
-  for (const { edge, kind, node } of causes.length > 0 ? world.diagnosis.loadSources : []) {
-    const role: IncidentRole = { kind: 'cause', text: loadLabels[kind] }
+  for (const source of causes.length > 0 ? world.diagnosis.loadSources : []) {
+    const { edge, kind, node } = source
+    const role: IncidentRole = { kind: 'cause', text: isDrainedBurst(world, source) ? STARTED_HERE : loadLabels[kind] }
     if (edge === undefined) nodes.set(node, role)
     else calls.set(edge, role)
   }
@@ -66,7 +71,7 @@ export function assignRoles(world: SystemWorld, plan: Plan): IncidentRoles {
   for (const cause of trigger ? [trigger, ...causes] : causes) {
     const role: IncidentRole = {
       kind: 'cause',
-      text: cause === trigger ? 'started here' : describeReason(world, plan, cause),
+      text: cause === trigger ? STARTED_HERE : describeReason(world, plan, cause),
     }
     if (cause.edge === undefined) nodes.set(cause.node, role)
     else calls.set(cause.edge, role)

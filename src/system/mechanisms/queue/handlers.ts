@@ -3,6 +3,7 @@ import type { SystemContext } from '../../model/context.ts'
 import type { QueueEvent } from '../../model/events.ts'
 import type { Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
+import { noteBurst } from './burst.ts'
 import { armTimer, expireMessages, poll } from './deliver.ts'
 import { publishExternal, requestPoll, scheduleMessage, startProducers } from './publish.ts'
 
@@ -12,7 +13,10 @@ export const queueHandlers: Handlers<SystemWorld, QueueEvent, SystemContext> = {
     scheduleMessage(world, ctx.plan.queues[queue]!, ctx)
     publishExternal(world, ctx.plan.queues[queue]!, 1, ctx)
   },
-  burst: (world, { messages, queue }, ctx) => publishExternal(world, ctx.plan.queues[queue]!, messages, ctx),
+  burst(world, { messages, queue }, ctx) {
+    noteBurst(world.messaging.queues[queue]!, messages)
+    publishExternal(world, ctx.plan.queues[queue]!, messages, ctx)
+  },
   poll: (world, { service }, ctx) => poll(world, ctx.plan.services[service]!, ctx),
   expire: (world, { queue }, ctx) => expireMessages(world, ctx.plan.queues[queue]!, ctx),
 }

@@ -4,6 +4,7 @@ import { DEGRADED_FROM, type Status } from '../../model/machines/status.ts'
 import type { Plan, QueuePlan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { type Broker, countLongWaits, countStuckDelivered, longestWaitIn } from './broker.ts'
+import { forgetDrainedBurst } from './burst.ts'
 import { measureLoad } from './load.ts'
 import { noActivity, type QueueState, storedIn } from './state.ts'
 
@@ -109,6 +110,7 @@ export function measureQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, n
   state.stranded =
     waiting + countStuckDelivered(broker, now - limit, hopelessAfter, limit - queue.spec.visibilityTimeout)
   state.status = classify(state, plan, queue, now)
+  forgetDrainedBurst(state)
   const kept = 1 - 1 / spanOf(broker, now)
   for (const key of Object.keys(recent) as (keyof typeof recent)[]) recent[key] *= kept
   const inFlight = storedIn(state) - broker.waiting - broker.invisible

@@ -65,6 +65,8 @@ export interface QueueState {
    * The key is the message's row and generation.
    */
   readonly unfinished: Record<string, number>
+  /** The messages of the bursts whose backlog has not drained, and the number that were stored before them. */
+  readonly burst: { messages: number; before: number }
   readonly recent: Outcomes
   /** Counts of ended and failed deliveries. They decay per delivery, so they do not depend on the message rate. */
   readonly latest: { ended: number; failed: number }
@@ -111,6 +113,7 @@ const createQueue = (now: Millis): QueueState => ({
   produced: { count: 0, seconds: 0 },
   overloadedSeconds: 0,
   unfinished: {},
+  burst: { messages: 0, before: 0 },
   recent: { processed: 0, lost: 0, delivered: 0, repeated: 0, failed: 0, expired: 0, killed: 0, duplicates: 0 },
   latest: { ended: 0, failed: 0 },
   thisSecond: noActivity(),
