@@ -22,7 +22,7 @@ export interface Losses {
   readonly repeated: number
 }
 
-/** A cause whose removal in a replay removed most of the harm. */
+/** A cause whose removal in a replay removed most of the harm. Liveness restarts count from a quarter of it. */
 export interface ConfirmedCause {
   /** A fault or change, the retries of some calls, or another limit or mechanism. */
   readonly kind: 'action' | 'retries' | 'setting'

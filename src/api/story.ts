@@ -3,7 +3,7 @@ import type { Millis } from '../base/units.ts'
 import type { Probe } from '../contract/chart.ts'
 import { describeAct } from '../contract/display/text.ts'
 import type { Params } from '../contract/param.ts'
-import { addDiagnosis, type Phase } from '../contract/system/diagnosis.ts'
+import { addDiagnosis, type Phase, type Removal } from '../contract/system/diagnosis.ts'
 import type { WorkSource } from '../contract/system/fault-response.ts'
 import { type Losses, mapLosses, readAccruedHarm, readPendingHarm } from '../contract/system/harm.ts'
 import { requireSystem } from '../contract/system/lab.ts'
@@ -33,6 +33,7 @@ interface Period {
   after: Totals
   /** The harm that was still under way at its end. */
   pending: number
+  restarts: readonly Removal[]
   readonly phases: Phase[]
   /** By the index of the level. */
   readonly peaks: Map<number, Peak>
@@ -90,7 +91,7 @@ export class StoryRecorder {
     } else if (last && last.to === undefined) {
       last.to = second
       last.after = totals
-      last.pending = readPendingHarm(this.#readerOf(run))
+      this.#readEnd(last, run)
     }
     this.#totals = totals
   }
@@ -107,7 +108,7 @@ export class StoryRecorder {
       return { key, name, useful: read(`${key}.usefulWork`), ...losses, waiting: losses.waiting + stuck[i]! }
     })
     const last = this.#periods.at(-1)
-    if (last && last.to === undefined) last.pending = readPendingHarm(read)
+    if (last && last.to === undefined) this.#readEnd(last, run)
     const periods = await this.#tellPeriods(run, sum(stuck), execution)
     return {
       useful: read('usefulWork'),
@@ -125,8 +126,11 @@ export class StoryRecorder {
     const windows = this.#periods.map(({ after, before }) => ({ from: before.at, to: after.at }))
     const replayOf = createReplays(this.#request, execution, windows, run.number)
     const told: UnhealthyPeriod[] = []
-    for (const [index, { after, before, from, peaks, pending, phases, status, to }] of this.#periods.entries()) {
-      const trouble = { lab, scenario, ...windows[index]!, harm: after.harm - before.harm + pending }
+    for (const [
+      index,
+      { after, before, from, peaks, pending, phases, restarts, status, to },
+    ] of this.#periods.entries()) {
+      const trouble = { lab, scenario, ...windows[index]!, harm: after.harm - before.harm + pending, restarts }
       const { confirmed = null, revise } = await testCauses(trouble, listQuoted(phases), replayOf(index))
       const own = to === undefined ? stuck : 0
       const losses = mapLosses((kind) => Math.max(0, after.losses[kind] - before.losses[kind]))
@@ -150,6 +154,13 @@ export class StoryRecorder {
       })
     }
     return told
+  }
+
+  #readEnd(period: Period, run: AnyRun): void {
+    const { lab } = this.#request
+    period.pending = readPendingHarm(this.#readerOf(run))
+    // The restarts that begin a period precede its first unhealthy second.
+    period.restarts = requireSystem(lab).diagnostics.listRestarts(createRunState(lab, run), period.from - MIN_RECOVERY)
   }
 
   #readerOf({ now, params, world }: AnyRun): (probe: string) => number {
@@ -191,7 +202,7 @@ export class StoryRecorder {
 
   #begin(from: Millis): Period {
     this.#diagnosedAt = from
-    const totals = { before: this.#totals, after: this.#totals, pending: 0 }
+    const totals = { before: this.#totals, after: this.#totals, pending: 0, restarts: [] }
     this.#periods.push({ from, to: undefined, status: 'degraded', ...totals, phases: [], peaks: new Map() })
     return this.#periods.at(-1)!
   }

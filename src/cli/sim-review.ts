@@ -2,6 +2,7 @@ import type { Execution } from '../api/execution.ts'
 import type { RunRequest } from '../api/request.ts'
 import { createReview } from '../api/review.ts'
 import { isSystem } from '../contract/system/lab.ts'
+import { entitleRisk } from '../system/analysis/review/cause.ts'
 import type { ProvisionalReview } from '../system/analysis/review/review.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'
 import type { FindingListener } from './sim-progress.ts'
@@ -9,9 +10,9 @@ import type { CliReport } from './sim-report.ts'
 
 function listFindings({ found }: ProvisionalReview): readonly string[] {
   return [
-    ...(found?.risks ?? []).map(({ report, weakness }) => {
-      const [fix] = report.fixes
-      return fix ? `Tested fix for “${weakness.headline}”: ${fix.label}.` : `No fix found for “${weakness.headline}”.`
+    ...(found?.risks ?? []).map((risk) => {
+      const [fix] = risk.report.fixes
+      return fix ? `Tested fix for “${entitleRisk(risk)}”: ${fix.label}.` : `No fix found for “${entitleRisk(risk)}”.`
     }),
     ...(found?.pending ?? []).map(({ headline }) => `Provisional risk: ${headline}.`),
   ]

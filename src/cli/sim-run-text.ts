@@ -11,6 +11,7 @@ import {
   formatQuantity,
   formatRounded,
   formatTimestamp,
+  pluralize,
 } from '../base/units.ts'
 import { formatList } from '../base/word-list.ts'
 import { lostShare, mapLosses } from '../contract/system/harm.ts'
@@ -37,7 +38,9 @@ function explainPeriod({ actions, causes, confirmed }: UnhealthyPeriod): readonl
   return lines.length > 0 ? lines : ['The diagnosis found no cause.']
 }
 
-const countHarmed = ({ destroyed, late, repeated, waiting }: Losses): number => destroyed + late + repeated + waiting
+/** Counts requests and messages. A repeated delivery is wasted work, but no further message. */
+const countHarmed = ({ destroyed, late, waiting }: Losses): number => destroyed + late + waiting
+const countLost = (losses: Losses): number => countHarmed(losses) + losses.repeated
 
 /** Lists what became of the work that was not done in time: "643 dead-lettered and 120 late". */
 function listLosses({ deadLettered, destroyed, late, repeated, waiting }: Losses): string {
@@ -45,8 +48,8 @@ function listLosses({ deadLettered, destroyed, late, repeated, waiting }: Losses
     failed: destroyed - deadLettered,
     'dead-lettered': deadLettered,
     'completed late': late,
-    repeated,
     'still waiting': waiting,
+    [pluralize(repeated, 'delivery repeated or killed', 'deliveries repeated or killed')]: repeated,
   }
   return formatList(
     Object.entries(counts).flatMap(([fate, count]) => (count > 0 ? `${formatRounded(count)} ${fate}` : [])),
@@ -70,21 +73,23 @@ function describePeriod(period: UnhealthyPeriod): readonly string[] {
 }
 
 function describeStory({ lab }: RunRequest, story: Story, limit: number): string {
-  const { destroyed, periods, sources, useful } = story
+  const { destroyed, periods, repeated, sources, useful } = story
   const harmed = countHarmed(story)
   const noun = [...new Set(sources.map(({ key }) => lab.probes[`${key}.lostWork`]!.unit))].join(' and ')
-  const shown = keepWorst(periods, limit, countHarmed)
+  const shown = keepWorst(periods, limit, countLost)
   const hidden = periods.filter((period) => !shown.includes(period))
   const count = periods.length > 0 ? formatCount(periods.length, 'unhealthy periods') : 'no unhealthy period'
   const share = formatPercent(lostShare({ lost: harmed, useful }))
   const outcome =
     harmed > 0
-      ? `Of ${formatRounded(useful + harmed)} ${noun}, ${formatRounded(harmed)} (${share}) were harmed: ${listLosses(story)}.` +
+      ? `Of ${formatRounded(useful + harmed)} ${noun}, ${formatRounded(harmed)} (${share}) were harmed: ` +
+        `${listLosses({ ...story, repeated: 0 })}.` +
         (destroyed > 0 ? '' : ' No work was destroyed.')
       : `None of ${formatRounded(useful)} ${noun} was lost or late.`
+  const wasted = repeated > 0 ? ` It also had ${listLosses({ ...mapLosses(() => 0), repeated })}.` : ''
   const rest = listLosses(mapLosses((kind) => sum(hidden.map((period) => period[kind]))))
   return [
-    `  The run had ${count}. ${outcome}`,
+    `  The run had ${count}. ${outcome}${wasted}`,
     ...shown.flatMap(describePeriod),
     ...(hidden[0] ? [`  ${formatCount(hidden.length, 'other periods')} had ${rest || 'no work lost'}.`] : []),
   ].join('\n')
@@ -94,7 +99,7 @@ function describeStory({ lab }: RunRequest, story: Story, limit: number): string
 function formatParts({ lab }: RunRequest, { probes }: RunResult, { sources: workloads }: Story): readonly string[] {
   const names = Object.entries(lab.probes).flatMap(([key, { scope }]) => (key === `${scope}.ready` ? scope! : []))
   const read = (name: string, probe: string): number => probes[`${name}.${probe}`] ?? 0
-  const sources = keepWorst(workloads, MAX_SHOWN.sources, countHarmed)
+  const sources = keepWorst(workloads, MAX_SHOWN.sources, countLost)
   const byFailures = names.toSorted((a, b) => read(b, 'failed') - read(a, 'failed'))
   const services = keepWorst(byFailures, MAX_SHOWN.services, (name) => read(name, 'causeTime'))
   const heading = (label: string, some: readonly unknown[], all: readonly unknown[]): string =>

@@ -249,7 +249,7 @@ queues: { mail: { consumer: mailer, rate: 0.2, maxDeliveries: 1 } }`
   const { weaknesses } = await findWeakPoints({ system: mail }, { screen: true, seeds: 1, jobs: 1 })
   expect(weaknesses.find(({ kind }) => kind === 'overload')).toMatchObject({
     title,
-    advice: 'Start with provider, which the diagnosis names as the cause.',
+    advice: 'Start with provider, where the failures originate.',
   })
   // The missing timeout gets no fix that sets none.
   const timeout = risks.find(({ kind }) => kind === 'no-timeout')!

@@ -95,6 +95,8 @@ export interface Level<World> {
 export interface Diagnostics<Run, World> {
   /** Undefined while no cause is known. */
   diagnose(run: Run): Diagnosis | undefined
+  /** Lists the restarts that liveness probes have caused since a time. */
+  listRestarts(run: Run, since: Millis): readonly Removal[]
   /** Counts each workload's overdue requests that do not count as lost yet, because their clients still wait. */
   countStuck(run: Run): readonly number[]
   /** Says what each workload's lost work consists of. The values change once per second. */

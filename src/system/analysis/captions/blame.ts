@@ -1,9 +1,11 @@
-import type { Claim } from '../../../contract/system/diagnosis.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { Claim, Removal } from '../../../contract/system/diagnosis.ts'
 import type { NumberField } from '../../format/field.ts'
 import { listSettings } from '../../format/settings.ts'
 import { linkName } from '../../mechanisms/names.ts'
+import type { Observed } from '../../mechanisms/observed.ts'
 import type { Cause, CauseKind } from '../../model/diagnosis-state.ts'
-import type { Plan } from '../../model/plan.ts'
+import type { Plan, ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 
 // What a replay must leave out to test a diagnosed cause.
@@ -46,6 +48,22 @@ export function liftLimits(plan: Plan, part: string, settings: RegExp): Readonly
   return Object.fromEntries(
     maxima.get(plan)!.filter(([key]) => key.startsWith(`${part}.`) && settings.test(key.slice(part.length + 1))),
   )
+}
+
+/** The restarts of more services are tested together, to limit the replays. */
+const MAX_RESTARTED = 3
+
+/** Lists the services that a liveness probe has restarted since a time, with the settings that prevent that. */
+export function listRestarts({ last, plan }: Observed, since: Millis): readonly Removal[] {
+  const restarted = plan.services.filter(
+    ({ parts, spec }) => spec.livenessProbe && last(parts.pods.livenessKills) >= since,
+  )
+  const lift = ({ name }: ServicePlan) => liftLimits(plan, name, /^livenessProbe\.failureThreshold$/)
+  const groups = restarted.length > MAX_RESTARTED ? [restarted] : restarted.map((service) => [service])
+  return groups.map((group) => ({
+    label: `the liveness restarts of ${group.length > 1 ? `${group.length} services` : plainTitle(group[0]!)}`,
+    set: Object.assign({}, ...group.map(lift)),
+  }))
 }
 
 export function blameCause(plan: Plan, { edge, kind, node }: Cause): Omit<Claim, 'text'> {

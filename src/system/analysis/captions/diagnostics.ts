@@ -12,7 +12,7 @@ import type { System } from '../../model/system.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { causeWordings } from '../diagnosis/kinds.ts'
-import { blameCause } from './blame.ts'
+import { blameCause, listRestarts } from './blame.ts'
 import { describeDiagnosis, findBlockedStep, findLoaded, listShownCauses } from './diagnosis.ts'
 import { OVER_LIMIT } from './failures.ts'
 
@@ -87,6 +87,8 @@ export function createDiagnostics({
   ]
   return {
     diagnose: ({ last, now, params, world }) => diagnose({ last, now, plan: planOf(params), world }),
+    listRestarts: ({ last, now, params, world }, since) =>
+      listRestarts({ last, now, plan: planOf(params), world }, since),
     countStuck: ({ now, params, world }) => countStuck(world, planOf(params), now),
     listLosses: ({ ledgers }) => ledgers.map(({ losses }) => losses),
     levels,

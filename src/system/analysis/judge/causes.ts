@@ -13,7 +13,7 @@ import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 const MIN_REMOVED = 0.5
 /** If no suspect removes this share on its own, several are removed together. */
 const NEARLY_ALL = 0.75
-/** A suspect is one of several causes if it does this share of the harm without the others. */
+/** A suspect is one of several causes, or restarts amplify one, from this share of the harm. */
 const MIN_PART = 0.25
 /** Less harm than one lost request cannot be compared. */
 const MIN_HARM = 1
@@ -37,6 +37,8 @@ interface Trouble {
   readonly from: Millis
   readonly to: Millis
   readonly harm: number
+  /** The liveness restarts in it, which can add to the harm of any cause. */
+  readonly restarts?: readonly Removal[]
 }
 
 /** A cause that a replay has confirmed. The field names appear in the CLI's JSON and in the API. */
@@ -141,9 +143,23 @@ function reviseClaim(claim: Claim, results: readonly Result[]): string | undefin
   return limit && `${text} Most of the harm remains without ${limit.label}.`
 }
 
-const listConfirmed = (kind: ConfirmedCause['kind'], results: readonly Result[]): readonly ConfirmedCause[] =>
+function revise<Found extends Diagnosis>(diagnosis: Found, results: readonly Result[]): Found | undefined {
+  const [statement, ...rest] = diagnosis.claims.map((claim) => reviseClaim(claim, results))
+  if (statement === undefined) return undefined
+  return { ...diagnosis, statement, text: [statement, ...rest].filter(Boolean).join(' ') }
+}
+
+/** Leaves out the sentences that only a replay can support. The claims stay, so that one can still test them. */
+export const keepRecorded = (diagnosis: Diagnosis | undefined): Diagnosis | undefined =>
+  diagnosis && revise(diagnosis, [])
+
+const listConfirmed = (
+  kind: ConfirmedCause['kind'],
+  results: readonly Result[],
+  minRemoved = MIN_REMOVED,
+): readonly ConfirmedCause[] =>
   results
-    .filter(({ removed }) => removed >= MIN_REMOVED)
+    .filter(({ removed }) => removed >= minRemoved)
     .map(({ removed, suspects }) => ({ kind, label: formatList(suspects.map(({ label }) => label)), removed }))
     .sort((a, b) => b.removed - a.removed)
 
@@ -159,20 +175,19 @@ export async function testCauses(trouble: Trouble, diagnoses: readonly Diagnosis
   const actions = await testTogether(listTriggers(trouble, claims), remove)
   const retried = await testTogether(retries, remove)
   const settings = await remove(others.map((suspect) => [suspect]))
+  const isLifted = ({ set }: Removal): boolean => Object.keys(set).some((key) => others.some((it) => key in it.set))
+  const restarts = await testTogether((trouble.restarts ?? []).filter((it) => !isLifted(it)).map(toSuspect), remove)
   const results = [...actions, ...retried, ...settings]
   return {
-    confirmed: results.some(({ removed }) => !Number.isNaN(removed))
+    confirmed: [...results, ...restarts].some(({ removed }) => !Number.isNaN(removed))
       ? [
           ...listConfirmed('action', actions),
           ...listConfirmed('retries', retried),
           ...listConfirmed('setting', settings),
+          ...listConfirmed('setting', restarts, MIN_PART),
         ]
       : undefined,
-    revise(diagnosis) {
-      const [statement, ...rest] = diagnosis.claims.map((claim) => reviseClaim(claim, results))
-      if (statement === undefined) return undefined
-      return { ...diagnosis, statement, text: [statement, ...rest].filter(Boolean).join(' ') }
-    },
+    revise: (diagnosis) => revise(diagnosis, results),
   }
 }
 

@@ -10,7 +10,8 @@ export function explainRisk({ report: { causes, diagnosis }, weakness }: Risk): 
 }
 
 /** Returns a risk's title. It blames retries only if a replay without them removed most of the harm. */
-export const entitleRisk = ({ point, report, weakness }: Risk): string =>
-  weakness.kind === 'retry-storm' && report.causes.every(({ kind }) => kind !== 'retries')
-    ? `The system does not recover after “${point!.label}”`
-    : weakness.headline
+export function entitleRisk({ point, report, weakness }: Risk): string {
+  if (weakness.kind !== 'retry-storm') return weakness.headline
+  const areRetriesConfirmed = report.causes.some(({ kind }) => kind === 'retries')
+  return `${areRetriesConfirmed ? 'Retries keep the system overloaded' : 'The system does not recover'} after “${point!.label}”`
+}

@@ -5,6 +5,7 @@ import { type Harm, readHarm } from '../../../contract/system/harm.ts'
 import type { Scenario, SharedScenario } from '../../../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { keepRecorded } from '../judge/causes.ts'
 import { continueCurves, measureRecovery, readCurves, withAddends } from './recovery.ts'
 import type { Fault, WeakPointSearch } from './search.ts'
 
@@ -34,7 +35,7 @@ export interface WeakPoint extends Fault {
   readonly effects: readonly string[]
   /** The mechanisms behind those effects that made the fault worse: `api.livenessProbe` or `retry`. */
   readonly amplifiers: readonly string[]
-  /** The first cause that lasted in the worst run. */
+  /** The first cause that lasted in the worst run. Its text blames no mechanism, because no replay has tested one. */
   readonly diagnosis: Diagnosis | undefined
   /** When the worst run had lost half of its work, or the middle of the fault if it lost none. */
   readonly worstTime: Millis
@@ -137,7 +138,7 @@ function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRu
     run,
     stopped,
     recovery,
-    diagnosis: findMainCause(result.phases, baseline.phases),
+    diagnosis: keepRecorded(findMainCause(result.phases, baseline.phases)),
     harm: addedHarm(search, run, baseline),
     failed: run.failed - baseline.failed,
     hung: run.hung - baseline.hung,
@@ -231,7 +232,7 @@ export function rankWeakPoints(
       mostHarmed: worst ? mostHarmed(worst) : '',
       unobserved: [...new Set(usual.flatMap(({ harm }) => harm.unobserved))],
     },
-    usualCause: findMainCause(usual[0]?.phases),
+    usualCause: keepRecorded(findMainCause(usual[0]?.phases)),
     points: points.toSorted(
       descending(
         (point) => Number(point.stopped !== undefined),

@@ -92,8 +92,7 @@ function toWeakness<Found extends Finding>(plan: Plan, members: readonly Member<
   }
   const requirement = describeRequirement(plan, kind, distinct(members.flatMap(({ service }) => service ?? [])))
   const caveat = shownBy === 'hang' ? describeUnusedLimits(plan, members) : undefined
-  const start =
-    finding.diagnosis && `Start with ${finding.diagnosis.partTitle}, which the diagnosis names as the cause.`
+  const start = finding.diagnosis && `Start with ${finding.diagnosis.partTitle}, where the failures originate.`
   return {
     kind,
     title: entitle(template, counted),

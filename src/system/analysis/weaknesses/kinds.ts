@@ -79,8 +79,8 @@ const declared = {
   },
   'retry-storm': {
     shownBy: 'amplifier',
-    title: 'Retries keep the system overloaded after a fault of {parts}',
-    assumedTitle: 'Retries may keep the system overloaded after a fault of {parts}',
+    title: 'Retries multiply the calls after a fault of {parts}, and the system does not recover',
+    assumedTitle: 'Retries may multiply the calls after a fault of {parts}, and the system may not recover',
     settings: ['budget', 'loadShedding', 'retry'],
   },
   release: { shownBy: 'diagnosis', settings: ['terminationGracePeriod', 'startupProbe', 'rollingUpdate'] },
