@@ -47,7 +47,9 @@ function MeasuredTradeOff({ lab, request }: { readonly lab: AnyLab; readonly req
       ) : (
         <TradeOffBars param={param} state={state} {...marks} />
       )}
-      <figcaption role="status">{describeTradeOff(state)}</figcaption>
+      <figcaption>
+        <span role="status">{describeTradeOff(state)}</span>
+      </figcaption>
     </figure>
   )
 }
