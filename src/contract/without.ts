@@ -35,6 +35,11 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly name: (params: Values<P>) => string
   /** Returns the settings that turn the mechanism off, or select its simplest alternative, for a run's initial settings. */
   readonly set: (initial: Values<P>) => Partial<Values<P>>
+  /**
+   * While the current settings add a safeguard to the mechanism, returns the settings that remove only that safeguard.
+   * They replace `set`, and `name` must then name the safeguard.
+   */
+  readonly removeSafeguard?: (params: Values<P>) => Partial<Values<P>> | undefined
   /** The act that turns the mechanism off at time 0, if no setting does. */
   readonly act?: string
   /** Acts that operate the mechanism, which the run without it leaves out. */
@@ -58,7 +63,10 @@ export interface Without<P extends Params = Params, World = unknown> {
 }
 
 /** The declaration of any lab, with its type parameters erased. */
-export type AnyWithout = Omit<Without, 'set'> & { readonly set: (initial: ParamValues) => ParamValues }
+export type AnyWithout = Omit<Without, 'set' | 'removeSafeguard'> & {
+  readonly set: (initial: ParamValues) => ParamValues
+  readonly removeSafeguard?: (params: ParamValues) => ParamValues | undefined
+}
 
 /** What a run has come to at one instant. */
 export interface RunOutcome {

@@ -1,8 +1,10 @@
+import type { Millis } from '../base/units.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import type { AnyWithout } from '../contract/without.ts'
+import { paramsAt } from './run.ts'
 import { type Scenario, withDesign, withSettings } from './scenario.ts'
 
 /** Returns what remains of an act once it can neither operate the mechanism nor change the settings that turn it off. */
@@ -26,12 +28,13 @@ function keepOff(
 /**
  * Returns the same scenario with the lab's mechanism off from time 0, and with the user's load, faults and other
  * settings. Each act gives at most one act, whatever follows it, so a second run can replay them as they come.
+ * The exception is a safeguard that is selected at `time`: the run then keeps the mechanism and lacks only that.
  */
-export function withoutMechanism(scenario: Scenario, lab: AnyLab): Scenario {
+export function withoutMechanism(scenario: Scenario, lab: AnyLab, time: Millis = Infinity): Scenario {
   const without = lab.play?.without as AnyWithout | undefined
   if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
   const builtIn = without.keepsDesign || !scenario.params[DESIGN] ? scenario : withDesign(lab, scenario, '')
-  const set = without.set(scenario.params)
+  const set = without.removeSafeguard?.(paramsAt(lab, scenario, time)) ?? without.set(scenario.params)
   const off = withSettings(builtIn, set)
   const acts = off.acts.flatMap((act) => keepOff(lab, without, set, act))
   return { ...off, acts: without.act ? [{ at: 0, do: without.act }, ...acts] : acts }

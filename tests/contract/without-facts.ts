@@ -43,8 +43,7 @@ export const withoutFacts: Readonly<Record<string, WithoutFacts>> = {
   // Uploads are a closed loop under TCP. Mislabelled ones defeat priorities, which is what the fault button shows.
   'traffic-shaper': { ownStreams: ['loss'], trouble: [{ set: { uploads: 4 } }] },
   oscillation: { arrivals: 'needed' },
-  // While the state changes often, each push repairs the one before, and watches are slow to reconnect after a crash.
-  'push-or-pull': { arrivals: 'sinceChange', trouble: [{ set: { loss: 0.3, changes: 0 } }, { do: 'more' }] },
+  'push-or-pull': { arrivals: 'sinceChange' },
   'without-consensus': { arrivals: 'merge' },
   'feedback-loops': { arrivals: 'users', ownStreams: ['callers'] },
   // One outlier crosses both thresholds.

@@ -3,6 +3,7 @@ import { describeWithout, type WithoutAccount } from '../../src/contract/display
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { validValue } from '../../src/contract/param.ts'
 import { type RunOutcome, readOutcome } from '../../src/contract/without.ts'
+import { paramsAt } from '../../src/scenario/run.ts'
 import { isSameAct, type Scenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
 import { findFalseCaption } from './explaining/captions.ts'
@@ -78,12 +79,17 @@ function listExpectedNumbers(lab: AnyLab, key: string, withIt: RunOutcome, witho
 }
 
 function* findScenarioFaults(lab: AnyLab, scenario: Scenario): Iterable<string> {
-  const { omittedActs = [], set } = lab.play!.without
+  const { omittedActs = [], removeSafeguard, set } = lab.play!.without
+  const safeguardAt = (time: number) => removeSafeguard?.(paramsAt(lab, scenario, time) as never)
   const off = withoutMechanism(scenario, lab)
-  const fixed = set(scenario.params as never)
+  const fixed = safeguardAt(Infinity) ?? set(scenario.params as never)
   for (const [name, value] of Object.entries(fixed))
     if (validValue(lab.params[name], value) !== value) yield `${name} cannot be ${value}`
   for (const [index, act] of scenario.acts.entries()) {
+    // Selecting or deselecting a safeguard starts another comparison.
+    const isGuarded = (count: number) =>
+      !!removeSafeguard?.(paramsAt(lab, { ...scenario, acts: scenario.acts.slice(0, count) }, Infinity) as never)
+    if ([index, index + 1].some((count) => isGuarded(count) !== !!safeguardAt(Infinity))) continue
     const before = withoutMechanism({ ...scenario, acts: scenario.acts.slice(0, index) }, lab).acts
     const after = withoutMechanism({ ...scenario, acts: scenario.acts.slice(0, index + 1) }, lab).acts
     const added = after.length - before.length
@@ -97,7 +103,8 @@ function* findScenarioFaults(lab: AnyLab, scenario: Scenario): Iterable<string> 
   const run = startRun(lab, off)
   for (const time of [0, ...off.acts.map(({ at }) => at)]) {
     run.advance({ time, event: MAX_EVENTS / 20 })
-    if (!outcomeOf(lab, run).isOff) yield `the mechanism is on at ${run.now} ms`
+    const isOff = safeguardAt(Infinity) ? !removeSafeguard?.(run.params as never) : outcomeOf(lab, run).isOff
+    if (!isOff) yield `the mechanism is on at ${run.now} ms`
   }
 }
 

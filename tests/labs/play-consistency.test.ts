@@ -52,7 +52,7 @@ const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp
     /rejected the requests above its quota.*its quota now covers its average load/s,
     /quota of 2\d\d\. Cell \d rejected the requests above/,
   ],
-  ['push-or-pull', { loss: 0.5 }, /Lost messages break the streams/],
+  ['push-or-pull', { loss: 0.5 }, /TCP retransmits each event/],
   ['traffic-shaper', { scheduler: 'drr', uploads: 4 }, /video is delayed/],
   ['without-consensus', { way: 'majority', loss: 0.5 }, /loss is not modelled for quorums/],
 ]

@@ -107,9 +107,11 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
     const setting = lab.play!.firstToTune!
     expect(listMainSettings(lab, params)).toContain(setting)
     expect(isTunable(lab, setting) && lab.params[setting].shownWhen?.(params) !== false).toBe(true)
-    const [change, other] = [0.3, 0.7, 0.5, 0.1]
-      .map((at) => drag(lab, setting, at))
-      .filter(({ set }) => set![setting] !== params[setting])
+    const { kind, options = {} } = lab.params[setting]
+    const choices = Object.keys(options).map((option) => ({ name: option, set: { [setting]: option } }))
+    const [change, other] = (
+      kind === 'choice' ? choices : [0.3, 0.7, 0.5, 0.1].map((at) => drag(lab, setting, at))
+    ).filter(({ set }) => set![setting] !== params[setting])
     const fault = { name: 'fault', do: playPreset(lab).fault![0] }
     const until = virtualTime(lab, 4)
     const figuresOf = (scenario) => {

@@ -148,6 +148,9 @@ export function markerLabel(lab: AnyLab, act: PlannedAct, values: ParamValues): 
   const parts = Object.entries(act.set ?? {}).flatMap(([name, value]) => {
     const param = (lab.params as Params)[name]
     if (!param) return []
+    // Strategies that run side by side have all run from the start, so choosing one changes only what is shown.
+    if (Object.values(lab.probes).some(({ selectedBy }) => selectedBy === name))
+      return `showing ${formatParamValue(param, value).toLowerCase()}`
     if (param.kind === 'switch' && param.markers) return param.markers[value ? 'on' : 'off']
     return qualifiedLabel({ ...param, label: `${param.label} = ${formatParamValue(param, value)}`.toLowerCase() })
   })

@@ -1,6 +1,6 @@
 import { defineMachine } from '../../machine/machine.ts'
 
-/** Numeric watcher states, in the order of `watchMachine.states`. */
+/** Numeric watcher states, in the order of `watchMachine.states`. A stalled or drifted agent is still `WATCHING`. */
 export const LISTING = 0
 export const WATCHING = 1
 export const DISCONNECTED = 2
@@ -28,6 +28,16 @@ export const watchMachine = defineMachine({
       description: 'The agent has detected a broken watch stream and will reconnect.',
       tone: 'failed',
     },
+    stalled: {
+      label: 'Stalled',
+      description: 'An event was lost. The connection stays open, but later events wait behind that one.',
+      tone: 'caution',
+    },
+    drifted: {
+      label: 'Worker missing',
+      description: 'A worker has died, and the agent has not reconciled since.',
+      tone: 'caution',
+    },
   },
   each: { quiet: true, numbers: ['agent'] },
   edges: {
@@ -47,7 +57,7 @@ export const watchMachine = defineMachine({
       from: ['watching', 'listing'],
       to: 'disconnected',
       label: 'disconnect',
-      description: 'A lost event or a server failure breaks the stream, which the agent detects.',
+      description: 'A partition or a server failure breaks the stream, which the agent detects.',
     },
     resumes: {
       from: 'disconnected',
@@ -66,6 +76,26 @@ export const watchMachine = defineMachine({
       to: 'listing',
       label: '410 Gone',
       description: 'The server has compacted the requested revision, so the agent must list again.',
+    },
+    lost: { from: 'watching', to: 'stalled', label: 'event lost', description: 'The network drops a change event.' },
+    retransmitted: {
+      from: 'stalled',
+      to: 'watching',
+      label: 'TCP resends',
+      description: 'TCP retransmits the event, with exponential backoff, until it gets through.',
+    },
+    workerDies: {
+      from: 'watching',
+      to: 'drifted',
+      label: 'worker dies',
+      description: 'The desired state has not changed, so no event follows.',
+    },
+    repairs: {
+      from: 'drifted',
+      to: 'watching',
+      label: 'reconcile',
+      description:
+        'At its next resync or event, the agent compares its workers with its cache and replaces the missing ones.',
     },
   },
 })

@@ -178,7 +178,7 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise Connection errors until retries and breakers can no longer hide them.',
+    watch: 'Break a backend, add a noisy user, and check whether legitimate requests still succeed.',
     description:
       'Four healthy backends that can serve 40 requests per second, with breakers, one retry and a per-user limit.',
     params: {

@@ -41,7 +41,11 @@ const lab = defineLab({
   metrics,
   firstSweep: { param: 'retryAttempts' },
   layout: {
-    mainSettings: ['callTimeout', 'retryAttempts', 'begins', 'cancels'],
+    // Retries that multiply along the chain matter more than the order of its timeouts.
+    mainSettings: ({ retriesAt, retryAttempts }) =>
+      retryAttempts > 0 && retriesAt === 'every'
+        ? ['callTimeout', 'retryAttempts', 'begins', 'cancels']
+        : ['callTimeout', 'timeouts', 'passesDeadline', 'begins', 'cancels'],
     overviewDiagram: () => 'call',
     isScene: true,
     systemHeight: 200,

@@ -18,5 +18,5 @@ export const play: Playground<typeof params, ChainWorld> = {
     }
   },
   without,
-  firstToTune: 'callTimeout',
+  firstToTune: 'timeouts',
 }

@@ -171,7 +171,7 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise Slow calls until callers time out, then switch Cancellation off.',
+    watch: 'Switch Deadline propagation off, then raise the arrival rate to 15.',
     description:
       'C can serve six calls per second and receives two. Deadlines are checked, and abandoned calls are cancelled.',
     params: {

@@ -1,7 +1,8 @@
 import { formatDuration, formatNumber, pluralize } from '../../base/units.ts'
 import { type Account, type Cause, createExplainers } from '../../contract/account.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
+import type { LeaseFallback } from '../../engines/leasing-budget.ts'
 import { isRecentFailure, withFailureNotice } from '../../kits/failure-notice.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate, type LossReason } from './model/index.ts'
@@ -47,20 +48,35 @@ const leased = defineCaption(
       : `${describeLoad(load)} The parent has leased it a quota of ${perSecond(load.quota)}.`,
 )
 
+type Expiry = Numbers<'expired'> & { readonly fallback: LeaseFallback }
+
+const FALLBACK_EFFECTS: Readonly<Record<LeaseFallback, string>> = {
+  stop: 'fails closed, and rejects every request',
+  safe: 'keeps serving, up to its safe capacity',
+  goOn: 'keeps serving with its last quota',
+}
+
+const describeFallback = ({ expired, fallback }: Expiry): string =>
+  expired > 0 ? ` A cell without one ${FALLBACK_EFFECTS[fallback]}.` : ''
+
+const expiryTone = ({ expired, fallback }: Expiry): CaptionTone =>
+  expired > 0 && fallback === 'stop' ? 'failed' : 'caution'
+
 const losingReports = defineCaption(
   'losingReports',
-  ({ expired }) => (expired > 0 ? 'failed' : 'caution'),
-  ({ expired }: Numbers<'expired'>) =>
-    'Reports to the parent are being lost, ' +
-    `and **${expired} of ${CELL_COUNT} leases** ${pluralize(expired, 'has', 'have')} expired.`,
+  expiryTone,
+  (expiry: Expiry) =>
+    'Reports are not reaching the parent, ' +
+    `and **${expiry.expired} of ${CELL_COUNT} leases** ${pluralize(expiry.expired, 'has', 'have')} expired.` +
+    describeFallback(expiry),
 )
 
 const expiredLeases = defineCaption(
   'expired',
-  'failed',
-  ({ expired }: Numbers<'expired'>) =>
-    `**${expired} ${pluralize(expired, 'cell has', 'cells have')} no lease**, ` +
-    'because no renewal from the parent arrived in time.',
+  expiryTone,
+  (expiry: Expiry) =>
+    `**${expiry.expired} ${pluralize(expiry.expired, 'cell has', 'cells have')} no lease**, ` +
+    `because no renewal arrived in time.${describeFallback(expiry)}`,
 )
 
 const overBudget = defineCaption('overBudget', 'failed', () => 'Together, the cells overload the database.')
@@ -101,11 +117,12 @@ export function caption(run: BudgetRunState): Caption {
   }
   const overload = isRecentFailure(now - last(call.exceeds)) ? overBudget({}, latest(call.exceeds)) : undefined
   const expired = world.states.filter((state) => state === 'alone').length
+  const expiry = { expired, fallback: values.alone }
   const hasLostReport =
     now - last(report.unheard) < values.lease * values.reportEvery || isRecentFailure(now - last(report.unheard))
   if (world.cut > 0 || (values.loss > 0 && hasLostReport))
-    return joinCaptions(losingReports({ expired }, latest(expired > 0 ? lease.expires : report.unheard)), overload)
-  if (expired > 0) return joinCaptions(expiredLeases({ expired }, latest(lease.expires)), overload)
+    return joinCaptions(losingReports(expiry, latest(expired > 0 ? lease.expires : report.unheard)), overload)
+  if (expired > 0) return joinCaptions(expiredLeases(expiry, latest(lease.expires)), overload)
   const quota = world.leases[hotspotCell]!.limit
   const isShort = world.behind && quota < load.demand
   const summary = leased(
@@ -127,7 +144,7 @@ function describeRejection(
   return rejecting({ cell, isSpike: cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit }, rejection)
 }
 
-const FALLBACKS: Readonly<Record<BudgetRunState['params']['alone'], string>> = {
+const FALLBACKS: Readonly<Record<LeaseFallback, string>> = {
   stop: 'began to reject all of its requests',
   goOn: 'kept its old limit, which the parent may give to others',
   safe: 'fell back to at most a quarter of the budget',

@@ -4,6 +4,7 @@ import { caption, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import { corrections } from './model/corrections.ts'
 import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -22,7 +23,8 @@ export const hierarchicalControl = defineLab({
   number: 19,
   title: 'Hierarchical control',
   question: 'Which decisions should be global, and which local?',
-  semantics: 1,
+  semantics: 2,
+  corrections,
   digestKeys,
   params,
   acts,
@@ -35,7 +37,11 @@ export const hierarchicalControl = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ({ way }) => (way === 'handed' ? ['way', 'reportEvery', 'lease'] : ['way']),
+    mainSettings({ alone, way }) {
+      if (way !== 'handed') return ['way']
+      // A cell that keeps serving hardly notices when its lease expires.
+      return alone === 'stop' ? ['way', 'alone', 'reportEvery', 'lease'] : ['way', 'alone', 'reportEvery']
+    },
     overviewDiagram: ({ way }) => (way === 'handed' ? 'report' : 'call'),
     systemHeight: 240,
     isScene: true,

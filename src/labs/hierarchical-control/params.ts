@@ -87,6 +87,7 @@ export const params = defineParams({
         safe: ['Safe capacity', 'Caps the last quota at a quarter of the budget (Doorman: safe_capacity).'],
         goOn: ['Keep last quota', 'Continues to use the expired quota.'],
       },
+      { as: 'menu' },
     ),
   }),
 })

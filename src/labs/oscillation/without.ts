@@ -1,12 +1,18 @@
 import { defineWithout } from '../../contract/without.ts'
 import type { LoopWorld } from './model/index.ts'
-import type { params } from './params.ts'
+import type { LoopParams, params } from './params.ts'
 
-/** The same load on an instance count that only the user changes. */
+const MITIGATIONS = { waits: 'the cooldown', remembers: 'delay compensation', averages: 'the moving average' } as const
+
+const nameMitigation = ({ cure, rule }: LoopParams): string | undefined =>
+  rule === 'hand' || cure === 'none' ? undefined : MITIGATIONS[cure]
+
+/** The same load without the selected mitigation or, if there is none, on a count that only the user changes. */
 export const without = defineWithout<typeof params, LoopWorld>({
-  name: 'the controller',
+  name: (values) => nameMitigation(values) ?? 'the controller',
   set: { rule: 'hand' },
-  hint: 'Raise the load.',
+  removeSafeguard: (values) => (nameMitigation(values) ? { cure: 'none' } : undefined),
+  hint: (values) => (nameMitigation(values) ? (values.delay > 0 ? '' : 'Raise the metric delay.') : 'Raise the load.'),
   gains: {
     rejected: {
       label: 'Rejected requests',

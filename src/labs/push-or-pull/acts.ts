@@ -21,6 +21,18 @@ export const acts: Readonly<Record<string, Act<typeof params, FleetEvent>>> = {
     flag: 'worker removed',
     event: () => ({ type: 'change', delta: -1 }),
   }),
+  kill: act(
+    'faults',
+    'Kill workers',
+    'Each agent loses a worker about every 20 s. The random changes stop, because a new command would hide the drift.',
+    { icon: 'zap', key: 'k', flag: 'workers die, changes stop', sets: { lifetime: 20_000, changes: 0 } },
+  ),
+  spare: act('faults', 'Stop killing', 'Ends the worker failures, but replaces no dead worker.', {
+    icon: 'rotate-ccw',
+    key: 'h',
+    flag: 'workers stop dying',
+    sets: { lifetime: 0 },
+  }),
   away: act(
     'faults',
     'Stop the controller',

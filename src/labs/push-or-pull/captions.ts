@@ -21,7 +21,12 @@ const captionPrefixes = {
 } as const
 
 /** The parts that show a lost message, by strategy. */
-const losses = [[push.lost], [ack.lost, ack.ackLost], [reconcile.pollLost], [watch.breaks, watch.refused]] as const
+const losses = [
+  [push.lost],
+  [ack.lost, ack.ackLost],
+  [reconcile.pollLost],
+  [watch.lost, watch.breaks, watch.refused],
+] as const
 
 type Fleet = Numbers<'right' | 'agents' | 'desired'> & { readonly way: keyof typeof captionPrefixes }
 
@@ -69,7 +74,7 @@ const LOSS_EFFECTS: Readonly<Record<Fleet['way'], string>> = {
   push: 'Commands are being lost, and nothing sends them again.',
   ack: 'Messages are being lost, so the controller retries each command until it is acknowledged.',
   pull: 'Messages are being lost, so an agent catches up only when a poll and its response both arrive.',
-  watch: 'Lost messages break the streams, so agents must reconnect to catch up.',
+  watch: 'Messages are being lost, so TCP retransmits each event until it arrives.',
 }
 
 const losing = defineCaption(
@@ -83,6 +88,19 @@ const reconnecting = defineCondition(
   'caution',
   'caution',
   () => 'Some streams are broken, so those agents must reconnect.',
+)
+
+const REPAIRS: Readonly<Record<Fleet['way'], string>> = {
+  push: 'and push never notices',
+  ack: 'and acknowledged push never notices',
+  pull: 'and each agent replaces its own at its next poll',
+  watch: 'and each agent replaces its own at its next resync',
+}
+
+const dying = defineCaption(
+  'dying',
+  ({ right, agents, way }) => (right < agents && (way === 'push' || way === 'ack') ? 'failed' : 'caution'),
+  (fleet: Fleet) => `${describeFleet(fleet)} Workers keep dying, ${REPAIRS[fleet.way]}.`,
 )
 
 const drifting = defineCondition('drifting', 'caution', 'failed', (way) =>
@@ -108,14 +126,17 @@ export function caption(run: FleetRunState): Caption {
   const loss = latest(...losses[strategy]!)
   const change = latest(controller.changes, controller.unheard)
   if (world.controllerDown) return controllerDown(fleet, latest(controller.crashes))
-  if (loss && (values.loss > 0 || world.partitioned)) return losing(fleet, loss)
   if (way === 'watch' && world.stream.some((state) => state !== WATCHING))
     return reconnecting(fleet, latest(watch.breaks, watch.refused, watch.expired))
+  const death = latest(push.workerDies)
+  const isLosing = values.loss > 0 || (world.partitioned && way !== 'watch')
+  if (loss && isLosing) return losing(fleet, loss)
+  if (death && values.lifetime > 0 && (way !== 'watch' || values.resyncEvery > 0)) return dying(fleet, death)
   const hasDrift = drifted.includes(1)
   const delay = way === 'pull' ? values.pullEvery + 2 * values.latency : 0
   const isUnderway = now <= world.changeArrivesAt + delay && !hasDrift
   if (outOfSync === 0 || isUnderway) return delivering({ ...fleet, changeRate: values.changes }, change)
-  const missed = hasDrift ? latest(push.workerDies) : latest(...losses[strategy]!, controller.unheard)
+  const missed = hasDrift ? death : latest(...losses[strategy]!, controller.unheard)
   // A restart records no part of its own, but makes the agent poll.
   const cause = listSetbacks(run).every((each) => each === 'restart') ? asStandIn(latest(messages.asks)) : missed
   const reconciles = way === 'pull' || (way === 'watch' && values.resyncEvery > 0)
@@ -178,7 +199,9 @@ function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, 
 
 export const explanations = [
   explainCaption(delivering, (_, { present }) => ({ rule: describeStrategy(present) })),
-  ...[controllerDown, losing, reconnecting, drifting, repairing].map((kind) => explainCaption(kind, explainFleet)),
+  ...[controllerDown, losing, reconnecting, dying, drifting, repairing].map((kind) =>
+    explainCaption(kind, explainFleet),
+  ),
   ...losses.map((parts, strategy) =>
     defineEvent(parts, {
       account({ values: { agent } }, { present, world }) {
@@ -203,6 +226,7 @@ const eventTexts: Readonly<Record<FleetEvent['type'], string>> = {
   reconnect: 'An agent tried to open a watch stream',
   watchRequest: 'A watch request reached the controller',
   watchEvent: 'An agent received a watch event',
+  retransmit: 'A watch stream’s retransmission timer fired',
   resync: 'An agent reconciled against its cached state',
   workerFailure: 'A worker died',
   agentRestart: 'An agent restarted',

@@ -4,6 +4,7 @@ import { caption, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
+import { corrections } from './model/corrections.ts'
 import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
@@ -20,7 +21,8 @@ export const pushOrPull = defineLab({
   number: 15,
   title: 'Push or pull',
   question: 'How do you keep every agent in sync with the desired state?',
-  semantics: 1,
+  semantics: 2,
+  corrections,
   digestKeys,
   params,
   acts,
@@ -34,12 +36,11 @@ export const pushOrPull = defineLab({
   metrics,
   firstSweep: { param: 'loss', probe: 'wrongShare' },
   layout: {
-    mainSettings({ lifetime, way }) {
+    mainSettings({ way }) {
       if (way === 'push') return ['way', 'commands']
       if (way === 'ack') return ['way', 'commands', 'retryEvery']
       if (way === 'pull') return ['way', 'pullEvery']
-      // A resync repairs only dead workers.
-      return lifetime > 0 ? ['way', 'spread', 'resyncEvery'] : ['way', 'spread']
+      return ['way', 'resyncEvery', 'spread']
     },
     overviewDiagram: ({ way }) => (way === 'pull' ? 'reconcile' : way),
     systemHeight: 250,
@@ -58,6 +59,8 @@ export const pushOrPull = defineLab({
   invariants,
   omissions: [
     'The only state that an agent manages is its worker count.',
+    'Only a watch keeps a TCP connection, which retransmits. A lost command or poll stands for a failed request.',
+    'A partition breaks a watch stream at its next event. A real connection first has to time out.',
     'Repairs are instant and always succeed.',
     'The controller has unlimited capacity. Request peaks are measured but do not overload it.',
     'Changes go to all agents at once. The deployment controller lab covers gradual rollouts.',

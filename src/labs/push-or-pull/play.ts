@@ -4,6 +4,7 @@ import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, FleetWorld> = {
+  buttons: [['away']],
   charts: ['wrong', 'messages'],
   metrics: ['wrong', 'messageRate'],
   off: ({ resyncEvery, way }) =>
@@ -16,5 +17,5 @@ export const play: Playground<typeof params, FleetWorld> = {
       : undefined,
   sendOne: { act: 'sendOne', noun: 'change', stops: ({ tracked }) => tracked.stops },
   without,
-  firstToTune: 'spread',
+  firstToTune: 'resyncEvery',
 }

@@ -32,7 +32,7 @@ export const presets: readonly Preset<typeof params>[] = [
     baseline: { title: 'with watch', set: { way: 'watch' } },
     shows: {
       by: 60_000,
-      parts: { 'controller.changes': 1, 'messages.asks': 1000, 'watch.resumes': 2, 'reconcile.differs': 120 },
+      parts: { 'controller.changes': 1, 'messages.asks': 1000, 'watch.retransmitted': 2, 'reconcile.differs': 120 },
     },
   },
   {
@@ -99,12 +99,12 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Raise the message loss and compare which strategies catch up.',
+    watch: 'Press Kill workers and compare which strategies replace them.',
     description: 'The desired state of twenty agents changes every few seconds. No message is lost and no worker dies.',
     params: { ...noWorkerFailures, agents: 20, changes: 24, way: 'watch', loss: 0, latency: 300, pullEvery: 2000 },
     acts: [],
     seed: 9,
-    fault: ['away'],
+    fault: ['kill', 'spare'],
     shows: { by: 30_000, parts: { 'controller.changes': 4, 'watch.told': 80 } },
   },
 ]

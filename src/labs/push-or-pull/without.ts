@@ -9,12 +9,11 @@ export const without = defineWithout<typeof params, FleetWorld>({
   name: ({ way }) =>
     ({ push: 'reconciliation', ack: 'acknowledgements', pull: 'polling', watch: 'watch and resync' })[way],
   set: { way: 'push' },
-  hint: ({ changes, loss }) =>
-    loss === 0
-      ? 'Raise the message loss.'
-      : changes > 0
-        ? 'Lower the change rate, because each push also repairs the last.'
-        : '',
+  hint({ changes, lifetime, loss, way }) {
+    if (loss === 0 && way === 'ack') return 'Raise the message loss.'
+    if (loss === 0 && lifetime === 0) return 'Kill workers.'
+    return changes > 0 ? 'Lower the change rate, because each push also repairs the last.' : ''
+  },
   gains: {
     outOfSync: {
       label: 'Time out of sync',

@@ -30,7 +30,7 @@ const SAME_SETTINGS: WithoutAccount = { kind: 'same', text: 'Both runs have the 
 const pairedRuns: Readonly<Record<Pairing, PairedRun>> = {
   without: {
     name: 'The run without the mechanism',
-    vary: (lab, scenario) => withoutMechanism(scenario, lab),
+    vary: (lab, scenario) => withoutMechanism(scenario, lab, useSession.getState().frame?.position.time),
     tell: (lab, own, other, previous) => describeWithout(lab, own.outcome, other.outcome, previous),
   },
   before: {

@@ -58,6 +58,8 @@ type Work = Numbers<'finished' | 'abandoned' | 'span' | 'busy' | 'line' | 'capac
   readonly cancels: boolean
   readonly isFailing: boolean
   readonly areWorkersWasted: boolean
+  /** C checks a deadline that is later than A's, because none is propagated and the timeouts do not shrink. */
+  readonly checksLateDeadline: boolean
   readonly slowCalls: keyof typeof slowCallNotes
 }
 
@@ -78,7 +80,9 @@ export const work = defineCaption(
     if (isMostlyWasted(figures))
       return (
         `C ${cancels ? 'finished or cancelled' : 'finished'} ${calls(finished)} ${last}, ` +
-        `**${formatNumber(abandoned)} of them wasted** because the caller had given up.${slowCallNotes[slowCalls]}`
+        `**${formatNumber(abandoned)} of them wasted** because the caller had given up.` +
+        (slowCallNotes[slowCalls] ||
+          (figures.checksLateDeadline ? ' The deadline that C checks is later than A’s.' : ''))
       )
     if (areWorkersWasted)
       return `Every worker of C is **wasted** on a call that cannot finish in time.${slowCallNotes[slowCalls]}`
@@ -189,6 +193,12 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
     cancels: world.rules.cancels,
     isFailing,
     areWorkersWasted: abandonedAtWork > 0 && wasted >= params.workers,
+    checksLateDeadline:
+      !world.code &&
+      !world.rules.passesDeadline &&
+      params.begins === 'canFinish' &&
+      params.depth > 2 &&
+      params.timeouts !== 'shorter',
     slowCalls: classifySlowCalls(run),
   }
   if (isMostlyWasted(figures))

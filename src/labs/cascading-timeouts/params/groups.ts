@@ -102,7 +102,7 @@ export const downstreamTimeoutParams = () =>
         shorter: ['Shorter', 'Each timeout is the caller’s minus the timeout step.'],
         longer: ['Longer', 'Each timeout is the caller’s plus the timeout step. This is a common mistake.'],
       },
-      { advanced: true },
+      { as: 'menu' },
     ),
     step: durationParam(500, 'Timeout step', 'How much the timeouts differ from one service to the next.', {
       min: 10,

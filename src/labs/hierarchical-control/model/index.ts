@@ -1,4 +1,5 @@
 import { createCircularLog, push } from '../../../base/circular-log.ts'
+import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { TrackedStop } from '../../../contract/play.ts'
 import { expireLease, fairShares, type Lease, renewLease } from '../../../engines/leasing-budget.ts'
@@ -97,7 +98,8 @@ function createWorld({ alone, budget: all, lease, rate, reportEvery }: BudgetPar
       rejectedAt: { handed: NaN, own: NaN, central: NaN },
       /** Why its latest report was lost, if it was. */
       reportLoss: undefined as LossReason | undefined,
-      /** The length with which its lease was last granted, and the fallback with which it last expired. */
+      /** The limit and length with which its lease was last granted, and the fallback that it last used. */
+      granted: quarter,
       term: lease * reportEvery,
       fallback: alone,
     })),
@@ -213,6 +215,7 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   latest.term = params.lease * params.reportEvery
   const until = now + latest.term
   const share = renewLease(world.leases, cell, wants, params.budget, until)
+  latest.granted = lease.limit
   resizeBucket(world, cell, before, now)
   ctx.after(until - now, { type: 'expires', cell, until })
   ctx.recordPart(reportEdges.heard, world.reports, share, lease.limit)
@@ -229,6 +232,21 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   if (!waits && world.states[cell] === 'waiting') setLeaseState(world, cell, 'held', leased.grows, ctx)
   checkRebalanced(world, ctx)
   return { share, limit: lease.limit }
+}
+
+/** Sets the limit of a cell without a lease. The fallback is the cell's own decision, so it needs no parent. */
+function fallBack(world: BudgetWorld, cell: number, { now, params }: BudgetContext): void {
+  const lease = world.leases[cell]!
+  const latest = world.latest[cell]!
+  const { held, limit: before } = lease
+  lease.limit = latest.granted
+  expireLease(lease, params.alone, params.budget / CELL_COUNT)
+  resizeBucket(world, cell, before, now)
+  latest.fallback = params.alone
+  // The parent may have leased to others whatever it had stopped reserving for this cell.
+  const overbooked = sum(world.leases.map((each) => each.held)) - params.budget
+  if (lease.held > held && overbooked > 0) lease.held -= overbooked
+  if (params.alone === 'goOn' || lease.limit > lease.held) world.usedExpiredLease = true
 }
 
 function setLeaseState(
@@ -308,14 +326,8 @@ export const model: Model<BudgetParams, BudgetWorld, BudgetEvent, 'calls' | 'cel
       requestLease(world, cell, Math.max(MIN, wants), ctx)
     },
     expires(world, { cell, until }, ctx) {
-      const lease = world.leases[cell]!
-      if (until !== lease.until || world.states[cell] === 'alone') return
-      const { alone, budget: all } = ctx.params
-      const before = lease.limit
-      expireLease(lease, alone, all / CELL_COUNT)
-      resizeBucket(world, cell, before, ctx.now)
-      world.latest[cell]!.fallback = alone
-      if (alone === 'goOn') world.usedExpiredLease = true
+      if (until !== world.leases[cell]!.until || world.states[cell] === 'alone') return
+      fallBack(world, cell, ctx)
       setLeaseState(world, cell, 'alone', leased.expires, ctx)
     },
     sendOne(world, _, ctx) {
@@ -338,6 +350,8 @@ export const model: Model<BudgetParams, BudgetWorld, BudgetEvent, 'calls' | 'cel
   changed(world, before, ctx) {
     const { params } = ctx
     if (params.moveEvery !== before.moveEvery) moves.start(world, ctx)
+    if (params.alone !== before.alone)
+      for (const [cell, state] of world.states.entries()) if (state === 'alone') fallBack(world, cell, ctx)
     if (params.reportEvery === before.reportEvery) return
     // Renew all leases now, because they could otherwise expire before the first report at the new interval.
     world.reportGeneration += 1

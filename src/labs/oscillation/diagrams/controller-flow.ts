@@ -10,7 +10,11 @@ export const controllerFlow = defineFlow({
   wideWrap: 18,
   subject: 'Evaluation',
   nodes: {
-    error: { label: 'Error', description: 'Required minus observed instances, after any mitigation.', shape: 'start' },
+    error: {
+      label: 'Error in<br/>the metrics',
+      description: 'Required minus observed instances, after any mitigation.',
+      shape: 'start',
+    },
     proportional: {
       label: 'P: gain<br/>× error',
       description: 'Corrects a share of the present error.',
@@ -48,12 +52,17 @@ export const controllerFlow = defineFlow({
     appliesPi: { from: 'integral', ...applied },
     appliesPid: { from: 'derivative', ...applied },
     appliesStep: { from: 'band', ...applied },
-    few: { from: 'correction', to: 'few', label: 'shortfall', description: 'The correction leaves too few instances.' },
-    enough: { from: 'correction', to: 'enough', label: 'settled', description: 'The count stays on target.' },
+    few: {
+      from: 'correction',
+      to: 'few',
+      label: 'actual count',
+      description: 'The correction leaves too few instances.',
+    },
+    enough: { from: 'correction', to: 'enough', label: 'actual count', description: 'The count stays on target.' },
     many: {
       from: 'correction',
       to: 'many',
-      label: 'surplus',
+      label: 'actual count',
       description: 'The correction leaves too many instances.',
     },
   },

@@ -3,14 +3,22 @@ import { formatCount, formatDuration, formatNumber } from '../../../base/units.t
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
+import { WATCHING } from '../../../engines/reconciliation/watch.ts'
 import { ACK, type FleetWorld, PUSH, WATCH } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
 
 const POLL_EDGES = ['polled', 'pollLost', 'pollSame', 'pollDiffers']
 const WATCH_EDGES = ['heard', 'passed', 'same', 'differs']
 
-const states = ['listing', 'watching', 'disconnected']
-const statesOf = ({ stream }: FleetWorld) => Array.from(stream, (state) => states[state]!)
+const states = ['listing', 'watching', 'disconnected', 'stalled', 'drifted']
+
+/** An agent with several troubles is shown with that of its connection. */
+const statesOf = ({ fleets, lossesInRow, stream }: FleetWorld) =>
+  Array.from(stream, (state, agent) => {
+    if (state !== WATCHING) return states[state]!
+    if (lossesInRow[agent]! > 0) return 'stalled'
+    return fleets[WATCH]!.drifted[agent] ? 'drifted' : 'watching'
+  })
 
 /** Counts the agents at each outcome of a push strategy. */
 function pushOutcomes({ desired, fleets, unacked }: FleetWorld, strategy: typeof PUSH | typeof ACK): Highlight {
@@ -51,6 +59,10 @@ function describeWatcher(move: FleetMove): MoveDetails {
   const reasons: Readonly<Record<string, string>> = {
     listed: `It fetched the full state at revision ${world.desired.revision}.`,
     told: `Revision ${world.cachedRevision[agent]} arrived, with ${formatCount(world.cachedWorkers[agent]!, 'workers')}.`,
+    lost: 'The network lost its event, so later ones wait until TCP has retransmitted it.',
+    retransmitted: 'TCP sent the lost event again, and this time it got through.',
+    workerDies: 'One of its workers died, and no event follows.',
+    repairs: `It compared its workers with its cache, and now runs ${formatCount(world.cachedWorkers[agent]!, 'workers')} again.`,
     breaks: `Its stream broke, because ${obstacle}.`,
     resumes: `Its watch request arrived, so the controller sends revision ${world.desired.revision}.`,
     refused: `Its watch request got no response, because ${obstacle}.`,
@@ -58,7 +70,8 @@ function describeWatcher(move: FleetMove): MoveDetails {
       'The revision that it knows is older than the ' +
       `${formatDuration(values.history)} of history that the controller keeps.`,
   }
-  return { ...describeAgent(move), from: states[before.stream[agent]!], reason: reasons[key] }
+  const from = key === 'breaks' ? { from: states[before.stream[agent]!] } : {}
+  return { ...describeAgent(move), ...from, reason: reasons[key] }
 }
 
 export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
@@ -95,6 +108,10 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     key: 'watch',
     tab: 'Watch',
     highlight: (world) => countByState(states, statesOf(world)),
+    omits: ({ lifetime, loss }) => [
+      ...(loss === 0 ? ['lost', 'retransmitted'] : []),
+      ...(lifetime === 0 ? ['workerDies', 'repairs'] : []),
+    ],
     describeMove: describeWatcher,
   },
   { key: 'messages', tab: 'Message sequence', highlight: () => ({ current: [] }), describeMove: describeAgent },

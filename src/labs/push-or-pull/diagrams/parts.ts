@@ -158,7 +158,7 @@ const messages = defineSequence({
       from: 'controller',
       to: 'agent',
       label: 'change',
-      description: 'The controller streams each change. A lost event breaks the stream.',
+      description: 'The controller streams each change. TCP retransmits a lost event.',
       reason: 'The controller streams the change.',
     },
   },

@@ -28,6 +28,9 @@ const { ack, controller, messages, push, reconcile, watch } = partRegistry.parts
 
 /** The minimum delay before an agent reconnects a broken watch stream. */
 export const MIN_RECONNECT_DELAY: Millis = 500
+/** Linux's TCP_RTO_MIN and TCP_RTO_MAX. A retransmission timeout starts at a round trip plus the minimum. */
+const MIN_RTO: Millis = 200
+const MAX_RTO: Millis = 120_000
 /** The number of revisions that fit in an agent's bitmask of unacknowledged commands. */
 const REVISION_BITS = 30
 
@@ -53,7 +56,10 @@ function reconcileAgent(
   ctx.recordPart(fromUpdate ? reconcile.heard : reconcile.passed, agent)
   ctx.recordPart(same ? reconcile.same : reconcile.differs, agent, running, desiredWorkers)
   if (fromUpdate) world.setbacks[strategy]![agent] = undefined
-  if (!same) setWorkers(world, strategy, agent, desiredWorkers, ctx.now)
+  if (same) return
+  if (strategy === WATCH && world.fleets[WATCH]!.drifted[agent] && running! < desiredWorkers)
+    ctx.recordPart(watch.repairs, agent)
+  setWorkers(world, strategy, agent, desiredWorkers, ctx.now)
 }
 
 /** Counts a poll or watch request and updates the peak rate, even while the controller is down. */
@@ -69,6 +75,7 @@ function countRequest(world: FleetWorld, strategy: number, now: Millis): void {
 /** Closes an agent's watch stream and schedules a reconnect with jitter. */
 function disconnect(world: FleetWorld, agent: number, part: number, ctx: FleetContext): void {
   world.stream[agent] = DISCONNECTED
+  world.lossesInRow[agent] = 0
   world.streamId[agent]! += 1
   ctx.recordPart(part, agent)
   if (isTracked(world, WATCH, agent, world.desired.revision, ctx))
@@ -91,6 +98,29 @@ const createWatchEvent = ({ desired, streamId }: FleetWorld, agent: number): Fle
   revision: desired.revision,
 })
 
+/** Sends the desired state on an agent's stream. TCP retransmits a lost event, with exponential backoff. */
+function streamState(world: FleetWorld, agent: number, ctx: FleetContext): void {
+  const losses = world.lossesInRow[agent]!
+  if (transmit(world, WATCH, agent, false, createWatchEvent(world, agent), ctx)) {
+    if (losses > 0) ctx.recordPart(watch.retransmitted, agent)
+    world.lossesInRow[agent] = 0
+    return
+  }
+  if (world.setbacks[WATCH]![agent] === 'partition') {
+    disconnect(world, agent, watch.breaks, ctx)
+    return
+  }
+  if (losses === 0) ctx.recordPart(watch.lost, agent)
+  if (isTracked(world, WATCH, agent, world.desired.revision, ctx))
+    trackAtController(world, losses === 0 ? [watch.lost] : [], 'was lost, and waited for its retransmission', ctx)
+  // The first retransmission is a tail loss probe (RFC 8985), which does not back off. Ten doublings pass the maximum.
+  const doublings = Math.min(10, Math.max(0, losses - 1))
+  const timeout = Math.min(MAX_RTO, (2 * ctx.params.latency + MIN_RTO) * (1 << doublings))
+  world.lossesInRow[agent] = losses + 1
+  world.retransmitsUntil = Math.max(world.retransmitsUntil, ctx.now + timeout)
+  ctx.after(timeout, { type: 'retransmit', agent, streamId: world.streamId[agent]! })
+}
+
 /** Sends a change to all agents through push, acknowledged push and watch. */
 function broadcastChange(world: FleetWorld, delta: number, ctx: FleetContext): void {
   const { desired, unacked, stream } = world
@@ -110,8 +140,7 @@ function broadcastChange(world: FleetWorld, delta: number, ctx: FleetContext): v
     sendWithRetry(world, change, ctx)
     if (stream[agent] !== WATCHING) continue
     ctx.recordPart(messages.event, agent)
-    if (!transmit(world, WATCH, agent, false, createWatchEvent(world, agent), ctx))
-      disconnect(world, agent, watch.breaks, ctx)
+    if (world.lossesInRow[agent] === 0) streamState(world, agent, ctx)
   }
 }
 
@@ -270,9 +299,11 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
         if (isTracked(world, WATCH, agent, desired.revision, ctx))
           trackAtController(world, [reopened], 'was sent on a new stream', ctx)
         stream[agent] = WATCHING
-        if (!transmit(world, WATCH, agent, false, createWatchEvent(world, agent), ctx))
-          disconnect(world, agent, watch.breaks, ctx)
+        streamState(world, agent, ctx)
       }
+    },
+    retransmit(world, { agent, streamId }, ctx) {
+      if (streamId === world.streamId[agent]) streamState(world, agent, ctx)
     },
     watchEvent(world, { agent, streamId, revision, desiredWorkers }, ctx) {
       if (streamId !== world.streamId[agent]) return
@@ -308,6 +339,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       world.disturbedAt = ctx.now
       ctx.recordPart(push.workerDies, agent)
       ctx.recordPart(ack.workerDies, agent)
+      ctx.recordPart(watch.workerDies, agent)
       for (const [strategy, { drifted, workers }] of world.fleets.entries()) {
         drifted[agent] = 1
         world.setbacks[strategy]![agent] = 'workerFailure'
@@ -321,6 +353,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       for (const setbacks of world.setbacks) setbacks[agent] = 'restart'
       sendPoll(world, agent, ctx)
       world.streamId[agent]! += 1
+      world.lossesInRow[agent] = 0
       world.cachedWorkers[agent] = -1
       world.cachedRevision[agent] = NO_REVISION
       world.stream[agent] = LISTING

@@ -5,15 +5,14 @@ import { type FleetWorld, PULL, WATCH } from './world.ts'
 
 /** Whether the system has been free of faults and changes long enough for every agent to reconcile. */
 function hasSettled(
-  { controllerDown, partitioned, disturbedAt }: FleetWorld,
+  { controllerDown, partitioned, disturbedAt, retransmitsUntil }: FleetWorld,
   values: FleetParams,
   now: number,
 ): boolean {
   const { latency, lifetime, loss, pullEvery, resyncEvery, spread } = values
   const longest = Math.max(pullEvery, resyncEvery, MIN_RECONNECT_DELAY + spread)
-  return (
-    loss === 0 && lifetime === 0 && !controllerDown && !partitioned && now - disturbedAt > longest + 10 * latency + 1000
-  )
+  const calmFor = now - Math.max(disturbedAt, retransmitsUntil)
+  return loss === 0 && lifetime === 0 && !controllerDown && !partitioned && calmFor > longest + 10 * latency + 1000
 }
 
 /** Invariants checked after every event. */

@@ -53,6 +53,8 @@ export type FleetEvent =
       readonly desiredWorkers: number
       readonly revision: number
     }
+  /** The retransmission timer of an agent's stream fires. */
+  | { readonly type: 'retransmit'; readonly agent: number; readonly streamId: number }
   | { readonly type: 'resync'; readonly agent: number; readonly generation: number }
   | { readonly type: 'workerFailure'; readonly generation: number }
   | { readonly type: 'agentRestart' | 'sendOne' }
@@ -91,6 +93,10 @@ export function createWorld({ agents }: FleetParams) {
     cachedRevision: new Int32Array(agents),
     /** The arrival time of the latest message on each agent's watch stream. */
     lastDeliveryAt: new Float64Array(agents),
+    /** How often in a row each stream has lost its oldest event. Later events wait behind that one. */
+    lossesInRow: new Int32Array(agents),
+    /** When the last scheduled retransmission is due. */
+    retransmitsUntil: 0,
     /** The number of watch events that delivered an older revision than the agent had. */
     revisionRegressions: 0,
     /** Requests to the controller per strategy: in total, in the current second, and in the busiest second. */
