@@ -171,7 +171,7 @@ const featureImports = {
   'play/compare': ['play/sweep'],
   'play/design': ['course/outline'],
   'play/inspect': ['play/playback'],
-  'play/parameters': ['play/compare', 'play/plan', 'play/playback', 'play/tracking', 'sharing/import'],
+  'play/parameters': ['play/compare', 'play/plan', 'play/playback', 'play/tracking', 'play/tuning', 'sharing/import'],
   'play/playback': ['play/plan'],
   'play/stage': [
     'builder/system',

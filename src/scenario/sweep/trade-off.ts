@@ -102,7 +102,7 @@ export function findTradeOff(lab: AnyLab, points: readonly TradeOffPoint[]): rea
     effects.slice(index + 1).flatMap((b) => (pullApart(a, b, points) ? [[a, b]] : [])),
   )
   const weigh = (choice: readonly Effect[]): number =>
-    choice.reduce((product, effect) => product * Math.log1p(strengthOf(effect)), 1)
+    choice.reduce((product, effect) => product * strengthOf(effect), 1)
   const choices = pairs.length > 0 ? pairs : effects.map((effect) => [effect])
   return choices.toSorted((a, b) => weigh(b) - weigh(a))[0] ?? []
 }

@@ -5,7 +5,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { useScenarioSummary } from './Headline.tsx'
 import { PausePointActions } from './PausePointActions.tsx'
-import { useNextHint } from './use-hint.ts'
+import { useNextHint } from './store.ts'
 
 /** The lab's question and what to try. Any other scenario says what to watch, and its result at the pause point. */
 export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
