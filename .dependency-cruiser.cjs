@@ -187,6 +187,7 @@ const featureImports = {
   ],
   'play/summary': ['play/inspect'],
   'play/sweep': ['play/inspect'],
+  'sharing/capture': ['play/stage'],
   'sharing/embed': ['play/parameters', 'play/playback', 'play/stage', 'play/summary'],
   'sharing/export': ['builder/system', 'play/compare', 'play/parameters', 'sharing/capture', 'sharing/share'],
   'sharing/present': ['play/playback', 'play/stage', 'play/summary', 'site/navigation'],

@@ -32,7 +32,7 @@ export interface ActiveRun {
 }
 
 /** The command-specific fields of a response frame. */
-export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace' | 'step' | 'moment'> {
+export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace' | 'step' | 'moment' | 'moments'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -80,6 +80,7 @@ export function buildFrame(
     ...(done.stop ? { stop: done.stop } : {}),
     ...(done.step ? { step: done.step } : {}),
     ...(done.moment ? { moment: done.moment } : {}),
+    ...(done.moments ? { moments: done.moments } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(done.requests ? { requests: done.requests } : {}),
     ...(done.trace ? { trace: done.trace } : {}),

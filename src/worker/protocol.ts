@@ -245,6 +245,8 @@ export interface Frame {
   readonly step?: Step
   /** The moment at which the run is paused, after a `transition` or `moment` command. */
   readonly moment?: Moment
+  /** The run's moments, told for someone who did not act. In responses to `act` and `cancel` that have `detail`. */
+  readonly moments?: readonly Moment[]
   /** The path so far of the latest request or message that the user sent by hand. */
   readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */

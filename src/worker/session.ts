@@ -9,7 +9,7 @@ import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
-import { findNextMoment, findPreviousMoment, type RecordedRun } from '../explain/moment-search.ts'
+import { findNextMoment, findPreviousMoment, listRunMoments, type RecordedRun } from '../explain/moment-search.ts'
 import { describeStep } from '../explain/step.ts'
 import { listStepParts, type StepParts } from '../explain/step-parts.ts'
 import { findNextStep, findPreviousStep, type SearchResult } from '../explain/transition-search.ts'
@@ -91,11 +91,13 @@ export class Session {
     const done = this.#execute(request)
     const step = this.#currentStep
     const moment = this.#currentMoment
+    const isShareable = request.detail && (request.kind === 'act' || request.kind === 'cancel')
+    const moments = isShareable && listRunMoments(this.#recorded, this.#acts)
     const frame = buildFrame(
       this.#current,
       this.#acts,
       request,
-      { ...done, ...(step && { step }), ...(moment && { moment }) },
+      { ...done, ...(step && { step }), ...(moment && { moment }), ...(moments && { moments }) },
       this.#unfinished.at(-1)?.underway,
     )
     // The simulation keeps the text that it was opened with.

@@ -42,14 +42,15 @@ function isEven(counts: readonly number[]): boolean {
 
 /**
  * Events are whole, so a constant 2.5 per bar is counted as 2, 3, 2, 3. Replaces each such stretch by its mean. The
- * total stays, no bar changes by a whole event, and an empty bar stays empty.
+ * total stays, no bar changes by a whole event, and an empty bar stays empty. A stretch also ends where its `mix`, the
+ * series that have events, changes, because one of them may have taken the missing event.
  */
-function levelCounts(counts: readonly number[]): readonly number[] {
+function levelCounts(counts: readonly number[], mix: readonly string[]): readonly number[] {
   const levelled: number[] = []
   while (levelled.length < counts.length) {
     const start = levelled.length
     let end = start + 1
-    while (end < counts.length && isEven(counts.slice(start, end + 1))) end += 1
+    while (end < counts.length && mix[end] === mix[start] && isEven(counts.slice(start, end + 1))) end += 1
     const stretch = counts.slice(start, end)
     // One step is a change of rate, and two are a single odd event.
     const changes = stretch.slice(1).filter((count, i) => Math.abs(count - stretch[i]!) > EPSILON).length
@@ -66,9 +67,14 @@ function meanOf(values: Float64Array | undefined, from: number, to: number): num
 }
 
 /** Levels the rates of a counter's bars. An incomplete last bar keeps the level before it, if it is within one event. */
-function levelRates(rates: readonly number[], span: Millis, isLastComplete: boolean): readonly number[] {
+function levelRates(
+  rates: readonly number[],
+  mix: readonly string[],
+  span: Millis,
+  isLastComplete: boolean,
+): readonly number[] {
   const counts = rates.map((rate) => (rate * span) / SECOND)
-  const levelled = [...levelCounts(isLastComplete ? counts : counts.slice(0, -1))]
+  const levelled = [...levelCounts(isLastComplete ? counts : counts.slice(0, -1), mix)]
   if (levelled.length < counts.length) {
     const last = counts.at(-1)!
     const before = levelled.at(-1) ?? Number.NaN
@@ -90,10 +96,12 @@ export function samplesToBars(samples: Samples, probes: readonly string[], min: 
   const firstCell = Math.round(time[0]! / step) - 1
   const starts = [...time.keys()].filter((i) => (firstCell + i) % each === 0)
   const ends = starts.map((start) => Math.min(start + each, time.length))
-  const columns = probes.map((probe) => {
-    const means = ends.map((end) => meanOf(samples.values[probe], Math.max(0, end - each), end))
-    return isCounter(samples, probe) ? levelRates(means, span, (firstCell + time.length) % each === 0) : means
-  })
+  const means = probes.map((probe) => ends.map((end) => meanOf(samples.values[probe], Math.max(0, end - each), end)))
+  const mix = ends.map((_, bar) => means.map((column) => column[bar]! > 0).join())
+  const isLastComplete = (firstCell + time.length) % each === 0
+  const columns = means.map((column, i) =>
+    isCounter(samples, probes[i]!) ? levelRates(column, mix, span, isLastComplete) : column,
+  )
   const rows = starts.map((start, bar): ChartPoint => {
     const values = probes.map((probe, i) => [probe, Number.isNaN(columns[i]![bar]) ? null : columns[i]![bar]])
     return { ...Object.fromEntries(values), time: (firstCell + start) * step + span / 2 }

@@ -47,6 +47,13 @@ describe('a constant rate is level', () => {
     expect(new Set([legend, ...valuesFrom('offered', 2000)].map((rate) => rate.toFixed(2))).size).toBe(1)
   })
 
+  test('but a call that took another outcome is missing from its own bar only', async () => {
+    const { valuesFrom } = await draw('circuit-breaker', 'outcomes', '5000:connectionErrors=0.8', 22_000)
+    const failed = valuesFrom('failed', 7000)
+    expect(failed).toContain(1)
+    expect(new Set(valuesFrom('fallback', 7000).map((rate, bar) => rate + failed[bar]!))).toEqual(new Set([4]))
+  })
+
   test('but a change of rate is a step, and a burst counts at once', async () => {
     const { valuesFrom } = await draw('rate-limiting', 'outcomes', '10000:background=3', 20_000)
     expect([...new Set(valuesFrom('allowedFirst', 1000))]).toEqual([2, 3])
@@ -56,12 +63,7 @@ describe('a constant rate is level', () => {
 
 describe('a threshold', () => {
   test('is drawn as it was at each time, so healthy traffic stays below the capacity', async () => {
-    const { data, marks, valuesFrom, chart } = await draw(
-      'cascading-timeouts',
-      'users',
-      '6000:slowShare=0.5',
-      16_000,
-    )
+    const { data, marks, valuesFrom, chart } = await draw('cascading-timeouts', 'users', '6000:slowShare=0.5', 16_000)
     const [before, after] = listThresholdPieces(marks[0]!, data.view)
     expect([before?.from, before?.to, after?.from, after?.to]).toEqual([0, 6000, 6000, 18_000])
     const healthy = Math.max(...valuesFrom(chart.series[0]!.probe, 0).slice(0, 6))

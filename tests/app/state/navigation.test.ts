@@ -108,11 +108,11 @@ test('the address follows a change while the run plays, without a history entry'
   expect(history.length).toBe(entries)
 })
 
-test('the address of a playing run opens playing, shortly before its last change', async () => {
+test('the address of a playing run opens playing, shortly before the trouble', async () => {
   const sender = await busy('#/circuit-breaker/play')
   await until(() => expect(location.hash).toMatch(/at=2000&picture=\w+&playing=true/))
   const { describeOpening } = await import('../../../src/app/features/sharing/share/share-url.ts')
-  const leadIn = 'from 00:02.0, to show its last change: “Burst of calls” at 00:04.0'
+  const leadIn = 'from 00:02.0, shortly before “Burst of calls” at 00:04.0'
   expect(describeOpening(false)).toBe(`It replays the run ${leadIn}.`)
   expect(describeOpening(true)).toMatch(/^It opens paused at \d\d:\d\d\.\d\.$/)
   const { acts } = sender.run()

@@ -19,7 +19,7 @@ import { recordLastRun } from '../storage/progress.ts'
 import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
 import { openDialog } from './dialogs.ts'
 import { usePanels } from './panels.ts'
-import { beforeLastChange, describeView } from './view-link.ts'
+import { atExcerptStart, describeView } from './view-link.ts'
 
 /** A run saved when the user navigated away. */
 export interface SavedRun {
@@ -170,8 +170,8 @@ export function saveCurrentRun(): void {
 }
 
 /**
- * Returns where a link to the current run opens, and what it shows there. A playing run opens playing, shortly before its
- * last change. A lesson step chooses its own view, and opens paused once it has been changed.
+ * Returns where a link to the current run opens, and what it shows there. A playing run opens playing, where its clip
+ * starts. A lesson step chooses its own view, and opens paused once something has happened in it.
  */
 export function toOpening(
   shared: SharedScenario,
@@ -179,7 +179,7 @@ export function toOpening(
 ): { shared: SharedScenario; options: DisplayOptions } {
   const session = useSession.getState()
   const { active } = useLesson.getState()
-  const rewound = beforeLastChange(shared, session.speed)
+  const rewound = atExcerptStart(shared, session)
   const isPlaying = playing && !(active && rewound.position)
   const view = active ? { lesson: active.index + 1 } : describeView(session)
   return {

@@ -1,31 +1,37 @@
-import { formatEventTime, type Millis } from '../../../base/units.ts'
+import { formatEventTime } from '../../../base/units.ts'
 import { findViewTab } from '../../../contract/display/layout.ts'
 import { describeChange } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { SharedScenario } from '../../../scenario/scenario.ts'
 import { type DisplayOptions, WHY_SENTENCE } from '../../../scenario/sharing/bookmark.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import type { Moment } from '../../../worker/protocol.ts'
 import { findPreset } from '../session/scenario-edits.ts'
 import type { Session } from '../session/session.ts'
 import { usePreferences } from '../storage/preferences.ts'
+import { chooseExcerpt, continuesDrag, listActionMoments, toLeadInStart } from './excerpt.ts'
 import { selectResultsTab } from './panels.ts'
 
-/** A link to a playing run opens this much playback before the last change. */
-const LEAD_IN: Millis = 2000
-
-/** Moves a run's position to shortly before its last change. A run without one has no position, and plays from its start. */
-export function beforeLastChange({ position, ...shared }: SharedScenario, speed: number): SharedScenario {
-  const last = shared.scenario.acts.findLast(({ at }) => at <= (position?.time ?? 0))
-  if (!last) return shared
-  return { ...shared, position: { time: Math.max(0, Math.floor(last.at - LEAD_IN * speed)), event: LAST_EVENT } }
+/** The moments of the current run, or else its actions. */
+export function listKnownMoments({ frame, lab, moments, speed }: Session): readonly Moment[] {
+  if (moments?.length) return moments
+  return lab && frame ? listActionMoments(lab, frame.scenario, speed) : []
 }
 
-/** Says where a link made by `beforeLastChange` starts, and why. Undefined if no change follows its position that closely. */
+/** Moves a run's position to the start of its excerpt. A run in which nothing happened has none, and plays from its start. */
+export function atExcerptStart({ position, ...shared }: SharedScenario, session: Session): SharedScenario {
+  const { from, moments } = chooseExcerpt(listKnownMoments(session), position?.time ?? 0, session.speed)
+  return moments.length > 0 ? { ...shared, position: { time: from, event: LAST_EVENT } } : shared
+}
+
+/** Says where a playing link starts, and before which action. Undefined if none follows its position closely. */
 export function describeLeadIn(lab: AnyLab, { position, scenario }: SharedScenario, speed: number): string | undefined {
   if (!position) return undefined
-  const change = scenario.acts.findLast(({ at }) => Math.floor(at - LEAD_IN * speed) <= position.time)
-  if (!change || change.at < position.time) return undefined
-  return `from ${formatEventTime(position.time)}, to show its last change: ${describeChange(lab, change, scenario.params)}`
+  const { acts, params } = scenario
+  const first = acts.findLastIndex(({ at }) => toLeadInStart(at, speed) <= position.time)
+  const change = acts.find((act, index) => index >= first && !continuesDrag(act, acts[index + 1], speed))
+  if (!change || first < 0 || acts[first]!.at < position.time) return undefined
+  return `from ${formatEventTime(position.time)}, shortly before ${describeChange(lab, change, params)}`
 }
 
 /** What Play shows besides the run: the view, the speed, and what Why explains. The view is named even if it is the first. */

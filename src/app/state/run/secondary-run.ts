@@ -158,7 +158,10 @@ export class SecondaryRun {
     this.#busy = true
     this.#scopes = first.scopes
     const now = performance.now()
-    const detail = !first.playing || now - this.#detailed >= DETAIL_INTERVAL ? toChartWindow(first.view) : undefined
+    const detail =
+      !first.playing || first.isReplaying || now - this.#detailed >= DETAIL_INTERVAL
+        ? toChartWindow(first.view)
+        : undefined
     if (detail) this.#detailed = now
     this.#client.send(command, detail, first.labView, first.scopes).then(
       (frame) => {

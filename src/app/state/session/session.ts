@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValue, ParamValues } from '../../../contract/param.ts'
 import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tuning.ts'
-import type { Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
+import type { Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import type { TimeRange } from './time-range.ts'
 
@@ -49,8 +49,10 @@ export interface Session {
     | undefined
   /** A custom message from a shared link, which replaces the preset's description. */
   readonly sentence: string | undefined
-  /** Where a playing link started the run, and the change that it leads up to. */
+  /** Where a playing link started the run, and the action that it leads up to. */
   readonly leadIn: string | undefined
+  /** The run's moments, as of the latest action or of opening Share. */
+  readonly moments: readonly Moment[] | undefined
   readonly playing: boolean
   /** True while the page shows a replay for a clip in place of the user's run. */
   readonly isReplaying?: boolean
@@ -120,6 +122,7 @@ export const initialRunState = {
   judged: undefined,
   sentence: undefined,
   leadIn: undefined,
+  moments: undefined,
   playing: false,
   catchingUp: false,
   actualSpeed: undefined,

@@ -63,7 +63,7 @@ export function FittedCharts({ lab, charts }: { readonly lab: AnyLab; readonly c
 
 interface LiveChartsProps
   extends ChartAreaProps,
-    Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges' | 'keepsZeros'>> {
+    Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges' | 'keepsZeros' | 'playing'>> {
   readonly width: number
   readonly height?: number
 }
@@ -83,7 +83,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const playing = useDisplayedRun((state) => state.playing)
   useWatchedScope(...lab.charts.filter(({ key }) => rest.only?.includes(key) ?? true).map(({ scope }) => scope))
   // Charts are slow to mount, so wait until the simulation has visibly started.
-  if (!frame || (playing && frame.position.event === 0)) return null
+  if (!frame || ((rest.playing ?? playing) && frame.position.event === 0)) return null
   return (
     <Charts
       lab={lab}

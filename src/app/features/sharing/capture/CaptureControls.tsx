@@ -4,10 +4,13 @@ import { useState } from 'react'
 import { formatNumber, type Millis } from '../../../../base/units.ts'
 import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
+import { chooseExcerpt } from '../../../state/page/excerpt.ts'
+import { listKnownMoments } from '../../../state/page/view-link.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
+import type { TimeRange } from '../../../state/session/time-range.ts'
 import { convertUnit, QuantityField } from '../../../ui/controls/QuantityField.tsx'
-import { planClip, suggestClipRange } from './clip-plan.ts'
+import { planClip } from './clip-plan.ts'
 import { type CaptureStatus, useCapture } from './use-capture.ts'
 
 const toSeconds = (time: Millis): number => convertUnit(Math.floor(time), 1 / 1000)
@@ -19,14 +22,15 @@ interface CaptureControlsProps {
 }
 
 /** Saves a clip or an image of the visible view. */
-export function CaptureControls({ frame: { scenario, position, end }, disabled }: CaptureControlsProps) {
+export function CaptureControls({ frame: { position, end }, disabled }: CaptureControlsProps) {
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
-  const [range, setRange] = useState(() => suggestClipRange({ acts: scenario.acts, now: position.time, speed }))
+  const [moments] = useState(() => listKnownMoments(useSession.getState()))
+  const [range, setRange] = useState<TimeRange>(() => chooseExcerpt(moments, position.time, speed))
   const { clipStatus, imageStatus, saveClip, saveImage, cancel } = useCapture()
   const isRecording = clipStatus.kind === 'recording'
-  const plan = range.to > range.from ? planClip(range, speed) : undefined
+  const plan = range.to > range.from ? planClip(range, speed, moments) : undefined
   const emptyRangeText =
     position.time === 0 && range.to === 0
       ? 'The run is at its start. Play it first, or choose a later end.'
@@ -54,7 +58,9 @@ export function CaptureControls({ frame: { scenario, position, end }, disabled }
         <div>
           <h3>Clip</h3>
           <p aria-live="polite">
-            {plan ? `A GIF of this view and its caption, at ${formatNumber(plan.speed)}× speed.` : emptyRangeText}
+            {plan
+              ? `A GIF of this view, the main chart and what happened, at ${formatNumber(plan.speed)}× speed.`
+              : emptyRangeText}
           </p>
           <div className="clip-range">
             {field('From', 'from')}
@@ -70,7 +76,7 @@ export function CaptureControls({ frame: { scenario, position, end }, disabled }
       <div>
         <div>
           <h3>Image</h3>
-          <p>A PNG of this view and its caption, as they are now.</p>
+          <p>A PNG of this view, its caption and the main chart, as they are now.</p>
         </div>
         <button type="button" className="button" disabled={disabled || isRecording} onClick={() => void saveImage()}>
           <ImageDown size={16} strokeWidth={1.75} aria-hidden />

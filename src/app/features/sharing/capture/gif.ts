@@ -3,8 +3,6 @@ import type { Millis } from '../../../../base/units.ts'
 
 /** Small enough for a chat message or a pull request. */
 const MAX_BYTES = 3_000_000
-/** The last frame stays longer, so that its caption can be read and the loop has a visible end. */
-const FINAL_PAUSE: Millis = 1500
 /** The last of a GIF's 256 colours marks a pixel that has not changed. */
 const UNCHANGED = 255
 /** The most frequent colours are those of flat areas. They stay exact, or a moving marker would leave a trail. */
@@ -17,10 +15,11 @@ export interface Film {
   readonly height: number
   /** RGBA pixels. */
   readonly frames: readonly ArrayBuffer[]
-  readonly interval: Millis
+  /** How long each frame is shown. */
+  readonly delays: readonly Millis[]
 }
 
-/** Encodes a looping GIF. If it is too large, frames are left out, and the duration stays the same. */
+/** Encodes a looping GIF. If it is too large, frames are left out, but none that is held, and the duration stays. */
 export async function encodeGif(film: Film, signal: AbortSignal, maxBytes = MAX_BYTES): Promise<ArrayBuffer> {
   const palette = await choosePalette(film, signal)
   let stride = 1
@@ -67,16 +66,17 @@ async function choosePalette({ frames }: Film, signal: AbortSignal): Promise<Pal
 
 async function encodeEvery(
   stride: number,
-  { width, height, frames, interval }: Film,
+  { width, height, frames, delays }: Film,
   palette: Palette,
   signal: AbortSignal,
 ): Promise<ArrayBuffer> {
   const gif = GIFEncoder()
   const nearest = new Map<number, number>()
-  const last = frames.length - 1
+  const shortest = Math.min(...delays)
+  const kept = [...frames.keys()].filter((index) => index % stride === 0 || delays[index]! > shortest)
   let previous: ArrayBuffer | undefined
-  for (const [index, frame] of frames.entries()) {
-    if (index % stride !== 0 && index !== last) continue
+  for (const [order, index] of kept.entries()) {
+    const frame = frames[index]!
     const indexes = new Uint8Array(width * height).fill(UNCHANGED)
     forEachChange(frame, previous, (pixel, position) => {
       if (!nearest.has(pixel)) nearest.set(pixel, nearestColorIndex(palette, toRgb(pixel)))
@@ -84,7 +84,7 @@ async function encodeEvery(
     })
     gif.writeFrame(indexes, width, height, {
       ...(!previous && { palette: Array.from({ length: UNCHANGED + 1 }, (_, slot) => palette[slot] ?? [0, 0, 0]) }),
-      delay: index === last ? FINAL_PAUSE : interval * Math.min(stride, last - index),
+      delay: delays.slice(index, kept[order + 1]).reduce((sum, delay) => sum + delay),
       transparent: previous !== undefined,
       transparentIndex: UNCHANGED,
       dispose: KEEP_FRAME,

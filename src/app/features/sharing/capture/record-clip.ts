@@ -1,52 +1,63 @@
 import { replayRun } from '../../../state/run/replay.ts'
-import { type ClipPlan, FRAME_INTERVAL } from './clip-plan.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { type ClipCaption, type ClipPlan, listDelays, MAX_CAPTIONS } from './clip-plan.ts'
 import { encodeGif, type Film } from './gif.ts'
-import { createViewCamera, findView } from './view-camera.ts'
+import { createSheet, type Sheet } from './sheet.tsx'
+import { createViewCamera, findView, nextPaint, waitForLayout } from './view-camera.ts'
 
 const CLIP_WIDTH = 800
-/** A larger view is laid out at this size while it is recorded, because scaling it down would make its text illegible. */
-const MAX_VIEW_SIZE = { maxWidth: `${CLIP_WIDTH}px`, maxHeight: '620px' }
 /** The encoder holds all frames in memory. This limits the enlargement of a phone's narrow, tall view. */
-const MAX_PIXELS = 600_000
+const MAX_PIXELS = 800_000
+/** The chart begins this part of the clip's length earlier, so that it is not empty in the first frame. */
+const CHART_PAST = 0.25
 
-const nextPaint = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
-
-/** Waits until the view has adapted to its size. That can take several rounds of measuring, or another drawing. */
-async function waitForLayout(view: HTMLElement, signal: AbortSignal): Promise<void> {
-  const maxRounds = 30
-  let before = ''
-  for (let round = 0; round < maxRounds && view.innerHTML !== before; round += 1) {
-    before = view.querySelector('.diagram-wait') ? '' : view.innerHTML
-    await nextPaint()
-    await nextPaint()
-    signal.throwIfAborted()
-  }
+/** A comparison ends on its sentence. Another clip ends on the run's caption, if its moments leave room. */
+function listCaptions({ captions, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
+  const frame = times.length - 1
+  const sentence = view.querySelector('.without-account')?.textContent
+  if (sentence) return [...captions.slice(0, MAX_CAPTIONS - 1), { frame, text: sentence, tone: 'plain' }]
+  const caption = useSession.getState().frame?.caption
+  return caption && captions.length < MAX_CAPTIONS
+    ? [...captions, { frame, text: caption.text, tone: caption.tone }]
+    : captions
 }
 
 /** Replays the run in the visible view, and takes a picture at each time of the plan. */
 async function film(plan: ClipPlan, onProgress: (share: number) => void, signal: AbortSignal): Promise<Film> {
+  const { speed, times } = plan
   const view = findView()
   const frames: ImageData[] = []
-  Object.assign(view.style, MAX_VIEW_SIZE)
+  // Until the last frame, the present closing sentence keeps the room for the one that the clip will have.
+  let captions = listCaptions(plan, view)
+  let sheet: Sheet | undefined
+  view.toggleAttribute('data-recording', true)
   try {
-    await replayRun(plan.speed, signal, async (showAt) => {
-      await showAt(plan.times[0] ?? 0)
-      await waitForLayout(view, signal)
-      const camera = await createViewCamera()
+    await replayRun(speed, signal, async (showAt) => {
+      const to = times.at(-1)!
+      const from = Math.max(0, times[0]! - (to - times[0]!) * CHART_PAST)
+      useSession.setState({ view: { from, to }, zoomed: true })
+      await showAt(times[0]!)
+      sheet = createSheet(view)
+      sheet.show(captions, 0)
+      await waitForLayout([view, sheet.element], signal)
+      const camera = await createViewCamera(sheet)
       const enlargement = Math.min(CLIP_WIDTH / camera.width, Math.sqrt(MAX_PIXELS / (camera.width * camera.height)))
-      for (const time of plan.times) {
+      for (const [frame, time] of times.entries()) {
         await showAt(time)
         await nextPaint()
+        if (frame === times.length - 1) captions = listCaptions(plan, view)
+        sheet.show(captions, frame)
         const picture = await camera.take(Math.max(1, enlargement))
         frames.push(picture.getImageData(0, 0, picture.canvas.width, picture.canvas.height))
-        onProgress(frames.length / plan.times.length)
+        onProgress(frames.length / times.length)
       }
     })
   } finally {
-    Object.assign(view.style, { maxWidth: '', maxHeight: '' })
+    sheet?.remove()
+    view.removeAttribute('data-recording')
   }
   const { width, height } = frames[0]!
-  return { width, height, frames: frames.map(({ data }) => data.buffer), interval: FRAME_INTERVAL }
+  return { width, height, frames: frames.map(({ data }) => data.buffer), delays: listDelays(frames.length, captions) }
 }
 
 /** Records the visible view as a GIF. `onProgress` receives the share of frames taken; encoding follows at 1. */

@@ -5,12 +5,12 @@ import { useSession } from '../../../state/session/session.ts'
 import { canReadPixels, NO_CANVAS_ACCESS } from './canvas-access.ts'
 import { copyElement, withAncestors } from './copy-element.ts'
 import { readPageStyles } from './page-styles.ts'
+import { createSheet, NARROW_WIDTH, type Sheet } from './sheet.tsx'
 
 // The browser draws a copy of the view's markup, with the page's style sheets, as an SVG image.
 
 const FOOTER_HEIGHT = 28
-/** Below this width, the footer's action gets a line of its own, because it would be cut off. */
-const NARROW_WIDTH = 600
+/** In a narrow view, the footer's action gets a line of its own, because it would be cut off. */
 const NARROW_FOOTER_HEIGHT = 46
 
 /**
@@ -40,11 +40,28 @@ export function findView(): HTMLElement {
   return view
 }
 
-/** Lists the view, and the caption if that is not a part of it. */
-function listParts(): readonly HTMLElement[] {
+export const nextPaint = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+
+/** Waits until elements have adapted to their size. That can take several rounds of measuring, or another drawing. */
+export async function waitForLayout(elements: readonly HTMLElement[], signal?: AbortSignal): Promise<void> {
+  const maxRounds = 30
+  const read = (): string => elements.map(({ innerHTML }) => innerHTML).join()
+  let before = ''
+  for (let round = 0; round < maxRounds && read() !== before; round += 1) {
+    before = elements.some((element) => element.querySelector('.diagram-wait')) ? '' : read()
+    await nextPaint()
+    await nextPaint()
+    signal?.throwIfAborted()
+  }
+}
+
+/** Lists the title, the view, the page's caption unless the view or the sheet has one, and the chart. */
+function listParts({ element }: Sheet): readonly HTMLElement[] {
   const view = findView()
+  const [title, results] = element.children as Iterable<HTMLElement>
   const captions = [...document.querySelectorAll<HTMLElement>('.caption')].filter(isVisible)
-  return captions.some((caption) => view.contains(caption)) ? [view] : [view, ...captions.slice(0, 1)]
+  const hasCaption = view.hasAttribute('data-recording') || captions.some((caption) => view.contains(caption))
+  return [title!, view, ...(hasCaption ? [] : captions.slice(0, 1)), results!]
 }
 
 /** The sliders are not in the image, so its last line names the latest change, besides the lab and the time. */
@@ -60,7 +77,7 @@ function createFooter(isNarrow: boolean): HTMLElement {
   return footer
 }
 
-/** Draws the visible view and its caption. Every picture has the size that they had when the camera was created. */
+/** Draws the visible view on its sheet. Every picture has the size that they had when the camera was created. */
 export interface ViewCamera {
   /** In CSS pixels. */
   readonly width: number
@@ -69,19 +86,19 @@ export interface ViewCamera {
   take(scale: number): Promise<CanvasRenderingContext2D>
 }
 
-export async function createViewCamera(): Promise<ViewCamera> {
+export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
   if (!canReadPixels()) throw new Error(NO_CANVAS_ACCESS)
   const style = Object.assign(document.createElement('style'), { textContent: (await readPageStyles()) + IMAGE_STYLES })
   const encodedStyle = encode(style)
   const width = findView().clientWidth
-  const heights = listParts().map((part) => Math.max(part.offsetHeight, part.scrollHeight))
+  const heights = listParts(sheet).map((part) => Math.max(part.offsetHeight, part.scrollHeight))
   const isNarrow = width < NARROW_WIDTH
   const height = heights.reduce((sum, part) => sum + part, isNarrow ? NARROW_FOOTER_HEIGHT : FOOTER_HEIGHT)
   const { theme = 'light' } = document.documentElement.dataset
   const { backgroundColor } = getComputedStyle(document.body)
   const copyPage = (): HTMLElement => {
     const page = document.createElement('div')
-    for (const [index, part] of listParts().entries()) {
+    for (const [index, part] of listParts(sheet).entries()) {
       const copy = copyElement(part)
       const size = `width: ${width}px; height: ${heights[index]}px; min-height: 0; max-height: none`
       copy.style.cssText += `; position: relative; inset: 0; margin: 0; ${size}`
@@ -114,8 +131,15 @@ function paint(image: HTMLImageElement, width: number, height: number, ground: s
   return context
 }
 
-/** Returns the visible view and its caption as a PNG, at twice their size. */
+/** Returns the visible view with its title, caption and chart as a PNG, at twice their size. */
 export async function viewToPng(): Promise<Blob> {
-  const camera = await createViewCamera()
-  return canvasToPng((await camera.take(2)).canvas)
+  const sheet = createSheet(findView())
+  try {
+    sheet.show([], 0)
+    await waitForLayout([sheet.element])
+    const camera = await createViewCamera(sheet)
+    return await canvasToPng((await camera.take(2)).canvas)
+  } finally {
+    sheet.remove()
+  }
 }

@@ -100,7 +100,7 @@ export function listExportFormats(
   return [
     {
       label: 'View as PNG',
-      hint: 'all that is on screen, with its caption',
+      hint: 'this view, its caption and the main chart',
       file: `${lab.id}.png`,
       content: viewToPng,
     },

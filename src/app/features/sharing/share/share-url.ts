@@ -25,5 +25,6 @@ export function describeOpening(paused: boolean): string {
   const { shared, options } = toOpening(current, !paused)
   if (!shared.position) return 'It plays the run from the start.'
   if (!options.playing) return `It opens paused at ${formatEventTime(shared.position.time)}.`
-  return `It replays the run ${describeLeadIn(session.lab, shared, session.speed)}.`
+  const leadIn = describeLeadIn(session.lab, shared, session.speed)
+  return `It replays the run ${leadIn ?? `from ${formatEventTime(shared.position.time)}`}.`
 }

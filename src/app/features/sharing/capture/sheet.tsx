@@ -1,0 +1,79 @@
+import './sheet.css'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { formatEventTime } from '../../../../base/units.ts'
+import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { useSession } from '../../../state/session/session.ts'
+import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { LiveCharts } from '../../play/stage/ChartArea.tsx'
+import type { ClipCaption } from './clip-plan.ts'
+
+const CHART_HEIGHT = 220
+/** Below this width, the captions go under the chart instead of beside it. */
+export const NARROW_WIDTH = 600
+
+/** What a clip or an image has besides the view. It is laid out in the page, where nobody sees it. */
+export interface Sheet {
+  readonly element: HTMLElement
+  /** Shows the captions that have appeared by a frame. The others keep their room. */
+  show(captions: readonly ClipCaption[], frame: number): void
+  remove(): void
+}
+
+function Captions({ captions, frame }: { readonly captions: readonly ClipCaption[]; readonly frame: number }) {
+  const latest = captions.findLast((caption) => caption.frame <= frame)?.frame
+  return (
+    <ol className="sheet-captions">
+      {captions.map(({ frame: start, text, time, tone }) => (
+        <li key={`${time} ${text}`} data-pending={start > frame} data-new={start === latest}>
+          <ToneShape tone={tone} />
+          <p>
+            {time !== undefined && <time>{formatEventTime(time)} · </time>}
+            <Emphasis text={text} />
+          </p>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** Lays out the title and the lab's main chart for a view, unless that already shows a chart. */
+export function createSheet(view: HTMLElement): Sheet {
+  const { frame: start, lab, sentence } = useSession.getState()
+  if (!lab || !start) throw new Error('the run has not started')
+  const only = view.querySelector('.charts')
+    ? []
+    : listFirstCharts(lab, start.params)
+        .slice(0, 1)
+        .map(({ key }) => key)
+  const width = view.clientWidth
+  const element = Object.assign(document.createElement('div'), { className: 'sheet', inert: true })
+  element.style.width = `${width}px`
+  document.body.append(element)
+  const root = createRoot(element)
+  const show: Sheet['show'] = (captions, frame) => {
+    const chartWidth = captions.length > 0 && width >= NARROW_WIDTH ? Math.round(width / 2) : width
+    flushSync(() =>
+      root.render(
+        <>
+          <p className="sheet-title">{sentence || lab.question}</p>
+          <div className="sheet-results">
+            {only.length > 0 && (
+              <div style={{ width: chartWidth, minHeight: CHART_HEIGHT }}>
+                {/* A paused chart is redrawn for every frame, however fast the frames follow each other. */}
+                <LiveCharts lab={lab} only={only} width={chartWidth} height={CHART_HEIGHT} playing={false} />
+              </div>
+            )}
+            {captions.length > 0 && <Captions captions={captions} frame={frame} />}
+          </div>
+        </>,
+      ),
+    )
+  }
+  const remove = (): void => {
+    root.unmount()
+    element.remove()
+  }
+  return { element, show, remove }
+}

@@ -1,0 +1,112 @@
+import { describe, expect, test } from 'vitest'
+import { listDelays, planClip } from '../../../../../src/app/features/sharing/capture/clip-plan.ts'
+import { chooseExcerpt, listActionMoments } from '../../../../../src/app/state/page/excerpt.ts'
+import { atExcerptStart, describeLeadIn } from '../../../../../src/app/state/page/view-link.ts'
+import { useSession } from '../../../../../src/app/state/session/session.ts'
+import { playSpeedOf } from '../../../../../src/contract/play.ts'
+import { loadLab } from '../../../../../src/labs/catalog.ts'
+import { readLink } from '../../../../../src/scenario/sharing/codec.ts'
+import { Session } from '../../../../../src/worker/session.ts'
+
+/** Plays a lab up to a time, and returns what Share offers there. */
+async function share(id: string, acts: string, now: number) {
+  const lab = (await loadLab(id))!
+  const read = readLink(`#/${id}/play?${acts && `acts=${acts}&`}at=${now}`, [lab])
+  if (read.kind !== 'lab') throw new Error('the link is not valid')
+  const session = new Session([lab], () => 0)
+  session.handle({ ...read.shared, id: 1, kind: 'open' })
+  const frame = session.handle({ id: 2, kind: 'cancel', detail: { from: 0, to: now, points: 10 } })
+  const moments = frame.moments!
+  const speed = playSpeedOf(lab)
+  const excerpt = chooseExcerpt(moments, now, speed)
+  const link = atExcerptStart(read.shared, { ...useSession.getState(), lab, frame, moments, speed })
+  const told = excerpt.moments.map(({ kind, part }) => part ?? kind)
+  return { ...excerpt, lab, link, told, all: moments, plan: planClip(excerpt, speed, moments) }
+}
+
+describe('a clip and a playing link', () => {
+  test.each([
+    ['a later nudge', '3000:connectionErrors=0.8;9000:connectionErrors=0.9'],
+    [
+      'a slow drag',
+      '3000:connectionErrors=0.8;4500:connectionErrors=0.85;6000:connectionErrors=0.9;7500:connectionErrors=1',
+    ],
+  ])('start while the breaker is closed and show it open, despite %s', async (_, acts) => {
+    const { from, lab, link, told } = await share('circuit-breaker', acts, 20_000)
+    expect([from, link.position?.time]).toEqual([1000, 1000])
+    expect(told).toEqual(['action', 'machine.opens', 'machine.reopens'])
+    expect(describeLeadIn(lab, link, 1)).toBe('from 00:01.0, shortly before connection errors = 80% at 00:03.0')
+  })
+
+  test.each([
+    ['circuit-breaker', '3000:kill;10000:heal', 25_000, ['action', 'machine.opens', 'machine.closes']],
+    ['backpressure', '4000:slowdown=4', 20_000, ['action', 'machine.presses', 'machine.relaxes']],
+    ['distributed-lock', '3300:pause', 20_000, ['action', 'life.expires', 'storage.rejects']],
+    ['autoscaling', '60000:rate=1500', 260_000, ['action', 'machine.exceeds', 'recovery']],
+  ])('of %s tell the action, the response and the outcome', async (id, acts, now, expected) => {
+    const { from, link, moments, plan, to, told } = await share(id, acts, now)
+    expect(told).toEqual(expected)
+    expect(link.position?.time).toBe(from)
+    expect(moments.every(({ position: { time } }) => from < time && time < to)).toBe(true)
+    expect(plan.captions.map(({ text }) => text)).toEqual(moments.map(({ text }) => text))
+    expect(
+      plan.captions.map(({ frame, time }) => [plan.times[frame - 1]! < time!, plan.times[frame]! >= time!]),
+    ).toEqual(moments.map(() => [true, true]))
+  })
+
+  test('show the latest incident, and not a harmless change after it', async () => {
+    const { from, to } = await share(
+      'circuit-breaker',
+      '3000:kill;8000:heal;20000:kill;25000:heal;40000:arrivalRate=5',
+      60_000,
+    )
+    expect(from).toBe(18_000)
+    expect(to).toBeLessThan(40_000)
+  })
+
+  test('never show what is still to come', async () => {
+    const { from, plan, told } = await share('circuit-breaker', '3000:kill;30000:heal', 4234.56)
+    expect([from, plan.times.at(-1)]).toEqual([1000, 4234.56])
+    expect(told).toEqual(['action', 'harm'])
+  })
+
+  test('of a run in which nothing happened are its last ten seconds, and the whole run', async () => {
+    const { from, link, to, told } = await share('circuit-breaker', '', 42_000)
+    expect([from, to, told, link.position]).toEqual([32_000, 42_000, [], undefined])
+  })
+
+  test('start before the last drag, if only the actions are known', async () => {
+    const acts = '3000:kill;20000:arrivalRate=5;20400:arrivalRate=6;20900:arrivalRate=7;50000:heal'
+    const { lab, link } = await share('circuit-breaker', acts, 100)
+    const { from, moments, to } = chooseExcerpt(listActionMoments(lab, link.scenario, 1), 40_000, 1)
+    expect([from, to, moments.length]).toEqual([18_000, 28_000, 1])
+    expect(moments[0]?.text).toContain('7/s')
+  })
+})
+
+test('a range of the user’s own has its own captions, after the action that explains it', async () => {
+  const { all } = await share('circuit-breaker', '3000:kill', 30_000)
+  const { captions } = planClip({ from: 8000, to: 14_000 }, 1, all)
+  expect(captions[0]).toMatchObject({ frame: 0, time: 3000 })
+  expect(captions.slice(1).map(({ time }) => time! > 8000 && time! < 14_000)).toContain(true)
+  expect(captions.some(({ text }) => text.includes('breaker opened'))).toBe(false)
+})
+
+test('a clip has ten frames per second, and a long range plays faster instead of longer', () => {
+  expect(planClip({ from: 1000, to: 1600 }, 2, [])).toEqual({ speed: 2, times: [1000, 1200, 1400, 1600], captions: [] })
+  expect(planClip({ from: 0, to: 10 }, 1, []).times).toEqual([0, 10])
+  const { speed, times } = planClip({ from: 0, to: 60_000 }, 1, [])
+  expect([speed, times.length, times.at(-1)]).toEqual([6, 101, 60_000])
+})
+
+test('a clip waits until a caption has been read, at 200 words per minute', () => {
+  const caption = (frame: number, words: number) => ({
+    frame,
+    text: 'word '.repeat(words).trim(),
+    tone: 'plain' as const,
+  })
+  const delays = listDelays(60, [caption(10, 10), caption(15, 10), caption(59, 20)])
+  expect(delays.slice(10, 15).reduce((sum, delay) => sum + delay)).toBe(3000)
+  expect(new Set(delays.slice(15, 59))).toEqual(new Set([100]))
+  expect(delays[59]).toBeGreaterThanOrEqual(6000)
+})
