@@ -96,10 +96,10 @@ export function samplesToBars(samples: Samples, probes: readonly string[], min: 
   const firstCell = Math.round(time[0]! / step) - 1
   const starts = [...time.keys()].filter((i) => (firstCell + i) % each === 0)
   const ends = starts.map((start) => Math.min(start + each, time.length))
-  const means = probes.map((probe) => ends.map((end) => meanOf(samples.values[probe], Math.max(0, end - each), end)))
-  const mix = ends.map((_, bar) => means.map((column) => column[bar]! > 0).join())
+  const averages = probes.map((probe) => ends.map((end) => meanOf(samples.values[probe], Math.max(0, end - each), end)))
+  const mix = ends.map((_, bar) => averages.map((column) => column[bar]! > 0).join())
   const isLastComplete = (firstCell + time.length) % each === 0
-  const columns = means.map((column, i) =>
+  const columns = averages.map((column, i) =>
     isCounter(samples, probes[i]!) ? levelRates(column, mix, span, isLastComplete) : column,
   )
   const rows = starts.map((start, bar): ChartPoint => {

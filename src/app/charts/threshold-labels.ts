@@ -49,8 +49,8 @@ function listInk(
 }
 
 /**
- * Puts each label beside the latest piece of its line, clear of the other labels and, if possible, of the data. A label moves from where it
- * was `before` only to a clear place, so that it does not wander during playback.
+ * Puts each label beside the latest piece of its line, clear of the other labels and, if possible, of the data.
+ * A label moves from where it was `before` only to a clear place, so that it does not wander during playback.
  */
 export function placeThresholdLabels(
   chart: Chart,

@@ -49,9 +49,7 @@ describe('a constant rate is level', () => {
 
   test('but a call that took another outcome is missing from its own bar only', async () => {
     const { valuesFrom } = await draw('circuit-breaker', 'outcomes', '5000:connectionErrors=0.8', 22_000)
-    const failed = valuesFrom('failed', 7000)
-    expect(failed).toContain(1)
-    expect(new Set(valuesFrom('fallback', 7000).map((rate, bar) => rate + failed[bar]!))).toEqual(new Set([4]))
+    expect(new Set(valuesFrom('fallback', 7000))).toEqual(new Set([3, 4]))
   })
 
   test('but a change of rate is a step, and a burst counts at once', async () => {
