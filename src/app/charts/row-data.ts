@@ -43,7 +43,10 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const { rows, bars } = toRows(input, samples, probes)
   const stacked = chart.kind === 'bars'
   const visible = probes.filter((probe) => !hidden.has(probe))
-  const beside = toRows(input, input.beside, probes)
+  const other = toRows(input, input.beside, probes)
+  // The other run may have been played further, as it has in the replay for a clip.
+  const end = Math.max(samples?.time.at(-1) ?? 0, samples?.here.time || 0) + (stacked ? (bars?.span ?? 0) / 2 : 0)
+  const beside = input.isOverlaid ? { ...other, rows: other.rows.filter(({ time }) => time <= end) } : other
   const shown = extent([...rows, ...beside.rows], visible, stacked)
   const all = extent(input.isOverlaid ? [...rows, ...beside.rows] : rows, probes, stacked)
   const floor = chart.floor ?? 0

@@ -354,6 +354,20 @@ test('compared runs share a y-axis', () => {
   expect(first.rows).toEqual(prepareRowData({ ...input, chart: calls, samples: low }, undefined, 0).rows)
 })
 
+test('the line of another run ends where this run does', () => {
+  const until = (count: number): Samples => ({
+    time: Float64Array.from({ length: count }, (_, i) => 100 * (i + 1)),
+    values: { p50: new Float64Array(count) },
+    here: nowhere,
+  })
+  const data = prepareRowData(
+    { ...input, chart: latency, samples: until(2), beside: until(8), isOverlaid: true },
+    undefined,
+    0,
+  )
+  expect(data.beside.rows.map(({ time }) => time)).toEqual([100, 200])
+})
+
 test('CSV names the states of a design by their escaped labels', async () => {
   const designed = (await loadLab('circuit-breaker'))!.designSlot!.install(
     'stateDiagram-v2\nstate "=1+1" as A\n[*] --> A',

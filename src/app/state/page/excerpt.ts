@@ -11,6 +11,8 @@ export const EXCERPT_LENGTH: Millis = 10_000
 /** How long an excerpt shows the system before the trouble, and after its last moment. */
 const LEAD_IN: Millis = 2000
 const TAIL: Millis = 3000
+/** A comparison runs on towards the present for this long, because its sentence may still change. */
+const COMPARISON_LENGTH: Millis = 30_000
 /** An outcome that comes later than this after the response is left out. */
 const MAX_OUTCOME_DELAY: Millis = 15_000
 /** Moments that follow each other within this time are one: a drag, or an event and its direct consequences. */
@@ -86,7 +88,7 @@ export interface Excerpt extends TimeRange {
  * Chooses the excerpt that tells a run's latest incident. It starts before the trouble, includes the mechanism's response
  * and never goes past `now`. Without any moment, it is the last ten seconds of playback.
  */
-export function chooseExcerpt(all: readonly Moment[], now: Millis, speed: number): Excerpt {
+export function chooseExcerpt(all: readonly Moment[], now: Millis, speed: number, isComparison = false): Excerpt {
   const past = all.filter((moment) => timeOf(moment) <= now)
   const incident = findIncident(past, now, speed)
   const onset = incident.find(isTrouble)
@@ -109,6 +111,9 @@ export function chooseExcerpt(all: readonly Moment[], now: Millis, speed: number
   const length = EXCERPT_LENGTH * speed
   const first = cause && (!onset || timeOf(onset) - timeOf(cause) <= length) ? cause : onset
   const from = first ? toLeadInStart(timeOf(first), speed) : roundDown(now - length, speed)
-  const end = Math.max(from + length, ...moments.map((moment) => roundDown(timeOf(moment) + TAIL * speed, speed)))
+  const end = Math.max(
+    from + (isComparison ? COMPARISON_LENGTH * speed : length),
+    ...moments.map((moment) => roundDown(timeOf(moment) + TAIL * speed, speed)),
+  )
   return { from, to: first ? Math.min(end, now) : now, moments }
 }

@@ -6,6 +6,7 @@ import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { chooseExcerpt } from '../../../state/page/excerpt.ts'
 import { listKnownMoments } from '../../../state/page/view-link.ts'
+import { usePairing } from '../../../state/run/compare.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
@@ -26,8 +27,9 @@ export function CaptureControls({ frame: { position, end }, disabled }: CaptureC
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
+  const isComparison = usePairing() !== undefined
   const [moments] = useState(() => listKnownMoments(useSession.getState()))
-  const [range, setRange] = useState<TimeRange>(() => chooseExcerpt(moments, position.time, speed))
+  const [range, setRange] = useState<TimeRange>(() => chooseExcerpt(moments, position.time, speed, isComparison))
   const { clipStatus, imageStatus, saveClip, saveImage, cancel } = useCapture()
   const isRecording = clipStatus.kind === 'recording'
   const plan = range.to > range.from ? planClip(range, speed, moments) : undefined

@@ -64,6 +64,12 @@ describe('a clip and a playing link', () => {
     expect(to).toBeLessThan(40_000)
   })
 
+  test('of a comparison run on to the present, so that the clip ends on the sentence that the sender sees', async () => {
+    const { all, from, to } = await share('circuit-breaker', '3000:kill', 25_000)
+    expect(to).toBeLessThan(25_000)
+    expect(chooseExcerpt(all, 25_000, 1, true)).toMatchObject({ from, to: 25_000 })
+  })
+
   test('never show what is still to come', async () => {
     const { from, plan, told } = await share('circuit-breaker', '3000:kill;30000:heal', 4234.56)
     expect([from, plan.times.at(-1)]).toEqual([1000, 4234.56])
