@@ -1,7 +1,38 @@
+const UNITS =
+  'ms|s|min|h|d|MiB|Mbit/s|CPUs?|' +
+  '(?:byte|call|evaluation|instance|item|message|node|packet|pod|request|round|thread|token|worker)s?'
+/** A number with its unit, or a duration in two units. */
+const QUANTITY = new RegExp(`(\\d(?:[\\d,.]*\\d)? (?:${UNITS})\\b(?: \\d+ (?:s|min|h)\\b)?)`)
+const UNIT_AFTER_BOLD = new RegExp(`(\\d)\\*\\* (${UNITS})\\b`, 'g')
+
+/** Renders text in which each number stays on one line with its unit. The spaces stay plain, for copying and searching. */
+export function Quantities({ text }: { readonly text: string }) {
+  return text.split(QUANTITY).map((piece, i) =>
+    i % 2 === 1 ? (
+      // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
+      <span key={i} className="unbroken">
+        {piece}
+      </span>
+    ) : (
+      piece
+    ),
+  )
+}
+
+/** Extends a bold span that ends with a number over its unit, so that one element can hold both. */
+export const emboldenUnits = (text: string): string => text.replace(UNIT_AFTER_BOLD, '$1 $2**')
+
 /** Renders text with `**bold**` spans. */
 export function Emphasis({ text }: { readonly text: string }) {
-  return text.split('**').map((piece, i) =>
-    // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
-    i % 2 === 1 ? <strong key={i}>{piece}</strong> : <span key={i}>{piece}</span>,
-  )
+  return emboldenUnits(text)
+    .split('**')
+    .map((piece, i) => {
+      const Tag = i % 2 === 1 ? 'strong' : 'span'
+      return (
+        // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
+        <Tag key={i}>
+          <Quantities text={piece} />
+        </Tag>
+      )
+    })
 }

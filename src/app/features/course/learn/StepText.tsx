@@ -1,13 +1,13 @@
 import { Fragment, useEffect } from 'react'
 import { TERM_MARK } from '../../../../course/model/step-text.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
+import { emboldenUnits, Quantities } from '../../../ui/Emphasis.tsx'
 
 const pointAt = (pointed: string | undefined): void => useLesson.setState({ pointed })
 
-/** Renders lesson text with bold spans and marked terms, and keeps each duration on one line with its unit. */
+/** Renders lesson text with bold spans and marked terms, and keeps each number on one line with its unit. */
 export function StepText({ text }: { readonly text: string }) {
-  return text
-    .replace(/(\d) (ms|s|min|h)\b/g, '$1\u00a0$2')
+  return emboldenUnits(text)
     .split('**')
     .map((piece, i) => {
       const Span = i % 2 === 1 ? 'strong' : Fragment
@@ -22,7 +22,8 @@ const PUNCTUATION = /^[.,:;?)]+/
 /** Splitting on `TERM_MARK` gives plain text, a term's words and its target in turn. */
 const withTerms = (text: string): React.ReactNode =>
   text.split(TERM_MARK).map((piece, i, pieces) => {
-    if (i % 3 === 0) return i === 0 ? piece : piece.replace(PUNCTUATION, '')
+    // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
+    if (i % 3 === 0) return <Quantities key={i} text={i === 0 ? piece : piece.replace(PUNCTUATION, '')} />
     if (i % 3 === 2) return null
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position

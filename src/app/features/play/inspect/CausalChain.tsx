@@ -1,5 +1,6 @@
 import { FlagShape, ToneShape } from '../../../../view/ToneShape.tsx'
 import type { CausalChainEntry } from '../../../../worker/protocol.ts'
+import { Quantities } from '../../../ui/Emphasis.tsx'
 import { TimeLink } from './TimeLink.tsx'
 
 /** The causes of a transition, oldest first. User actions are marked with a flag. */
@@ -47,9 +48,11 @@ function Emphasised({ act, text }: { readonly act: boolean; readonly text: strin
   return own ? (
     <span>
       <b>You</b>
-      {text.slice(3)}
+      <Quantities text={text.slice(3)} />
     </span>
   ) : (
-    <span>{text}</span>
+    <span>
+      <Quantities text={text} />
+    </span>
   )
 }

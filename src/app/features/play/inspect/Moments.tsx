@@ -3,6 +3,7 @@ import { FlagShape, ToneShape } from '../../../../view/ToneShape.tsx'
 import type { Moment } from '../../../../worker/protocol.ts'
 import { seekMoment } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { Quantities } from '../../../ui/Emphasis.tsx'
 
 /** What happened in the run. Pressing a moment goes there, and Why then explains it. */
 export function Moments({ moments }: { readonly moments: readonly Moment[] }) {
@@ -20,7 +21,9 @@ export function Moments({ moments }: { readonly moments: readonly Moment[] }) {
               <button type="button" aria-current={isCurrent ? 'step' : undefined} onClick={() => seekMoment(moment)}>
                 <time>{formatEventTime(position.time)}</time>
                 <span className="chain-mark">{kind === 'action' ? <FlagShape /> : <ToneShape tone={tone} />}</span>
-                <span>{text}</span>
+                <span>
+                  <Quantities text={text} />
+                </span>
               </button>
             </li>
           )

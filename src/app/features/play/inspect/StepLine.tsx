@@ -10,6 +10,7 @@ import { requestStep } from '../../../state/run/inspection.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
+import { Quantities } from '../../../ui/Emphasis.tsx'
 import { openWhy } from './WhyButton.tsx'
 
 /** Returns the event at which the run is paused, if it recorded any part. */
@@ -50,7 +51,7 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
   if (moment && !step)
     return (
       <p className="transition-guard" data-testid="guard">
-        {moment.text}
+        <Quantities text={moment.text} />
       </p>
     )
   // A lesson names transitions only while the learner steps through them.
@@ -61,7 +62,7 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
         {formatStepTitle(step)}
       </button>
       {tab !== undefined && ` (${tab} tab)`}
-      {`. ${lessonStep?.captionExplains ? '' : step.reason}`}
+      <Quantities text={`. ${lessonStep?.captionExplains ? '' : step.reason}`} />
       {step.skipped && (
         <small>
           {` Passed over ${formatCount(step.skipped.count, 'repeats')}`}

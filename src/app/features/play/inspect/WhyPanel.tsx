@@ -11,7 +11,7 @@ import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../..
 import { seekEvent } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
-import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { Emphasis, Quantities } from '../../../ui/Emphasis.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { Moments } from './Moments.tsx'
 import { PartList } from './PartList.tsx'
@@ -105,7 +105,7 @@ function Account({ why: { account = [] } }: { readonly why: Answer }) {
   if (account.length === 0) return null
   return (
     <p className="panel-section why-account" data-testid="account">
-      {account.join(' ')}
+      <Quantities text={account.join(' ')} />
     </p>
   )
 }
