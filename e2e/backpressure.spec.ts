@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { collectErrors, openAt, openView } from './page.ts'
+import { button, clockOf, collectErrors, openAt, openView } from './page.ts'
 
 test('backpressure from a slow network propagates through the buffers', async ({ page }) => {
   const errors = collectErrors(page)
@@ -11,4 +11,15 @@ test('backpressure from a slow network propagates through the buffers', async ({
   await expect(page.getByText('TCP').first()).toBeVisible()
   await expect(page.getByText(/% full/).first()).toBeAttached()
   expect(errors).toEqual([])
+})
+
+test('the tab of the buffers keeps the time, and offers the fault that fills them', async ({ page }) => {
+  await openAt(page, '/backpressure/play?acts=3000:slowdown=4', 9000)
+  await openView(page, 'Multi-level backpressure')
+  const offer = button(page, 'Slow only the network')
+  await expect(offer).toBeVisible()
+  await expect.poll(() => clockOf(page)).toBe(9000)
+  await offer.click()
+  await expect(page.locator('[data-state="os"].d-current')).toBeVisible()
+  await expect(offer).toHaveCount(0)
 })

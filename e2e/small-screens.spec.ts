@@ -76,6 +76,13 @@ test.describe('on a phone', () => {
     for (const part of figures) await expect(part).toBeInViewport({ ratio: 0.99 })
   })
 
+  test('a tall diagram shows that it scrolls, and leaves the fault slider in view', async ({ page }) => {
+    await openAt(page, '/distributed-lock/play?picture=life', 3000)
+    await expect(page.locator('.view-pane[data-scrolls] .d-drawing')).toBeInViewport()
+    const { y, height } = (await page.getByRole('slider', { name: 'Pause rate' }).boundingBox())!
+    expect(y + height / 2).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
+  })
+
   test('the home page fits', async ({ page }) => {
     await page.goto('./')
     await expect(page.locator('.showcase .d-drawing')).toBeVisible()

@@ -62,6 +62,8 @@ export interface Highlight {
   readonly values?: Readonly<Record<string, string>>
   /** For a diagram shared by many nodes or requests: how many are in each state. */
   readonly population?: Readonly<Record<string, number>>
+  /** With a population: the states from which each transition with several sources has been taken, the latest last. */
+  readonly sources?: Readonly<Record<string, readonly string[]>>
   /** Sequence diagrams only: keys of messages whose latest transmission was lost. */
   readonly lost?: readonly string[]
 }
@@ -112,9 +114,17 @@ export interface View<P extends Params, World> {
 /** Settings under which a diagram or view has nothing to show. */
 interface InactiveRule<P extends Params> {
   readonly when: (params: Values<P>) => boolean
-  /** Settings that make it run in any scenario. Choosing the view applies them. */
+  /** Settings that make it run in any scenario. Choosing the view applies them, and stays at the same instant. */
   readonly set: Partial<Values<P>>
 }
+
+/** The fault or setting that a tab needs before it moves, where the lab's hint does not provide it. */
+export type TabOffer<P extends Params> = {
+  /** Whether the tab is still waiting. `taken` tells whether a part, named as `diagram.key`, has occurred. */
+  readonly when: (params: Values<P>, taken: (part: string) => boolean) => boolean
+  /** A sentence that says why nothing moves. */
+  readonly text: string
+} & ({ readonly act: string } | { readonly label: string; readonly set: Partial<Values<P>> })
 
 /** What the page shows first for a lab. */
 export interface LabLayout<P extends Params, DiagramKey extends string = string> {
@@ -136,6 +146,8 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly sweepTabs?: readonly { readonly key: string; readonly label: string; readonly kind: 'map' | 'curve' }[]
   /** Tabs that run only under some settings, by diagram or view key. */
   readonly inactive?: Readonly<Record<string, InactiveRule<P>>>
+  /** What tabs offer above their content, by diagram or view key. */
+  readonly offers?: Readonly<Record<string, TabOffer<P>>>
 }
 
 /** A correctness property that is checked after every event. */

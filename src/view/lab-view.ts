@@ -21,6 +21,9 @@ export interface LabViewProps {
   /** The node shown in the state strip above the charts, in labs that have one state machine per node. */
   readonly followed?: number | undefined
   readonly onFollow?: (node: number | undefined) => void
+  /** What the user has entered in a view that is no part of the run, in the view's own encoding. Links carry it. */
+  readonly edits?: string | undefined
+  readonly onEdit?: (edits: string | undefined) => void
   readonly onSet: (name: string, value: Setting) => void
   /** Triggers an action now. `numbers` overrides its default arguments. */
   readonly onAct: (name: string, numbers?: Readonly<Record<string, number>>) => void

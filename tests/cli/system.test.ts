@@ -182,6 +182,6 @@ test('the log says that a crashed replica stays down, and invents no uptime', as
 services: { web: {} }
 faults: [{ at: 1s, for: 2s, service: web, crash: 1 }]`
   const { stdout } = await run('--system', file('crash.yaml', text), '--until=4s', '--log')
-  expect(stdout).toContain('web: Container 1 crashed and stays down until the fault ends')
+  expect(stdout).toContain('web: Pod 1 crashed and stays down until the fault ends')
   expect(stdout).not.toContain('60 min')
 })

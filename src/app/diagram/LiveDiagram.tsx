@@ -37,6 +37,8 @@ interface LiveDiagramProps {
   readonly onHeights?: ((heights: DiagramHeights) => void) | undefined
   /** Disables inspection, breakpoints and counts. */
   readonly idle?: boolean
+  /** The run does not use this diagram's mechanism, so the diagram shows nothing of it and stepping ignores it. */
+  readonly dormant?: boolean
   readonly editor?: DiagramProps['editor']
   /** Replaces the frames of the displayed run. */
   readonly subscribe?: DiagramProps['subscribe']
@@ -46,6 +48,16 @@ const inspect = (part: string): void => {
   showResultsTab('why')
   explainTransition(part)
 }
+
+const NONE = new Float64Array()
+
+/** Passes on frames in which no arrow has been taken and no state is current. */
+const withoutActivity =
+  (subscribe: DiagramProps['subscribe']): DiagramProps['subscribe'] =>
+  (show) =>
+    subscribe(({ params, position }) =>
+      show({ params, position, counts: NONE, lastTime: NONE, lastEvent: NONE, highlight: {}, latest: -1 }),
+    )
 
 /** Makes stepping and Why follow this diagram while it is mounted. */
 function useStepping(key: string | undefined, compact: boolean): void {
@@ -58,7 +70,8 @@ function useStepping(key: string | undefined, compact: boolean): void {
 }
 
 /** Connects one of a lab's diagrams to the displayed run. */
-export function LiveDiagram({ lab, name: requested, compact = false, idle = false, ...sizing }: LiveDiagramProps) {
+export function LiveDiagram(props: LiveDiagramProps) {
+  const { lab, name: requested, compact = false, idle = false, dormant = false, ...sizing } = props
   // A user's design replaces a built-in state machine, so show whichever of the two is running.
   const installed = lab.main === DESIGN ? DESIGN : lab.designSlot?.replaces
   const name = requested === DESIGN || requested === lab.designSlot?.replaces ? installed : requested
@@ -81,10 +94,13 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
   const omittedParts = useMemo(() => (omitted ? omitted.split(' ') : []), [omitted])
   const isReadOnly = useContext(ReadOnlyContext)
   const run = useContext(DisplayedRunContext)
-  const subscribe = useMemo(() => createFrameSubscriber(run), [run])
-  const stops = useTrackedPath((path) => (run === useSession ? path.stops : undefined))
+  const subscribe = useMemo(
+    () => (dormant ? withoutActivity(createFrameSubscriber(run)) : createFrameSubscriber(run)),
+    [run, dormant],
+  )
+  const stops = useTrackedPath((path) => (run === useSession && !dormant ? path.stops : undefined))
   const tracked = stops?.flatMap(({ parts }) => parts.map((part) => lab.partRegistry.names[part] ?? '')) ?? []
-  useStepping(run === useSession ? diagram?.key : undefined, compact)
+  useStepping(run === useSession && !dormant ? diagram?.key : undefined, compact)
   if (!diagram) return null
   // Wait for the first frame, which determines the transitions to hide.
   if (omitted === undefined && !sizing.subscribe) return waiting
@@ -106,7 +122,7 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
       featured={featured}
       tracked={tracked}
       trackedStates={stops?.flatMap(({ staysIn = [] }) => staysIn) ?? []}
-      {...(!idle && !isReadOnly && { onPick: inspect, onToggleBreakpoint: toggleBreakpoint })}
+      {...(!idle && !dormant && !isReadOnly && { onPick: inspect, onToggleBreakpoint: toggleBreakpoint })}
     />
   )
 }

@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/units.ts'
+import type { Highlight } from '../../contract/lab.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
@@ -27,6 +28,15 @@ export function findLatestTransitions(
 /** The transition that labels a shared arrow. The arrow must not name one that never fired while another did. */
 export const chooseArrowLabel = (shown: string, keys: readonly string[], hasFired: (key: string) => boolean): string =>
   [shown, ...keys].find(hasFired) ?? shown
+
+const startsIn = ({ from }: Pick<EdgeGraphics, 'from'>, state: string): boolean =>
+  state === from || state.startsWith(`${from}.`)
+
+/** Whether one line of a transition that has fired was itself taken. Without recorded sources, each one counts. */
+export function hasBeenTaken(line: Pick<EdgeGraphics, 'from' | 'keys'>, sources: Highlight['sources']): boolean {
+  const recorded = line.keys.flatMap((key) => sources?.[key] ?? [])
+  return recorded.length === 0 || recorded.some((state) => startsIn(line, state))
+}
 
 /** Wall-clock time for which a flowchart's path stays highlighted once busier paths have been taken after it. */
 const LINGER: Millis = 1500
@@ -68,7 +78,7 @@ export function createTransitionHighlight(
   }
   const lineOf = (key: string, before: string): readonly EdgeGraphics[] => {
     const edgeGraphics = graphics.edges.get(key) ?? []
-    const from = edgeGraphics.find((edge) => before === edge.from || before.startsWith(`${edge.from}.`))
+    const from = edgeGraphics.find((edge) => startsIn(edge, before))
     return from ? [from] : edgeGraphics
   }
   return {

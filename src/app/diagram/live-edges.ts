@@ -1,4 +1,5 @@
 import { formatNumber } from '../../base/units.ts'
+import type { Highlight } from '../../contract/lab.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import { createRateTracker, edgeWidthForRate } from './activity.ts'
 import { placeCountBadges } from './count-badges.ts'
@@ -6,7 +7,13 @@ import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
 import { type EdgeGraphics, setEdgeCount, setEdgeLabel } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
-import { chooseArrowLabel, createTransitionHighlight, findLatestTransitions, isSuperseded } from './last-taken.ts'
+import {
+  chooseArrowLabel,
+  createTransitionHighlight,
+  findLatestTransitions,
+  hasBeenTaken,
+  isSuperseded,
+} from './last-taken.ts'
 import { createTransitionDot } from './token.ts'
 import { findLastSource, getEdgeEndpoints } from './topology.ts'
 
@@ -34,6 +41,8 @@ interface LiveEdge {
   readonly inner: boolean
   hot: boolean
   count: number
+  /** The lines that have been taken. A transition with several sources has one line for each. */
+  taken: readonly EdgeGraphics[]
 }
 
 /** Creates the updater for a diagram's edges. `labelOf` returns a transition's current label. */
@@ -75,9 +84,9 @@ export function createLiveEdges(
         const justTaken = playing ? [] : newest(frame, ({ inner }) => inner)
         for (const edge of edges) {
           const isLatest = edge.parts.some((part) => justTaken.includes(keys[part] ?? ''))
+          count(edge, sumOverParts(edge, frame.counts, offset), frame.highlight[settings.diagram]?.sources)
           // Only a step's own arrows are lit.
           showHeat(edge, arrows ? 0 : sumOverParts(edge, heat.rates, 0), isLatest && !arrows)
-          count(edge, sumOverParts(edge, frame.counts, offset))
           relabel(edge, (key) => (frame.counts[offset + keys.indexOf(key)] ?? 0) > 0, labelOf)
         }
       }
@@ -91,7 +100,8 @@ export function createLiveEdges(
             ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
             : !edge.inner || isCurrentEvent(edge, frame, offset),
         )
-      const signature = [...wanted, ...(arrows?.flatMap(({ from }) => from ?? []) ?? [])].join(' ')
+      const sources = wanted.flatMap((key) => frame.highlight[settings.diagram]?.sources?.[key]?.at(-1) ?? [])
+      const signature = [...wanted, ...sources, ...(arrows?.flatMap(({ from }) => from ?? []) ?? [])].join(' ')
       let wait = 0
       if (signature !== shownSignature) {
         if (limiter.tryShow(signature, now)) {
@@ -110,7 +120,7 @@ export function createLiveEdges(
   }
 }
 
-/** The state that a transition left. It is unknown if the diagram counts several instances. */
+/** The state that a transition left. A diagram that counts several instances must have recorded it. */
 function sourceOf(
   key: string,
   frame: DiagramFrame,
@@ -118,7 +128,7 @@ function sourceOf(
   options: LiveDiagramOptions,
 ): string | undefined {
   return frame.highlight[diagram]?.population
-    ? undefined
+    ? frame.highlight[diagram].sources?.[key]?.at(-1)
     : findLastSource(options.definition, key, frame, options.offset)
 }
 
@@ -143,6 +153,7 @@ function edgesOf(graphics: DiagramGraphics, definition: DiagramDefinition): Live
       inner,
       hot: false,
       count: -1,
+      taken: [],
     })
   }
   return [...edges.values()]
@@ -156,9 +167,10 @@ function showHeat(edge: LiveEdge, rate: number, justTaken: boolean): void {
   edge.hot = rate > (edge.hot ? cool : hot)
   const glows = edge.hot || (edge.inner && (justTaken || rate >= warm))
   const width = justTaken && rate < warm ? 2.5 : edgeWidthForRate(rate)
-  for (const { group, label } of edge.lines) {
-    group.classList.toggle('d-heat', glows)
-    label?.group.classList.toggle('d-heat', glows)
+  for (const line of edge.lines) {
+    const { group, label } = line
+    group.classList.toggle('d-heat', glows && edge.taken.includes(line))
+    label?.group.classList.toggle('d-heat', glows && edge.taken.includes(line))
     if (glows) group.style.setProperty('--heat', `${Math.round(width * 4) / 4}px`)
   }
 }
@@ -170,15 +182,14 @@ function relabel({ lines }: LiveEdge, hasFired: (key: string) => boolean, labelO
   }
 }
 
-function count(edge: LiveEdge, times: number): void {
+function count(edge: LiveEdge, times: number, sources: Highlight['sources']): void {
   if (times === edge.count) return
   edge.count = times
-  for (const { group, label } of edge.lines) {
-    group.classList.toggle('d-taken', times > 0)
-    label?.group.classList.toggle('d-taken', times > 0)
-  }
+  edge.taken = times > 0 ? edge.lines.filter((line) => hasBeenTaken(line, sources)) : []
+  for (const line of edge.lines)
+    for (const group of [line.group, line.label?.group]) group?.classList.toggle('d-taken', edge.taken.includes(line))
 }
 
-function writeCounts({ lines, count: times }: LiveEdge): void {
-  for (const line of lines) setEdgeCount(line, times > 0 ? `×${formatNumber(times)}` : '')
+function writeCounts({ lines, count: times, taken }: LiveEdge): void {
+  for (const line of lines) setEdgeCount(line, taken.includes(line) ? `×${formatNumber(times)}` : '')
 }

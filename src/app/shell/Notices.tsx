@@ -1,4 +1,5 @@
 import { TriangleAlert, X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
 import { createPortal } from 'react-dom'
 import { setNoticeDock, useNoticeDock } from '../state/page/notice-dock.ts'
 import { dismissNotice, useSession } from '../state/session/session.ts'
@@ -8,6 +9,24 @@ import type { NoticeAction } from '../ui/recovery.ts'
 /** A place in a page's layout where notices cover nothing. */
 export function NoticeDock() {
   return <div ref={setNoticeDock} className="notice-dock" />
+}
+
+/** A dock on a page that scrolls. While it is out of view, notices float, so that none goes unseen. */
+export function ScrollingNoticeDock() {
+  const dock = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const element = dock.current!
+    const release = (): void => void (useNoticeDock.getState().dock === element && setNoticeDock(null))
+    const observer = new IntersectionObserver((entries) =>
+      entries.at(-1)?.isIntersecting ? setNoticeDock(element) : release(),
+    )
+    observer.observe(element)
+    return () => {
+      observer.disconnect()
+      release()
+    }
+  }, [])
+  return <div ref={dock} className="notice-dock" />
 }
 
 /** Dismissible notifications. They float above a page that has no `NoticeDock`. */

@@ -2,13 +2,13 @@ import { defineMachine } from '../../machine/machine.ts'
 
 /** Container lifecycle as driven by the kubelet's probes. */
 export const containerMachine = defineMachine({
-  title: 'Container',
+  title: 'Pod',
   initial: 'waiting',
   states: {
     waiting: {
       label: 'Waiting',
       description:
-        'No process is running. The container is waiting for its first start or for its restart backoff to expire.',
+        'No process is running. The pod is waiting for its first start or for its restart backoff to expire.',
       tone: 'idle',
     },
     starting: {
@@ -23,10 +23,10 @@ export const containerMachine = defineMachine({
         'The process has started but is not passing its readiness probe. It receives no traffic and is not restarted.',
       tone: 'refused',
     },
-    ready: { label: 'Ready', description: 'The container is in rotation and gets traffic.', tone: 'fine' },
+    ready: { label: 'Ready', description: 'The pod is in rotation and gets traffic.', tone: 'fine' },
     stopping: {
       label: 'Stopping',
-      description: 'The container is terminating. It stays in rotation until readiness fails or the process exits.',
+      description: 'The pod is terminating. It stays in rotation until readiness fails or the process exits.',
       tone: 'failed',
     },
   },
@@ -39,7 +39,7 @@ export const containerMachine = defineMachine({
       reason: 'A new process starts after waiting {waited}, with a restart count of {restarts}',
       numbers: ['container', 'restarts', 'waited:ms', 'wait:ms'],
       rule: 'waited {waited} ≥ backoff {wait}; restart count: {restarts}',
-      message: 'Container {container} started (restart count: {restarts})',
+      message: 'Pod {container} started (restart count: {restarts})',
       tone: 'plain',
     },
     startsUp: {
@@ -50,19 +50,18 @@ export const containerMachine = defineMachine({
       reason: 'It counts as started after {took}, so liveness and readiness probes begin',
       numbers: ['container', 'took:ms', 'inRow', 'needed'],
       rule: 'no startup probe, or enough successes in a row; startup took {took}',
-      message: 'Container {container} completed startup after {took}',
+      message: 'Pod {container} completed startup after {took}',
       tone: 'plain',
     },
     readies: {
       from: 'unready',
       to: 'ready',
       label: 'ready',
-      description:
-        'The readiness probe reached its success threshold or is not configured. The container receives traffic.',
+      description: 'The readiness probe reached its success threshold or is not configured. The pod receives traffic.',
       reason: 'No readiness probe holds it back, so it gets traffic',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'no readiness probe, or enough successes in a row',
-      message: 'Container {container} became ready and began to get traffic',
+      message: 'Pod {container} became ready and began to get traffic',
       tone: 'fine',
     },
     unreadies: {
@@ -70,34 +69,33 @@ export const containerMachine = defineMachine({
       to: 'unready',
       label: 'not ready',
       description:
-        'The readiness probe reached its failure threshold. ' +
-        'The container stops receiving traffic but is not restarted.',
+        'The readiness probe reached its failure threshold. ' + 'The pod stops receiving traffic but is not restarted.',
       reason: 'Its readiness probe failed {inRow} times in a row, and the threshold is {needed}',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-      message: 'Container {container} became NotReady after {inRow} failures of its readiness probe',
+      message: 'Pod {container} became NotReady after {inRow} failures of its readiness probe',
       tone: 'refused',
     },
     startupKills: {
       from: 'starting',
       to: 'stopping',
       label: 'startup failed',
-      description: 'The startup probe reached its failure threshold, so the container is killed and restarted.',
+      description: 'The startup probe reached its failure threshold, so the pod is killed and restarted.',
       reason: 'Its startup probe failed {inRow} times in a row, and the threshold is {needed}',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-      message: 'Container {container} was killed after {inRow} failures of its startup probe',
+      message: 'Pod {container} was killed after {inRow} failures of its startup probe',
       tone: 'failed',
     },
     livenessKills: {
       from: ['unready', 'ready'],
       to: 'stopping',
       label: 'liveness failed',
-      description: 'The liveness probe reached its failure threshold, so the container is killed and restarted.',
+      description: 'The liveness probe reached its failure threshold, so the pod is killed and restarted.',
       reason: 'Its liveness probe failed {inRow} times in a row, and the threshold is {needed}',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
-      message: 'Container {container} was killed after {inRow} failures of its liveness probe',
+      message: 'Pod {container} was killed after {inRow} failures of its liveness probe',
       tone: 'failed',
     },
     crashes: {
@@ -108,7 +106,7 @@ export const containerMachine = defineMachine({
       reason: 'Its process crashed after {ran}, and its restart backoff is {wait}',
       numbers: ['container', 'ran:ms', 'wait:ms'],
       rule: 'restart backoff: {wait}; uptime: {ran}',
-      message: 'Container {container} crashed after {ran}, with a restart backoff of {wait}',
+      message: 'Pod {container} crashed after {ran}, with a restart backoff of {wait}',
       tone: 'failed',
     },
     stops: {
@@ -119,7 +117,7 @@ export const containerMachine = defineMachine({
       reason: 'The killed process exited, and its restart backoff is {wait}',
       numbers: ['container', 'ran:ms', 'wait:ms'],
       rule: 'restart backoff: {wait}; uptime: {ran}',
-      message: 'Container {container} stopped, with a restart backoff of {wait}',
+      message: 'Pod {container} stopped, with a restart backoff of {wait}',
       tone: 'idle',
     },
   },

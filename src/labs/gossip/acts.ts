@@ -7,7 +7,7 @@ import type { params } from './params/index.ts'
 
 /** User actions. If no target is specified, an eligible one is chosen at random. */
 export const acts: Readonly<Record<string, Act<typeof params, GossipEvent>>> = {
-  rumor: act('load', 'Start rumor', 'Starts a new rumor at a random node, replacing the previous rumor.', {
+  rumor: act('load', 'Start rumor', 'Starts a new rumor at a random node, and draws it instead of the previous one.', {
     icon: 'megaphone',
     key: '1',
     flag: 'rumor',

@@ -11,7 +11,7 @@ import { corrections } from './model/corrections.ts'
 import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
-import { params } from './params/index.ts'
+import { type GossipParams, params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
@@ -19,12 +19,20 @@ import { solutions } from './solution/index.ts'
 import { views } from './view/data/index.ts'
 import { warnings } from './warnings.ts'
 
+/** Lost messages alone rarely change a membership list, because SWIM repeats a failed probe over TCP. */
+const offerCrash = {
+  when: ({ watch }: GossipParams, taken: (part: string) => boolean): boolean =>
+    watch !== 'off' &&
+    !['suspects', 'condemns', 'drops', 'quiets', 'convicts'].some((edge) => taken(`members.${edge}`)),
+  act: 'crash',
+}
+
 const lab = defineLab({
   id: 'gossip',
   number: 6,
   title: 'Gossip membership',
   question: 'How does an update reach every node without a leader?',
-  semantics: 10,
+  semantics: 11,
   corrections,
   digestKeys,
   params,
@@ -46,6 +54,15 @@ const lab = defineLab({
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),
     systemHeight: 220,
     isScene: true,
+    offers: {
+      spread: {
+        when: (_, taken) => !taken('rumor.begins'),
+        text: 'No rumor has begun yet.',
+        act: 'rumor',
+      },
+      merge: { ...offerCrash, text: 'The tables agree until a member is suspected.' },
+      detection: { ...offerCrash, text: 'No member has been suspected yet.' },
+    },
     inactive: { rumor: { when: ({ rumors }) => !rumors, set: { rumors: true } } },
   },
   play,
@@ -60,7 +77,8 @@ const lab = defineLab({
   invariants,
   solutions,
   omissions: [
-    'Only one rumor spreads at a time. A new rumor replaces the previous one.',
+    'Concurrent rumors never share a message. At most 32 spread beside the one that is drawn (3 with 1,000 nodes), ' +
+      'and no other begins until one ends. Without a stop rule, a converged rumor ends when the next is drawn.',
     'A node holds at most 128 unconverged updates (40 with 10,000 nodes), so it cannot declare more members ' +
       'than that dead during a partition. A suspicion counts at most five confirmations.',
     'Message size is not modeled. Push/pull syncs and TCP probes take one network latency ' +

@@ -9,7 +9,7 @@ type HealthAct = Act<typeof params, HealthEvent>
 
 const replica = (help: string): { readonly replica: Argument } => ({
   replica: {
-    ...numberParam(-1, '', 'Replica', help, { min: -1, max: 23 }),
+    ...numberParam(-1, '', 'Pod', help, { min: -1, max: 23 }),
     group: 'faults',
     within: ({ replicas }) => ({ max: Number(replicas) * SERVICE_COUNT - 1 }),
     as: 'menu',
@@ -98,7 +98,7 @@ export const acts = {
     icon: 'skull',
     key: 'k',
     flag: 'process killed',
-    args: replica('The replica to crash.'),
+    args: replica('The pod to crash.'),
     event: on('kill'),
   },
   hang: {
@@ -108,27 +108,27 @@ export const acts = {
     icon: 'pause',
     key: 'h',
     flag: 'process hangs',
-    args: replica('The replica to hang.'),
+    args: replica('The pod to hang.'),
     event: on('hang'),
   },
   leak: {
     label: 'Leak memory',
-    help: 'Exhausts a replica’s memory, so its process check and its requests fail.',
+    help: 'Exhausts a pod’s memory, so its process check and its requests fail.',
     group: 'faults',
     icon: 'bomb',
     key: 'm',
     flag: 'memory leak',
-    args: replica('The replica that runs out of memory.'),
+    args: replica('The pod that runs out of memory.'),
     event: on('leak'),
   },
   gray: {
     label: 'Gray failure',
-    help: 'Makes a replica fail user requests while all its health checks pass.',
+    help: 'Makes a pod fail user requests while all its health checks pass.',
     group: 'faults',
     icon: 'triangle-alert',
     key: 'g',
     flag: 'gray failure',
-    args: replica('The replica that fails requests.'),
+    args: replica('The pod that fails requests.'),
     event: on('gray'),
   },
   restartAll: {

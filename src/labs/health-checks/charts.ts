@@ -12,16 +12,16 @@ const oneTimeout = ({ apiTimeout, cacheTimeout, dbTimeout, queueTimeout }: Healt
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Served', 'served', 'of {requests} requests', { tone: 'fine' }),
   metric('Failed', 'failed', 'requests', { tone: 'failed' }),
-  metric('Avoidable failures', 'needless', 'that a healthy replica could have served'),
+  metric('Avoidable failures', 'needless', 'that a healthy pod could have served'),
   metric('Restarts', 'restarts', 'in total'),
 ]
 
 export const charts: readonly Chart<typeof params>[] = [
   lines(
     'rotation',
-    'Replicas in rotation',
+    'Pods in rotation',
     '',
-    'No replica yet.',
+    'No pod yet.',
     [series('auth', 'Auth', 'solid'), series('orders', 'Orders', 'dashed'), series('search', 'Search', 'dotted')],
     { stepped: true, floor: 4, marks: [referenceLine('all', ({ replicas }) => replicas)] },
   ),
@@ -33,8 +33,8 @@ export const charts: readonly Chart<typeof params>[] = [
     [
       series('served', 'served', 'fine'),
       series('dependencyErrors', 'failed at a dependency', 'caution'),
-      series('replicaErrors', 'failed at a replica', 'failed'),
-      series('refused', 'no replica in rotation', 'refused'),
+      series('replicaErrors', 'failed at a pod', 'failed'),
+      series('refused', 'no pod in rotation', 'refused'),
     ],
     { tall: true, floor: 10 },
   ),
@@ -42,7 +42,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'restarts',
     'Restarts and removals',
     'so far',
-    'No replica has been restarted or removed yet.',
+    'No pod has been restarted or removed yet.',
     [
       series('restarts', 'restarts', 'failed'),
       series('removals', 'removals', 'refused'),

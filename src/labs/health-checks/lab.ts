@@ -48,6 +48,13 @@ const lab = defineLab({
     overviewDiagram: () => 'container',
     systemHeight: 200,
     isScene: true,
+    offers: {
+      check: {
+        when: (_, taken) => !taken('check.fails') && !taken('check.timesOut'),
+        text: 'Every check has passed. A hung pod fails its probes, but not the checks behind them.',
+        act: 'dbDown',
+      },
+    },
   },
   play,
   dials: ['arrivalRate', 'hungShare'],
@@ -66,7 +73,7 @@ const lab = defineLab({
     'User requests have no network latency or packet loss. Only probes can be lost.',
     'A probe that shares the request threads and finds none free times out. It does not wait for the next free one.',
     'Users do not retry, and errors do not affect the arrival rate.',
-    'All replicas have the same settings. Rollouts of new versions are not modeled.',
+    'All pods have the same settings. Rollouts of new versions are not modeled.',
     'The orchestrator detects process exits immediately. Node failures are not modeled.',
     'Each dependency processes one call at a time. It fails for all services, or for one that is disconnected from it.',
   ],

@@ -63,7 +63,7 @@ export const presets: readonly HealthPreset[] = [
   {
     key: 'cache-down',
     title: 'Cache down',
-    watch: 'Watch which failure takes replicas out.',
+    watch: 'Watch which failure takes pods out.',
     description:
       'At 4 s Search loses its cache and is degraded (200), but keeps serving. At 14 s Orders loses the API, ' +
       'becomes unhealthy (503) and leaves the rotation. Both recover at 34 s.',
@@ -101,9 +101,9 @@ export const presets: readonly HealthPreset[] = [
   {
     key: 'flapping',
     title: 'Flapping check',
-    watch: 'Watch healthy replicas flap in and out.',
+    watch: 'Watch healthy pods flap in and out.',
     description:
-      'The API check fails at random 20% of the time, and one failure removes a replica. At 30 s, higher ' +
+      'The API check fails at random 20% of the time, and one failure removes a pod. At 30 s, higher ' +
       'thresholds reduce the flapping.',
     params: { ...fastProbes, checkErrors: 0.2, readyFall: 1 },
     acts: [{ at: 30_000, set: { checkFall: 4, checkRise: 2 } }],
@@ -113,9 +113,9 @@ export const presets: readonly HealthPreset[] = [
   {
     key: 'thundering',
     title: 'Thundering probes',
-    watch: 'Watch 24 replicas check the database at once.',
+    watch: 'Watch 24 pods check the database at once.',
     description:
-      'Twenty-four replicas check the database simultaneously, at 60 ms each. A third of the checks time out, ' +
+      'Twenty-four pods check the database simultaneously, at 60 ms each. A third of the checks time out, ' +
       'and user requests queue behind them. At 32 s jitter spreads them out.',
     params: {
       replicas: 8,
@@ -138,9 +138,9 @@ export const presets: readonly HealthPreset[] = [
   {
     key: 'shared',
     title: 'The shared dependency',
-    watch: 'Watch one outage remove every replica.',
+    watch: 'Watch one outage remove every pod.',
     description:
-      'The database is down from 6 s to 46 s, so every replica fails readiness. At 26 s a 50% panic threshold ' +
+      'The database is down from 6 s to 46 s, so every pod fails readiness. At 26 s a 50% panic threshold ' +
       'restores traffic, and cached requests succeed.',
     params: fastProbes,
     acts: [

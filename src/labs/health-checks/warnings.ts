@@ -8,12 +8,11 @@ export const warnings: readonly Warning<typeof params>[] = [
     when: ({ startTime, startupDelay, startupFall, startupPeriod }) =>
       startupDelay + startupFall * startupPeriod < startTime,
     text:
-      'Startup takes {startTime}, longer than this probe allows, ' +
-      'so containers are killed before they finish starting.',
+      'Startup takes {startTime}, longer than this probe allows, ' + 'so pods are killed before they finish starting.',
     acts: [{ at: 1000, do: 'restartAll' }],
     failure: { part: 'container.startupKills' },
     until: 120_000,
-    message: 'The startup probe killed a container that was still starting.',
+    message: 'The startup probe killed a pod that was still starting.',
     example: { startupProbe: true, startupPeriod: 2000, startTime: 20_000 },
     fix: { startupFall: 300 },
   },
@@ -25,7 +24,7 @@ export const warnings: readonly Warning<typeof params>[] = [
     acts: [{ at: 1000, do: 'restartAll' }],
     failure: { part: 'container.livenessKills' },
     until: 120_000,
-    message: 'The liveness probe killed a container that was still starting.',
+    message: 'The liveness probe killed a pod that was still starting.',
     example: { livePeriod: 2000, startTime: 20_000 },
     fix: { startupProbe: true, startupFall: 300 },
   },

@@ -54,6 +54,8 @@ const lab = defineLab({
     systemHeight: 140,
     isScene: true,
     inactive: {
+      bucket: { when: ({ focus }) => focus !== 'tokenBucket', set: { focus: 'tokenBucket' } },
+      gates: { when: ({ focus }) => focus !== 'gates', set: { focus: 'gates' } },
       algorithm: { when: (values) => !selectedBranch(values), set: { focus: 'fixedWindow' } },
     },
     sweepTabs: [{ key: 'sizes', label: 'Refill and capacity', kind: 'map' }],

@@ -31,6 +31,8 @@ export interface DisplayOptions {
   /** A custom caption, shown instead of the preset's headline. */
   readonly say?: string | undefined
   readonly picture?: string | undefined
+  /** What the user has entered in that view, such as the tables of a membership merge. */
+  readonly edits?: string | undefined
   readonly speed?: number | undefined
   /** The task or answer of the course that is shown beside the run. */
   readonly course?: string | undefined
@@ -61,6 +63,7 @@ export function parseDisplayOptions(link: string): DisplayOptions {
   return {
     say: query.get('say')?.slice(0, MAX_LINK_CAPTION_LENGTH) || undefined,
     picture: query.get('picture') ?? undefined,
+    edits: query.get('edits') || undefined,
     speed: Number(query.get('speed')) || undefined,
     course: query.get('course') || undefined,
     playing: query.get('playing') === 'true' || undefined,

@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
-import { act } from 'react'
+import { act, useState } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import View from '../../../src/labs/gossip/View.tsx'
 import { readPropagationFrame } from '../../../src/labs/gossip/view/data/propagation.ts'
+import { readRumorRounds } from '../../../src/labs/gossip/view/data/rounds.ts'
 import { readMembershipTables } from '../../../src/labs/gossip/view/data/tables.ts'
+import { parseDisplayOptions, withDisplayOptions } from '../../../src/scenario/sharing/bookmark.ts'
 import { play, playPreset } from './run.ts'
 
 let root: Root
@@ -22,10 +24,20 @@ afterEach(() => {
 })
 
 const nothing = () => null
-const show = (view: string, data: unknown) =>
-  act(() =>
-    root.render(<View view={view} data={data} params={{}} speed={1} onSet={nothing} onAct={nothing} map={nothing} />),
+
+/** The page keeps a view's edits, which `linked` gives it at first. */
+function Page({ view, data, linked }: { view: string; data: unknown; linked?: string | undefined }) {
+  const [edits, setEdits] = useState(linked)
+  const controls = { onSet: nothing, onAct: nothing, map: nothing, edits, onEdit: setEdits }
+  return (
+    <div data-edits={edits}>
+      <View view={view} data={data} params={{}} speed={1} {...controls} />
+    </div>
   )
+}
+
+const show = (view: string, data: unknown, linked?: string) =>
+  act(() => root.render(<Page key={linked} view={view} data={data} linked={linked} />))
 const rows = () =>
   [...page.querySelectorAll('tbody tr')].map((row) => ({
     member: row.querySelector('th')?.textContent,
@@ -101,6 +113,38 @@ test('the merge view follows the run until the user changes its tables', () => {
   expect(crashed()).toBe('dead v0')
   press('Follow the run')
   expect(crashed()).toBe('alive v0')
+})
+
+test('a link shows its recipient the edited tables', () => {
+  const run = playPreset('death', 1000)
+  const live = readMembershipTables(run.world, run.params, run.now)
+  show('merge', live)
+  press('Load example')
+  choose('Version of A, remote', '7')
+  const sent = rows()
+  const edits = page.querySelector<HTMLElement>('[data-edits]')?.dataset['edits']
+  show('merge', live, parseDisplayOptions(withDisplayOptions('/gossip/play', { picture: 'merge', edits })).edits)
+  expect(rows()).toEqual(sent)
+  expect(sent[0]).toMatchObject({ member: 'A', merged: 'alive v7' })
+})
+
+test.each(['document', 'incarnation-dead--A.asleep.1-', 'incarnation-dead--A.alive.1'])(
+  'damaged edits are reported: %s',
+  (edits) => {
+    show('merge', { local: '' }, edits)
+    expect(page.textContent).toContain('damaged')
+  },
+)
+
+test('the propagation pattern lists the rounds until every node is informed', () => {
+  const run = playPreset('play', 5000)
+  const data = readRumorRounds(run.world, run.params)
+  show('spread', data)
+  const headings = [...page.querySelectorAll('ol b')].map(({ textContent }) => textContent)
+  expect(headings).toEqual(['Start', ...Array.from({ length: run.world.rounds }, (_, index) => `Round ${index + 1}`)])
+  for (const { informed, statuses } of data.rounds)
+    expect(statuses.filter((status) => status !== 'ignorant')).toHaveLength(informed)
+  expect([data.rounds[0]?.informed, data.rounds.at(-1)?.informed]).toEqual([1, 12])
 })
 
 test('the tables of two nodes on opposite sides of a partition are shown at once', () => {

@@ -157,5 +157,5 @@ test('the caption does not count a killed replica as available', () => {
     return health.caption(createRunState(health, run as never) as never).text
   }).filter((text) => text.includes('killed for a restart'))
   expect(kills.join()).toContain('It is still in rotation while it shuts down.')
-  expect(kills.join()).not.toContain('3 of 3 replicas')
+  expect(kills.join()).not.toContain('3 of 3 pods')
 })

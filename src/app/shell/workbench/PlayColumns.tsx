@@ -4,6 +4,7 @@ import { isSystem } from '../../../contract/system/lab.ts'
 import { Stage } from '../../features/play/stage/Stage.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { ScrollingNoticeDock } from '../Notices.tsx'
 import { Columns } from './Columns.tsx'
 import { ResultsColumn, SettingsColumn } from './lazy-columns.tsx'
 
@@ -20,6 +21,7 @@ export function PlayColumns({ lab, stacked }: { readonly lab: AnyLab; readonly s
   const left = <SettingsColumn lab={lab} />
   const centre = (
     <Stage lab={lab} stacked={stacked}>
+      {stacked && <ScrollingNoticeDock />}
       {lab.play?.off && <OffNotice lab={lab} />}
     </Stage>
   )

@@ -4,6 +4,7 @@ import { serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import { findPreset } from '../session/scenario-edits.ts'
 import { type Session, useSession } from '../session/session.ts'
+import { getViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { encodeLinkIfShort, toSharedScenario } from './history.ts'
 
@@ -22,6 +23,7 @@ export function createRunLink(session: Session, where: 'position' | 'start' = 'p
 export const getDisplayOptions = ({ lab, preset, speed, sentence }: Session): DisplayOptions => ({
   say: sentence,
   picture: usePreferences.getState().diagram[lab?.id ?? ''],
+  edits: lab && getViewEdits(lab.id, usePreferences.getState().diagram[lab.id]),
   speed: speed === (findPreset(lab, preset)?.speed ?? 1) ? undefined : speed,
 })
 

@@ -14,6 +14,7 @@ import { isStepUnchanged, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { pendingOpen } from '../session/pending-open.ts'
 import { type Session, showNotice, useSession } from '../session/session.ts'
+import { useViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { recordLastRun } from '../storage/progress.ts'
 import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
@@ -131,6 +132,9 @@ export function persistCurrentRun(): void {
       clearTimeout(timer)
       timer = undefined
     }
+  })
+  useViewEdits.subscribe(() => {
+    if (activeEntry !== undefined) timer ??= setTimeout(write, URL_INTERVAL)
   })
   usePreferences.subscribe(({ diagram, resultsTab }, before) => {
     if (activeEntry !== undefined && (diagram !== before.diagram || resultsTab !== before.resultsTab))

@@ -8,6 +8,7 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Moment } from '../../../worker/protocol.ts'
 import { findPreset } from '../session/scenario-edits.ts'
 import type { Session } from '../session/session.ts'
+import { getViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { chooseExcerpt, continuesDrag, listActionMoments, toLeadInStart } from './excerpt.ts'
 import { selectResultsTab } from './panels.ts'
@@ -40,8 +41,10 @@ export function describeView({ lab, preset, speed, pinned, pinnedEvent }: Sessio
   const preferences = usePreferences.getState()
   const part = pinned && (pinnedEvent === undefined ? pinned : `${pinned}~${pinnedEvent}`)
   const isUsualSpeed = speed === 1 && (findPreset(lab, preset)?.speed ?? 1) === 1
+  const picture = findViewTab(lab, preferences.diagram[lab.id]).key
   return {
-    picture: findViewTab(lab, preferences.diagram[lab.id]).key,
+    picture,
+    edits: getViewEdits(lab.id, picture),
     speed: isUsualSpeed ? undefined : speed,
     why: selectResultsTab(preferences) === 'why' ? (part ?? WHY_SENTENCE) : undefined,
   }

@@ -38,6 +38,7 @@ import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
 import { fetchLabCore, fetchLabFor, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { SYSTEM } from '../session/system.ts'
+import { setViewEdits } from '../session/view-edits.ts'
 import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
 import { updateProgress } from '../storage/progress.ts'
 import { type SymptomKey, symptomKeys } from './symptom-routes.ts'
@@ -195,12 +196,15 @@ const loadLessonOpener = async (id: string): Promise<LessonOpener | undefined> =
   (await loadModule(() => import('../lesson/lesson-route.ts'))).loadLessonOpener(id)
 
 /** Applies the display options of a shared link. Unsupported speeds are ignored. */
-export function applyDisplayOptions({ say, picture: viewKey, speed, course }: DisplayOptions): void {
+export function applyDisplayOptions({ say, picture: viewKey, edits, speed, course }: DisplayOptions): void {
   const { lab } = useSession.getState()
   const known = PLAYBACK_SPEEDS.find((item) => item === speed)
   useSession.setState({ sentence: say })
   showCourseItem(course)
-  if (lab && viewKey !== undefined) selectView(lab.id, viewKey)
+  if (lab && viewKey !== undefined) {
+    selectView(lab.id, viewKey)
+    setViewEdits(lab.id, viewKey, edits)
+  }
   if (known !== undefined) setSpeed(known)
 }
 

@@ -24,7 +24,7 @@ export default function MatrixTable({ data }: { readonly data: unknown }) {
         <caption>
           {isActive
             ? 'Decision matrix. The first matching row applies.'
-            : 'Another policy is active. The table shows what the matrix would decide.'}
+            : 'What the matrix would decide for this run’s metrics'}
         </caption>
         <thead>
           <tr>

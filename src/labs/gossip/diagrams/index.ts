@@ -3,21 +3,23 @@ import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
 import { describeMemberMove, describeRumorMove } from './moves.ts'
 
-function rumorHighlight({ replicas, rumor }: GossipWorld, { forwards, interest }: GossipParams): Highlight {
+function rumorHighlight({ replicas, rumor, sources }: GossipWorld, { forwards, interest }: GossipParams): Highlight {
   const { nodes, up } = replicas
   const { informed, infective } = rumor
   return {
     current: [],
     unreachable: forwards && interest === 'kept' && informed === infective ? ['silent'] : [],
+    sources: { ...sources.rumor },
     population: { ignorant: up - informed, telling: infective, silent: informed - infective, down: nodes.used - up },
   }
 }
 
-function membersHighlight({ replicas, stats }: GossipWorld): Highlight {
+function membersHighlight({ replicas, sources, stats }: GossipWorld): Highlight {
   const [alive = 0, suspect = 0, dead = 0, left = 0] = stats.stateCounts
   const unknown = replicas.nodes.used - alive - suspect - dead - left
   return {
     current: [],
+    sources: { ...sources.members },
     population: { alive, suspect, dead, left, ...(unknown > 0 ? { unknown } : {}) },
     notes: { alive: `as n${stats.observer} sees it` },
   }

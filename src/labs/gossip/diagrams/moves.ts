@@ -1,9 +1,9 @@
 import { formatCount } from '../../../base/units.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
-import { isInfective, SUSCEPTIBLE } from '../../../engines/gossip/rumor.ts'
 import { MEMBER_UNKNOWN, MEMBERSHIP_HISTORY_CAPACITY } from '../model/history.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
+import { rumorStates } from './rumor-machine.ts'
 
 type GossipMove = Move<typeof params, GossipWorld>
 
@@ -22,11 +22,10 @@ export function describeRumorMove({
   params: settings,
   values: { node = 0 },
 }: GossipMove): MoveDetails {
-  const state = rumor.state[node] === SUSCEPTIBLE ? 'ignorant' : isInfective(rumor, node) ? 'telling' : 'silent'
   return {
     actor: `n${node}`,
     object: `n${node}`,
-    from: key === 'falls' ? state : undefined,
+    from: key === 'falls' ? rumorStates[rumor.state[node]!] : undefined,
     reason: key === 'tires' ? `A node stops spreading the rumor ${describeStopRule(settings)}.` : undefined,
   }
 }

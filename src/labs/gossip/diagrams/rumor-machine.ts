@@ -87,3 +87,6 @@ export const rumorMachine = defineMachine({
     },
   },
 })
+
+/** The diagram's states by the engine's codes. */
+export const rumorStates = ['ignorant', 'telling', 'silent'] as const

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
-import { ALIVE, DEAD, incarnationOf, SUSPECT, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
-import { getHeartbeatEdges, getSwimEdges } from '../../../engines/gossip/member-machine.ts'
+import { ALIVE, DEAD, incarnationOf, memberStates, SUSPECT, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
+import { getHeartbeatEdges, getSwimEdges, type MemberEdge } from '../../../engines/gossip/member-machine.ts'
+import { recordSource } from '../../../kits/arrow-sources.ts'
 import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { recordDetection, updateStateCounts } from './detection-stats.ts'
@@ -38,8 +39,19 @@ export function recordMembershipChange(world: GossipWorld, ctx: GossipContext, c
   updateStateCounts(stats, before, after)
   if (state === ALIVE && isRunning(world.replicas, member)) stats.faults[member] = 0
   if (world.designSlot) return
-  if (world.heartbeats) recordHeartbeatEdges(ctx, change, world.detector === 'phi')
-  else recordSwimEdges(ctx, change)
+  if (world.heartbeats) recordHeartbeatEdges(world, ctx, change)
+  else recordSwimEdges(world, ctx, change)
+}
+
+/** Records where each of a change's transitions began, and returns them. */
+function recordSources({ sources }: GossipWorld, before: number, edges: readonly MemberEdge[]): readonly MemberEdge[] {
+  const { members } = partRegistry.diagrams
+  let from: string = before === UNKNOWN ? 'unknown' : memberStates[stateOf(before)]!
+  for (const edge of edges) {
+    recordSource(sources.members, members, edge, from)
+    from = members.edges[edge].to
+  }
+  return edges
 }
 
 /** Whether the detection timeline records this observer's changes. */
@@ -50,19 +62,20 @@ export function isTrackedObserver({ replicas, stats }: GossipWorld, observer: nu
 
 /** Records the state diagram transitions for the selected observer. */
 function recordSwimEdges(
+  world: GossipWorld,
   ctx: GossipContext,
   { accuser, after, before, confirmations, left, member, observer }: MembershipChange,
 ): void {
-  for (const edge of getSwimEdges(before, after, accuser === observer)) {
+  for (const edge of recordSources(world, before, getSwimEdges(before, after, accuser === observer))) {
     if (edge === 'accuses') ctx.recordPart(parts.accuses, member, observer, confirmations, left)
     else ctx.recordPart(parts[edge], member, observer, incarnationOf(after), accuser)
   }
 }
 
-function recordHeartbeatEdges(ctx: GossipContext, change: MembershipChange, phi: boolean): void {
+function recordHeartbeatEdges(world: GossipWorld, ctx: GossipContext, change: MembershipChange): void {
   const { accuser, after, before, limit, member, observer, silent } = change
   const own = accuser === observer
-  for (const edge of getHeartbeatEdges(before, after, own, phi)) {
+  for (const edge of recordSources(world, before, getHeartbeatEdges(before, after, own, world.detector === 'phi'))) {
     if (own) ctx.recordPart(parts[edge], member, observer, silent, limit)
     else ctx.recordPart(parts[edge], member, observer, incarnationOf(after), accuser)
   }

@@ -51,4 +51,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     affects: (run) => run.ever(({ duplication }) => duplication > 0),
   },
   readingCorrection(10),
+  {
+    semantics: 11,
+    description: 'With a number of rumors per minute, a new rumor no longer erases one that is still spreading.',
+    affects: (run) => run.ever(({ rumorRate }) => rumorRate > 0),
+  },
 ]

@@ -11,18 +11,20 @@ import {
 import { randomTarget } from '../../../engines/gossip/target.ts'
 import { randomIndexExcept } from '../../../engines/rng.ts'
 import { sendDatagram, sendReliable } from '../../../kits/network.ts'
-import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
+import { isRunning, sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
 import { setPayload } from '../../../kits/tracing.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { countMissedNodes, findSpread, keepSpreading } from './concurrent-rumors.ts'
 import type { GossipEventOfType, RumorMessage } from './events.ts'
-import { countFault, findDropReason } from './faults.ts'
+import { countFault, type DeliveryFault, findDropReason } from './faults.ts'
 import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { messageCodes } from './message-kinds.ts'
 import { resetPrediction } from './prediction.ts'
-import { beginRounds } from './rounds.ts'
+import { beginRounds, recordDelivery } from './rounds.ts'
 import { checkTrackedRumor, endTracking, trackHop } from './tracking.ts'
 import {
   createRoundStats,
+  createTotals,
   DUPLICATE_DELIVERY,
   FIRST_DELIVERY,
   type GossipContext,
@@ -30,23 +32,25 @@ import {
   LOST_MESSAGE,
   NEVER,
   PULL_REQUEST,
+  type RumorSpread,
+  type RumorTotals,
 } from './world.ts'
 
 const { rumor: parts } = partRegistry.parts
 
-/** Starts a new rumor at a running node, replacing the previous rumor. */
+/** Starts a new current rumor at a running node. */
 export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number): void {
-  endTracking(world, 'was replaced before it reached every node', 'caution', ctx)
-  world.isOvertaking = world.complete === NEVER && world.rumor.infective > 0
-  world.lastMissed = world.number > 0 && world.complete === NEVER ? world.replicas.up - world.rumor.informed : 0
-  if (world.lastMissed > 0) world.incompleteRumors += 1
-  world.missedNodes += world.lastMissed
+  const goesOn = keepSpreading(world, ctx)
+  const end = goesOn ? 'is still spreading, but no longer drawn' : 'was replaced before it reached every node'
+  endTracking(world, end, 'caution', ctx)
+  world.isOvertaking = !goesOn && world.complete === NEVER && world.rumor.infective > 0
+  world.lastMissed = goesOn ? 0 : countMissedNodes(world, world)
   world.previousStop = world.isOvertaking ? undefined : world.lastStop
   world.lastStop = undefined
   world.previousLostBy = world.lostBy
   world.lostBy = {}
   world.informedBy = {}
-  world.totalsBefore = { ...world.totals }
+  world.ownTotals = createTotals()
   world.number += 1
   world.rumor = createRumor(world.replicas.capacity)
   world.source = node
@@ -58,6 +62,7 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   world.learnt = 0
   receiveRumor(world.rumor, node, ctx.now)
   world.round = createRoundStats(0, ctx.now)
+  world.pastRounds = []
   resetPrediction(world.prediction, world.replicas.up)
   if (!ctx.params.forwards) world.prediction.valid = false
   ctx.recordPart(parts.begins, node, world.number)
@@ -74,32 +79,45 @@ export function checkRumorConvergence(world: GossipWorld, ctx: GossipContext): v
   checkTrackedRumor(world, ctx)
 }
 
-/** Runs one node's round: pushes to or pulls from `fanout` peers. */
-export function contactPeers(world: GossipWorld, ctx: GossipContext, node: number): void {
-  const { config, replicas, rumor } = world
+function count(world: GossipWorld, spread: RumorSpread, total: keyof RumorTotals): void {
+  world.totals[total] += 1
+  spread.ownTotals[total] += 1
+}
+
+/** Runs one node's round for every rumor. */
+export function takeTurn(world: GossipWorld, ctx: GossipContext, node: number): void {
+  contactPeers(world, world, ctx, node)
+  for (const spread of world.concurrent) contactPeers(world, spread, ctx, node)
+}
+
+/** Pushes a rumor to, or pulls it from, `fanout` peers. */
+function contactPeers(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number): void {
+  const { config, replicas } = world
+  const { rumor } = spread
   if (!ctx.params.forwards) {
-    broadcast(world, ctx, node)
+    broadcast(world, spread, ctx, node)
     return
   }
   if (!isRunning(replicas, node) || replicas.nodes.used < 2 || !shouldContactPeers(rumor, config, node)) return
-  world.round.callers += 1
+  if (spread === world) world.round.callers += 1
   for (let time = 0; time < config.fanout; time += 1) {
     const partner = partnerOf(world, ctx, node)
     if (partner < 0) return
-    if (config.way !== 'pull' && isInfective(rumor, node)) sendRumor(world, ctx, node, partner)
-    else if (config.way !== 'push') sendPull(world, ctx, node, partner)
+    if (config.way !== 'pull' && isInfective(rumor, node)) sendRumor(world, spread, ctx, node, partner)
+    else if (config.way !== 'push') sendPull(world, spread, ctx, node, partner)
   }
 }
 
 /** Direct mail (Demers et al. 1987, section 1.2): the source sends the rumor to every other node once. */
-function broadcast(world: GossipWorld, ctx: GossipContext, node: number): void {
-  if (!isInfective(world.rumor, node)) return
-  if (node === world.source) {
-    world.round.callers += 1
-    for (let peer = 0; peer < world.replicas.nodes.used; peer += 1) if (peer !== node) sendRumor(world, ctx, node, peer)
+function broadcast(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number): void {
+  if (!isInfective(spread.rumor, node)) return
+  if (node === spread.source) {
+    if (spread === world) world.round.callers += 1
+    for (let peer = 0; peer < world.replicas.nodes.used; peer += 1)
+      if (peer !== node) sendRumor(world, spread, ctx, node, peer)
   }
-  stopSpreading(world.rumor, node)
-  recordStop(world, ctx, node)
+  stopSpreading(spread.rumor, node)
+  if (spread === world) recordStop(world, ctx, node)
 }
 
 /** Picks a random peer, limited to alive and suspect members under SWIM. Returns −1 if there is none. */
@@ -117,6 +135,8 @@ function dispatch(world: GossipWorld, ctx: GossipContext, event: RumorMessage, k
   const { replicas } = world
   const { from, node: to, type } = event
   const way = type === 'offer' || type === 'return' ? sendReliable : sendDatagram
+  if (event.rumor !== world.number)
+    return sendMessage(replicas, ctx, event, from, to, UNTRACED, ctx.random.network, way)
   world.messages += 1
   const drawnAs = isRunning(replicas, to) ? kind : LOST_MESSAGE
   const copies = sendMessage(replicas, ctx, event, from, to, drawnAs, ctx.random.network, way)
@@ -125,33 +145,50 @@ function dispatch(world: GossipWorld, ctx: GossipContext, event: RumorMessage, k
   return copies
 }
 
-function sendPull(world: GossipWorld, ctx: GossipContext, node: number, partner: number): void {
-  world.totals.pulls += 1
-  dispatch(world, ctx, { type: 'ask', node: partner, from: node, rumor: world.number }, PULL_REQUEST)
+function sendPull(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, partner: number): void {
+  count(world, spread, 'pulls')
+  dispatch(world, ctx, { type: 'ask', node: partner, from: node, rumor: spread.number }, PULL_REQUEST)
 }
 
-function sendRumor(world: GossipWorld, ctx: GossipContext, node: number, partner: number): void {
-  const { config, rumor, totals } = world
-  totals.transmissions += 1
-  const kind = rumor.state[partner] === SUSCEPTIBLE ? FIRST_DELIVERY : DUPLICATE_DELIVERY
-  const copies = dispatch(world, ctx, { type: 'tell', node: partner, from: node, rumor: world.number }, kind)
-  world.inFlight += copies
-  if (copies === 0) recordLoss(world, ctx, node, partner)
-  if (config.response === 'blind') applyStopRule(world, ctx, node, false)
+function sendRumor(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, partner: number): void {
+  count(world, spread, 'transmissions')
+  const kind = spread.rumor.state[partner] === SUSCEPTIBLE ? FIRST_DELIVERY : DUPLICATE_DELIVERY
+  const copies = dispatch(world, ctx, { type: 'tell', node: partner, from: node, rumor: spread.number }, kind)
+  spread.inFlight += copies
+  if (copies === 0) recordLoss(world, spread, ctx, node, partner)
+  if (world.config.response === 'blind') applyStopRule(world, spread, ctx, node, false)
 }
 
-export function recordLoss({ round, totals }: GossipWorld, ctx: GossipContext, node: number, partner: number): void {
-  totals.lost += 1
-  round.lost += 1
-  ctx.recordPart(parts.lost, node, partner, round.number)
+function recordLoss(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, partner: number): void {
+  count(world, spread, 'lost')
+  if (spread !== world) return
+  world.round.lost += 1
+  recordDelivery(world, node, partner, LOST_MESSAGE)
+  ctx.recordPart(parts.lost, node, partner, world.round.number)
+}
+
+/** Accounts for a rumor message that was in flight but is not delivered. */
+export function loseMessage(world: GossipWorld, event: RumorMessage, ctx: GossipContext, fault: DeliveryFault): void {
+  const spread = findSpread(world, event.rumor)
+  if (!spread) return
+  spread.inFlight -= 1
+  if (spread === world) countFault(world.lostBy, fault)
+  recordLoss(world, spread, ctx, event.from, event.node)
 }
 
 /** Applies the stop rule to the sender after a transmission. */
-function applyStopRule(world: GossipWorld, ctx: GossipContext, node: number, useful: boolean): void {
-  const { config, rumor } = world
+function applyStopRule(
+  world: GossipWorld,
+  spread: RumorSpread,
+  ctx: GossipContext,
+  node: number,
+  useful: boolean,
+): void {
+  const { config } = world
+  const { rumor } = spread
   if (config.interest === 'kept' || !isInfective(rumor, node)) return
   recordTransmission(rumor, config, node, useful, ctx.random.interest)
-  if (!isInfective(rumor, node)) recordStop(world, ctx, node)
+  if (spread === world && !isInfective(rumor, node)) recordStop(world, ctx, node)
 }
 
 function recordStop(world: GossipWorld, ctx: GossipContext, node: number): void {
@@ -172,53 +209,69 @@ function recordStop(world: GossipWorld, ctx: GossipContext, node: number): void 
 export function handleRumor(world: GossipWorld, event: GossipEventOfType<'tell'>, ctx: GossipContext): void {
   const { config } = world
   const { node, from } = event
-  if (event.rumor !== world.number) return
-  world.inFlight -= 1
+  const spread = findSpread(world, event.rumor)
+  if (!spread) return
   if (!isRunning(world.replicas, node)) {
-    countFault(world.lostBy, 'down')
-    recordLoss(world, ctx, from, node)
+    loseMessage(world, event, ctx, 'down')
     return
   }
-  const isNew = learn(world, ctx, node, from)
-  if (!isNew) {
-    world.totals.known += 1
-    world.round.known += 1
-    ctx.recordPart(parts.knew, from, node, world.round.number)
-  }
+  spread.inFlight -= 1
+  const isNew = learn(world, spread, ctx, node, from)
+  if (!isNew) recordDuplicate(world, spread, ctx, node, from)
   if (config.interest === 'kept' || config.response === 'blind') return
-  world.totals.replies += 1
-  dispatch(world, ctx, { type: 'reply', node: from, from: node, rumor: world.number, news: isNew }, DUPLICATE_DELIVERY)
+  count(world, spread, 'replies')
+  dispatch(world, ctx, { type: 'reply', node: from, from: node, rumor: spread.number, news: isNew }, DUPLICATE_DELIVERY)
+}
+
+function recordDuplicate(
+  world: GossipWorld,
+  spread: RumorSpread,
+  ctx: GossipContext,
+  node: number,
+  from: number,
+): void {
+  count(world, spread, 'known')
+  if (spread !== world) return
+  world.round.known += 1
+  recordDelivery(world, from, node, DUPLICATE_DELIVERY)
+  ctx.recordPart(parts.knew, from, node, world.round.number)
 }
 
 /** Marks a node as informed. Returns false if it already was. */
-function learn(world: GossipWorld, ctx: GossipContext, node: number, from: number): boolean {
-  const { round, rumor, totals } = world
-  if (!receiveRumor(rumor, node, ctx.now)) return false
+function learn(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, from: number): boolean {
+  if (!receiveRumor(spread.rumor, node, ctx.now)) return false
+  count(world, spread, 'news')
+  if (spread === world) recordFirstDelivery(world, ctx, node, from)
+  if (!ctx.params.forwards) stopSpreading(spread.rumor, node)
+  return true
+}
+
+function recordFirstDelivery(world: GossipWorld, ctx: GossipContext, node: number, from: number): void {
+  const { round, rumor } = world
   if (world.replicas.nodes.used <= MAX_CIRCLE_NODES) world.informedBy[node] = from
-  totals.news += 1
   world.learnt += 1
   round.news += 1
+  recordDelivery(world, from, node, FIRST_DELIVERY)
   ctx.recordPart(parts.hears, node, from, round.number, rumor.informed)
   if (world.tracked.id === from) trackHop(world, node, ctx)
   checkRumorConvergence(world, ctx)
-  if (!ctx.params.forwards) stopSpreading(rumor, node)
-  return true
 }
 
 /** Responds to a pull request if the receiver is infective. */
 export function handlePull(world: GossipWorld, event: GossipEventOfType<'ask'>, ctx: GossipContext): void {
   const { node, from } = event
-  if (event.rumor === world.number && isRunning(world.replicas, node) && isInfective(world.rumor, node))
-    sendRumor(world, ctx, node, from)
+  const spread = findSpread(world, event.rumor)
+  if (spread && isRunning(world.replicas, node) && isInfective(spread.rumor, node))
+    sendRumor(world, spread, ctx, node, from)
 }
 
 /** Handles the reply that reports whether a transmission was a duplicate. */
 export function handleFeedback(world: GossipWorld, event: GossipEventOfType<'reply'>, ctx: GossipContext): void {
-  if (event.rumor === world.number && isRunning(world.replicas, event.node))
-    applyStopRule(world, ctx, event.node, event.news)
+  const spread = findSpread(world, event.rumor)
+  if (spread && isRunning(world.replicas, event.node)) applyStopRule(world, spread, ctx, event.node, event.news)
 }
 
-const isInformed = (world: GossipWorld, node: number): boolean => world.rumor.state[node] !== SUSCEPTIBLE
+const isInformed = ({ rumor }: RumorSpread, node: number): boolean => rumor.state[node] !== SUSCEPTIBLE
 
 /** Starts an anti-entropy exchange between every running node and one random peer. */
 export function runAntiEntropy(world: GossipWorld, event: GossipEventOfType<'compare'>, ctx: GossipContext): void {
@@ -232,27 +285,24 @@ export function runAntiEntropy(world: GossipWorld, event: GossipEventOfType<'com
     if (!isRunning(world.replicas, node)) continue
     const partner = partnerOf(world, ctx, node)
     if (partner < 0) continue
-    world.totals.comparisons += 1
-    const kind = isInformed(world, node) && !isInformed(world, partner) ? FIRST_DELIVERY : PULL_REQUEST
-    const offer = {
-      type: 'offer',
-      node: partner,
-      from: node,
-      rumor: world.number,
-      knows: isInformed(world, node),
-    } as const
-    dispatch(world, ctx, offer, kind)
+    for (const spread of [world, ...world.concurrent]) {
+      const knows = isInformed(spread, node)
+      const kind = knows && !isInformed(spread, partner) ? FIRST_DELIVERY : PULL_REQUEST
+      count(world, spread, 'comparisons')
+      dispatch(world, ctx, { type: 'offer', node: partner, from: node, rumor: spread.number, knows }, kind)
+    }
   }
 }
 
 /** Merges a peer's anti-entropy state, and sends the rumor back if the peer lacks it. */
 export function handleAntiEntropy(world: GossipWorld, event: GossipEventOfType<'offer'>, ctx: GossipContext): void {
   const { node, from } = event
-  if (event.rumor !== world.number || !isRunning(world.replicas, node)) return
-  if (event.knows) learn(world, ctx, node, from)
-  else if (event.type === 'offer' && isInformed(world, node)) {
-    world.totals.comparisons += 1
-    dispatch(world, ctx, { type: 'return', node: from, from: node, rumor: world.number, knows: true }, FIRST_DELIVERY)
+  const spread = findSpread(world, event.rumor)
+  if (!spread || !isRunning(world.replicas, node)) return
+  if (event.knows) learn(world, spread, ctx, node, from)
+  else if (event.type === 'offer' && isInformed(spread, node)) {
+    count(world, spread, 'comparisons')
+    dispatch(world, ctx, { type: 'return', node: from, from: node, rumor: spread.number, knows: true }, FIRST_DELIVERY)
   }
 }
 

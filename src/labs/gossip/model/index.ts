@@ -1,20 +1,23 @@
 import { resetRumorState, SUSCEPTIBLE } from '../../../engines/gossip/rumor.ts'
+import { recordSource } from '../../../kits/arrow-sources.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { ReplicaKit } from '../../../kits/replicas/kit.ts'
 import { isRunning, pickNode } from '../../../kits/replicas/nodes.ts'
 import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { rumorStates } from '../diagrams/rumor-machine.ts'
 import type { GossipParams } from '../params/index.ts'
+import { areIndependent, beginConcurrentRumor, isOnItsWay, settleConcurrentRumors } from './concurrent-rumors.ts'
 import {
   beginRumor,
   checkRumorConvergence,
-  contactPeers,
   handleAntiEntropy,
   handleFeedback,
   handlePull,
   handleRumor,
   runAntiEntropy,
   scheduleNextRumor,
+  takeTurn,
 } from './dissemination.ts'
 import { type GossipEvent, type GossipEventOfType, type RandomStreamName, streams } from './events.ts'
 import { nodeAngle } from './geometry.ts'
@@ -45,8 +48,9 @@ const kit = new ReplicaKit<GossipWorld, GossipContext>({
   onStop(world, node, ctx) {
     const { rumor, stats } = world
     stats.focus = node
+    recordSource(world.sources.rumor, partRegistry.diagrams.rumor, 'falls', rumorStates[rumor.state[node]!]!)
     if (rumor.state[node] !== SUSCEPTIBLE) world.forgotten += 1
-    resetRumorState(rumor, node)
+    for (const spread of [world, ...world.concurrent]) resetRumorState(spread.rumor, node)
     ctx.recordPart(parts.falls, node, rumor.informed)
     appendHistory(stats.history, ctx.now, ctx.number, node, node, ACTUAL_STATE_DOWN)
     stopMember(world, node, ctx)
@@ -92,21 +96,22 @@ function round(world: GossipWorld, event: GossipEventOfType<'round'>, ctx: Gossi
   const { params } = ctx
   ctx.after(params.roundPeriod, event)
   advanceRound(world, ctx)
+  settleConcurrentRumors(world, ctx)
   checkTrackedRumor(world, ctx)
   if (params.clocks === 'own') return
-  for (let node = 0; node < world.replicas.nodes.used; node += 1) contactPeers(world, ctx, node)
+  for (let node = 0; node < world.replicas.nodes.used; node += 1) takeTurn(world, ctx, node)
 }
 
 function turn(world: GossipWorld, event: GossipEventOfType<'turn'>, ctx: GossipContext): void {
   if (event.generation !== world.roundGeneration) return
   ctx.after(ctx.params.roundPeriod, event)
-  contactPeers(world, ctx, event.node)
+  takeTurn(world, ctx, event.node)
 }
 
-function spread(world: GossipWorld, named: number, ctx: GossipContext): void {
+function startRumor(world: GossipWorld, named: number, ctx: GossipContext, begin = beginRumor): void {
   const { replicas } = world
   const node = pickNode(replicas, named, ctx.random.acts, (candidate) => isRunning(replicas, candidate))
-  if (node >= 0) beginRumor(world, ctx, node)
+  if (node >= 0) begin(world, ctx, node)
 }
 
 const interestNames = ['forwards', 'interest', 'response', 'k', 'counts'] as const
@@ -142,16 +147,18 @@ export const model: Model<GossipParams, GossipWorld, GossipEvent, RandomStreamNa
     compare: runAntiEntropy,
     offer: handleAntiEntropy,
     return: handleAntiEntropy,
-    rumor: (world, { node }, ctx) => spread(world, node, ctx),
+    rumor: (world, { node }, ctx) => startRumor(world, node, ctx),
     next(world, event, ctx) {
       if (event.generation !== world.rumorGeneration) return
       scheduleNextRumor(world, ctx)
-      spread(world, -1, ctx)
+      // The page follows one rumor from its start to its end.
+      const isBusy = areIndependent(ctx.params) && isOnItsWay(world, ctx.params)
+      startRumor(world, -1, ctx, isBusy ? beginConcurrentRumor : beginRumor)
     },
     sendOne(world, _, ctx) {
       if (world.replicas.up === 0) return
       scheduleNextRumor(world, ctx)
-      spread(world, -1, ctx)
+      startRumor(world, -1, ctx)
       trackRumor(world, ctx)
     },
     intercept: interceptMessage,

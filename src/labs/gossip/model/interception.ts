@@ -2,9 +2,9 @@ import { formatCount, formatNumber } from '../../../base/units.ts'
 import * as swim from '../../../engines/gossip/message-pool.ts'
 import { type InterceptEvent, intercept, type MessageReader } from '../../../kits/interception.ts'
 import type { TracedMessage } from '../../../kits/tracing.ts'
-import { recordLoss } from './dissemination.ts'
+import { loseMessage } from './dissemination.ts'
 import type { GossipEvent } from './events.ts'
-import { countFault, markFault } from './faults.ts'
+import { markFault } from './faults.ts'
 import { messageCodes } from './message-kinds.ts'
 import type { GossipContext, GossipWorld } from './world.ts'
 
@@ -63,8 +63,5 @@ export function interceptMessage(world: GossipWorld, event: InterceptEvent, ctx:
   if (world.interceptions.at(-1)?.message)
     markFault(world.stats.faults, 'intercepted', event.address.from, event.address.to)
   if (dropped?.type === 'mail') swim.releaseCopy(world.swim!.messages, dropped.slot)
-  if (dropped?.type !== 'tell' || dropped.rumor !== world.number) return
-  world.inFlight -= 1
-  countFault(world.lostBy, 'intercepted')
-  recordLoss(world, ctx, dropped.from, dropped.node)
+  if (dropped?.type === 'tell') loseMessage(world, dropped, ctx, 'intercepted')
 }

@@ -1,5 +1,24 @@
+import type { GossipParams } from '../params/index.ts'
+import { isOnItsWay } from './concurrent-rumors.ts'
+import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { advancePrediction } from './prediction.ts'
-import { createRoundStats, type GossipContext, type GossipWorld } from './world.ts'
+import { createRoundStats, type GossipContext, type GossipWorld, NEVER } from './world.ts'
+
+/** No screen has room for more rounds. */
+const MAX_PAST_ROUNDS = 24
+
+/** Whether the present round belongs to the current rumor's way to convergence. */
+export const isSpreadingRound = (world: GossipWorld, params: GossipParams): boolean => {
+  const { complete, round, rounds } = world
+  return complete === NEVER
+    ? isOnItsWay(world, params) || round.news + round.known + round.lost > 0
+    : round.number === rounds
+}
+
+/** Adds a message of the current rumor to the present round. `kind` is its display category. */
+export function recordDelivery({ replicas, round }: GossipWorld, from: number, to: number, kind: number): void {
+  if (replicas.nodes.used <= MAX_CIRCLE_NODES) round.deliveries.push([from, to, kind])
+}
 
 /** Restarts the round timers, including the per-node timers if rounds are not synchronized. */
 export function beginRounds(world: GossipWorld, ctx: GossipContext): void {
@@ -27,6 +46,9 @@ export function scheduleAntiEntropy(world: GossipWorld, ctx: GossipContext): voi
 export function advanceRound(world: GossipWorld, ctx: GossipContext): void {
   const { prediction, replicas, round } = world
   const { up } = replicas
+  round.informed = world.rumor.informed
+  if (isSpreadingRound(world, ctx.params)) world.pastRounds.push(round)
+  if (world.pastRounds.length > MAX_PAST_ROUNDS) world.pastRounds.shift()
   world.round = createRoundStats(round.number + 1, ctx.now)
   if (replicas.partitioned || up < 2) prediction.valid = false
   const { duplication, loss } = ctx.params

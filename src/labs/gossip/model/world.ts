@@ -4,6 +4,7 @@ import type { Occurrence } from '../../../contract/run-state.ts'
 import type { HasDesignSlot } from '../../../design/driver.ts'
 import { createRumor, type Rumor, type RumorConfig } from '../../../engines/gossip/rumor.ts'
 import type { Swim } from '../../../engines/gossip/swim.ts'
+import type { ArrowSources } from '../../../kits/arrow-sources.ts'
 import { createReplicas, type Replicas } from '../../../kits/replicas/nodes.ts'
 import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
@@ -48,6 +49,10 @@ export interface GossipRoundStats {
   news: number
   known: number
   lost: number
+  /** In a cluster that is drawn as a ring, those messages as sender, receiver and display category. */
+  readonly deliveries: (readonly [from: number, to: number, kind: number])[]
+  /** The informed nodes when the round ended. It is 0 until then. */
+  informed: number
 }
 
 /** Cumulative counters for the run. */
@@ -62,20 +67,31 @@ export interface RumorTotals {
   lost: number
 }
 
-/** Complete simulation state of the lab. */
-export interface GossipWorld extends HasDesignSlot {
+/** One rumor on its way through the cluster. */
+export interface RumorSpread {
+  rumor: Rumor
+  /** Identifies its messages. The rumors that are drawn count from 1, and the others from −1. It is 0 before the first. */
+  number: number
+  source: number
+  /** When the rumor had reached every running node; NEVER until then. */
+  complete: Millis
+  inFlight: number
+  /** Its share of the run's totals. */
+  ownTotals: RumorTotals
+}
+
+/** Complete simulation state of the lab. It is itself the current rumor, which the page draws. */
+export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** Per member, when a design is active: its last decision and the reference suspicion timeout. */
   designed?: Record<number, { answer: number; timeout: number }>
   readonly replicas: Replicas
   readonly interceptions: Interception[]
-  rumor: Rumor
+  readonly sources: Readonly<Record<'members' | 'rumor', ArrowSources>>
   config: RumorConfig
-  /** Sequence number of the current rumor; 0 before the first. */
-  number: number
-  source: number
+  /** The rumors that spread beside the current one, and how many have begun there. */
+  concurrent: RumorSpread[]
+  concurrentBegun: number
   began: Millis
-  /** When the rumor had reached every running node; NEVER until then. */
-  complete: Millis
   /** The round in which the rumor converged. */
   rounds: number
   /** Number of informed nodes that went down. `learnt` counts first deliveries. */
@@ -83,8 +99,9 @@ export interface GossipWorld extends HasDesignSlot {
   learnt: number
   /** Messages sent for the current rumor. */
   messages: number
-  inFlight: number
   round: GossipRoundStats
+  /** The latest finished rounds in which the current rumor was still on its way. */
+  pastRounds: GossipRoundStats[]
   readonly prediction: EpidemicPrediction
   /** The active failure detector. */
   readonly detector: FailureDetectorKind
@@ -94,8 +111,6 @@ export interface GossipWorld extends HasDesignSlot {
   readonly heartbeats: HeartbeatState | undefined
   readonly stats: DetectionStats
   readonly totals: RumorTotals
-  /** The totals when the current rumor began. */
-  totalsBefore: RumorTotals
   /** The messages of the current rumor and of the previous one that did not arrive. */
   lostBy: FaultCounts
   previousLostBy: FaultCounts
@@ -104,7 +119,7 @@ export interface GossipWorld extends HasDesignSlot {
   /** The running nodes that the previous rumor never reached, and the number of earlier rumors that missed any. */
   lastMissed: number
   incompleteRumors: number
-  /** The sum of `lastMissed` over all earlier rumors. */
+  /** The running nodes that a rumor never reached, summed over all that have ended. */
   missedNodes: number
   /** When the last infective node stopped spreading the current rumor and the previous one, if that has happened. */
   lastStop: Occurrence | undefined
@@ -126,9 +141,11 @@ export const createRoundStats = (number: number, at: Millis): GossipRoundStats =
   news: 0,
   known: 0,
   lost: 0,
+  deliveries: [],
+  informed: 0,
 })
 
-const totals = (): RumorTotals => ({
+export const createTotals = (): RumorTotals => ({
   transmissions: 0,
   pulls: 0,
   replies: 0,
@@ -158,8 +175,11 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
   return {
     replicas: createReplicas({ nodes: params.nodes, capacity, messages: MAX_RECENT, extraColumns: {} }),
     interceptions: [],
+    sources: { members: {}, rumor: {} },
     rumor: createRumor(capacity),
     config: toRumorConfig(params),
+    concurrent: [],
+    concurrentBegun: 0,
     number: 0,
     source: 0,
     began: NEVER,
@@ -170,13 +190,14 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     messages: 0,
     inFlight: 0,
     round: createRoundStats(0, now),
+    pastRounds: [],
     prediction: createPrediction(),
     detector,
     swim,
     heartbeats: detector === 'heartbeat' || detector === 'phi' ? createHeartbeatState(capacity) : undefined,
     stats: createDetectionStats(capacity),
-    totals: totals(),
-    totalsBefore: totals(),
+    totals: createTotals(),
+    ownTotals: createTotals(),
     lostBy: {},
     previousLostBy: {},
     isOvertaking: false,

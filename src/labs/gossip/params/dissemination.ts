@@ -16,7 +16,7 @@ export const disseminationParams = group('mechanism', {
       pull: ['Pull', 'Every node polls random peers. Peers that are spreading the rumor respond with it.'],
       pushPull: ['Push-pull', 'Every node contacts random peers, and the rumor can travel in either direction.'],
     },
-    { as: 'segments', shownWhen: gossips },
+    { as: 'menu', shownWhen: gossips },
   ),
   fanout: numberParam(1, 'nodes', 'Fan-out', 'Number of random peers that a node contacts per round.', {
     min: 1,

@@ -39,11 +39,11 @@ export const loadParams = group('load', {
     0,
     '',
     'Rumors per minute',
-    'Each new rumor replaces the previous one, like a newer version of a value. At 0, the rumor interval applies.',
+    'Rumors spread independently, and the picture follows one at a time to its end. At 0, the rumor interval applies.',
     {
       min: 0,
       max: 60,
-      limits: { max: 6000, reason: 'every rumor resets all nodes' },
+      limits: { max: 6000, reason: 'every rumor has a state on all nodes' },
       shownWhen: (params: ParamValues) => params['rumors'] === true,
     },
   ),

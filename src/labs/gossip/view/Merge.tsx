@@ -1,18 +1,18 @@
-import { useState } from 'react'
 import { type MemberState, memberStates } from '../../../engines/gossip/member.ts'
 import {
   type MembershipEntry,
-  type MembershipTable,
   type MergeConfig,
   type MergedRow,
   mergeReasons,
   mergeTables,
   toMembershipTable,
 } from '../../../engines/gossip/merge.ts'
+import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { MembershipTablePair } from './data/tables.ts'
 import { MergeSettings } from './MergeSettings.tsx'
 import { memberLooks } from './member-looks.ts'
+import { decodeMergeEdits, encodeMergeEdits, MAX_ROWS, MAX_VERSION, NO_EDITS, type TablePair } from './merge-edits.ts'
 
 const alive = (version: number): MembershipEntry => ({ state: 'alive', version })
 const dead = (version: number): MembershipEntry => ({ state: 'dead', version })
@@ -23,36 +23,30 @@ const example = {
   remote: { A: alive(4), B: dead(4), D: alive(1) },
 } as const
 
-const MAX_VERSION = 99
-const MAX_ROWS = 9
-
-interface Draft {
-  readonly local: MembershipTable
-  readonly remote: MembershipTable
-}
-
 /** Merges the membership tables of two running nodes, with the deciding rule for each member. An edit freezes them. */
-export function Merge({ data }: { readonly data: unknown }) {
+export function Merge({ data, edits, onEdit }: LabViewProps) {
   const live = data as MembershipTablePair
-  const [edited, setDraft] = useState<Draft>()
+  const decoded = edits === undefined ? NO_EDITS : decodeMergeEdits(edits)
+  const { config, tables: edited } = decoded ?? NO_EDITS
+  const setDraft = (tables: TablePair | undefined): void => onEdit?.(encodeMergeEdits({ config, tables }))
+  const setConfig = (next: MergeConfig): void => onEdit?.(encodeMergeEdits({ config: next, tables: edited }))
   const hasLiveTables = live.local !== ''
   const isLive = hasLiveTables && !edited
-  const draft: Draft = isLive ? { local: live.localTable, remote: live.remoteTable } : (edited ?? example)
-  const [config, setConfig] = useState<MergeConfig>({ rule: 'incarnation', remoteDead: 'dead' })
+  const draft: TablePair = isLive ? { local: live.localTable, remote: live.remoteTable } : (edited ?? example)
   const rows = mergeTables(draft.local, draft.remote, config)
   const back = mergeTables(draft.remote, draft.local, config)
-  const edit = (side: keyof Draft, member: string, entry: MembershipEntry | undefined): void => {
+  const edit = (side: keyof TablePair, member: string, entry: MembershipEntry | undefined): void => {
     const { [member]: _, ...rest } = draft[side]
     setDraft({ ...draft, [side]: entry ? { ...rest, [member]: entry } : rest })
   }
-  const button = (label: string, next: Draft | undefined) => (
+  const button = (label: string, next: TablePair | undefined) => (
     <button type="button" className="button small" data-picture="out" onClick={() => setDraft(next)}>
       {label}
     </button>
   )
   return (
     <div className="gossip-merge">
-      <MergeSettings config={config} members={rows.map(({ member }) => member)} onChange={setConfig} />
+      {!decoded && <p className="failed-text">The tables in this link are damaged, so they are not shown.</p>}
       <table>
         <caption>
           {isLive
@@ -86,6 +80,7 @@ export function Merge({ data }: { readonly data: unknown }) {
         {button('Apply merge', { ...draft, local: toMembershipTable(rows) })}
         {hasLiveTables && edited && button('Follow the run', undefined)}
       </p>
+      <MergeSettings config={config} members={rows.map(({ member }) => member)} onChange={setConfig} />
     </div>
   )
 }
@@ -104,7 +99,7 @@ const same = (rows: readonly MergedRow[], others: readonly MergedRow[]): boolean
     return merged.state === other?.state && merged.version === other.version
   })
 
-function withMember(draft: Draft): Draft {
+function withMember(draft: TablePair): TablePair {
   const taken = new Set([...Object.keys(draft.local), ...Object.keys(draft.remote)])
   const name = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'].find((letter) => !taken.has(letter))
   if (name === undefined || taken.size >= MAX_ROWS) return draft

@@ -2,7 +2,7 @@ import { formatCount } from '../../../base/units.ts'
 import type { HealthEvent } from '../model/events.ts'
 import { checkLabels, hostName, STARTUP_PROBE, serviceNames } from '../model/topology.ts'
 
-const replicaName = (host: number): string => (host < 0 ? 'a replica' : hostName(host))
+const replicaName = (host: number): string => (host < 0 ? 'a pod' : hostName(host))
 const kinds = ['startup', 'liveness', 'readiness', 'load balancer']
 const probeName = (source: number): string => kinds[source - STARTUP_PROBE] ?? 'health'
 const checkName = (source: number): string => `${checkLabels[source] ?? 'health'} check`

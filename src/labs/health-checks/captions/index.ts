@@ -31,7 +31,7 @@ const { container, flow } = partRegistry.parts
 /** How long a state change remains in the caption. */
 const CAPTION_DURATION: Millis = 6000
 
-const replicas = (count: number): string => formatCount(count, 'replicas')
+const replicas = (count: number): string => formatCount(count, 'pods')
 const describeStreak = (inRow: number): string => (inRow === 1 ? 'one probe' : `${formatNumber(inRow)} probes in a row`)
 
 export const hanging = defineCaption('hanging', 'caution', ({ restarts }: Numbers<'restarts'>) =>
@@ -89,7 +89,7 @@ type Change<Name extends string = never> = Numbers<'replica' | 'left' | 'replica
 
 function describeRemaining({ isInPanic, left, replica, replicas: all }: Change): string {
   const service = serviceNames[getServiceIndex(replica)]
-  if (isInPanic) return `${service} is in panic mode, so all of its replicas still get traffic.`
+  if (isInPanic) return `${service} is in panic mode, so all of its pods still get traffic.`
   return `${service} has ${formatNumber(left)} of its ${replicas(all)} in rotation.`
 }
 
@@ -97,7 +97,7 @@ const takenOut = defineCaption(
   'takenOut',
   'failed',
   (change: Change<'inRow'>) =>
-    `Replica ${hostName(change.replica)} went **out of rotation** because ` +
+    `Pod ${hostName(change.replica)} went **out of rotation** because ` +
     `${describeStreak(change.inRow)} failed. ${describeRemaining(change)}`,
 )
 
@@ -112,7 +112,7 @@ const killed = defineCaption(
   'killed',
   'failed',
   (change: Change<'inRow'> & { readonly phase: keyof typeof afterKill | undefined }) =>
-    `Replica ${hostName(change.replica)} was **killed for a restart** because ${describeStreak(change.inRow)} failed. ` +
+    `Pod ${hostName(change.replica)} was **killed for a restart** because ${describeStreak(change.inRow)} failed. ` +
     (change.phase ? afterKill[change.phase] : describeRemaining(change)),
 )
 
@@ -120,7 +120,7 @@ const ejected = defineCaption(
   'ejected',
   'caution',
   (change: Change<'errors'>) =>
-    `Replica ${hostName(change.replica)} was **ejected**: ` +
+    `Pod ${hostName(change.replica)} was **ejected**: ` +
     `${formatCount(change.errors, 'requests')} in a row failed. ${describeRemaining(change)}`,
 )
 
@@ -128,7 +128,7 @@ const letIn = defineCaption(
   'letIn',
   'fine',
   (change: Change<'inRow'>) =>
-    `Replica ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed. ` +
+    `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed. ` +
     `${describeRemaining(change)}`,
 )
 
@@ -143,14 +143,14 @@ export const panic = defineCaption(
   'caution',
   ({ services, panicThreshold }: Numbers<'panicThreshold'> & { readonly services: string }) =>
     `**Panic** at ${services}: ` +
-    `fewer than ${formatQuantity(panicThreshold, 'share')} of the replicas are available, so all get traffic.`,
+    `fewer than ${formatQuantity(panicThreshold, 'share')} of the pods are available, so all get traffic.`,
 )
 
 export const empty = defineCaption(
   'empty',
   'failed',
   ({ services, checks, refused }: Numbers<'refused'> & Readonly<Record<'services' | 'checks', string>>) =>
-    `**No replicas in rotation for ${services}**${checks && ` (failing: ${checks})`}: ` +
+    `**No pods in rotation for ${services}**${checks && ` (failing: ${checks})`}: ` +
     `${formatCount(refused, 'requests')} rejected so far.`,
 )
 
@@ -158,7 +158,7 @@ export const ejectionLimit = defineCaption(
   'ejectionLimit',
   'caution',
   (figures: Numbers<'outlierShare' | 'replicas' | 'outlierErrors' | 'overflows'>) =>
-    '**No replica can be ejected**: ' +
+    '**No pod can be ejected**: ' +
     `${formatQuantity(figures.outlierShare, 'share')} of ${replicas(figures.replicas)} is less than one. ` +
     (`The threshold of ${formatCount(figures.outlierErrors, 'errors')} was ` +
       `reached ${formatCount(figures.overflows, 'times')} with no effect.`),

@@ -71,7 +71,7 @@ export const faulty = defineCaption(
   'faulty',
   ({ isServing }) => (isServing ? 'failed' : 'caution'),
   ({ faultyPod, fault, isServing, isProbed }: Fault) => {
-    const subject = `Replica **${hostName(faultyPod)} ${faultTexts[fault]}**`
+    const subject = `Pod **${hostName(faultyPod)} ${faultTexts[fault]}**`
     if (!isServing) return `${subject}. It is out of rotation, so it gets no requests.`
     const probes = isProbed ? 'too few of its probes have failed' : 'it has no readiness probe'
     return `${subject}, but it is still in rotation because ${fault === 'gray' ? 'its health checks pass' : probes}.`
@@ -94,8 +94,8 @@ export function faultCaption(run: HealthRunState): Caption | undefined {
 
 const checkEffects = {
   degraded: '. That is not critical, so the service is only degraded and stays in rotation.',
-  unready: ' on at least one replica, which therefore fails its readiness probes.',
-  ignored: ', but readiness does not check dependencies, so replicas stay in rotation.',
+  unready: ' on at least one pod, which therefore fails its readiness probes.',
+  ignored: ', but readiness does not check dependencies, so pods stay in rotation.',
 } as const
 
 export const checksFail = defineCaption(
@@ -116,7 +116,7 @@ export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'a
 })
 
 export const describeRotation = ({ available, pods }: Numbers<'available' | 'pods'>): string =>
-  `**${formatNumber(available)} of ${formatCount(pods, 'replicas')}** ` +
+  `**${formatNumber(available)} of ${formatCount(pods, 'pods')}** ` +
   `${pluralize(available, 'is', 'are')} in rotation across all services`
 
 export const status = defineCaption(

@@ -71,7 +71,7 @@ function listBadges(
 function listRotationStats(_: unknown, { world }: HealthRunState): FollowUpStats {
   const { available, pods } = countAvailable(world)
   return [
-    ['Replicas available now', `${formatNumber(available)} of ${formatNumber(pods)}`],
+    ['Pods available now', `${formatNumber(available)} of ${formatNumber(pods)}`],
     ['Requests rejected so far', formatNumber(world.totals.refused)],
   ]
 }
@@ -133,7 +133,7 @@ export const explanations = [
     explainShortage(
       present,
       `Below the panic threshold of ${formatQuantity(panicThreshold, 'share')}, ` +
-        'the load balancer ignores health and uses every replica.',
+        'the load balancer ignores health and uses every pod.',
     ),
   ),
   explainCaption(churn, (_, { present }) =>
@@ -149,7 +149,7 @@ export const explanations = [
     ),
     rule:
       `Outlier detection may eject ${formatQuantity(outlierShare, 'share')} ` +
-      'of a service’s replicas, which rounds down to none.',
+      'of a service’s pods, which rounds down to none.',
   })),
   explainCaption(failures, (_, { present }) => {
     const { failedAt, failedHost, replicas } = present.world

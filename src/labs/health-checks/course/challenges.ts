@@ -4,10 +4,10 @@ import type { params } from '../params/index.ts'
 export const challenges: readonly Challenge<typeof params>[] = [
   {
     key: 'detect',
-    title: 'Remove hung replicas within 10 s with no false positives',
+    title: 'Remove hung pods within 10 s with no false positives',
     text:
       'Three processes hang over five minutes, and 2% of probes are lost. Take each one out of rotation within ' +
-      '10 s without removing or restarting a healthy replica.',
+      '10 s without removing or restarting a healthy pod.',
     fixed: { probeLoss: 0.02, replicas: 3, rotationBy: 'readiness', startTime: 6000, checkErrors: 0 },
     acts: [
       { at: 60_000, do: 'hang', with: { replica: 4 } },
@@ -26,15 +26,15 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed) {
       if (missed === 'detection')
         return (
-          'A hung replica keeps its traffic until its failed probes reach {readyFall}. They are {readyPeriod} ' +
+          'A hung pod keeps its traffic until its failed probes reach {readyFall}. They are {readyPeriod} ' +
           'apart, and each waits {readyTimeout} for a response.'
         )
       if (missed === 'falseRemovals')
         return (
           'A lost or late probe counts as a failure. ' +
-          'With a threshold of {readyFall}, that was enough to remove a healthy replica.'
+          'With a threshold of {readyFall}, that was enough to remove a healthy pod.'
         )
-      return 'Several liveness probes in a row were lost, so a healthy replica was restarted.'
+      return 'Several liveness probes in a row were lost, so a healthy pod was restarted.'
     },
     hint:
       'Worst-case detection time is about period × failure threshold + timeout. Four consecutive losses are ' +
@@ -45,7 +45,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'is more probe traffic.',
     further: [
       {
-        title: 'A crashed replica is back in rotation within 1 min',
+        title: 'A crashed pod is back in rotation within 1 min',
         fixed: { arrivalRate: 1, probeLoss: 0 },
         acts: [{ at: 5000, do: 'kill', with: { replica: 1 } }],
         until: 65_000,
@@ -53,7 +53,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
         misses: [
           {
             when: [],
-            text: 'Hung replicas are removed in time, but a replica that crashed a minute ago still gets no traffic.',
+            text: 'Hung pods are removed in time, but a pod that crashed a minute ago still gets no traffic.',
           },
         ],
       },
@@ -64,9 +64,9 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Keep serving without the shared database',
     text:
       'The shared database is down for a minute, but the cache can serve 60% of requests. Limit avoidable ' +
-      'failures to 1% of requests, and still remove a hung replica within 30 s.',
+      'failures to 1% of requests, and still remove a hung pod within 30 s.',
     background:
-      'If the share of available replicas falls below the **panic threshold**, the load balancer sends traffic ' +
+      'If the share of available pods falls below the **panic threshold**, the load balancer sends traffic ' +
       'to all of them.',
     fixed: { replicas: 3, arrivalRate: 40, cacheHits: 0.6, cache: 'up' },
     acts: [
@@ -84,37 +84,37 @@ export const challenges: readonly Challenge<typeof params>[] = [
     screen: { chart: 'requests' },
     explain(missed, { readyReads, panicThreshold }, { removals = 0 }) {
       if (readyReads === 'none')
-        return 'Without a readiness probe, the hung replica keeps its traffic until it is restarted.'
+        return 'Without a readiness probe, the hung pod keeps its traffic until it is restarted.'
       if (missed === 'needlessShare' && readyReads !== 'own' && panicThreshold === 0 && removals > 3)
         return (
-          'Readiness includes the shared database, so its outage took the replicas out of rotation together. Even ' +
+          'Readiness includes the shared database, so its outage took the pods out of rotation together. Even ' +
           'requests that the cache could serve were rejected.'
         )
       if (missed === 'needlessShare' && panicThreshold > 2 / 3)
         return (
-          'One hung replica of three is enough to cross a panic threshold of {panicThreshold}, so the load balancer ' +
+          'One hung pod of three is enough to cross a panic threshold of {panicThreshold}, so the load balancer ' +
           'ignores readiness and keeps sending it requests.'
         )
       if (missed === 'needlessShare' && readyReads !== 'own' && panicThreshold < 0.34)
         return (
-          'Requests failed although a replica could have served them. Readiness includes the shared database, ' +
-          'and a hung replica keeps its traffic for {readyFall} probes, {readyPeriod} apart.'
+          'Requests failed although a pod could have served them. Readiness includes the shared database, ' +
+          'and a hung pod keeps its traffic for {readyFall} probes, {readyPeriod} apart.'
         )
       return (
-        'The hung replica kept receiving requests for too long. Its probes are {readyPeriod} apart, and its ' +
+        'The hung pod kept receiving requests for too long. Its probes are {readyPeriod} apart, and its ' +
         'failures must reach {readyFall}.'
       )
     },
     hint:
-      'A database outage affects all replicas equally. ' +
+      'A database outage affects all pods equally. ' +
       'Either exclude the database from readiness, or set a panic threshold.',
     solution: { panicThreshold: 0.5, readyPeriod: 2000, readyFall: 2 },
     explanation:
-      'When most replicas fail together, the load balancer ignores readiness, so cached requests still succeed. ' +
-      'A single hung replica causes no panic and is removed.',
+      'When most pods fail together, the load balancer ignores readiness, so cached requests still succeed. ' +
+      'A single hung pod causes no panic and is removed.',
     further: [
       {
-        title: 'A single lost probe removes no replica',
+        title: 'A single lost probe removes no pod',
         fixed: { arrivalRate: 1 },
         acts: [10_000, 41_500, 73_000, 104_500, 136_000].flatMap((at) => [
           { at, set: { probeLoss: 1 } },
@@ -125,7 +125,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
         misses: [
           {
             when: [],
-            text: 'The hung replica is removed in time, but now one lost probe removes a healthy replica too.',
+            text: 'The hung pod is removed in time, but now one lost probe removes a healthy pod too.',
           },
         ],
       },
@@ -135,10 +135,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'gray',
     title: 'Detect gray failures',
     text:
-      'Two of the three Orders replicas fail requests while all their checks pass. Keep the error rate at or ' +
+      'Two of the three Orders pods fail requests while all their checks pass. Keep the error rate at or ' +
       'below 2% over three minutes.',
     background:
-      '**Outlier ejection** removes a replica for a while after several requests in a row fail. The **max ' +
+      '**Outlier ejection** removes a pod for a while after several requests in a row fail. The **max ' +
       'ejection percentage** limits how many can be out at once.',
     fixed: { replicas: 3, arrivalRate: 40, checkErrors: 0, probeLoss: 0 },
     acts: [
@@ -152,11 +152,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
     screen: { chart: 'requests' },
     explain(_missed, { outliers, outlierShare }) {
       if (!outliers)
-        return 'The faulty replicas pass every probe, and nothing watches real requests, so they stay in rotation.'
+        return 'The faulty pods pass every probe, and nothing watches real requests, so they stay in rotation.'
       if (outlierShare < 2 / 3)
-        return 'Two of three replicas are faulty, but only {outlierShare} of them may be ejected at once.'
+        return 'Two of three pods are faulty, but only {outlierShare} of them may be ejected at once.'
       return (
-        'The faulty replicas were in rotation for too long. An ejection needs {outlierErrors} errors in a row, ' +
+        'The faulty pods were in rotation for too long. An ejection needs {outlierErrors} errors in a row, ' +
         'and the first one lasts {outlierEjection}.'
       )
     },
@@ -164,10 +164,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     solution: { outliers: true, outlierShare: 0.7 },
     explanation:
       'Outlier ejection judges real responses, so it sees what the probes miss. Its limit lets both faulty ' +
-      'replicas go, but never the last one.',
+      'pods go, but never the last one.',
     further: [
       {
-        title: 'Rare timeouts eject no healthy replica',
+        title: 'Rare timeouts eject no healthy pod',
         fixed: { patience: 200 },
         acts: [],
         until: 60_000,
@@ -176,13 +176,13 @@ export const challenges: readonly Challenge<typeof params>[] = [
           {
             when: [],
             text:
-              'Faulty replicas are ejected, but so are healthy ones: an occasional timeout reached the threshold of ' +
+              'Faulty pods are ejected, but so are healthy ones: an occasional timeout reached the threshold of ' +
               '{outlierErrors}.',
           },
         ],
       },
       {
-        title: 'After a fault of 10 s, the replica is back within 2 min',
+        title: 'After a fault of 10 s, the pod is back within 2 min',
         acts: [
           { at: 5000, do: 'gray', with: { replica: 1 } },
           { at: 15_000, do: 'heal' },
@@ -192,7 +192,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
         misses: [
           {
             when: [],
-            text: 'The replica recovered two minutes ago and still gets no traffic. Its first ejection lasts {outlierEjection}.',
+            text: 'The pod recovered two minutes ago and still gets no traffic. Its first ejection lasts {outlierEjection}.',
           },
         ],
       },

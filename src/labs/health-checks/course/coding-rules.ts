@@ -24,7 +24,7 @@ function findWrongStatus(calls: readonly CodeCall[], { lbFall, lbRise }: HealthP
     return {
       call,
       expected: `"${status}"`,
-      reason: `Replica ${hostName(call.instance)} has ${results}, and ${threshold}${effect}.`,
+      reason: `Pod ${hostName(call.instance)} has ${results}, and ${threshold}${effect}.`,
     }
   }
   return undefined
@@ -108,12 +108,12 @@ const extremes = [
 export const rules: readonly Requirement<typeof params>[] = [
   scripted('rise', 'Enough passes make the status pass', 'PPPP'),
   // One service has no database from the start, so its status is still unknown when it must be removed.
-  scripted('fall', 'Enough failures remove a replica', 'PPFFFF', [
+  scripted('fall', 'Enough failures remove a pod', 'PPFFFF', [
     { at: 0, do: 'cut', with: { service: 1, dependency: 0 } },
   ]),
   scripted('timeout', 'A timeout counts as a failure', 'PPTFTT'),
   scripted('forgive', 'A pass resets the count of failures', 'PPFFPFFF'),
-  scripted('readmit', 'Enough passes readmit a replica', 'FFFFPPP'),
+  scripted('readmit', 'Enough passes readmit a pod', 'FFFFPPP'),
   scripted('relapse', 'A failure resets the count of passes', 'FFFPFPTPPF'),
   requirement(
     'traffic',

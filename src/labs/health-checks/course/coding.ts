@@ -33,8 +33,8 @@ export const codingTask: CodingTask<typeof params> = {
   difficulty: 'easy',
   title: 'Active health check',
   problem:
-    'Write a load balancer’s **active health check**. Your class gets each probe result of one replica, and its status ' +
-    'decides whether that replica gets traffic. The skeleton removes none. The diagram follows auth-1.',
+    'Write a load balancer’s **active health check**. Your class gets each probe result of one pod, and its status ' +
+    'decides whether that pod gets traffic. The skeleton removes none. The diagram follows auth-1.',
   starter: { design: skeleton },
   scenario: {
     preset: 'cache-down',
@@ -54,13 +54,13 @@ export const codingTask: CodingTask<typeof params> = {
   reference: { design: solution },
   explanation:
     'record() keeps two counters, and each result resets the opposite one. Between the thresholds the status stays, ' +
-    'so one lost probe does not remove a replica, and one lucky probe does not readmit it. The load balancer times ' +
+    'so one lost probe does not remove a pod, and one lucky probe does not readmit it. The load balancer times ' +
     'the probes here, so the other methods and the endpoints are not needed for this task.',
   screen: {
     metrics: [
-      metric('In rotation', 'available', 'replicas', { tone: 'fine' }),
+      metric('In rotation', 'available', 'pods', { tone: 'fine' }),
       metric('Failed', 'failed', 'requests', { tone: 'failed' }),
-      metric('False removals', 'falseRemovals', 'of healthy replicas'),
+      metric('False removals', 'falseRemovals', 'of healthy pods'),
     ],
     chart: 'rotation',
   },

@@ -22,8 +22,8 @@ function explainStatus({ counts }: EndpointResponse): string {
 
 const explainReadiness = ({ counts }: EndpointResponse): string =>
   counts.criticalFailing > 0
-    ? 'A critical check fails, so the replica cannot serve requests and asks to leave the rotation.'
-    : 'No critical check fails, so the replica can still serve requests and stays in rotation.'
+    ? 'A critical check fails, so the pod cannot serve requests and asks to leave the rotation.'
+    : 'No critical check fails, so the pod can still serve requests and stays in rotation.'
 
 const explainLiveness = ({ counts }: EndpointResponse): string =>
   counts.criticalFailing > 0

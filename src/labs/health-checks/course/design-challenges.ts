@@ -12,7 +12,7 @@ export const further: FurtherDesignChecks = {
       misses: [
         {
           when: [],
-          text: 'The replicas were healthy and only their probes timed out, but your design emptied the rotation.',
+          text: 'The pods were healthy and only their probes timed out, but your design emptied the rotation.',
         },
       ],
     },

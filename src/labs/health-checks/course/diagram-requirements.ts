@@ -25,20 +25,20 @@ const isBack = (from: Millis, until: Millis, text: string): Expectation => ({
   text,
 })
 
-const READMIT = 'Only a check that passes shows that a replica has recovered.'
+const READMIT = 'Only a check that passes shows that a pod has recovered.'
 
 const longHang: Check = {
   fixed: quiet,
   acts: [fault(5000, 'hang')],
   expects: [
-    isOut(20_000, 120_000, `{state} has the hung replica in rotation, although its checks keep timing out. ${READMIT}`),
+    isOut(20_000, 120_000, `{state} has the hung pod in rotation, although its checks keep timing out. ${READMIT}`),
     {
       from: 120_000,
       until: 180_000,
       probe: 'timedReadmissions',
       measures: 'increase',
       atMost: 0,
-      text: `A timer returns the hung replica to {state}, although none of its checks has passed. ${READMIT}`,
+      text: `A timer returns the hung pod to {state}, although none of its checks has passed. ${READMIT}`,
     },
   ],
 }
@@ -47,7 +47,7 @@ const slowRestart: Check = {
   fixed: { ...quiet, startTime: 90_000, starting: 'says' },
   acts: [fault(5000, 'kill')],
   expects: [
-    isOut(20_000, 95_000, `{state} has the crashed replica in rotation, although its checks keep failing. ${READMIT}`),
+    isOut(20_000, 95_000, `{state} has the crashed pod in rotation, although its checks keep failing. ${READMIT}`),
   ],
 }
 
@@ -63,7 +63,7 @@ const failuresAfterTimeouts: Check = {
     isOut(
       25_000,
       40_000,
-      'Two checks timed out, and every check since then has failed, but {state} has the replica in rotation.',
+      'Two checks timed out, and every check since then has failed, but {state} has the pod in rotation.',
     ),
   ],
 }
@@ -75,17 +75,17 @@ const relapse: Check = {
     isBack(
       55_000,
       80_000,
-      'The hung replica recovered at 25 s and its checks pass, but {state} keeps it out more than 30 s later.',
+      'The hung pod recovered at 25 s and its checks pass, but {state} keeps it out more than 30 s later.',
     ),
     isOut(
       95_000,
       105_000,
-      'The readmitted replica hung again at 80 s, and {state} has it in rotation more than 15 s later.',
+      'The readmitted pod hung again at 80 s, and {state} has it in rotation more than 15 s later.',
     ),
     isBack(
       135_000,
       140_000,
-      'The replica recovered a second time at 105 s, but {state} keeps it out more than 30 s later.',
+      'The pod recovered a second time at 105 s, but {state} keeps it out more than 30 s later.',
     ),
   ],
 }
@@ -107,9 +107,9 @@ const drawnRelapses = drawChecks(1, (between) => {
       isOut(
         from + 15_000,
         until,
-        `A replica has hung${index > 0 ? ' again' : ''}, and is in rotation more than 15 s later.`,
+        `A pod has hung${index > 0 ? ' again' : ''}, and is in rotation more than 15 s later.`,
       ),
-      isBack(until + 30_000, until + 35_000, 'The hung replica has recovered, but is kept out more than 30 s later.'),
+      isBack(until + 30_000, until + 35_000, 'The hung pod has recovered, but is kept out more than 30 s later.'),
     ]),
   }
 })
@@ -131,7 +131,7 @@ const singleLosses: Check = {
       measures: 'increase',
       atMost: 0,
       text:
-        'A healthy replica was removed, although it lost at most one probe every 30 s and passed all the others. ' +
+        'A healthy pod was removed, although it lost at most one probe every 30 s and passed all the others. ' +
         'Count the timeouts in a row, so that a pass starts the count again.',
     },
   ],
@@ -141,7 +141,7 @@ const singleLosses: Check = {
 export const requirements: readonly Requirement[] = [
   requirement(
     'out',
-    'Remove only the hung replica, within 15 s, and keep it out',
+    'Remove only the hung pod, within 15 s, and keep it out',
     {
       ...checkOfDesignTask(designSlot, 'out'),
       misses: [
@@ -151,9 +151,9 @@ export const requirements: readonly Requirement[] = [
             { value: 'stateSince', above: 0, below: 3000 },
           ],
           text:
-            'The replica entered {state} after its first check and never left, so it stayed in rotation when it hung. The ' +
+            'The pod entered {state} after its first check and never left, so it stayed in rotation when it hung. The ' +
             'textbook diagram ends there too, because it describes one check. This task goes beyond it: the state must ' +
-            'follow all of a replica’s checks, and one state must decide “out”.',
+            'follow all of a pod’s checks, and one state must decide “out”.',
           showAt: { probe: 'detection', atLeast: 15_000 },
         },
       ],
@@ -162,7 +162,7 @@ export const requirements: readonly Requirement[] = [
   ),
   requirement(
     'back',
-    'Remove a failing replica before 2% of requests fail, and readmit it within 30 s of its recovery',
+    'Remove a failing pod before 2% of requests fail, and readmit it within 30 s of its recovery',
     checkOfDesignTask(designSlot, 'back'),
     slowRestart,
     failuresAfterTimeouts,
@@ -171,7 +171,7 @@ export const requirements: readonly Requirement[] = [
   ),
   requirement(
     'forgive',
-    'Keep healthy replicas when single probes are lost',
+    'Keep healthy pods when single probes are lost',
     {
       ...checkOfDesignTask(designSlot, 'forgive'),
       // A design may keep a replica out until its first probe has passed, so that one is not lost.

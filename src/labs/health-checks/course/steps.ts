@@ -30,7 +30,7 @@ export const lesson: Lesson<P> = {
       key: 'parts',
       title: 'Pods behind a load balancer',
       text:
-        'Three services each run {replicas} identical **replicas**, called [pods](pods) in Kubernetes. A load ' +
+        'Three services each run {replicas} identical copies, which Kubernetes calls **[pods](pods)**. A load ' +
         'balancer spreads [requests](requests) over the pods that Kubernetes considers **Ready**. Those pods ' +
         'are **in rotation**.',
       scenario: pods(noProbes),
@@ -147,7 +147,7 @@ export const lesson: Lesson<P> = {
       text:
         'Readiness protects users, but the pod stays hung. A **liveness probe** decides whether to restart ' +
         'it. After {liveFall} consecutive failures, Kubernetes [stops](container.stopping) the pod’s ' +
-        'container and starts a new one.',
+        'process and starts a new one.',
       scenario: pods({ liveFall: 4 }, hang),
       from: 15_000,
       speed: 5,
@@ -155,10 +155,10 @@ export const lesson: Lesson<P> = {
       screen: { metrics: ['failed'], chart: 'rotation', series: ['orders'] },
       stepThrough: 'Press Next transition to follow the hung pod through the diagram, until it is killed.',
       captionExplains: true,
-      why: { question: 'Why was the container killed?', part: 'container.livenessKills' },
+      why: { question: 'Why was the pod killed?', part: 'container.livenessKills' },
       result:
         'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
-        '{last.container.livenessKills}**. Keep stepping: a new container needs {startTime} to start, and gets ' +
+        '{last.container.livenessKills}**. Keep stepping: the restarted pod needs {startTime} to start, and gets ' +
         'traffic only after it has passed a readiness probe.',
       claims: [
         { value: 'last.container.unreadies', below: 'last.container.livenessKills' },
@@ -315,7 +315,7 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'falseRestarts', above: 0 }],
             text:
-              'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy containers, and {needless} ' +
+              'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy pods, and {needless} ' +
               'requests failed avoidably.',
             example: {},
           },

@@ -33,13 +33,13 @@ const survives = (dependency: Dependency): Requirement<P> =>
       {
         when: [{ value: 'removals', atLeast: 1 }],
         text:
-          `The ${dependency} check is critical, so the replicas reported Unhealthy (503) and left the rotation. ` +
+          `The ${dependency} check is critical, so the pods reported Unhealthy (503) and left the rotation. ` +
           'By {pause.time}, the load balancer had rejected {refused} requests that they could have served.',
         showAt: { probe: 'removals', atLeast: 1 },
       },
       {
         when: [],
-        text: `The ${dependency} check is critical, so the replicas report Unhealthy although they still serve every request.`,
+        text: `The ${dependency} check is critical, so the pods report Unhealthy although they still serve every request.`,
         showAt: { probe: 'failing', atLeast: 1 },
       },
     ],
@@ -61,7 +61,7 @@ const failsFast = (dependency: Dependency, name: string): Requirement<P> =>
       {
         when: [],
         text:
-          `Readiness still responds with 200 without the ${name}. By {pause.time}, replicas had accepted {dependencyErrors} ` +
+          `Readiness still responds with 200 without the ${name}. By {pause.time}, pods had accepted {dependencyErrors} ` +
           'requests that could only fail. Readiness fails only if it reads a failing critical check.',
         showAt: { probe: 'failing', atLeast: 1 },
       },
@@ -77,12 +77,12 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '7.1',
     kind: 'settings',
     problem:
-      'Each replica checks four dependencies and combines the results into one status: Healthy (200), Degraded (200) ' +
+      'Each pod checks four dependencies and combines the results into one status: Healthy (200), Degraded (200) ' +
       'or Unhealthy (503). No request can do without the database or the API. The cache only saves time, and the queue ' +
       'carries background jobs. Decide which checks are **critical**, and which checks each probe reads.',
     background:
-      'If **the cache is critical** or **the queue is critical**, its failure makes a replica Unhealthy. ' +
-      'Otherwise the replica is only Degraded, and passes its probes.',
+      'If **the cache is critical** or **the queue is critical**, its failure makes a pod Unhealthy. ' +
+      'Otherwise the pod is only Degraded, and passes its probes.',
     controls: [
       { param: 'dbCritical' },
       { param: 'apiCritical' },
@@ -124,9 +124,9 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '7.2',
     kind: 'diagram',
     problem:
-      'The load balancer checks each replica every 2 s. A check ends in one of three ways: **pass**, **fail** or ' +
-      '**timeout**. Healthy keeps the replica in rotation, and Unhealthy takes it out. Draw the transitions that ' +
-      'turn the results into the right state. All nine replicas run your design. The diagram follows only the one that ' +
+      'The load balancer checks each pod every 2 s. A check ends in one of three ways: **pass**, **fail** or ' +
+      '**timeout**. Healthy keeps the pod in rotation, and Unhealthy takes it out. Draw the transitions that ' +
+      'turn the results into the right state. All nine pods run your design. The diagram follows only the one that ' +
       'develops a fault.',
     starter: { design: stateDiagram(...states) },
     requirements,
@@ -134,7 +134,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'A crashed process rejects the connection, so its check fails. ' +
         'A hung one never responds, so its check times out.',
       'A lost probe times out too. A condition on how many times in a row that happened tells one lost probe from a ' +
-        'replica that stays silent.',
+        'pod that stays silent.',
       'Draw two arrows to Unhealthy: when a check fails, and when it times out, each if that happened at least 3 ' +
         'times in a row. Return when a check passes.',
     ],
@@ -148,11 +148,11 @@ export const tasks: readonly CourseTask<P>[] = [
     },
     explanation:
       'A timeout must count as a failure, because a hung process never returns an error. Three in a row are rarely ' +
-      'chance. A replica out of rotation is still checked, so a pass can bring it back.',
+      'chance. A pod out of rotation is still checked, so a pass can bring it back.',
     screen: {
       metrics: [
         'available',
-        metric('Healthy replicas removed', 'falseRemovals', 'times'),
+        metric('Healthy pods removed', 'falseRemovals', 'times'),
         metric('Failed', 'failed', 'requests'),
       ],
       chart: 'rotation',
@@ -162,7 +162,7 @@ export const tasks: readonly CourseTask<P>[] = [
   defineTableTask({
     key: '7.3',
     problem:
-      'A health dashboard shows three services, each with one replica. The table lists the checks that are failing at ' +
+      'A health dashboard shows three services, each with one pod. The table lists the checks that are failing at ' +
       'two moments. Complete it with the **status** in the detailed report, and with the HTTP response of the ' +
       '**readiness** and **liveness** endpoints.',
     table: dashboardTable,

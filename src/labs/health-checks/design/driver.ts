@@ -14,14 +14,14 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
   drawn: { member: 0, name: hostName(0) },
   members: ({ replicas }) => replicas * SERVICE_COUNT,
   events: {
-    asked: { description: 'Fires after every probe result to ask whether the replica should receive traffic.' },
+    asked: { description: 'Fires after every probe result to ask whether the pod should receive traffic.' },
     pass: { description: 'A probe returned 200.', count: 'passes' },
     fail: { description: 'A probe returned 503, or its connection was refused.', count: 'fails' },
     timeout: { description: 'A probe timed out.', count: 'timeouts' },
   },
   answers: {
-    'in rotation': { description: 'The replica gets traffic.', tone: 'fine' },
-    out: { description: 'The replica receives no traffic.', tone: 'failed' },
+    'in rotation': { description: 'The pod gets traffic.', tone: 'fine' },
+    out: { description: 'The pod receives no traffic.', tone: 'failed' },
   },
   readings: {
     'in a row': {
@@ -39,7 +39,7 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
         Number(world.replicas[member]!.probeRuns[BALANCER_CHECK]?.at(-1)?.isDegraded === true),
     },
     serving: {
-      description: 'Replicas of this service that are in rotation.',
+      description: 'Pods of this service that are in rotation.',
       read: ({ world, member }) => world.rotations[getServiceIndex(member)]!.available,
     },
   },

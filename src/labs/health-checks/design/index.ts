@@ -23,8 +23,8 @@ const outAt = (guard: string, ...more: readonly string[]): string =>
 const tasks: readonly DesignTask[] = [
   {
     key: 'out',
-    title: 'Remove a hung replica',
-    text: 'One of nine replicas hangs and is not restarted. Each replica is probed every 2 s.',
+    title: 'Remove a hung pod',
+    text: 'One of nine pods hangs and is not restarted. Each pod is probed every 2 s.',
     fixed,
     draw: hang,
     until: 40_000,
@@ -43,13 +43,13 @@ const tasks: readonly DesignTask[] = [
     draw: hang,
     until: 40_000,
     goals: [noticed, fair],
-    hints: ['One lost probe looks just like a dead replica.', 'Wait for several “in a row”.'],
+    hints: ['One lost probe looks just like a dead pod.', 'Wait for several “in a row”.'],
     solution: outAt(' [in a row >= 3]'),
   },
   {
     key: 'back',
-    title: 'Readmit a recovered replica',
-    text: 'A replica crashes and takes 20 s to start again.',
+    title: 'Readmit a recovered pod',
+    text: 'A pod crashes and takes 20 s to start again.',
     fixed: { ...fixed, startTime: 20_000 },
     draw: (between) => [{ at: between(3000, 10_000), do: 'kill', with: { replica: 0 } }],
     until: 70_000,
@@ -57,25 +57,25 @@ const tasks: readonly DesignTask[] = [
       { probe: 'needlessShare', atMost: 0.02 },
       { probe: 'available', atLeast: 9 },
     ],
-    hints: ['A replica out of rotation is still probed.', 'Return on “pass”.'],
+    hints: ['A pod out of rotation is still probed.', 'Return on “pass”.'],
     solution: outAt(' [in a row >= 3]', BACK),
   },
   {
     key: 'last',
     title: 'Do not empty the rotation',
-    text: 'A replica hangs. Later, the API goes down. Every replica checks it, but only 20% of requests need it.',
-    background: 'A condition can count the replicas that are still in rotation.',
+    text: 'A pod hangs. Later, the API goes down. Every pod checks it, but only 20% of requests need it.',
+    background: 'A condition can count the pods that are still in rotation.',
     fixed,
     draw: (between) => [...hang(between), { at: between(20_000, 30_000), set: { api: 'down' } }],
     until: 70_000,
     goals: [noticed, { probe: 'needlessShare', atMost: 0.05 }],
     hints: [
-      'When all replicas fail their checks together, removing them causes a total outage.',
-      '“serving” is the number of replicas still in rotation.',
+      'When all pods fail their checks together, removing them causes a total outage.',
+      '“serving” is the number of pods still in rotation.',
     ],
     solution: outAt(' [in a row >= 3 and serving > 1]', BACK),
     explanation:
-      'When every replica fails its check, removing them all helps nobody. The last one stays in rotation and ' +
+      'When every pod fails its check, removing them all helps nobody. The last one stays in rotation and ' +
       'serves the requests that do not need the API.',
   },
 ]
@@ -104,7 +104,7 @@ const exercise = `stateDiagram-v2
 export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
   driver: designDriver,
   about:
-    'Your state machine decides whether the load balancer routes to a replica. One instance runs per replica, ' +
+    'Your state machine decides whether the load balancer routes to a pod. One instance runs per pod, ' +
     'and the diagram shows the one for auth-1. The orchestrator still handles restarts.',
   replaces: 'check',
   needs: { rotationBy: 'active' },
@@ -112,9 +112,9 @@ export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
   hides: ['flow'],
   unchecked: [],
   probes: {
-    timedReadmissions: createDesignCounterProbe('timedReadmissions', 'Broken replicas readmitted by a timer'),
+    timedReadmissions: createDesignCounterProbe('timedReadmissions', 'Broken pods readmitted by a timer'),
     stateSince: {
-      label: 'Time at which the displayed replica entered its state',
+      label: 'Time at which the displayed pod entered its state',
       unit: 'ms',
       kind: 'level',
       read: ({ designSlot: running }) => running?.instances[0]?.since ?? 0,
@@ -123,34 +123,33 @@ export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
   causes: {
     keepsSilent: {
       above: ['detection', 'needlessShare'],
-      text: ({ state }) =>
-        `${state} keeps a faulty replica in rotation while its checks time out, so requests fail there.`,
+      text: ({ state }) => `${state} keeps a faulty pod in rotation while its checks time out, so requests fail there.`,
       needsExit: true,
     },
     keepsFailing: {
       above: ['detection', 'needlessShare'],
-      text: ({ state }) => `${state} keeps a faulty replica in rotation while its checks fail, so requests fail there.`,
+      text: ({ state }) => `${state} keeps a faulty pod in rotation while its checks fail, so requests fail there.`,
       needsExit: true,
     },
     excludes: {
       above: ['falseRemovals', 'needlessShare'],
       // A replica that was already out when it hung has no detection time.
       below: ['available', 'detection'],
-      text: ({ state }) => `${state} keeps a replica out of rotation although its checks pass.`,
+      text: ({ state }) => `${state} keeps a pod out of rotation although its checks pass.`,
       needsExit: true,
     },
     overreacts: {
       above: ['falseRemovals'],
-      text: ({ arrow }) => `${arrow} takes a healthy replica out of rotation, only because a probe was lost.`,
+      text: ({ arrow }) => `${arrow} takes a healthy pod out of rotation, only because a probe was lost.`,
     },
     distrusts: {
       above: ['falseRemovals'],
-      text: ({ state }) => `${state} decides “out” for a healthy replica whose probe was lost.`,
+      text: ({ state }) => `${state} decides “out” for a healthy pod whose probe was lost.`,
     },
     empties: {
       above: ['needlessShare'],
       text: ({ state }) =>
-        `${state} keeps every replica of a service out while a dependency is down, so even requests that do not ` +
+        `${state} keeps every pod of a service out while a dependency is down, so even requests that do not ` +
         'need it are rejected.',
     },
   },

@@ -11,12 +11,12 @@ export const wording: DesignWording = {
   conditions: {
     'in a row >= {2}': 'that happened {} [time|times] in a row',
     'took > {500 ms}': 'the check took {}',
-    degraded: 'the replica is degraded',
-    'not degraded': 'the replica is not degraded',
-    'serving > {1}': '{} [replica is|replicas are] in rotation',
+    degraded: 'the pod is degraded',
+    'not degraded': 'the pod is not degraded',
+    'serving > {1}': '{} [pod is|pods are] in rotation',
   },
   actions: {
-    'in rotation': 'keep the replica in rotation',
-    out: 'take the replica out of rotation',
+    'in rotation': 'keep the pod in rotation',
+    out: 'take the pod out of rotation',
   },
 }

@@ -45,17 +45,17 @@ function checkHighlight(world: HealthWorld, values: HealthParams): Highlight {
   for (const { checks } of replicas) {
     for (const { state } of checks) population[topLevelState(state)] = (population[topLevelState(state)] ?? 0) + 1
   }
-  return { current: [], population }
+  return { current: [], population, sources: { ...world.sources.check } }
 }
 
-function containerHighlight({ replicas }: HealthWorld, values: HealthParams): Highlight {
+function containerHighlight({ replicas, sources }: HealthWorld, values: HealthParams): Highlight {
   if (values.follow !== 'all') {
     const { container } = replicas[selectedReplica(values, replicas.length)] as Replica
     return { current: [container.state], notes: { [container.state]: hostName(container.id) } }
   }
   const population: Record<string, number> = { waiting: 0, starting: 0, unready: 0, ready: 0, stopping: 0 }
   for (const { container } of replicas) population[container.state] = (population[container.state] ?? 0) + 1
-  return { current: [], population }
+  return { current: [], population, sources: { ...sources.container } }
 }
 
 /** Edge labels that depend on the current settings. */
@@ -171,7 +171,7 @@ export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   },
   {
     key: 'container',
-    tab: 'Container states',
+    tab: 'Pod states',
     highlight: containerHighlight,
     labels: containerLabels,
     omits: containerOmits,

@@ -1,7 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import { type Check, isInFlight } from '../../../engines/health/check.ts'
-import type { CheckEdge } from '../../../engines/health/check-machine.ts'
+import { type CheckEdge, checkMachine } from '../../../engines/health/check-machine.ts'
 import { abortRun, completeRun, resetCheck, tickCheck, timeOutRun } from '../../../engines/health/check-run.ts'
+import { recordSource } from '../../../kits/arrow-sources.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import type { Part } from '../../../machine/part.ts'
 import { recordTrail } from '../../../machine/trail.ts'
@@ -40,11 +41,18 @@ export function scheduleTick(world: HealthWorld, ctx: HealthContext, host: numbe
 /** Records a check's latest transitions if the state diagram displays that check. */
 export function recordCheckEdges(world: HealthWorld, ctx: HealthContext, host: number, source: number): void {
   const { params } = ctx
-  const check = (world.replicas[host] as Replica).checks[source] as Check
+  const { checks, reached } = world.replicas[host] as Replica
+  const check = checks[source] as Check
   const shown =
     params.follow === 'all' ||
     (params.follow === checkNames[source] && host === selectedReplica(params, world.replicas.length))
   if (shown) recordTrail(check.trail, parts, ctx)
+  for (let i = 0; shown && i < check.trail.count; i += 1) {
+    const edge = check.trail.edges[i] as CheckEdge
+    recordSource(world.sources.check, checkMachine, edge, reached.checks[source]!)
+    reached.checks[source] = checkMachine.edges[edge].to
+  }
+  reached.checks[source] = check.state
 }
 
 /** Counts in-flight runs independently of the engine, for the concurrency invariant. */

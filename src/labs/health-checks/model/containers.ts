@@ -1,7 +1,8 @@
 import { isInFlight } from '../../../engines/health/check.ts'
 import { type Container, earliestStartTime, isRunning } from '../../../engines/health/container.ts'
-import type { ContainerEdge } from '../../../engines/health/container-machine.ts'
+import { type ContainerEdge, containerMachine } from '../../../engines/health/container-machine.ts'
 import { exitContainer, startContainer } from '../../../engines/health/kubelet.ts'
+import { recordSource } from '../../../kits/arrow-sources.ts'
 import type { Part } from '../../../machine/part.ts'
 import { recordStep, stepValue } from '../../../machine/trail.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -27,7 +28,7 @@ export function applyContainerTransitions(
   source: number,
 ): boolean {
   const { params } = ctx
-  const { container } = world.replicas[host] as Replica
+  const { container, reached } = world.replicas[host] as Replica
   const { edges, count } = container.trail
   const shown = params.follow === 'all' || host === selectedReplica(params, world.replicas.length)
   let acted = false
@@ -35,7 +36,9 @@ export function applyContainerTransitions(
     const edge = edges[i] as ContainerEdge
     if (shown) {
       recordStep(container.trail, i, parts[edge], ctx)
+      recordSource(world.sources.container, containerMachine, edge, reached.container)
     }
+    reached.container = containerMachine.edges[edge].to
     if (edge === 'starts') onStarted(world, ctx, host)
     else if (edge === 'startsUp') ctx.after(0, { type: 'prompt', host, source: READINESS_PROBE })
     else if (edge === 'crashes' || edge === 'stops') onExited(world, ctx, host)

@@ -41,6 +41,7 @@ export function createWorld(ctx: HealthContext): HealthWorld {
   const hosts = params.replicas * SERVICE_COUNT
   const world: HealthWorld = {
     rules,
+    sources: { check: {}, container: {} },
     replicas: Array.from({ length: hosts }, (_, host) => replicaOf(host, rules, ctx)),
     rotations: Array.from({ length: SERVICE_COUNT }, () => createRotation(params.replicas, true)),
     outliers: Array.from({ length: SERVICE_COUNT }, () => createOutlierDetector(params.replicas)),
@@ -103,6 +104,7 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
     container: createContainer(host, rules.container, startedAt),
     checks: rules.checks.map((config, source) => createCheck(host * CHECK_COUNT + source, config, startedAt)),
     balancer: createCheck(host, rules.balancer, startedAt),
+    reached: { container: '', checks: [] },
     bootedAt: startedAt,
     fault: NOT_FAULTY,
     faultSince: NEVER,
@@ -128,6 +130,8 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
       seedPassingRun(replica, source, rules, now + phase - run * config.interval, params.latency)
     getCheckState(replica, source).due = now + phase
   }
+  replica.reached.container = replica.container.state
+  replica.reached.checks.push(...replica.checks.map(({ state }) => state))
   return replica
 }
 

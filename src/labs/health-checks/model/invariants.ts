@@ -23,7 +23,7 @@ export const invariants: readonly Invariant<typeof params, HealthWorld>[] = [
   },
   {
     key: 'rotation',
-    label: 'Replicas out of rotation receive no traffic, except in panic mode',
+    label: 'Pods out of rotation receive no traffic, except in panic mode',
     holds: ({ audit }) => audit.misrouted === 0,
   },
   {

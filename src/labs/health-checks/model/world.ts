@@ -5,6 +5,7 @@ import type { Container, ProbeKind } from '../../../engines/health/container.ts'
 import type { OutlierDetector } from '../../../engines/health/outlier.ts'
 import type { Rotation } from '../../../engines/health/rotation.ts'
 import type { ActivityLog } from '../../../kits/activity-log.ts'
+import type { ArrowSources } from '../../../kits/arrow-sources.ts'
 import type { Latencies } from '../../../kits/latencies.ts'
 import type { Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
@@ -48,6 +49,8 @@ export interface Replica {
   readonly container: Container
   /** The process check, followed by one check per dependency. */
   readonly checks: readonly Check[]
+  /** The states to which the latest recorded transitions of the container and of each check led. */
+  readonly reached: { container: string; readonly checks: string[] }
   /** The load balancer's active check of this replica. */
   readonly balancer: Check
   /** The latest finished runs by probe source, oldest first. Frequent checks soon displace them from the shared log. */
@@ -144,6 +147,7 @@ export interface HealthCauses {
 /** Complete simulation state of the lab. */
 export interface HealthWorld extends HasDesignSlot {
   rules: HealthConfig
+  readonly sources: Readonly<Record<'check' | 'container', ArrowSources>>
   readonly replicas: readonly Replica[]
   /** The load balancer's routing pool for each service. */
   readonly rotations: readonly Rotation[]

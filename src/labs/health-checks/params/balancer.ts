@@ -32,7 +32,7 @@ export const balancerParams = group('mechanism', {
   rotationBy: choice(
     'readiness',
     'Routing based on',
-    'The health signal that decides which replicas receive traffic. Changing it restarts the run.',
+    'The health signal that decides which pods receive traffic. Changing it restarts the run.',
     {
       readiness: ['Readiness', 'The readiness probe of the orchestrator, as in Kubernetes.'],
       active: ['Active checks', 'The load balancer probes /health/ready directly.'],
@@ -42,7 +42,7 @@ export const balancerParams = group('mechanism', {
   panicThreshold: ratioParam(
     0,
     'Panic threshold',
-    'Below this percentage of available replicas, traffic goes to all of them (healthy_panic_threshold in ' +
+    'Below this percentage of available pods, traffic goes to all of them (healthy_panic_threshold in ' +
       'Envoy, default 50%). Never triggers while at least 5/7 are available.',
     { limits: wholePercent },
   ),
@@ -69,7 +69,7 @@ export const balancerParams = group('mechanism', {
   lbInterval: durationParam(
     5000,
     'Active check interval',
-    'Time between the load balancer’s checks of a replica (interval in Envoy, inter in HAProxy).',
+    'Time between the load balancer’s checks of a pod (interval in Envoy, inter in HAProxy).',
     {
       min: 500,
       max: 600_000,
@@ -81,7 +81,7 @@ export const balancerParams = group('mechanism', {
     3,
     '',
     'Unhealthy threshold',
-    'Consecutive failures that remove a replica from rotation (unhealthy_threshold in Envoy, fall in HAProxy).',
+    'Consecutive failures that remove a pod from rotation (unhealthy_threshold in Envoy, fall in HAProxy).',
     {
       min: 1,
       max: 100,
@@ -93,7 +93,7 @@ export const balancerParams = group('mechanism', {
     2,
     '',
     'Healthy threshold',
-    'Consecutive successes that return a replica to rotation (healthy_threshold in Envoy, rise in HAProxy).',
+    'Consecutive successes that return a pod to rotation (healthy_threshold in Envoy, rise in HAProxy).',
     {
       min: 1,
       max: 100,
@@ -114,14 +114,14 @@ export const balancerParams = group('mechanism', {
   outliers: toggle(
     false,
     'Outlier ejection',
-    'Temporarily removes replicas that fail real requests, ' +
+    'Temporarily removes pods that fail real requests, ' +
       'even if their health checks pass (outlier_detection in Envoy).',
   ),
   outlierErrors: numberParam(
     5,
     '',
     'Consecutive errors to eject',
-    'Consecutive failed requests that eject a replica (consecutive_5xx).',
+    'Consecutive failed requests that eject a pod (consecutive_5xx).',
     {
       min: 1,
       max: 1000,
@@ -132,7 +132,7 @@ export const balancerParams = group('mechanism', {
   outlierShare: ratioParam(
     0.1,
     'Max ejection percentage',
-    'Percentage of a service’s replicas that can be ejected at once, rounded down to whole replicas ' +
+    'Percentage of a service’s pods that can be ejected at once, rounded down to whole pods ' +
       '(max_ejection_percent).',
     { shownWhen: passive, limits: wholePercent },
   ),
@@ -140,7 +140,7 @@ export const balancerParams = group('mechanism', {
     false,
     'Always allow one ejection',
     'Allows one ejection regardless of the maximum percentage (always_eject_one_host). Off by default since ' +
-      'Envoy 1.28, so a 10% limit ejects nothing below ten replicas.',
+      'Envoy 1.28, so a 10% limit ejects nothing below ten pods.',
     { shownWhen: passive },
   ),
   outlierEjection: durationParam(

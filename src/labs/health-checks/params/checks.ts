@@ -80,7 +80,7 @@ export const checkParams = group('mechanism', {
   firstRuns: choice(
     'spread',
     'Initial timing',
-    'When each replica first runs its checks and probes.',
+    'When each pod first runs its checks and probes.',
     {
       spread: ['Staggered', 'Each starts at a random offset within its interval.'],
       together: ['Synchronized', 'All start at the same time and stay synchronized unless there is jitter.'],

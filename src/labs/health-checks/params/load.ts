@@ -10,7 +10,7 @@ export const loadParams = group('load', {
   replicas: numberParam(
     3,
     '',
-    'Replicas per service',
+    'Pods per service',
     'Number of identical instances behind each load balancer. Changing it restarts the run.',
     {
       min: 1,
@@ -35,20 +35,20 @@ export const loadParams = group('load', {
   serviceTime: durationParam(
     30,
     'Service time',
-    'Mean processing time per request on a replica, exponentially distributed.',
+    'Mean processing time per request on a pod, exponentially distributed.',
     { min: 1, max: 1000, advanced: true },
   ),
   sharedThreads: toggle(
     false,
     'Probes share request threads',
-    'Probes time out on a replica at its concurrency limit. When off, they have threads of their own.',
+    'Probes time out on a pod at its concurrency limit. When off, they have threads of their own.',
     { advanced: true },
   ),
   capacity: numberParam(
     40,
     'requests',
     'Concurrency limit',
-    'Maximum concurrent requests per replica. Further requests are rejected with 503.',
+    'Maximum concurrent requests per pod. Further requests are rejected with 503.',
     { min: 1, max: 500, scale: 'log', advanced: true },
   ),
 })

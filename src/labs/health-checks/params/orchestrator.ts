@@ -40,7 +40,7 @@ const delay = (what: string) =>
   durationParam(
     0,
     `${what} delay`,
-    `Time from container start until ${what.toLowerCase()} probes begin (initialDelaySeconds).`,
+    `Time from pod start until ${what.toLowerCase()} probes begin (initialDelaySeconds).`,
     { min: 0, max: 30 * MINUTE, step: 500, advanced: true },
   )
 
@@ -48,12 +48,12 @@ const readiness = group(
   'mechanism',
   {
     readyPeriod: period('Readiness'),
-    readyFall: failures('Readiness', 'take a replica out of rotation'),
+    readyFall: failures('Readiness', 'take a pod out of rotation'),
     readyRise: numberParam(
       1,
       '',
       'Readiness success threshold',
-      'Consecutive readiness probe successes that return a replica to rotation (successThreshold).',
+      'Consecutive readiness probe successes that return a pod to rotation (successThreshold).',
       { min: 1, max: 100, scale: 'log', advanced: true, limits: successThresholdLimits },
     ),
     readyTimeout: timeout('Readiness'),
@@ -66,7 +66,7 @@ const liveness = group(
   'mechanism',
   {
     livePeriod: period('Liveness'),
-    liveFall: failures('Liveness', 'restart the container'),
+    liveFall: failures('Liveness', 'restart the pod'),
     liveTimeout: timeout('Liveness'),
     liveDelay: delay('Liveness'),
   },
@@ -77,7 +77,7 @@ const startup = group(
   'mechanism',
   {
     startupPeriod: period('Startup'),
-    startupFall: failures('Startup', 'restart the container', 1000),
+    startupFall: failures('Startup', 'restart the pod', 1000),
     startupTimeout: timeout('Startup'),
     startupDelay: delay('Startup'),
   },
@@ -92,24 +92,24 @@ export const orchestratorParams = {
       'Readiness scope',
       'Which checks /health/ready depends on.',
       {
-        none: ['Off', 'No readiness probe. Every running replica receives traffic.', 'caution'],
-        own: ['Process', 'Checks only the process, so a dependency outage does not remove replicas.'],
+        none: ['Off', 'No readiness probe. Every running pod receives traffic.', 'caution'],
+        own: ['Process', 'Checks only the process, so a dependency outage does not remove pods.'],
         critical: ['Critical', 'Checks the process and its critical dependencies.'],
         all: ['All', 'Includes every check. Non-critical failures only degrade the service.'],
       },
-      { as: 'segments' },
+      { as: 'menu' },
     ),
     liveReads: choice(
       'own',
       'Liveness scope',
-      'Which checks /health/live depends on. A container that keeps failing it is restarted.',
+      'Which checks /health/live depends on. A pod that keeps failing it is restarted.',
       {
-        none: ['Off', 'No liveness probe. A container restarts only if its process exits.'],
+        none: ['Off', 'No liveness probe. A pod restarts only if its process exits.'],
         own: ['Process', 'Checks only the process.'],
-        critical: ['Critical', 'Also checks critical dependencies, so an outage restarts every replica.', 'caution'],
+        critical: ['Critical', 'Also checks critical dependencies, so an outage restarts every pod.', 'caution'],
         all: ['All', 'Includes every check. Non-critical failures only degrade the service.', 'caution'],
       },
-      { as: 'segments' },
+      { as: 'menu' },
     ),
   }),
   ...readiness,
@@ -147,7 +147,7 @@ export const orchestratorParams = {
       backOffLongest: durationParam(
         300_000,
         'Max restart backoff',
-        'Upper limit on the restart delay. The backoff resets after a container runs for twice this long.',
+        'Upper limit on the restart delay. The backoff resets after a pod runs for twice this long.',
         { min: 1000, max: 10 * MINUTE, step: 1000, within: notBelow('backOffFirst') },
       ),
     },

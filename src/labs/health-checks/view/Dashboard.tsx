@@ -26,7 +26,7 @@ export function Dashboard({ data }: { readonly data: unknown }) {
   const rows = board.services.flatMap(({ replicas }) => replicas)
   const chosen = rows.find((row) => row.host === host) ?? rows[0]
   const hidden = board.services.reduce((sum, { total }) => sum + total, -rows.length)
-  const omission = hidden > 0 ? ` Rows not shown: ${formatNumber(hidden)}. Replicas out of rotation take priority.` : ''
+  const omission = hidden > 0 ? ` Rows not shown: ${formatNumber(hidden)}. Pods out of rotation take priority.` : ''
   return (
     <div className="health-board">
       <div className="health-matrix">

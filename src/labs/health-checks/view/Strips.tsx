@@ -14,7 +14,7 @@ const TOP = 26
 const GAP = 9
 const MIN: Millis = 20_000
 const styles = ['all', 'some', 'none', 'panic'] as const
-const words = { all: 'all replicas', some: 'some', none: 'none', panic: 'panic: all get traffic' } as const
+const words = { all: 'all pods', some: 'some', none: 'none', panic: 'panic: all get traffic' } as const
 
 /** Shows the last minute of check and rotation status for each service. */
 export function Strips({ data }: { readonly data: unknown }) {
@@ -44,7 +44,7 @@ function Lines({ chart, width }: { readonly chart: StatusTimelineData; readonly 
           <Line key={`${strip.service} ${strip.what}`} strip={strip} y={y(row)} x={x} now={now} />
         ))}
       </svg>
-      <Legend items={signs} note="Check rows show how many replicas pass. Rotation rows show how many are available." />
+      <Legend items={signs} note="Check rows show how many pods pass. Rotation rows show how many are available." />
       <ul className="unseen">
         {strips.map((strip) => (
           <li key={`${strip.service} ${strip.what}`}>{describeRow(strip, now)}</li>

@@ -59,8 +59,8 @@ const podMachine: typeof containerMachine = {
     return {
       ...text,
       rule,
-      message: 'Container {container} crashed and restarts in {wait}',
-      flaggedMessage: 'Container {container} crashed and stays down until the fault ends',
+      message: 'Pod {container} crashed and restarts in {wait}',
+      flaggedMessage: 'Pod {container} crashed and stays down until the fault ends',
     }
   },
 }

@@ -15,6 +15,7 @@ import { seek } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { SweepMapView } from './MapView.tsx'
 
@@ -69,6 +70,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
     () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly, rewind: seek },
     [lab, values, onSet, readOnly],
   )
+  const edits = useViewEdits((all) => getViewEdits(lab.id, view, all))
   const Component = components[`${lab.id}/${view}`] ?? components[lab.id]
   if (frame?.view?.key !== view) return waiting
   if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
@@ -86,6 +88,8 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
           playing={playing}
           followed={followed}
           onFollow={followNode}
+          edits={edits}
+          onEdit={(next) => setViewEdits(lab.id, view, next)}
           onSet={onSet}
           onAct={onAct}
           onWhy={first && maps && !readOnly ? explain : undefined}

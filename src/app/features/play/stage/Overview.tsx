@@ -7,6 +7,7 @@ import { useSize } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { LabView } from './LabView.tsx'
 
@@ -46,6 +47,8 @@ interface OverviewProps {
 export function Overview({ lab, tab, natural, brief = false, maps, caption }: OverviewProps) {
   const root = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(root)
+  const diagramPane = useRef<HTMLDivElement>(null)
+  useScrollCue(diagramPane, brief)
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
   const [override, setOverride] = useState<boolean>()
   const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params))
@@ -96,6 +99,7 @@ export function Overview({ lab, tab, natural, brief = false, maps, caption }: Ov
         </div>
       )}
       <div
+        ref={diagramPane}
         className="view-pane overview-diagram"
         data-kind="diagram"
         data-follows-state={brief || undefined}

@@ -44,11 +44,14 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && !stacked
   const root = useRef<HTMLElement>(null)
   const isOverview = tab.kind === 'overview' && !showAll && !comparing
-  const pinned = usePinned(root, stacked && isOverview && !hasGraph ? MAX_PINNED_SHARE : 0)
+  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px)`)
+  // On a phone, a diagram's tab gets the height that leaves the sliders of load and fault in view.
+  const isDiagram = tab.kind === 'diagram' || lab.layout.exercise?.includes(tab.key) === true
+  const hasWindow = stacked && isPhone && isDiagram && !showAll && !comparing && !pairing && !hasGraph
+  const pinned = usePinned(root, hasWindow || (stacked && isOverview && !hasGraph) ? MAX_PINNED_SHARE : 0)
   const { figure, select, items } = usePhoneFigure(isOverview && !hasGraph)
   const [chart] = figure === 'chart' && params ? listFirstCharts(lab, params) : []
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
-  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px)`)
   const ownTabs = listViewTabs(lab).filter((view) => (isPhone ? view.kind === 'overview' : hasOwnTab(lab, view)))
   const shown = listsAllViews ? tabs : [...ownTabs, ...(ownTabs.some(({ key }) => key === tab.key) ? [] : [tab])]
   const caption = (
@@ -67,6 +70,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
       className="stage"
       data-pinned={pinned}
       data-figure={figure}
+      data-window={hasWindow || undefined}
       tabIndex={-1}
       aria-label="Simulation"
     >
@@ -91,7 +95,13 @@ export function Stage({ lab, stacked, children }: StageProps) {
           <PairedViews pairing={pairing} lab={lab} tab={tab} natural={stacked} compact={figure !== undefined} />
         )}
         {!comparing && !showAll && !pairing && (
-          <TabView lab={lab} tab={tab} natural={stacked} brief={figure === 'both'} caption={inlineCaption && caption} />
+          <TabView
+            lab={lab}
+            tab={tab}
+            natural={stacked && !hasWindow}
+            brief={hasWindow || figure === 'both'}
+            caption={inlineCaption && caption}
+          />
         )}
         {chart && <FittedCharts lab={lab} charts={[chart]} />}
       </div>

@@ -1,9 +1,10 @@
-import { useContext, useRef } from 'react'
+import { useContext, useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { isTabInactive, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isCode } from '../../../../contract/param.ts'
 import { useWidth } from '../../../../view/use-width.ts'
+import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { TRACES_VIEW } from '../../../state/page/traces.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
@@ -12,11 +13,12 @@ import { useSession } from '../../../state/session/session.ts'
 import { YAML_VIEW } from '../../../state/session/system.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
 import { Overview } from './Overview.tsx'
 import { OverviewDiagram } from './OverviewDiagram.tsx'
-import { activateView, describeActivation } from './open-view.ts'
+import { TabNotice } from './TabNotice.tsx'
 
 const CodePanel = lazyComponent('The code', () => withInterpreter(import('../code/CodePanel.tsx')))
 const DiagramChooser = lazyComponent('The selector', () => import('./DiagramChooser.tsx'))
@@ -37,7 +39,7 @@ interface TabViewProps {
   readonly natural?: boolean
   /** Omits nested states, the design editor and embedded sweep maps. */
   readonly compact?: boolean
-  /** Overview only: a tall diagram gets a window that follows its current state. */
+  /** A tall view gets a window that scrolls, and that follows a diagram's current state. */
   readonly brief?: boolean
   /** Overview only: shown directly under the diagram. */
   readonly caption?: React.ReactNode
@@ -49,27 +51,51 @@ export function TabView(props: TabViewProps) {
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
   const readOnly = useContext(ReadOnlyContext)
-  const inactive = useDisplayedRun(({ frame }) => isTabInactive(lab, tab.key, frame?.params))
   return (
     <div ref={root} className={width > 0 && width < PHONE_WIDTH ? 'tab-view phone' : 'tab-view'} data-natural={natural}>
-      {inactive && <InactiveNotice lab={lab} tab={tab} />}
+      <TabNotice lab={lab} view={tab.key} makesOffers={!compact && !readOnly} />
       {workbenchOf(lab).hasGraph && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
         <SystemOverview caption={props.caption} lab={lab} view={tab.key} natural={natural} />
       ) : tab.kind === 'overview' ? (
         <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} brief={props.brief} maps={!compact} />
       ) : (
-        <div key={tab.key} className="view-pane" data-kind={tab.kind} tabIndex={tab.kind === 'custom' ? 0 : undefined}>
-          <PaneContent {...props} />
-        </div>
+        <Pane key={tab.key} {...props} />
       )}
     </div>
   )
 }
 
-function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false }: TabViewProps) {
+function Pane(props: TabViewProps) {
+  const { brief = false, tab } = props
+  const pane = useRef<HTMLDivElement>(null)
+  const [heights, setHeights] = useState<DiagramHeights>()
+  useScrollCue(pane, brief)
+  return (
+    <div
+      ref={pane}
+      className="view-pane"
+      style={{ '--diagram-height': `${heights?.min ?? 0}px` } as React.CSSProperties}
+      data-kind={tab.kind}
+      data-follows-state={brief || undefined}
+      tabIndex={tab.kind === 'custom' ? 0 : undefined}
+    >
+      <PaneContent {...props} onHeights={setHeights} />
+    </div>
+  )
+}
+
+function PaneContent(props: TabViewProps & { readonly onHeights: (heights: DiagramHeights) => void }) {
+  const {
+    lab,
+    tab: { key, kind },
+    natural = false,
+    compact = false,
+    onHeights,
+  } = props
   const readOnly = useContext(ReadOnlyContext)
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const runsCode = useSession(({ design }) => isCode(design))
+  const isInactive = useDisplayedRun(({ frame }) => isTabInactive(lab, key, frame?.params))
   if (key === YAML_VIEW) return <YamlPanel lab={lab} view={key} />
   if (key === TRACES_VIEW) return <TracesPanel />
   if (kind === 'custom') return <LabView lab={lab} view={key} maps={!compact} />
@@ -85,25 +111,15 @@ function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false
   return (
     <>
       <DiagramChooser lab={lab} diagram={key} />
-      <LiveDiagram lab={lab} name={key} compact={compact} natural={natural} idle={isRunB} />
+      <LiveDiagram
+        lab={lab}
+        name={key}
+        compact={compact}
+        natural={natural}
+        idle={isRunB}
+        dormant={isInactive}
+        onHeights={onHeights}
+      />
     </>
-  )
-}
-
-/** A link or a later change can leave the selected view with nothing to show. */
-function InactiveNotice({ lab, tab }: TabViewProps) {
-  const change = useDisplayedRun(({ frame }) => describeActivation(lab, tab.key, frame?.params))
-  return (
-    <p className="inactive-notice">
-      This view does not run with these settings.
-      <button
-        type="button"
-        className="button small primary"
-        data-picture="out"
-        onClick={() => activateView(lab, tab.key)}
-      >
-        Set {change}
-      </button>
-    </p>
   )
 }

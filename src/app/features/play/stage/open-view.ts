@@ -1,8 +1,11 @@
 import { listActivatingSettings } from '../../../../contract/display/layout.ts'
 import { formatParams } from '../../../../contract/display/text.ts'
-import type { AnyLab } from '../../../../contract/lab.ts'
-import type { ParamValues } from '../../../../contract/param.ts'
-import { setParam } from '../../../state/run/run.ts'
+import type { AnyLab, TabOffer } from '../../../../contract/lab.ts'
+import type { Params, ParamValues } from '../../../../contract/param.ts'
+import { withSettings } from '../../../../scenario/scenario.ts'
+import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
+import { play } from '../../../state/run/playback.ts'
+import { openSession, pushUndoStep, setParam, setParams, triggerAction } from '../../../state/run/run.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
 
@@ -14,10 +17,33 @@ export function describeActivation(lab: AnyLab, key: string, params: ParamValues
   return changes.map(([name]) => `${lab.params[name].label} to “${formatted[name]}”`).join(' and ')
 }
 
-/** Changes the settings that keep a view from running. The rest of the scenario stays. */
-export function activateView(lab: AnyLab, key: string): void {
+/**
+ * Changes the settings that keep a view from running. The rest of the scenario and the time stay. Returns true if a
+ * setting can only apply from the start, so that the run is replayed.
+ */
+export function activateView(lab: AnyLab, key: string): boolean {
+  const { breakpoints, frame, playing, preset, system } = useSession.getState()
+  const changes = frame ? listActivatingSettings(lab, key, frame.params) : []
+  if (!frame || !changes.some(([name]) => lab.params[name].restarts)) {
+    for (const [name, value] of changes) setParam(name, value)
+    return false
+  }
+  pushUndoStep('settings')
+  const scenario = withSettings(frame.scenario, Object.fromEntries(changes))
+  const position = { time: frame.position.time, event: LAST_EVENT }
+  void openSession({ lab, scenario, position, preset, breakpoints, play: playing, system })
+  return true
+}
+
+/** Injects the fault that a view offers, and plays the run to show its effect. */
+export function acceptOffer(offer: TabOffer<Params>): void {
+  if ('act' in offer) {
+    void triggerAction(offer.act).then(play)
+    return
+  }
   const params = useSession.getState().frame?.params
-  for (const [name, value] of params ? listActivatingSettings(lab, key, params) : []) setParam(name, value)
+  const changes = Object.entries(offer.set as ParamValues).filter(([name, value]) => params?.[name] !== value)
+  void setParams(Object.fromEntries(changes)).then(play)
 }
 
 /** Shows the view that the user chose, and says so if that changed a setting. */
@@ -25,6 +51,9 @@ export function openView(lab: AnyLab, key: string): void {
   const change = describeActivation(lab, key, useSession.getState().frame?.params)
   selectView(lab.id, key)
   if (change === '') return
-  activateView(lab, key)
-  showNotice(`This view set ${change}.`)
+  const isReplayed = activateView(lab, key)
+  showNotice(
+    `This view set ${change}.`,
+    isReplayed ? ['Your run was replayed with this setting, up to the same time.'] : [],
+  )
 }

@@ -5,7 +5,7 @@ import { viewOf } from '../../../../engines/gossip/swim.ts'
 import { DEPARTED, RUNNING } from '../../../../kits/replicas/nodes.ts'
 import { messagesBetween } from '../../../../kits/tracing.ts'
 import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
-import { type GossipWorld, MEMBERSHIP_MESSAGE, NEVER, type RumorTotals } from '../../model/world.ts'
+import { type GossipWorld, MEMBERSHIP_MESSAGE, NEVER } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
 /**
@@ -33,7 +33,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
   const { partitioned, nodes, up } = world.replicas
   const flags = new Uint8Array(nodes.used)
   const counts = nodeStatuses.map(() => 0)
-  const count = (key: keyof RumorTotals): number => world.totals[key] - world.totalsBefore[key]
+  const { comparisons, known, lost, news } = world.ownTotals
   let slow = 0
   let suspected = 0
   let condemned = 0
@@ -65,9 +65,9 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     convergedIn: world.complete === NEVER ? 0 : world.rounds,
     up,
     /** The messages of the current rumor, by outcome. */
-    deliveries: { news: count('news'), known: count('known'), lost: count('lost') },
+    deliveries: { news, known, lost },
     /** The anti-entropy messages since the current rumor began. */
-    comparisons: count('comparisons'),
+    comparisons,
     cutShare: partitioned ? cutShare : 0,
     /** The number of earlier rumors that missed a node. */
     incompleteRumors: world.incompleteRumors,

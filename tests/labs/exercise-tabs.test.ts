@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest'
+import { hasBeenTaken } from '../../src/app/diagram/last-taken.ts'
+import { findTabOffer, isTabInactive, listActivatingSettings } from '../../src/contract/display/layout.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
+import { drag, type Gesture, openPlay, playParams, playScenario, playUntil, press } from '../contract/play-session.ts'
+import { startRun } from '../contract/running.ts'
+
+/** Seconds of playback: when the user follows the hint, when they take an offer, and how long they watch each. */
+const HINT_AT = 2
+const OFFER_AT = 20
+const WATCHED = 18
+
+/** An arrow of the tab's diagram, or what the data of its view contains. */
+type Sign = string | RegExp
+
+interface Expectation {
+  /** What the trouble makes the tab show. */
+  readonly shows: Sign
+  /** The hint does not cause that, so the tab must offer what does. */
+  readonly byOffer?: true
+}
+
+/** For each exercise, the slider that its hint names, how far it is dragged, and the three tabs. */
+const exercises: Record<string, { hint: readonly [string, number]; tabs: Record<string, Expectation> }> = {
+  'circuit-breaker': {
+    hint: ['connectionErrors', 0.8],
+    tabs: { machine: { shows: 'opens' }, flow: { shows: 'limitReached' }, threads: { shows: 'stamps' } },
+  },
+  'rate-limiting': {
+    hint: ['background', 0.6],
+    tabs: { side: { shows: /"refused":[1-9]/ }, bucket: { shows: 'refuses' }, gates: { shows: 'denies' } },
+  },
+  'distributed-lock': {
+    hint: ['pauseRate', 0.8],
+    tabs: { acquisition: { shows: 'retry' }, life: { shows: 'expires' }, fencing: { shows: /stale/ } },
+  },
+  backpressure: {
+    hint: ['slowdown', 0.6],
+    tabs: { machine: { shows: 'presses' }, flow: { shows: 'yellow' }, outbound: { shows: 'slowsDown', byOffer: true } },
+  },
+  autoscaling: {
+    hint: ['rate', 0.6],
+    tabs: { decision: { shows: 'applies' }, machine: { shows: 'added' }, matrix: { shows: /"outcome":"applied"/ } },
+  },
+  gossip: {
+    hint: ['loss', 0.8],
+    tabs: {
+      spread: { shows: /"lost":[1-9]/ },
+      merge: { shows: /"state":"dead"/, byOffer: true },
+      detection: { shows: /"as":"dead"/, byOffer: true },
+    },
+  },
+  'health-checks': {
+    hint: ['hungShare', 0.5],
+    tabs: {
+      flow: { shows: 'silent' },
+      check: { shows: 'fails', byOffer: true },
+      dashboard: { shows: /"rotation":"out"/ },
+    },
+  },
+}
+
+const labs: readonly AnyLab[] = await Promise.all(labIds.slice(0, 7).map((id) => loadLabCore(id)))
+
+/** The settings that choosing a tab in Play changes. */
+const activate = (lab: AnyLab, key: string): ParamValues =>
+  Object.fromEntries(listActivatingSettings(lab, key, playParams(lab)))
+
+/** Plays with a tab open until a while after the last gesture. Returns whether it showed the sign, and what it offers. */
+function watch(lab: AnyLab, key: string, sign: Sign, ...gestures: readonly (readonly [number, Gesture])[]) {
+  const scenario = playScenario(lab, activate(lab, key), ...gestures)
+  const run = startRun(lab, scenario)
+  const view = lab.views?.find((candidate) => candidate.key === key)
+  let isShown = false
+  for (let second = 0.5; second <= (gestures.at(-1)?.[0] ?? HINT_AT) + WATCHED; second += 0.5) {
+    const { now, params, tally, world } = playUntil(lab, run, second)
+    isShown ||=
+      typeof sign === 'string'
+        ? tally.counts[lab.partRegistry.names.indexOf(`${key}.${sign}`)]! > 0
+        : sign.test(JSON.stringify(view!.read(world, params as never, now)))
+  }
+  const { params, position, tally } = run
+  return { isShown, offer: findTabOffer(lab, key, { params, position, scenario, counts: tally.counts }) }
+}
+
+describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
+  const { hint, tabs } = exercises[id]!
+  const followHint = [HINT_AT, drag(lab, ...hint)] as const
+
+  test('has the three tabs of its exercise', () => {
+    expect(Object.keys(tabs)).toEqual(lab.layout.exercise)
+  })
+
+  test.each(Object.keys(tabs))('%s draws the mechanism that runs, whichever is selected', (key) => {
+    const diagram = lab.diagrams.find((candidate) => candidate.key === key)
+    for (const { params: own } of lab.presets) {
+      const before = { ...playParams(lab), ...own }
+      const params = { ...before, ...Object.fromEntries(listActivatingSettings(lab, key, before)) }
+      expect(isTabInactive(lab, key, params)).toBe(false)
+      expect(diagram?.isUnlogged?.(params as never)).not.toBe(true)
+    }
+  })
+
+  test.each(Object.entries(tabs))(
+    '%s moves under the hint, or under the fault that it offers',
+    (key, { shows, byOffer }) => {
+      const calm = watch(lab, key, shows)
+      const hinted = watch(lab, key, shows, followHint)
+      expect(calm.isShown).toBe(false)
+      expect(hinted.isShown).toBe(!byOffer)
+      if (!byOffer) return
+      const offer = hinted.offer!
+      const accept = 'act' in offer ? press(lab, offer.act) : { name: offer.label, set: offer.set as ParamValues }
+      expect(watch(lab, key, shows, followHint, [OFFER_AT, accept])).toMatchObject({ isShown: true, offer: undefined })
+    },
+  )
+})
+
+test('health checks reports only the states from which an arrow was taken', () => {
+  const lab = labs.find(({ id }) => id === 'health-checks')!
+  const { now, params, world } = playUntil(lab, openPlay(lab, {}, [HINT_AT, drag(lab, 'hungShare', 0.5)]), 8)
+  const sourcesOf = (name: string) =>
+    lab.diagrams.find(({ key }) => key === name)!.highlight(world, params as never, now).sources
+  // Readiness fails first, so no pod is killed while it is Ready.
+  expect(sourcesOf('container')).toEqual({ livenessKills: ['unready'] })
+  expect(sourcesOf('check')?.['repeats']).toEqual(['success'])
+  const lines = ['ready', 'unready'].map((from) => ({ from, keys: ['livenessKills'] }))
+  expect(lines.map((line) => hasBeenTaken(line, sourcesOf('container')))).toEqual([false, true])
+})
