@@ -1,18 +1,25 @@
 import { expect, type Page, test } from '@playwright/test'
 import { createGradebook } from '../src/api/index.ts'
 import { loadTasks } from '../src/labs/task-catalog.ts'
+import { loadLesson } from '../tests/lessons/load.ts'
+import { goToStep } from './lesson-page.ts'
 import { collectErrors } from './page.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
 
 const position = (page: Page) => page.getByRole('link', { name: /^Evening, / })
 
-/** Saves a right but unchecked answer to each task, because drawing is no press of the main button. */
-async function saveAnswers(page: Page): Promise<void> {
+/**
+ * Saves a right but unchecked answer to each task, because drawing is no press of the main button. Only the first lesson
+ * is followed whole, so the others lack just the visit to their last step.
+ */
+async function saveProgress(page: Page): Promise<void> {
   const labs = await Promise.all(
-    Object.entries(TASKS).map(async ([lab, key]) => {
+    Object.entries(TASKS).map(async ([lab, key], index) => {
       const { reference } = (await loadTasks(lab)).find((task) => task.key === key)!
-      return [lab, { tasks: { [key]: { version: 1, answer: reference } } }]
+      const skipped = index === 0 ? [] : (await loadLesson(lab)).steps.slice(0, -1)
+      const visited = Object.fromEntries(skipped.map((step) => [step.key, true]))
+      return [lab, { visited, tasks: { [key]: { version: 1, answer: reference } } }]
     }),
   )
   await page.addInitScript(
@@ -36,13 +43,14 @@ const pressThroughLesson = (page: Page) =>
 
 test('the main button leads from the home page through the evening to a link that is graded', async ({ page }) => {
   const errors = collectErrors(page)
-  await saveAnswers(page)
+  await saveProgress(page)
   await page.goto('./')
   await page.getByRole('link', { name: 'Start here' }).click()
   const main = page.locator('.task-check .primary')
   for (const [index, [lab, task]] of Object.entries(TASKS).entries()) {
     await expect(page).toHaveURL(new RegExp(`#/${lab}\\?lesson=1$`))
     await expect(position(page)).toHaveText(`Evening, ${2 * index + 1} of 8`)
+    if (index > 0) await goToStep(page, (await loadLesson(lab)).steps.at(-1)!)
     await pressThroughLesson(page)
     await expect(page).toHaveURL(new RegExp(`#/${lab}\\?task=${task}$`))
     await expect(position(page)).toHaveText(`Evening, ${2 * index + 2} of 8`)

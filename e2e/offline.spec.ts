@@ -17,6 +17,16 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
   await expect(page.getByTestId('offline')).toHaveText(/^Storing the site for offline use: \d+ of/, { timeout: 60_000 })
   // A reload interrupts the download.
   await page.reload()
+  // The pauses between batches add up to half a minute. The longer timers stay as they are.
+  await page
+    .context()
+    .serviceWorkers()[0]!
+    .evaluate(() => {
+      const wait = setTimeout
+      Object.assign(globalThis, {
+        setTimeout: (call: () => void, delay: number) => wait(call, delay < 1000 ? 0 : delay),
+      })
+    })
   await expect(page.getByTestId('offline')).toHaveText('Ready for offline use.', { timeout: 120_000 })
   await host.close()
   await expect(fetch(address)).rejects.toThrow()

@@ -20,6 +20,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { listFiles } from '../src/tooling/fingerprint.mjs'
 import { freePort } from '../src/tooling/tool.mjs'
 import { clockOf, collectErrors, release } from './page.ts'
+import { dist } from './site.ts'
 
 const MAX_INSTALLED_BYTES = 30_000_000
 
@@ -44,8 +45,8 @@ async function copyCheckout(target: string): Promise<void> {
   for (const file of files.split('\0').filter((path) => existsSync(path))) cpSync(file, join(target, file))
 }
 
-async function pack(checkout: string): Promise<string> {
-  await run(checkout, 'npm', 'pack')
+async function pack(checkout: string, variables = {}): Promise<string> {
+  await promisify(execFile)('npm', ['pack'], { cwd: checkout, env: { ...env, ...variables } })
   return join(checkout, readdirSync(checkout).find((name) => name.endsWith('.tgz'))!)
 }
 
@@ -53,7 +54,8 @@ async function pack(checkout: string): Promise<string> {
 const sources: Readonly<Record<string, (checkout: string) => Promise<string>>> = {
   'npm pack'(checkout) {
     symlinkSync(resolve('node_modules'), join(checkout, 'node_modules'), 'junction')
-    return pack(checkout)
+    // The other two methods build the site again.
+    return pack(checkout, { BUILT_SITE: resolve(dist) })
   },
   async 'npm ci and npm pack'(checkout) {
     await run(checkout, 'npm', 'ci')

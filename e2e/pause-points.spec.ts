@@ -74,6 +74,7 @@ test('after the user takes control, a notice names the action that continues the
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
+  await selectSpeed(page, '5')
   await page.getByText(/To continue the scenario, press .*backend/).waitFor({ timeout: 30_000 })
 })
 

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs'
+import { cpSync, rmSync } from 'node:fs'
 import { ensureInstalled } from './install.mjs'
 import { runTool } from './tool.mjs'
 
@@ -10,12 +10,22 @@ import { runTool } from './tool.mjs'
 
 const OUT_DIR = 'build'
 
+/**
+ * Builds the site without source maps, or copies the build that `BUILT_SITE` names.
+ *
+ * @param {string} folder
+ */
+async function writeSite(folder) {
+  const built = process.env['BUILT_SITE']
+  if (built) return cpSync(built, folder, { recursive: true, filter: (path) => !path.endsWith('.map') })
+  const { code } = await runTool('vite', ['build', '--logLevel', 'warn', '--sourcemap', 'false', '--outDir', folder])
+  if (code !== 0) throw new Error('The site build failed. See the error above.')
+}
+
 if (process.env['npm_package_resolved']) {
   await ensureInstalled()
   rmSync(OUT_DIR, { recursive: true, force: true })
-  const args = ['build', '--logLevel', 'warn', '--sourcemap', 'false', '--outDir', `${OUT_DIR}/site`]
-  const { code } = await runTool('vite', args)
-  if (code !== 0) throw new Error('The site build failed. See the error above.')
+  await writeSite(`${OUT_DIR}/site`)
   // Imported here because it needs the packages that were just installed.
   const { bundleApi, bundleServeCommand, writeSimLauncher } = await import('./bundle-cli.mjs')
   await bundleServeCommand(OUT_DIR)
