@@ -45,11 +45,15 @@ test('settings beyond the code are named, and one button loads matching ones', a
   await expect(page.getByLabel('Auto-scroll')).not.toBeChecked()
 })
 
-// Two labs stand for all, one in each theme. `tests/app/features/play/code` checks the highlights of every solution.
+// One lab with several solutions stands for all. `tests/app/features/play/code` checks the highlights of every solution.
 const themes = catalog
   .filter(({ solutions }) => solutions)
-  .flatMap((lab, i) =>
-    (['light', 'dark'] as const).map((colorScheme, j) => ({ lab, colorScheme, isRepeat: i > 1 || i !== j })),
+  .flatMap((lab) =>
+    (['light', 'dark'] as const).map((colorScheme) => ({
+      lab,
+      colorScheme,
+      isRepeat: lab.id !== 'rate-limiting' || colorScheme === 'light',
+    })),
   )
 
 for (const { lab, colorScheme, isRepeat } of themes) {

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { labIds } from '../src/labs/catalog.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, eventOf, expectAccessible } from './page.ts'
+import { button, clockOf, collectErrors, eventOf, expectAccessible, release } from './page.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
 const taskHeading = (page: Page, number: string): Locator => page.getByRole('heading', { name: `Task ${number}:` })
@@ -44,35 +44,39 @@ for (const viewport of [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ]) {
-  test(`at ${viewport.width} px, a challenge explains a miss beside its picture, is solved and leads on`, async ({
-    page,
-  }) => {
-    const errors = collectErrors(page)
-    await page.setViewportSize(viewport)
-    await page.goto('./#/circuit-breaker?challenge=outage&check')
-    await expect(verdictOf(page)).toContainText('kept rejecting calls')
-    await expect(page.getByText('goal missed').first()).toBeAttached()
-    await expect(page.locator('.metric').first()).toContainText(/1\.\d+% +at the end.*3\.\d+% now/)
-    await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('at most 4 s: missed Your result: 5 s')
-    const picture = page.locator('.step-picture')
-    const timeout = page.getByRole('textbox', { name: /^Recovery timeout in/ })
-    for (const part of [picture, timeout, verdictOf(page)]) await expect(part).toBeInViewport({ ratio: 0.99 })
-    await expectAccessible(page)
-    for (const key of ['Home', 'ArrowRight'])
-      await picture.getByRole('slider', { name: /^Failures to open/ }).press(key)
-    await expect(verdictOf(page)).toHaveCount(0)
-    await expect(page.getByText('Your result: 5 s')).toBeHidden()
-    await timeout.fill('3.5 s')
-    await timeout.press('Enter')
-    await button(page, 'Check').click()
-    await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
-    await expect(page.getByLabel(/^Practice 1 of \d+ done/)).toBeVisible()
-    await timeout.fill('9 s')
-    await timeout.press('Enter')
-    await button(page, 'Restore my passing answer').click()
-    await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
-    expect(errors).toEqual([])
-  })
+  test(
+    `at ${viewport.width} px, a challenge explains a miss beside its picture, is solved and leads on`,
+    viewport.width === 390 ? {} : release,
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      await page.setViewportSize(viewport)
+      await page.goto('./#/circuit-breaker?challenge=outage&check')
+      await expect(verdictOf(page)).toContainText('kept rejecting calls')
+      await expect(page.getByText('goal missed').first()).toBeAttached()
+      await expect(page.locator('.metric').first()).toContainText(/1\.\d+% +at the end.*3\.\d+% now/)
+      await expect(page.getByRole('list', { name: 'Requirements' })).toContainText(
+        'at most 4 s: missed Your result: 5 s',
+      )
+      const picture = page.locator('.step-picture')
+      const timeout = page.getByRole('textbox', { name: /^Recovery timeout in/ })
+      for (const part of [picture, timeout, verdictOf(page)]) await expect(part).toBeInViewport({ ratio: 0.99 })
+      await expectAccessible(page)
+      for (const key of ['Home', 'ArrowRight'])
+        await picture.getByRole('slider', { name: /^Failures to open/ }).press(key)
+      await expect(verdictOf(page)).toHaveCount(0)
+      await expect(page.getByText('Your result: 5 s')).toBeHidden()
+      await timeout.fill('3.5 s')
+      await timeout.press('Enter')
+      await button(page, 'Check').click()
+      await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
+      await expect(page.getByLabel(/^Practice 1 of \d+ done/)).toBeVisible()
+      await timeout.fill('9 s')
+      await timeout.press('Enter')
+      await button(page, 'Restore my passing answer').click()
+      await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
+      expect(errors).toEqual([])
+    },
+  )
 }
 
 test('a verdict keeps the last of several goals in view, and calls no final value “so far”', async ({ page }) => {

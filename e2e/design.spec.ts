@@ -2,7 +2,7 @@ import { expect, type Page, type Route } from '@playwright/test'
 import { catalog } from './catalog.ts'
 import { drawn, fillIn, finish } from './drawing.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, comparedRun, findViolations, openAt, openView } from './page.ts'
+import { button, clockOf, collectErrors, comparedRun, findViolations, openAt, openView, release } from './page.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
 
@@ -90,18 +90,22 @@ for (const viewport of [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ])
-  test(`an unclear label is answered in a popover at ${viewport.width} px`, async ({ page }) => {
-    await page.setViewportSize(viewport)
-    await page.goto(`./#${withDesign(empty)}&at=0`)
-    await paste(page, informal('the gremlins return'))
-    await expect(page.getByText('“the gremlins return” does not match')).toBeInViewport()
-    await button(page, 'Choose rule').press('Enter')
-    await fillIn(page, { When: 'a call fails', 'Condition 1': '… failed in a row' })
-    await finish(page)
-    await expect(editorOf(page)).toContainText('HalfOpen --> Open : failure [failures in a row >= 3]')
-    await expect(button(page, 'Choose rule')).toHaveCount(0)
-    await expect(drawn(page, /^HalfOpen to Open/)).toBeFocused()
-  })
+  test(
+    `an unclear label is answered in a popover at ${viewport.width} px`,
+    viewport.width === 390 ? {} : release,
+    async ({ page }) => {
+      await page.setViewportSize(viewport)
+      await page.goto(`./#${withDesign(empty)}&at=0`)
+      await paste(page, informal('the gremlins return'))
+      await expect(page.getByText('“the gremlins return” does not match')).toBeInViewport()
+      await button(page, 'Choose rule').press('Enter')
+      await fillIn(page, { When: 'a call fails', 'Condition 1': '… failed in a row' })
+      await finish(page)
+      await expect(editorOf(page)).toContainText('HalfOpen --> Open : failure [failures in a row >= 3]')
+      await expect(button(page, 'Choose rule')).toHaveCount(0)
+      await expect(drawn(page, /^HalfOpen to Open/)).toBeFocused()
+    },
+  )
 
 test('a design link shows the first difference and a comparison, and renders its labels as text', async ({ page }) => {
   const errors = collectErrors(page)

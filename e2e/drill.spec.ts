@@ -1,11 +1,12 @@
 import { expect, type Page } from '@playwright/test'
 import { createExercise } from '../src/system/drills/create-exercise.ts'
 import { Dice } from '../src/system/drills/dice.ts'
+import type { Exercise } from '../src/system/drills/exercise.ts'
 import { decodeDrill, drillId, encodeDrill } from '../src/system/drills/link.ts'
 import { choosePatterns } from '../src/system/drills/outages/plant.ts'
 import { system } from '../src/system/lab.ts'
 import { test } from './fixtures.ts'
-import { button, collectErrors, expectAccessible, tabTo } from './page.ts'
+import { button, collectErrors, expectAccessible, release, tabTo } from './page.ts'
 
 /** Finds a small drill whose pool is too small, so that the journeys do not depend on the generator's details. */
 async function findDrill() {
@@ -19,6 +20,12 @@ async function findDrill() {
 const verdict = (page: Page) => page.locator('.task-verdict')
 const node = (page: Page, name: string) =>
   page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: new RegExp(`^${name}(,|:|$)`, 'i') })
+
+async function expectAnswerLink(page: Page, exercise: Exercise): Promise<void> {
+  await button(page, 'Share').click()
+  const link = await page.getByRole('textbox', { name: 'Answer link' }).inputValue()
+  expect(decodeDrill(link.split('d=')[1]!).answer).toMatchObject({ culprit: exercise.culprits[0], mechanism: 'pools' })
+}
 
 test('a learner completes a generated drill with the keyboard, and only evidence shows the cause', async ({ page }) => {
   const { exercise, key, seed, value } = await findDrill()
@@ -59,6 +66,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
   await press('Next: Debrief')
   await expect(page.getByRole('region', { name: 'The incident' })).toContainText(exercise.chain[0]!.text)
   await expectAccessible(page)
+  await expectAnswerLink(page, exercise)
 
   await page.reload()
   await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(`to ${value}`)
@@ -68,7 +76,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
   expect(errors).toEqual([])
 })
 
-test.describe('on a phone', () => {
+test.describe('on a phone', release, () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
   test('a student completes a shared drill by touch, and gets a link to hand in', async ({ page }) => {
@@ -100,11 +108,6 @@ test.describe('on a phone', () => {
     await button(page, 'Next: Debrief').tap()
     await expect(page.getByRole('link', { name: 'Next drill' })).toBeInViewport()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
-    await button(page, 'Share').tap()
-    const link = await page.getByRole('textbox', { name: 'Answer link' }).inputValue()
-    expect(decodeDrill(link.split('d=')[1]!).answer).toMatchObject({
-      culprit: exercise.culprits[0],
-      mechanism: 'pools',
-    })
+    await expectAnswerLink(page, exercise)
   })
 })

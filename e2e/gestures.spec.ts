@@ -2,7 +2,18 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import fc from 'fast-check'
 import { labIds } from '../src/labs/catalog.ts'
 import { inLockstep, installClock } from './lockstep.ts'
-import { button, clockOf, collectErrors, dragSlider, eventOf, openAt, openLab, openTab, waitForLab } from './page.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  dragSlider,
+  eventOf,
+  openAt,
+  openLab,
+  openTab,
+  release,
+  waitForLab,
+} from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -49,34 +60,38 @@ const describeScreen = async (page: Page) => ({
 })
 
 for (const seed of SEEDS) {
-  test(`after random gestures, the address opens the same view and run (seed ${seed})`, async ({ browser, page }) => {
-    const errors = collectErrors(page)
-    const [first = 0, ...numbers] = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 1 + 2 * GESTURES_PER_SEED })
-    await installClock(page)
-    await openAt(page, `/${labIds[first % EXERCISES]}/play`, 1000)
-    await inLockstep(page, async (clock) => {
-      await button(page, 'Play').click()
-      for (let i = 0; i < numbers.length; i += 2) {
-        const [find, use] = gestures[numbers[i]! % gestures.length]!
-        const share = numbers[i + 1]! / 1000
-        await clock.runUntil(() => find(page, share).isVisible())
-        await (use ? use(find(page, share), share) : find(page, share).click())
-        await clock.runFor(PAUSE_BETWEEN_GESTURES)
-      }
-      if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click()
-    })
-    await expect.poll(async () => page.url().includes(`~${await eventOf(page)}&`)).toBe(true)
-    const recipient = await (
-      await browser.newContext({ viewport: page.viewportSize(), serviceWorkers: 'block' })
-    ).newPage()
-    await expect(async () => {
-      if (recipient.url() !== page.url()) await recipient.goto(page.url())
-      await waitForLab(recipient)
-      expect(await describeScreen(recipient)).toEqual(await describeScreen(page))
-    }).toPass({ timeout: 30_000 })
-    await recipient.context().close()
-    expect(errors).toEqual([])
-  })
+  test(
+    `after random gestures, the address opens the same view and run (seed ${seed})`,
+    seed === 2 ? {} : release,
+    async ({ browser, page }) => {
+      const errors = collectErrors(page)
+      const [first = 0, ...numbers] = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 1 + 2 * GESTURES_PER_SEED })
+      await installClock(page)
+      await openAt(page, `/${labIds[first % EXERCISES]}/play`, 1000)
+      await inLockstep(page, async (clock) => {
+        await button(page, 'Play').click()
+        for (let i = 0; i < numbers.length; i += 2) {
+          const [find, use] = gestures[numbers[i]! % gestures.length]!
+          const share = numbers[i + 1]! / 1000
+          await clock.runUntil(() => find(page, share).isVisible())
+          await (use ? use(find(page, share), share) : find(page, share).click())
+          await clock.runFor(PAUSE_BETWEEN_GESTURES)
+        }
+        if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click()
+      })
+      await expect.poll(async () => page.url().includes(`~${await eventOf(page)}&`)).toBe(true)
+      const recipient = await (
+        await browser.newContext({ viewport: page.viewportSize(), serviceWorkers: 'block' })
+      ).newPage()
+      await expect(async () => {
+        if (recipient.url() !== page.url()) await recipient.goto(page.url())
+        await waitForLab(recipient)
+        expect(await describeScreen(recipient)).toEqual(await describeScreen(page))
+      }).toPass({ timeout: 30_000 })
+      await recipient.context().close()
+      expect(errors).toEqual([])
+    },
+  )
 }
 
 test('the same gestures give the same address, also on a slow device', async ({ page }) => {

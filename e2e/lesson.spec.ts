@@ -11,6 +11,7 @@ import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/step
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { catalog } from './catalog.ts'
+import { suiteForLab } from './lab-turns.ts'
 import {
   card,
   findLayoutFaults,
@@ -142,7 +143,7 @@ async function dragVerticalHandles(page: Page, pointer: Pointer): Promise<void> 
   }
 }
 
-test('the mouse drags vertical handles', ({ page }) => dragVerticalHandles(page, mouseOf(page)))
+test('the mouse drags vertical handles', release, ({ page }) => dragVerticalHandles(page, mouseOf(page)))
 
 test('on a slow device, a result appears only with the pictures that it describes', async ({ page }) => {
   await page.goto(addressOf('open'))
@@ -268,36 +269,40 @@ test.describe('on a phone', () => {
     await expect(button(page, 'See verdict')).toBeHidden()
   })
 
-  test('a finger meets every goal on the picture, which stays in view with the verdict and Next', async ({ page }) => {
-    const errors = collectErrors(page)
-    await page.goto('./#/circuit-breaker')
-    for (const step of steps) {
-      await expect(title(page)).toContainText(step.title)
-      await expect(title(page)).toBeInViewport({ ratio: 1 })
-      if (step.stepThrough) {
-        await page.getByRole('tab', { name: 'Diagram' }).tap()
-        await expect(page.locator('#view .step-diagram')).toBeInViewport()
-        await page.getByRole('tab', { name: 'Picture' }).tap()
+  test(
+    'a finger meets every goal on the picture, which stays in view with the verdict and Next',
+    release,
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      await page.goto('./#/circuit-breaker')
+      for (const step of steps) {
+        await expect(title(page)).toContainText(step.title)
+        await expect(title(page)).toBeInViewport({ ratio: 1 })
+        if (step.stepThrough) {
+          await page.getByRole('tab', { name: 'Diagram' }).tap()
+          await expect(page.locator('#view .step-diagram')).toBeInViewport()
+          await page.getByRole('tab', { name: 'Picture' }).tap()
+        }
+        if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
+        else await skipToResult(page, step)
+        await expectResult(page, circuitBreaker, step, step.turn?.solution)
+        if (step.turn) {
+          const footer = (await card(page).locator('footer').boundingBox())!
+          const { y, height } = (await verdict(page).boundingBox())!
+          expect(y + height).toBeLessThanOrEqual(footer.y)
+        }
+        await expect(next(page, step)).toBeInViewport({ ratio: 1 })
+        await expect(page.locator('#view')).toBeInViewport({ ratio: 0.99 })
+        expect(await findLayoutFaults(page)).toEqual([])
+        if (step !== steps.at(-1)) await next(page, step).tap()
       }
-      if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
-      else await skipToResult(page, step)
-      await expectResult(page, circuitBreaker, step, step.turn?.solution)
-      if (step.turn) {
-        const footer = (await card(page).locator('footer').boundingBox())!
-        const { y, height } = (await verdict(page).boundingBox())!
-        expect(y + height).toBeLessThanOrEqual(footer.y)
-      }
-      await expect(next(page, step)).toBeInViewport({ ratio: 1 })
-      await expect(page.locator('#view')).toBeInViewport({ ratio: 0.99 })
-      expect(await findLayoutFaults(page)).toEqual([])
-      if (step !== steps.at(-1)) await next(page, step).tap()
-    }
-    await expectAccessible(page)
-    await expect(page.getByRole('link', { name: 'Course overview' })).toHaveAttribute('href', '#/course')
-    await page.getByRole('link', { name: 'Next lab' }).tap()
-    await expect(page).toHaveTitle(/Rate limiting/)
-    expect(errors).toEqual([])
-  })
+      await expectAccessible(page)
+      await expect(page.getByRole('link', { name: 'Course overview' })).toHaveAttribute('href', '#/course')
+      await page.getByRole('link', { name: 'Next lab' }).tap()
+      await expect(page).toHaveTitle(/Rate limiting/)
+      expect(errors).toEqual([])
+    },
+  )
 })
 
 test('a step’s own control never suspends the lesson, and its last step does not finish it', async ({ page }) => {
@@ -352,21 +357,25 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
 
 for (const lab of catalog) {
   // `tests/lessons` checks the results of the other steps without a browser.
-  test(`${lab.id}: loads within its budget, and a goal is met on the picture`, async ({ page }) => {
-    const errors = collectErrors(page)
-    const all = await openLesson(page, lab)
-    let wasTouched = false
-    for (const step of all) {
-      if (!step.turn || wasTouched) continue
-      if (step !== all[0]) await goToStep(page, step)
-      await skipToResult(page, step)
-      wasTouched = await solveGoal(page, step.turn)
-      await expectResultToFit(page, lab, step)
-      await expectEachControlOnce(page, lab, step)
-    }
-    expect(wasTouched, 'a goal can be met on the picture').toBe(true)
-    expect(errors).toEqual([])
-  })
+  test(
+    `${lab.id}: loads within its budget, and a goal is met on the picture`,
+    suiteForLab(lab.id, 'lesson'),
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      const all = await openLesson(page, lab)
+      let wasTouched = false
+      for (const step of all) {
+        if (!step.turn || wasTouched) continue
+        if (step !== all[0]) await goToStep(page, step)
+        await skipToResult(page, step)
+        wasTouched = await solveGoal(page, step.turn)
+        await expectResultToFit(page, lab, step)
+        await expectEachControlOnce(page, lab, step)
+      }
+      expect(wasTouched, 'a goal can be met on the picture').toBe(true)
+      expect(errors).toEqual([])
+    },
+  )
 
   test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, release, async ({ page }) => {
     const errors = collectErrors(page)
