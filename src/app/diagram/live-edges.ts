@@ -128,7 +128,7 @@ function sourceOf(
   options: LiveDiagramOptions,
 ): string | undefined {
   return frame.highlight[diagram]?.population
-    ? frame.highlight[diagram].sources?.[key]?.at(-1)
+    ? frame.highlight[diagram]?.sources?.[key]?.at(-1)
     : findLastSource(options.definition, key, frame, options.offset)
 }
 

@@ -8,8 +8,9 @@ import { useSize } from '../../../view/use-width.ts'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE } from '../model/world.ts'
 import type { RoundStatus, RumorRound, RumorRounds } from './data/rounds.ts'
 
-/** In pixels: the height of a round's heading, the narrowest round, and the smallest node that has a name. */
-const HEADING = 36
+/** In pixels: the height of a round's heading, the gap between rounds, the narrowest round, and the smallest node that has a name. */
+const HEADING = 38
+const GAP = 6
 const MIN_WIDTH = 88
 const MIN_NAMED_RADIUS = 8
 /** The grid keeps places for this many rounds, so that it is not rearranged while a usual rumor spreads. */
@@ -32,7 +33,7 @@ const statusLabels: Readonly<Record<RoundStatus, string>> = {
 /** Returns the grid with the largest pictures, and how many of the rounds it holds. */
 function arrangeGrid(rounds: number, width: number, height: number): { columns: number; size: number; count: number } {
   const sizeIn = (columns: number, count: number): number =>
-    Math.floor(Math.min(width / columns, height / Math.ceil(count / columns) - HEADING))
+    Math.floor(Math.min(width / columns, height / Math.ceil(count / columns) - HEADING) - GAP)
   const most = Math.max(1, Math.floor(width / MIN_WIDTH))
   const count = Math.max(RESERVED_ROUNDS, Math.min(rounds, most * Math.floor(height / MIN_WIDTH)))
   let columns = 1
@@ -66,7 +67,7 @@ export function Rounds({ data }: LabViewProps) {
   return (
     <div className="gossip-rounds">
       <p>{describeRumor(spread)}</p>
-      <ol ref={grid} style={{ gridTemplateColumns: `repeat(${columns}, 1fr)` }}>
+      <ol ref={grid} style={{ gap: GAP, gridTemplateColumns: `repeat(${columns}, 1fr)` }}>
         {spread.rounds.slice(-count).map((round) => (
           <li key={round.number}>
             <b>{round.number === 0 ? 'Start' : `Round ${formatNumber(round.number)}`}</b>

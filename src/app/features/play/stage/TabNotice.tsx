@@ -3,6 +3,7 @@ import { findTabOffer, isTabInactive } from '../../../../contract/display/layout
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { getViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
 import { acceptOffer, activateView, describeActivation } from './open-view.ts'
 
 interface TabNoticeProps {
@@ -18,6 +19,8 @@ export function TabNotice({ lab, view, makesOffers }: TabNoticeProps) {
   const isInactive = useDisplayedRun(({ frame }) => isTabInactive(lab, view, frame?.params))
   const change = useDisplayedRun(({ frame }) => describeActivation(lab, view, frame?.params))
   const offer = useDisplayedRun(({ frame }) => frame && findTabOffer(lab, view, frame))
+  // An edited view no longer follows the run.
+  const isEdited = useViewEdits((all) => getViewEdits(lab.id, view, all) !== undefined)
   if (isInactive)
     return (
       <Notice
@@ -26,7 +29,7 @@ export function TabNotice({ lab, view, makesOffers }: TabNoticeProps) {
         run={() => activateView(lab, view)}
       />
     )
-  if (!offer || !makesOffers || !isMainRun) return null
+  if (!offer || !makesOffers || !isMainRun || isEdited) return null
   return (
     <Notice
       text={offer.text}
@@ -39,7 +42,7 @@ export function TabNotice({ lab, view, makesOffers }: TabNoticeProps) {
 function Notice({ text, label, run }: { readonly text: string; readonly label: string; readonly run: () => void }) {
   return (
     <p className="inactive-notice">
-      {text}
+      <span className="inactive-reason">{text}</span>
       <button type="button" className="button small primary" data-picture="out" onClick={run}>
         {label}
       </button>
