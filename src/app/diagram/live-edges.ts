@@ -31,6 +31,8 @@ export interface LiveEdges {
   show(frame: DiagramFrame, settings: LiveDiagramSettings, now: number): number
   /** Returns the key of the visible transition that fired most recently. */
   latest(): string | undefined
+  /** Removes the travelling dot, which would otherwise outlive the drawing while it is held for a clip. */
+  dispose(): void
 }
 
 /** Animation state of a transition's arrows. Transitions that share an arrow share this state. */
@@ -76,6 +78,7 @@ export function createLiveEdges(
     parts.every((part) => isSuperseded(lastTime, offset + part, flowParts, speed))
   return {
     latest: () => last.keys.at(-1),
+    dispose: () => moveDot([], 0),
     show(frame, settings, now) {
       const { playing, showCounts } = settings
       const arrows = !playing && frame.step?.diagram === settings.diagram ? frame.step.arrows : undefined

@@ -75,7 +75,10 @@ export function createLiveDrawing(
       return (graphics.nodes.get(state) ?? graphics.nodes.get(topLevelState(state)))?.group
     },
     frame: () => frame,
-    dispose: () => clearTimeout(retryTimer),
+    dispose() {
+      clearTimeout(retryTimer)
+      edges.dispose()
+    },
   }
 }
 
