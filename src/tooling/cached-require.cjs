@@ -5,7 +5,7 @@ const { existsSync, readFileSync, writeFileSync } = require('node:fs')
 const { join } = require('node:path')
 const { Script } = require('node:vm')
 
-/** @type {Map<string, { readonly script: Script, readonly loaded: { exports: unknown } }>} */
+/** @type {Map<string, { readonly script: Script, readonly loaded: { exports: object } }>} */
 const chunks = new Map()
 
 /**
@@ -23,7 +23,23 @@ function load(name) {
   const loaded = { exports: {} }
   chunks.set(filename, { script, loaded })
   script.runInThisContext()(loaded.exports, load, loaded, filename, __dirname)
+  loaded.exports = withoutGetters(loaded.exports)
   return loaded.exports
+}
+
+/**
+ * Copies a chunk's exports. The bundler writes them as getters, which slow every call between two chunks and cost more
+ * than the cache saves. No module reassigns an export.
+ *
+ * @param {object} exports
+ */
+function withoutGetters(exports) {
+  const values = { ...exports }
+  // In a cycle of chunks, a re-exported value may not exist yet.
+  if (Object.values(values).includes(undefined)) return exports
+  // V8 treats the properties of a prototype as constants. Other objects of this size become hash tables.
+  Object.create(values)
+  return values
 }
 
 /** Saves the code of the loaded chunks, including every function that has run. Only the build calls it. */
