@@ -12,7 +12,7 @@ import { recordedCodeRun, statefulLimiter } from '../tests/design/code/stateful-
 import { recordedSystems, runRecorded } from '../tests/system/recorded-systems.ts'
 import { type BrowserUser, createUser } from './browser-user.ts'
 import { catalog } from './catalog.ts'
-import { release } from './page.ts'
+import { release, suiteFor } from './page.ts'
 import { dist, startPrivateServer } from './site.ts'
 import { startFirefox, startWebKit, type WebDriverSession } from './webdriver.ts'
 
@@ -95,17 +95,28 @@ async function compareShownDigests(evaluate: Evaluate, shownLabs: readonly AnyLa
   }
 }
 
-/** Compares the digests of a browser's worker with Node's, for the first presets of each lab and the recorded systems. */
-async function compareDigests(evaluate: Evaluate, presetsPerLab = Infinity): Promise<void> {
+/** Whether an engine's sample has a lab or system. Chromium needs few, because it runs the same JavaScript engine as Node. */
+const samples = {
+  Chromium: (index: number) => index % 10 === 0,
+  Firefox: (index: number) => index % 2 === 0,
+  WebKit: (index: number) => index % 2 === 1,
+}
+
+/**
+ * Compares the digests of a browser's worker with Node's, for every preset and recorded system. With `engine`, it compares
+ * only that engine's sample of the labs and systems, and only each lab's first preset.
+ */
+async function compareDigests(evaluate: Evaluate, engine?: keyof typeof samples): Promise<void> {
   const script = findWorkerScript()
-  for (const lab of labs) {
-    const runs = recordedRuns(lab).slice(0, presetsPerLab)
+  const isCompared = (_: unknown, index: number): boolean => !engine || samples[engine](index)
+  for (const lab of labs.filter(isCompared)) {
+    const runs = recordedRuns(lab).slice(0, engine ? 1 : Infinity)
     const digests = await evaluate(digestsOf, [script, JSON.stringify(runs.map(({ shared }) => shared))])
     expect(runs.map(({ name }, index) => [name, digests[index]])).toEqual(
       runs.map(({ name, digest }) => [name, digest]),
     )
   }
-  const systems = recordedSystems.map(runRecorded)
+  const systems = recordedSystems.filter(isCompared).map(runRecorded)
   const shared = systems.map(({ run, scenario }) => ({ scenario, position: run.position, breakpoints: [] }))
   expect(await evaluate(digestsOf, [script, JSON.stringify(shared)])).toEqual(
     systems.map(({ lab, run }) => runDigest(lab, run)),
@@ -119,11 +130,11 @@ async function compareCodeDigest(evaluate: Evaluate): Promise<void> {
   expect(await evaluate(digestsOf, [findWorkerScript(), JSON.stringify([run])])).toEqual([digest])
 }
 
-test('every lab and a user’s code have the same digest in Chromium as in Node', async ({ page }) => {
+test('some labs and a user’s code have the same digest in Chromium as in Node', async ({ page }) => {
   await page.goto('./#/about')
   const evaluate: Evaluate = (callback, values) => page.evaluate(callback, values)
   await compareCodeDigest(evaluate)
-  await compareDigests(evaluate, 1)
+  await compareDigests(evaluate, 'Chromium')
   await compareShownDigests(evaluate, labs.slice(0, 1))
 })
 
@@ -149,7 +160,7 @@ for (const name of ['Firefox', 'WebKit'] as const) {
 }
 
 /** Declares an engine's tests, which share one browser. */
-function journeys(name: string, start: () => Promise<WebDriverSession>): void {
+function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSession>): void {
   let session: WebDriverSession
   let user: BrowserUser
 
@@ -166,9 +177,9 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
   const event = async (): Promise<number> =>
     Number(await user.evaluate(() => document.querySelector('[data-testid="clock"]')?.getAttribute('data-event')))
 
-  test(`every lab has the same digest in ${name} as in Node`, async ({ baseURL }) => {
+  test(`half of the labs have the same digest in ${name} as in Node`, async ({ baseURL }) => {
     await user.open(`${baseURL}#/about`)
-    await compareDigests(user.evaluate, 1)
+    await compareDigests(user.evaluate, name)
   })
 
   test(`every preset has the same digest in ${name} as in Node`, release, async ({ baseURL }) => {
@@ -223,41 +234,47 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     }
   })
 
-  test(`in ${name} a user pauses, steps, seeks, changes a setting, acts, compares and shares`, async ({ baseURL }) => {
-    await user.open(`${baseURL}#/circuit-breaker?at=3000`)
-    await expect.poll(time).toBe('00:03.000')
-    await user.press('Play')
-    await expect.poll(time).not.toBe('00:03.000')
-    await user.press('Pause')
-    // A step can still arrive after Pause, but not once the address has the position.
-    await expect.poll(async () => (await user.evaluate(() => location.hash)).includes(`~${await event()}&`)).toBe(true)
-    const before = await event()
-    await user.type('.')
-    await expect.poll(event).toBe(before + 1)
-    await user.type(',')
-    await expect.poll(event).toBe(before)
-    await user.drag('[aria-label="Position in the run"]', 0.5)
-    // Half of 60 s, to the pixel.
-    await expect.poll(time).toMatch(/^00:(29\.[89]|30\.[01])/)
-    await user.drag('input[type="range"]', 0.5)
-    await expect.poll(() => textOf('[data-testid="changed"]')).toMatch(/changed/)
-    await user.press('All settings')
-    await user.press('Burst of calls')
-    await user.press('Undo Burst of calls')
-    await user.press('Tools')
-    await user.press('Compare')
-    await expect.poll(() => textOf('.without-account')).toMatch(/with the breaker|no clear difference/i)
-    await user.press('Compare')
-    await user.press('Tools')
-    for (const dialog of ['Export', 'Share']) {
-      await user.press(dialog)
-      await user.press('Copy')
-      await expect.poll(() => user.evaluate(() => document.querySelector('dialog .lucide-check') !== null)).toBe(true)
-      await user.press('Close')
-    }
-  })
+  test(
+    `in ${name} a user pauses, steps, seeks, changes a setting, acts, compares and shares`,
+    suiteFor(name, 'Firefox'),
+    async ({ baseURL }) => {
+      await user.open(`${baseURL}#/circuit-breaker?at=3000`)
+      await expect.poll(time).toBe('00:03.000')
+      await user.press('Play')
+      await expect.poll(time).not.toBe('00:03.000')
+      await user.press('Pause')
+      // A step can still arrive after Pause, but not once the address has the position.
+      await expect
+        .poll(async () => (await user.evaluate(() => location.hash)).includes(`~${await event()}&`))
+        .toBe(true)
+      const before = await event()
+      await user.type('.')
+      await expect.poll(event).toBe(before + 1)
+      await user.type(',')
+      await expect.poll(event).toBe(before)
+      await user.drag('[aria-label="Position in the run"]', 0.5)
+      // Half of 60 s, to the pixel.
+      await expect.poll(time).toMatch(/^00:(29\.[89]|30\.[01])/)
+      await user.drag('input[type="range"]', 0.5)
+      await expect.poll(() => textOf('[data-testid="changed"]')).toMatch(/changed/)
+      await user.press('All settings')
+      await user.press('Burst of calls')
+      await user.press('Undo Burst of calls')
+      await user.press('Tools')
+      await user.press('Compare')
+      await expect.poll(() => textOf('.without-account')).toMatch(/with the breaker|no clear difference/i)
+      await user.press('Compare')
+      await user.press('Tools')
+      for (const dialog of ['Export', 'Share']) {
+        await user.press(dialog)
+        await user.press('Copy')
+        await expect.poll(() => user.evaluate(() => document.querySelector('dialog .lucide-check') !== null)).toBe(true)
+        await user.press('Close')
+      }
+    },
+  )
 
-  test(`in ${name} a user imports probes and opens a run from files`, async ({ baseURL }) => {
+  test(`in ${name} a user imports probes and opens a run from files`, suiteFor(name, 'WebKit'), async ({ baseURL }) => {
     const period = (): Promise<string | undefined> =>
       user.evaluate(() => document.querySelector<HTMLInputElement>('input[aria-label="Liveness period in s"]')?.value)
     await user.open(`${baseURL}#/health-checks?at=1000`)
