@@ -12,6 +12,7 @@ import { findDisplayError } from './contract/fuzzing.ts'
 import { type NamedScenario, startRun, violatedInvariant } from './contract/running.ts'
 import { thorough } from './contract/thorough.ts'
 import { loadLabsWithTools } from './labs/with-tools.ts'
+import { sampleOf } from './sample.ts'
 import { fullSystem } from './system/full-system.ts'
 
 const EVENTS = thorough ? 20_000 : 1200
@@ -93,10 +94,10 @@ function findError(lab: AnyLab, scenario: Scenario): string | undefined {
 /** Declares every mechanism and optional setting, so that each numeric field of the format becomes a parameter. */
 // To find a value that hangs or is slow, set TRACE_RANGES=1: each case is then printed before it runs.
 test.each([...(await loadLabsWithTools()), fullSystem].map((lab) => [lab.id, lab] as const))(
-  '%s runs with every number beyond its slider and at its limits',
+  '%s runs with numbers beyond their sliders and at their limits',
   (_, lab) => {
     const errors: string[] = []
-    for (const { name, scenario } of wideScenarios(lab)) {
+    for (const { name, scenario } of sampleOf([...wideScenarios(lab)], 30)) {
       if (process.env['TRACE_RANGES']) writeSync(2, `${Math.round(performance.now())} ms: ${name}\n`)
       try {
         const error = findError(lab, scenario)

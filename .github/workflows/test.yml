@@ -52,6 +52,19 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm run check
+  families:
+    name: npm run bench -- --families
+    if: inputs.release
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci
+      - run: npm run bench -- --families
   suites:
     name: npm run test:${{ matrix.suite }} (${{ matrix.shard }} of 2)
     # Pinned because package names differ: Ubuntu 26.04 calls the WebKit driver webkitgtk-webdriver.

@@ -7,7 +7,7 @@ const WITH_GLOBALS = [
   /^tests\/app\/(shell|state)\//,
   /^tests\/app\/features\/(course\/practice\/progress|play\/plan\/plan|play\/sweep\/sweep|sharing\/capture\/capture)\.test/,
   /^tests\/app\/(diagram\/prerendered|features\/sharing\/export\/text-formats)\.test/,
-  /\/(mermaid|client)\.test\.ts$/,
+  /^tests\/worker\/client\.test/,
 ]
 
 /** These run three to four times slower after other tests have made the engines' call sites megamorphic. */

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { importSystem, reviewSystem, toLink } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { system as lab } from '../system/shop.ts'
+import { sampleOf } from '../sample.ts'
 
 async function review(system: string): Promise<string> {
   const { stdout } = await runSimCommand([await toLink({ system }), '--review', '--jobs=1'], [lab])
@@ -37,19 +38,24 @@ services:
   db: { workers: 64, serviceTime: 10ms, guessed: { workers: 64, serviceTime: 10ms } }`
 const safer = await review(shop({}))
 
-test.each([
+const weaknesses = [
   ['probes that wait for a worker', { probes: '' }, /Liveness probes (?:may )?restart shop/],
   ['no timeout', { call: 'timeout: 0' }, /shop → db has no timeout/],
   ['both', { probes: '', call: 'timeout: 0' }, /Liveness probes (?:may )?restart shop/],
   ['impatient clients that retry', { clients: 'timeout: 2s, retry: { attempts: 5 }' }, /Retries/],
   ['more traffic than it can serve', { rate: 12 }, /Without any fault/],
-])('a system with %s gets no shorter review, which names that', async (_, weakness, finding) => {
-  const worse = await review(shop(weakness))
-  expect(listRisks(worse).length).toBeGreaterThanOrEqual(listRisks(safer).length)
-  expect(listFindings(worse).length).toBeGreaterThanOrEqual(listFindings(safer).length)
-  expect(listFindings(worse).join('\n')).toMatch(finding)
-  expect(section(worse, 'Headroom')).toMatch(/breaks at|None\./)
-})
+] as const
+
+test.each(sampleOf(weaknesses, 2))(
+  'a system with %s gets no shorter review, which names that',
+  async (_, weakness, finding) => {
+    const worse = await review(shop(weakness))
+    expect(listRisks(worse).length).toBeGreaterThanOrEqual(listRisks(safer).length)
+    expect(listFindings(worse).length).toBeGreaterThanOrEqual(listFindings(safer).length)
+    expect(listFindings(worse).join('\n')).toMatch(finding)
+    expect(section(worse, 'Headroom')).toMatch(/breaks at|None\./)
+  },
+)
 
 test('a review starts with the three numbers of the application behind a proxy, and says where to look', async () => {
   const text = `services:

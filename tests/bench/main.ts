@@ -32,6 +32,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --traces
        npm run bench -- --round-trips seeds
        npm run bench -- --imports [format…]
+       npm run bench -- --families [word…]
   --quick   a fifth of the events and three rounds: for a first look
   --only    one section: ${sections.join(', ')}
   --rounds  how often each system runs each workload (5); the median counts
@@ -45,6 +46,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs
   --classes the gradebook of a generated class and its course platform's download for each seed: 1001..1200
+  --families every case of the tests of which the suites run a sample, or of those whose path contains a word
   --designs the time to read a design, hostile texts included
   --challenges the generated answers that pass each challenge, and its reference on --rounds other seeds (100)
   --mutants the verdict on every mutant of the tasks' correct answers; name a diagram task as 3.2 and a coding task by its lab
@@ -117,6 +119,7 @@ const { values, positionals } = parseArgs({
     'weak-points': { type: 'string' },
     fixes: { type: 'boolean', default: false },
     jobs: { type: 'boolean', default: false },
+    families: { type: 'boolean', default: false },
     imports: { type: 'boolean', default: false },
     ends: { type: 'boolean', default: false },
     against: { type: 'string' },
@@ -156,6 +159,7 @@ else if (values.challenges)
   )
 else if (values.mutants) await (await import('./mutants.ts')).reportMutants(Number(values['mutant-seed']), positionals)
 else if (values.answers) await (await import('./answers.ts')).reportAnswers(values.quick, positionals.map(Number))
+else if (values.families) await (await import('./families.ts')).reportFamilies(positionals)
 else if (values.classes) await (await import('./classes.ts')).reportClasses(values.classes)
 else if (values.designs) (await import('./designs.ts')).reportDesigns(Number(values.rounds ?? 5))
 else if (values.system) {

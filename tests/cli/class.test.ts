@@ -12,6 +12,7 @@ import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
 import { solveTable } from '../../src/course/check/table-check.ts'
 import { listInputCells } from '../../src/course/model/table-cells.ts'
 import type { LabTask } from '../../src/course/model/task-kinds.ts'
+import { sampleSize } from '../sample.ts'
 
 type Files = Readonly<Record<string, string | Uint8Array>>
 
@@ -369,7 +370,7 @@ describe('a known class comes back whole', () => {
         const whole = await check(layout(members), [...ONE, '--check', writeRoster(listed)])
         expect(whole.sheet).toEqual([...sheet, 'Absent Student: unanswered'].sort())
       })
-      await fc.assert(property, { seed: 1, numRuns: 12 })
+      await fc.assert(property, { seed: 1, numRuns: sampleSize(3, 12) })
     },
     30_000,
   )

@@ -3,6 +3,7 @@ import { checkAnswers } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { type DrillAnswer, drillLevels } from '../../src/system/drills/exercise.ts'
 import { decodeDrill, drillId, encodeDrill } from '../../src/system/drills/link.ts'
+import { sampleOf } from '../sample.ts'
 import { loadFixtures, once } from './fixtures.ts'
 import { system } from './system-files.ts'
 
@@ -44,11 +45,15 @@ describe.each(releases)('drills of %s', (_, drills) => {
       expect(drillId(open(link).exercise!)).toBe(id)
     })
 
-    test('each answer opens whole, and gets the same verdict under that ID', async () => {
-      for (const each of answers) {
-        expect(open(each.link)).toMatchObject({ exercise, answer: each.answer })
-        expect(await grade(each.link)).toEqual(each.row)
-      }
+    test('each answer opens whole', () => {
+      for (const each of answers) expect(open(each.link)).toMatchObject({ exercise, answer: each.answer })
     })
   })
+
+  test.each(sampleOf(Object.entries(drills), 1))(
+    'each answer to %s gets the same verdict under its ID',
+    async (_command, { answers }) => {
+      for (const each of answers) expect(await grade(each.link)).toEqual(each.row)
+    },
+  )
 })

@@ -5,6 +5,7 @@ import type { Params } from '../../src/contract/param.ts'
 import type { Preset } from '../../src/contract/preset.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { runChallenge } from '../course/check/runs.ts'
+import { sampleSize } from '../sample.ts'
 import type { ContractRule } from './rule.ts'
 import {
   type AnyRun,
@@ -20,7 +21,7 @@ import {
 
 /** Maximum number of random scenarios used to find a value for probes that no preset defines. */
 const MAX_SEARCHED = 500
-const MIN_SEARCHED = 12
+const MIN_SEARCHED = sampleSize(3, 12)
 
 const probesOf = (lab: AnyLab): readonly (readonly [string, Probe<Params, unknown>])[] => Object.entries(lab.probes)
 
@@ -117,12 +118,12 @@ export const behaviourRules: readonly ContractRule[] = [
     },
   },
   {
-    name: 'challenges fail with default settings and pass with their solution under every seed',
+    name: 'challenges fail with default settings and pass with their solution',
     *violations({ lab }) {
       for (const challenge of lab.challenges as readonly Challenge<never>[]) {
         const idle = countIdlePasses(lab, challenge)
         if (idle * 2 > challenge.seeds.length) yield `${challenge.key} is solved by doing nothing under ${idle} seeds`
-        for (const seed of challenge.seeds) {
+        for (const seed of challenge.seeds.slice(0, sampleSize(2, Infinity))) {
           const { passed, goals } = runChallenge(lab, challenge, challenge.solution, seed)
           const values = goals.map(({ probe, value }) => `${probe} ${value}`).join(', ')
           if (!passed) yield `${challenge.key} is not solved under seed ${seed}: ${values}`

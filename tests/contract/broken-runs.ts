@@ -173,7 +173,7 @@ export const brokenRuns: readonly RuleViolationCase[] = [
     }),
   },
   {
-    rule: 'challenges fail with default settings and pass with their solution under every seed',
+    rule: 'challenges fail with default settings and pass with their solution',
     message: /few is solved by doing nothing under 3 seeds[\s\S]*none is not solved under seed 1: refused 0\.\d+/,
     lab: {
       ...toyLab,

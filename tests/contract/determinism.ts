@@ -4,6 +4,7 @@ import { Digest } from '../../src/sim/digest.ts'
 import type { Snapshot } from '../../src/sim/simulation.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
 import { Timeline } from '../../src/sim/timeline.ts'
+import { sampleSize } from '../sample.ts'
 import type { ContractRule } from './rule.ts'
 import {
   getReferenceRuns,
@@ -19,7 +20,7 @@ import { fromJson, toJson } from './snapshot-json.ts'
 const END = { time: RUN_DURATION, event: MAX_EVENTS }
 /** Far enough into a run for seeks to start from checkpoints. */
 const SEEK_LIMIT = { time: 10 * RUN_DURATION, event: 3 * MAX_EVENTS }
-const SEEKS = 50
+const SEEKS = sampleSize(15, 50)
 
 /** A simulation whose events cannot be changed once they are scheduled. */
 class FrozenEventSimulation extends Simulation<never, unknown, unknown> {

@@ -8,13 +8,14 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { encodeLink } from '../../src/scenario/sharing/codec.ts'
 import type { Intervention } from '../../src/sim/model.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
+import { sampleSize } from '../sample.ts'
 import { some, validAct } from '../scenario/arbitrary.ts'
 import type { ContractRule } from './rule.ts'
 import { type AnyRun, presetsOf, violatedInvariant } from './running.ts'
 import { thorough } from './thorough.ts'
 
 /** Number of fuzzed runs per lab. */
-const RUNS = thorough ? 16_000 : 300
+const RUNS = thorough ? 16_000 : sampleSize(60, 300)
 const MAX_ACTS = 6
 /** Number of events to run after the last act. */
 const TRAILING_EVENTS = 400

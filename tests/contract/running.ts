@@ -6,6 +6,7 @@ import type { Preset } from '../../src/contract/preset.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
+import { sampleOf, sampleSize } from '../sample.ts'
 import { validScenario } from '../scenario/arbitrary.ts'
 
 /** Default duration of a checked run. */
@@ -47,10 +48,10 @@ export function runBriefly(lab: AnyLab, scenario: Scenario, time: Millis = RUN_D
   return run
 }
 
-/** Returns all presets and four random scenarios. */
+/** Returns a sample of the presets, and random scenarios. */
 export const sampleScenarios = (lab: AnyLab): readonly NamedScenario[] => [
-  ...presetsOf(lab),
-  ...randomScenarios(lab, 4),
+  ...sampleOf(presetsOf(lab), 3),
+  ...randomScenarios(lab, sampleSize(2, 4)),
 ]
 
 interface ReferenceRun extends NamedScenario {

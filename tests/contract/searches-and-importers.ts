@@ -2,6 +2,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params, ParamValue, ParamValues } from '../../src/contract/param.ts'
 import type { Importer, Search } from '../../src/contract/tools.ts'
 import { searchForViolation } from '../../src/experiment/search.ts'
+import { sampleSize } from '../sample.ts'
 import { findDuplicates, findInvalidValues } from './declarations.ts'
 import type { ContractRule } from './rule.ts'
 
@@ -9,7 +10,7 @@ const searchesOf = (lab: AnyLab): readonly Search<Params>[] => lab.searches ?? [
 const importersOf = (lab: AnyLab): readonly Importer<Params>[] => lab.importers ?? []
 
 /** Number of search runs for settings that must have no violation. */
-const MAX_RUNS = 200
+const MAX_RUNS = sampleSize(50, 200)
 
 /** Malformed input on which importers must not throw. */
 const malformedInputs = [

@@ -6,6 +6,7 @@ import { simulationSetup, toIntervention } from '../../src/scenario/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import type { Intervention } from '../../src/sim/model.ts'
 import { Simulation, type Snapshot } from '../../src/sim/simulation.ts'
+import { sampleSize } from '../sample.ts'
 import type { ContractRule } from './rule.ts'
 import {
   type AnyRun,
@@ -20,7 +21,7 @@ import {
 import { thorough } from './thorough.ts'
 
 /** Number of setting changes tried per lab, and of positions sampled per state. */
-const CHANGES = thorough ? Infinity : 400
+const CHANGES = thorough ? Infinity : sampleSize(100, 400)
 const SAMPLES_PER_STATE = thorough ? 8 : 2
 /** Events after a change in which invariants are checked. */
 const CHECKED_EVENTS = 300

@@ -4,10 +4,11 @@ import type { AnyLab, Warning } from '../../src/contract/lab.ts'
 import { defaults, type Params } from '../../src/contract/param.ts'
 import { demonstrateWarning } from '../../src/experiment/proof.ts'
 import { validateScenario } from '../../src/scenario/validate.ts'
+import { sampleSize } from '../sample.ts'
 import { findDuplicates } from './declarations.ts'
 import type { ContractRule } from './rule.ts'
 
-const SEEDS = [1, 2, 3]
+const SEEDS = [1, 2, 3].slice(0, sampleSize(1, 3))
 
 function* findWarningErrors(lab: AnyLab, warning: Warning<Params>): Generator<string> {
   const { acts, example, failure, param, fix, text, when } = warning

@@ -8,6 +8,7 @@ import type { Flow } from '../../src/machine/flow.ts'
 import { type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { runDesignTask } from '../course/check/runs.ts'
+import { sampleOf, sampleSize } from '../sample.ts'
 import { hostileTexts } from './hostile.ts'
 import { designed, exerciseOf, play } from './running.ts'
 
@@ -169,7 +170,7 @@ test('lists only the first 50 of 1,000 errors', () => {
 
 test('maximum-length input never throws during parsing or execution', () => {
   const marked = hostileTexts.map((text) => withVersionMarker(text.slice(0, -20)))
-  for (const text of [...hostileTexts, ...marked])
+  for (const text of sampleOf([...hostileTexts, ...marked], 100))
     if (review(text).runs) expect(play(lab, designed(lab, text), 300).run.now).toBe(300)
 })
 
@@ -202,7 +203,7 @@ test('corrupted input never throws during parsing or execution', () => {
     expect(labWith(text) !== lab).toBe(runs)
     if (runs) expect(play(lab, designed(lab, text), 15_000).run.now).toBe(15_000)
   })
-  fc.assert(property, { numRuns: 1000 })
+  fc.assert(property, { numRuns: sampleSize(150, 1000) })
 })
 
 test('a flowchart restarts for every decision, even after a dead end, and keeps its counters', () => {

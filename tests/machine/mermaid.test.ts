@@ -12,6 +12,7 @@ import {
   toMermaid,
 } from '../../src/machine/mermaid.ts'
 import { defineSequence } from '../../src/machine/sequence.ts'
+import { sampleSize } from '../sample.ts'
 import { breaker, lock, request } from './samples.ts'
 
 const catalog = await loadLabs()
@@ -212,7 +213,7 @@ const anyDrawn: [string, (keys: string[], labels: string[]) => DiagramDefinition
 test.each(anyDrawn)('a %s parses completely with arbitrary keys and labels', async (_, drawnOf) => {
   await fc.assert(
     fc.asyncProperty(keysAndLabels, ([keys, labels]) => expectWholeDrawing(drawnOf(keys, labels))),
-    { numRuns: 60 },
+    { numRuns: sampleSize(20, 60) },
   )
 })
 

@@ -6,6 +6,7 @@ import { presetScenario, type SharedScenario } from '../../src/scenario/scenario
 import { encodeLink, encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
 import { toyLab } from '../contract/toy-lab.ts'
+import { sampleSize } from '../sample.ts'
 import { validShared } from './arbitrary.ts'
 
 const catalog = await loadLabs()
@@ -37,7 +38,7 @@ test.each([toyLab, ...catalog])('any valid scenario of $id round-trips through a
       expect(read).toEqual({ kind: 'lab', shared, notices: [], errors: [], problems: [] })
       expect(readLink(encodeShortLink(shared, lab), [lab])).toEqual(read)
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(15, 60) },
   )
 })
 

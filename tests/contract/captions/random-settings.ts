@@ -2,10 +2,11 @@ import fc from 'fast-check'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { applyDependentBounds, type Params } from '../../../src/contract/param.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { sampleSize } from '../../sample.ts'
 import { some } from '../../scenario/arbitrary.ts'
 import { presetsOf } from '../running.ts'
 
-const RUNS = 40
+const RUNS = sampleSize(8, 40)
 
 /** Generates presets with a random seed and random settings. They keep their faults. */
 export function varyPresets(lab: AnyLab): readonly Scenario[] {

@@ -8,6 +8,7 @@ import type { WhyExplanation } from '../../../src/explain/types.ts'
 import { simulationSetup, toIntervention } from '../../../src/scenario/run.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
 import { Session } from '../../../src/worker/session.ts'
+import { sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import type { ContractRule } from '../rule.ts'
 import { thorough } from '../thorough.ts'
@@ -17,7 +18,7 @@ import { linkTo } from './stories.ts'
 // Why replays from a checkpoint, on the run's seed. The oracle replays from the start, and on further seeds.
 
 const SEEDS = 3
-const PAIRS = thorough ? 60 : 6
+const PAIRS = thorough ? 60 : sampleSize(3, 6)
 const MAX_EVENTS = 60_000
 /** The effect is measured from this many seconds of playback before the question, to this many after it. */
 const PERIOD = { before: 3, after: 6, step: 0.5 }

@@ -16,10 +16,11 @@ import type { ContractRule } from '../rule.ts'
 import { presetsOf, startRun } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
 import { linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
+import { sampleSize } from '../../sample.ts'
 
 const MAX_EVENTS = 15_000
 /** Each arrow is checked in this many runs. */
-const RUNS_PER_ARROW = 3
+const RUNS_PER_ARROW = sampleSize(1, 3)
 
 /** The Overview's diagram, and every diagram that has a tab. */
 const listViews = (lab: AnyLab, params: ParamValues): readonly VisibleDiagram[] => [

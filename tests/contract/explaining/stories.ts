@@ -2,6 +2,7 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { encodeShortLink } from '../../../src/scenario/sharing/codec.ts'
 import type { Position } from '../../../src/sim/model.ts'
+import { sampleOf, sampleSize } from '../../sample.ts'
 import { listSliders, listStresses, listVariants, undo } from '../play.ts'
 import { drag, playParams, playScenario } from '../play-session.ts'
 import { thorough } from '../thorough.ts'
@@ -9,7 +10,8 @@ import { thorough } from '../thorough.ts'
 // All times are seconds of playback at the opening speed.
 export const ACTS_AT = 2.3
 export const STORY_LENGTH = 30
-const SEEDS = thorough ? 20 : 3
+const SEEDS = thorough ? 20 : sampleSize(1, 3)
+const OPTION_STORIES = 6
 
 /** A visit to Play. */
 export interface Story {
@@ -36,13 +38,16 @@ export function listGestureStories(lab: AnyLab): readonly Story[] {
   })
 }
 
-/** Each option of Play's main settings under each load and fault, which ends halfway. */
+/** A sample of the options of Play's main settings under each load and fault, which ends halfway. */
 export const listOptionStories = (lab: AnyLab): readonly Story[] =>
-  listVariants(lab).flatMap(({ name, set }) =>
-    listStresses(lab).map((stress) => ({
-      name: `${stress.name} with ${name}`,
-      scenario: playScenario(lab, set, [ACTS_AT, stress], [STORY_LENGTH / 2, undo(lab, stress)]),
-    })),
+  sampleOf(
+    listVariants(lab).flatMap(({ name, set }) =>
+      listStresses(lab).map((stress) => ({
+        name: `${stress.name} with ${name}`,
+        scenario: playScenario(lab, set, [ACTS_AT, stress], [STORY_LENGTH / 2, undo(lab, stress)]),
+      })),
+    ),
+    OPTION_STORIES,
   )
 
 /** A link that shows the moment of a violation. */

@@ -10,10 +10,11 @@ import { startRun } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
 import { oracleRule } from './oracle.ts'
 import { ACTS_AT, linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
+import { sampleSize } from '../../sample.ts'
 
 const MAX_EVENTS = 15_000
 /** Each kind of caption is asked about in this many runs. */
-const RUNS_PER_KIND = 4
+const RUNS_PER_KIND = sampleSize(1, 4)
 
 /** Asks Why about the first caption of each kind in a run, unless `seen` has counted it often enough. */
 export function* listAnswers(lab: AnyLab, scenario: Scenario, seen = new Map<string, number>()) {

@@ -3,6 +3,7 @@ import { specOf } from '../../../src/contract/derive.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { checkAnswer } from '../../../src/course/check/answer-check.ts'
 import { system } from '../../../src/system/lab.ts'
+import { sampleOf } from '../../sample.ts'
 import { builderChallenges } from '../../tasks/challenge/subjects.ts'
 
 const taskOf = (key: string) => builderChallenges.find(({ name }) => name === `system/${key}`)!.task
@@ -14,14 +15,16 @@ async function check(key: string, changes: ParamValues) {
   return verdict
 }
 
-test.each<[string, ParamValues]>([
+const alternatives: readonly [string, ParamValues][] = [
   ['autoscaling-overload', { 'orders.calls.database.propagateDeadline': true }],
   ['retry-amplification', { 'gateway.calls.orders.retry.attempts': 1, 'inventory.calls.database.retry.attempts': 1 }],
   ['cold-cache', { 'database.queue': 10 }],
   ['cache-server-failure', { 'catalog.pools.database.size': 3, 'catalog.calls.database.timeout': 1900 }],
   ['redelivery-backlog', { 'worker.workers': 10 }],
   ['redelivery-backlog', { 'invoices.visibilityTimeout': 120_000 }],
-])('%s accepts the sensible alternative %o', async (key, changes) => {
+]
+
+test.each(sampleOf(alternatives, 2))('%s accepts the sensible alternative %o', async (key, changes) => {
   expect(await check(key, changes)).toMatchObject({ passed: true, text: expect.stringContaining('met every goal') })
 })
 

@@ -8,6 +8,7 @@ import { createRunState } from '../../../src/experiment/run-state.ts'
 import { Dice } from '../../../src/system/drills/dice.ts'
 import { withTrigger } from '../../../src/system/drills/triggers.ts'
 import { UNLIMITED } from '../../../src/system/format/limits.ts'
+import { sampleOf } from '../../sample.ts'
 import { plantIncident } from '../drills/scores.ts'
 import { start } from '../run.ts'
 import { caption } from './explained.ts'
@@ -38,7 +39,7 @@ const listMechanisms = (diagnoses: readonly Diagnosis[]) => [
 ]
 
 describe('the live caption, against a replay', () => {
-  test.each([1, 2, 3, 4, 5, 6])('blames the caller whose retries do the harm, on seed %i', (seed) => {
+  test.each(sampleOf([1, 2, 3, 4, 5, 6], 2))('blames the caller whose retries do the harm, on seed %i', (seed) => {
     const dice = new Dice(seed, 'callers')
     const [heavy, light] = dice.shuffle(['x', 'y'])
     const workers = dice.between(4, 8)
@@ -84,7 +85,7 @@ faults: [{ at: 10s, for: 10s, ${fault} }]`
     expect([...new Set(diagnoses.map(({ kind }) => kind))]).toEqual(['cut'])
   })
 
-  test.each([11, 12])('blames only what does most of the harm in planted incident %i', async (seed) => {
+  test.each(sampleOf([11, 12], 1))('blames only what does most of the harm in planted incident %i', async (seed) => {
     const { spec, until } = await plantIncident(seed)
     const diagnoses = listDiagnoses(spec, until)
     const harm = harmOf(spec, until)

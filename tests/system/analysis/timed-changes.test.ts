@@ -18,6 +18,7 @@ import { renameQueue } from '../../../src/system/format/edit-queues.ts'
 import { MAX_FAULTS } from '../../../src/system/format/limits.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { pathOf, writeValues } from '../../../src/system/format/write.ts'
+import { sampleOf } from '../../sample.ts'
 import { start } from '../run.ts'
 import { derive, system } from '../shop.ts'
 import { findFixes, runSweep } from './first-fix.ts'
@@ -101,10 +102,12 @@ describe('the search for fixes', () => {
     expect([incident.acts.length, incident.acts.at(-1)]).toEqual([MAX_FAULTS, acts.at(-1)])
   })
 
-  test.each([1, 2, 3, 4])('lowers the harm of its input far beyond the trial, on seed %i', async (seed) => {
-    const dice = new Dice(seed, 'timed changes')
-    const rate = dice.between(8, 14)
-    const spec = `traffic: { to: web, rate: ${rate}, timeout: 3s }
+  test.each(sampleOf([1, 2, 3, 4], 1))(
+    'lowers the harm of its input far beyond the trial, on seed %i',
+    async (seed) => {
+      const dice = new Dice(seed, 'timed changes')
+      const rate = dice.between(8, 14)
+      const spec = `traffic: { to: web, rate: ${rate}, timeout: 3s }
 services:
   web:
     replicas: 3
@@ -114,24 +117,25 @@ services:
     ${dice.pick(['autoscaler: { min: 3, max: 6 }', 'queue: 200'])}
     calls: { db: { timeout: 1s${dice.pick(['', ', retry: { attempts: 3 }'])} } }
   db: { workers: 2, serviceTime: 40ms }`
-    const at = 1000 * dice.between(5, 20)
-    const incidents: readonly (readonly PlannedAct[])[] = [
-      [{ at, set: { 'web.replicas': 1, 'web.workers': 1 } }],
-      [{ at, set: { 'traffic.rate': 4 * rate } }],
-      [
-        { at, set: { 'db.serviceTime': 400 } },
-        { at: at + 20_000, set: { 'db.serviceTime': 40 } },
-      ],
-      [
-        { at, set: { 'db.workers': 1 } },
-        { at: at + 5000, do: 'db.slow', with: { factor: 4 } },
-      ],
-    ]
-    const acts = incidents[seed % incidents.length]!
-    const { fixes, until } = await findFixes(spec, { seeds: 1 }, acts)
-    const fixed = writeValues(spec, fixes[0]!.set)
-    expect(harmOf(fixed, acts, 4 * until), fixes[0]!.label).toBeLessThan(0.9 * harmOf(spec, acts, 4 * until))
-  })
+      const at = 1000 * dice.between(5, 20)
+      const incidents: readonly (readonly PlannedAct[])[] = [
+        [{ at, set: { 'web.replicas': 1, 'web.workers': 1 } }],
+        [{ at, set: { 'traffic.rate': 4 * rate } }],
+        [
+          { at, set: { 'db.serviceTime': 400 } },
+          { at: at + 20_000, set: { 'db.serviceTime': 40 } },
+        ],
+        [
+          { at, set: { 'db.workers': 1 } },
+          { at: at + 5000, do: 'db.slow', with: { factor: 4 } },
+        ],
+      ]
+      const acts = incidents[seed % incidents.length]!
+      const { fixes, until } = await findFixes(spec, { seeds: 1 }, acts)
+      const fixed = writeValues(spec, fixes[0]!.set)
+      expect(harmOf(fixed, acts, 4 * until), fixes[0]!.label).toBeLessThan(0.9 * harmOf(spec, acts, 4 * until))
+    },
+  )
 })
 
 test('a review offers no shorter timeout that saves hardly any work', async () => {

@@ -13,6 +13,7 @@ import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
 import { start } from '../run.ts'
 import { nonFixes } from './attempts.ts'
+import { sampleOf } from '../../sample.ts'
 
 async function make(options: ExerciseOptions): Promise<Exercise> {
   const result = await createExercise(system, options)
@@ -23,11 +24,13 @@ async function make(options: ExerciseOptions): Promise<Exercise> {
 const allBut = (topic: string): readonly string[] => topicIds.filter((other) => other !== topic)
 
 describe('a generated exercise', () => {
-  test.each([
+  const levels = [
     [1, 'timeouts', 4, 6],
     [2, 'healthChecks', 7, 12],
     [3, 'pools', 13, 25],
-  ] as const)(
+  ] as const
+
+  test.each(sampleOf(levels, 1))(
     'of level %i has the unsolved topic %s, and only a real fix passes',
     async (level, topic, min, max) => {
       const exercise = await make({ seed: 1, level, solvedTopics: allBut(topic) })

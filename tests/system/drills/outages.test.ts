@@ -17,6 +17,7 @@ import { readFaults } from '../../../src/system/format/edit.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
+import { sampleOf } from '../../sample.ts'
 import { compile } from '../run.ts'
 import { blindEdits } from './attempts.ts'
 import { isLoudestVictim } from './loudest.ts'
@@ -64,7 +65,10 @@ const amplifiers: Readonly<Record<string, RegExp>> = {
   'breaker.openWait': /circuit breaker .* is open.*the outage outlasts it/,
 }
 
-test.each(patterns.map(({ name }) => name))(
+const names = patterns.map(({ name }) => name)
+const withoutAmplifier = names.filter((name) => !amplifiers[name])
+
+test.each([...names.filter((name) => amplifiers[name]), ...sampleOf(withoutAmplifier, 3)])(
   '%s is an outage only with both its trigger and its weakness',
   async (name) => {
     const { controls, incident } = await plant(name)

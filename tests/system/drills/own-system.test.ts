@@ -3,6 +3,7 @@ import { listChanges } from '../../../src/system/drills/changes.ts'
 import { createExercise } from '../../../src/system/drills/create-exercise.ts'
 import { judgeFix } from '../../../src/system/drills/judge-fix.ts'
 import { system } from '../../../src/system/lab.ts'
+import { sampleOf } from '../../sample.ts'
 
 const example = (key: string): string => String(system.presets.find((preset) => preset.key === key)!.params['spec'])
 
@@ -10,12 +11,16 @@ const withoutLimits = 'traffic: { to: web, rate: 5 }\nservices: { web: { calls: 
 const withoutTimeout = `traffic: { to: web, rate: 5, timeout: 2s }
 services: { web: { calls: { ads: { optional: true } } }, ads: {} }`
 
-test.each([
+const examples: readonly (readonly [string, string, RegExp])[] = [
   ['cold-cache', example('cold-cache'), /flush/],
   ['probe-cascade', example('probe-cascade'), /crash/],
   ['redelivery-backlog', example('redelivery-backlog'), /slow/],
   ['retry-amplification', example('retry-amplification'), /errors/],
   ['connection-exhaustion', example('connection-exhaustion'), /deploy/],
+]
+
+test.each<(typeof examples)[number]>([
+  ...sampleOf(examples, 1),
   ['an optional call without a timeout', withoutTimeout, /cut/],
   ['an import without limits', withoutLimits, /errors|crash/],
 ])(

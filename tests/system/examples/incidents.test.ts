@@ -9,12 +9,13 @@ import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { system } from '../../../src/system/lab.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { runChallenge } from '../../course/check/runs.ts'
+import { sampleOf } from '../../sample.ts'
 import { type Observation, observe } from '../observe.ts'
 import { start } from '../run.ts'
 
 const presets: readonly Preset<Params>[] = system.presets
 const challenges: readonly Challenge<never>[] = system.challenges
-const seeds = [1, 2, 3]
+const seeds = sampleOf([1, 2, 3], 1)
 
 const presetOf = (key: string): Preset<Params> => presets.find((preset) => preset.key === key)!
 
@@ -101,7 +102,7 @@ describe.each(seeds)('seed %i', (seed) => {
 
 describe.each(challenges)('$key', (challenge) => {
   const outcomes = (set: ParamValues): boolean[] =>
-    challenge.seeds.map((seed) => runChallenge(system, challenge, set, seed).passed)
+    sampleOf(challenge.seeds, 1).map((seed) => runChallenge(system, challenge, set, seed).passed)
 
   test('the challenge fails at first and passes with its solution', () => {
     expect(outcomes({})).not.toContain(true)

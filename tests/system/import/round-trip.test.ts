@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
+import { sampleOf } from '../../sample.ts'
 import { MAX_GAP, makeRoundTrip } from './round-trip.ts'
 
 // In system 2096, two operations share a name, and their place among the caller's calls tells them apart.
-test.each([1, 2, 20, 2096])(
+test.each([...sampleOf([1, 2, 20], 1), 2096])(
   'random system %i and the import of its traces fail alike when a service crashes',
   async (seed) => {
     const { outcomes } = await makeRoundTrip(seed)

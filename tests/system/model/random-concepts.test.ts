@@ -2,11 +2,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defineParams } from '../../../src/contract/param.ts'
 import type { SystemWorld } from '../../../src/system/model/world.ts'
+import { sampleSize } from '../../sample.ts'
 import { changes, toAct } from '../random-changes.ts'
 import { conceptSystems } from '../random-concepts.ts'
 import { compile, Run } from '../run.ts'
 
-const options = { seed: 42, numRuns: 20 }
+const options = { seed: 42, numRuns: sampleSize(6, 20) }
 
 test('systems with every concept keep their invariants and replay from a snapshot under random acts and changes', () => {
   fc.assert(
@@ -54,7 +55,7 @@ test('once traffic and faults stop, a system with every concept completes its re
       expect(logicalCalls.used).toBe(0)
       expect(pools.flatMap(({ processes }) => processes.filter(({ permits }) => permits > 0))).toEqual([])
     }),
-    { ...options, numRuns: 20 },
+    options,
   )
 })
 
@@ -72,6 +73,6 @@ test('the declarations of a system with every concept refer only to what exists'
         expect(highlight(world, params, 1500).current).toBeInstanceOf(Array)
       }
     }),
-    { ...options, numRuns: 10 },
+    { ...options, numRuns: sampleSize(3, 10) },
   )
 })

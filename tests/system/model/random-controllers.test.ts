@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { sampleSize } from '../../sample.ts'
 import { compile, Run } from '../run.ts'
 
 const probe = fc.record({
@@ -82,6 +83,6 @@ test('after random crashes, releases and scaling, controllers replay exactly and
         expect(run.read(`${name}.requests`)).toBe(run.read(`${name}.succeeded`) + run.read(`${name}.failed`))
       }
     }),
-    { seed: 33, numRuns: 25 },
+    { seed: 33, numRuns: sampleSize(8, 25) },
   )
 })

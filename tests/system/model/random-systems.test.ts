@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defineParams } from '../../../src/contract/param.ts'
+import { sampleSize } from '../../sample.ts'
 import { changes, optional, time, toAct } from '../random-changes.ts'
 import { compile, Run } from '../run.ts'
 
@@ -76,7 +77,7 @@ const systems = fc
     ),
   }))
 
-const options = { seed: 33, numRuns: 40 }
+const options = { seed: 33, numRuns: sampleSize(12, 40) }
 
 test('random systems conserve requests and replay from a snapshot under random acts and changes', () => {
   fc.assert(
@@ -114,7 +115,7 @@ test('once traffic and faults stop, every request of a random system completes',
         expect(run.read(`${name}.blocked`)).toBe(0)
       }
     }),
-    { ...options, numRuns: 25 },
+    { ...options, numRuns: sampleSize(8, 25) },
   )
 })
 
@@ -135,6 +136,6 @@ test('the declarations of a random system refer only to what exists', () => {
         expect(highlight(world, params, 1500).current).toBeInstanceOf(Array)
       }
     }),
-    { ...options, numRuns: 15 },
+    { ...options, numRuns: sampleSize(5, 15) },
   )
 })

@@ -3,6 +3,7 @@ import type { ParamValues } from '../../../src/contract/param.ts'
 import { erlangWait } from '../../../src/labs/autoscaling/theory/formulas.ts'
 import { erlangB, mm1kLossProbability, pollaczekWait } from '../../../src/labs/backpressure/theory/formulas.ts'
 import { cascadingTimeouts } from '../../../src/labs/cascading-timeouts/lab.ts'
+import { sampleOf } from '../../sample.ts'
 import { compile, estimate, Run } from '../run.ts'
 
 const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
@@ -87,7 +88,7 @@ describe('agreement with the cascading-timeouts lab', () => {
 
   const retry = { attempts: 2, backoff: '50ms', jitter: 'equal' }
 
-  test.each([
+  const cases: readonly [string, ParamValues, object][] = [
     ['timeouts near saturation', { serviceTime: 80, callTimeout: 250 }, {}],
     ['retries at both hops', { serviceTime: 15, callTimeout: 40, retryAttempts: 1 }, { retry }],
     [
@@ -100,7 +101,9 @@ describe('agreement with the cascading-timeouts lab', () => {
       { serviceTime: 120, callTimeout: 300, passesDeadline: true, reserve: 0, begins: 'notOver' },
       { propagateDeadline: true },
     ],
-  ])('%s', (_, set, call) => {
+  ]
+
+  test.each(sampleOf(cases, 1))('%s', (_, set, call) => {
     const lab = compile(asSystem(set, call))
     const ours = seeds.map((seed) => new Run(lab, { seed }).until(100_000))
     const theirs = seeds.map((seed) => new Run(cascadingTimeouts, { seed, set: { ...chain, ...set } }).until(100_000))

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 import { checkRequirements } from '../../../src/course/check/requirements.ts'
+import { sampleOf } from '../../sample.ts'
 import { createRandom, shuffle } from '../mutant.ts'
 import { builderChallenges, challenges, designChallenges } from './subjects.ts'
 import { listSweeps } from './sweeps.ts'
 
 // `npm run bench -- --challenges` checks all of them.
-test.each(listSweeps(1))(
+test.each(sampleOf(listSweeps(1), 20))(
   '$name ($kind) rejects a generated answer that is not listed as sound',
   async ({ candidates }) => {
     const wrong = shuffle(candidates, createRandom(1)).find(({ reason }) => !reason)!

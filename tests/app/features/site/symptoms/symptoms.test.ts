@@ -15,6 +15,7 @@ import { roundToGrid } from '../../../../../src/contract/param.ts'
 import { isProbeUnfinished, readWorstCase, startRun } from '../../../../../src/experiment/condition.ts'
 import { describeEvidence } from '../../../../../src/scenario/config/export-evidence.ts'
 import { readLink } from '../../../../../src/scenario/sharing/codec.ts'
+import { sampleOf } from '../../../../sample.ts'
 import { createCase, diagnose, labs, runAllSeeds, runOneSeed } from './cases.ts'
 
 const validCases = (key: SymptomKey, all: readonly SymptomInputs[]): readonly SymptomCase[] =>
@@ -101,24 +102,27 @@ describe.each(symptomKeys)('%s', (key) => {
   })
 
   test('offers a fix across the input ranges without clamping a value', () => {
-    for (const symptomCase of gridCases(key)) {
+    for (const symptomCase of sampleOf(gridCases(key), 32)) {
       const { offered } = listFixes(symptomCase)
       expect(offered, JSON.stringify(symptomCase.inputs)).not.toEqual([])
       for (const { params } of offered) expect(() => buildScenario(symptomCase, params)).not.toThrow()
     }
   })
 
-  test.each(boundaryCases(key))('has a verdict and links to the same runs with $inputs', async (symptomCase) => {
-    const diagnosis = await diagnose(symptomCase)
-    const scenario = buildScenario(symptomCase)
-    const link = readLink(buildLabLink(diagnosis, diagnosis.fix), labs)
-    const { until } = symptomCase.symptom.setUp(symptomCase.inputs)
-    expect(link).toMatchObject({ errors: [], shared: { scenario, position: { time: until }, trial: { until } } })
-    expect({ ...scenario.params, ...(link.kind === 'lab' && link.shared.versus) }).toEqual(
-      buildScenario(symptomCase, diagnosis.fix.params).params,
-    )
-    expect(describeVerdict(diagnosis)).not.toMatch(/NaN|undefined|–|∞/)
-  })
+  test.each(sampleOf(boundaryCases(key), 2))(
+    'has a verdict and links to the same runs with $inputs',
+    async (symptomCase) => {
+      const diagnosis = await diagnose(symptomCase)
+      const scenario = buildScenario(symptomCase)
+      const link = readLink(buildLabLink(diagnosis, diagnosis.fix), labs)
+      const { until } = symptomCase.symptom.setUp(symptomCase.inputs)
+      expect(link).toMatchObject({ errors: [], shared: { scenario, position: { time: until }, trial: { until } } })
+      expect({ ...scenario.params, ...(link.kind === 'lab' && link.shared.versus) }).toEqual(
+        buildScenario(symptomCase, diagnosis.fix.params).params,
+      )
+      expect(describeVerdict(diagnosis)).not.toMatch(/NaN|undefined|–|∞/)
+    },
+  )
 })
 
 test('when seeds disagree, the page and the lab show a failing run', async () => {

@@ -1,0 +1,17 @@
+import fc from 'fast-check'
+import { thorough } from './contract/thorough.ts'
+
+// A family is a list of generated or similar cases with the same assertions. The suites run a sample of a slow one, and
+// `npm run bench -- --families` runs all of it.
+
+const isWhole = thorough || process.env['WHOLE_FAMILIES'] === '1'
+
+/** The number of cases to generate. */
+export const sampleSize = (sample: number, whole: number): number => (isWhole ? whole : sample)
+
+/** Draws a number of cases, in their order. Set `SEED=n` to draw others. */
+export function sampleOf<Case>(cases: readonly Case[], size: number): readonly Case[] {
+  if (isWhole || cases.length <= size) return cases
+  const subsets = fc.noBias(fc.subarray([...cases], { minLength: size, maxLength: size }))
+  return fc.sample(subsets, { numRuns: 1, seed: Number(process.env['SEED'] ?? 1) })[0]!
+}
