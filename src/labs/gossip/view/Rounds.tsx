@@ -8,7 +8,7 @@ import { useSize } from '../../../view/use-width.ts'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE } from '../model/world.ts'
 import type { RoundStatus, RumorRound, RumorRounds } from './data/rounds.ts'
 
-/** In pixels: the height of a round's heading, the gap between rounds, the narrowest round, and the smallest node that has a name. */
+/** In pixels: a round's heading, the gap between rounds, the narrowest round, and the smallest node that has a name. */
 const HEADING = 38
 const GAP = 6
 const MIN_WIDTH = 88
