@@ -1,6 +1,6 @@
 import type { Millis, Unit } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
-import type { Params, Scoped, Values } from './param.ts'
+import type { Params, ParamValues, Scoped, Values } from './param.ts'
 
 /** A metric sampled from the simulation state. Charts, goals, challenges and sweeps all read probes. */
 export interface Probe<P extends Params, World> extends Scoped {
@@ -47,6 +47,8 @@ export interface Series {
   readonly dash?: 'solid' | 'dashed' | 'dotted'
   /** Marks the series as a theoretical prediction, drawn dotted. The value cites its author and year. */
   readonly theory?: string
+  /** If `probe` reads one of several strategies: the probe that measures the same for a run with these settings. */
+  readonly probeFor?: (params: ParamValues) => string
 }
 
 /** A labelled horizontal line, such as a threshold. `value` returns undefined to hide it. */
@@ -58,6 +60,8 @@ export interface ReferenceLine<P extends Params> {
 interface CommonChart<P extends Params> extends Scoped {
   readonly key: string
   readonly title: string
+  /** The setting whose options all have a series here. A run that differs in it adds no line, because it has one. */
+  readonly showsAllOf?: keyof P & string
   readonly unit: string
   readonly series: readonly Series[]
   readonly marks?: readonly ReferenceLine<P>[]

@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import type { Caption } from './caption.ts'
 import type { Interception } from './interception.ts'
 import type { Params, ParamValues, Values } from './param.ts'
 
@@ -23,8 +24,16 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly margin?: number
   /** Set if the runs can differ by chance. The margin then grows with the square root of the value, as chance does. */
   readonly isNoisy?: true
-  /** For a price: the key of a gain that it outweighs if it is the larger of the two. */
-  readonly outweighs?: string
+  /** Set for a maximum, of which both values are told instead of their difference. */
+  readonly isPeak?: true
+  /** Set if callers do not experience it, such as messages sent or wasted work. It is told after what they do. */
+  readonly isInternal?: true
+  /** Figures of one topic measure the same thing in different ways. Only the one that differs most is told. */
+  readonly topic?: string
+  /** For a price: the keys of gains in the same unit, which it outweighs if it is the larger. */
+  readonly outweighs?: readonly string[]
+  /** The keys of figures or causes that record why this one is bad, in the same unit. "Does worse" needs one. */
+  readonly causes?: readonly string[]
 }
 
 /** How a lab runs without its mechanism, and how the two runs are compared. `tests/contract/without.ts` checks it. */
@@ -48,8 +57,15 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly keepsDesign?: true
   /** Whether a run has the mechanism off. By default, it has if all of `set` applies. */
   readonly isOff?: (params: Values<P>, world: World) => boolean
-  /** What to try while the mechanism has gained nothing, as a sentence. Empty if the user is already trying it. */
-  readonly hint: (params: Values<P>) => string
+  /**
+   * The fault to try while the mechanism has gained nothing, as a sentence. Empty if that fault is present. It is also
+   * left out once callers have been harmed.
+   */
+  readonly hint: (params: Values<P>, world: World, now: Millis) => string
+  /** Why the mechanism cannot gain yet, or what would let it, as a sentence that replaces the hint. Otherwise empty. */
+  readonly noGainReason?: (params: Values<P>, world: World) => string
+  /** What the latest fault still waits for in this run, as it reads after "one run". Empty once the fault has acted. */
+  readonly awaits?: (world: World, now: Millis) => string
   /** Why the mechanism is off although its own setting is on, as a sentence. Otherwise empty. */
   readonly offReason?: (params: Values<P>) => string
   /** Formats the settings that the figures' texts quote, each as `{name}`. */
@@ -58,8 +74,10 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly gains: Readonly<Record<string, Figure<P, World>>>
   /** What the mechanism can cost, most important first. */
   readonly prices: Readonly<Record<string, Figure<P, World>>>
-  /** Further effects of the main settings, by which only two runs with different settings are compared. */
+  /** Further effects of the main settings, by which only runs with different settings are compared. */
   readonly effects?: Readonly<Record<string, Figure<P, World>>>
+  /** Recorded counts that are told only as the reason for another figure. */
+  readonly causes?: Readonly<Record<string, Figure<P, World>>>
 }
 
 /** The declaration of any lab, with its type parameters erased. */
@@ -75,8 +93,10 @@ export interface RunOutcome {
   readonly isOff: boolean
   /** What to try or, if the mechanism is off, why. It can be empty. */
   readonly hint: string
+  /** Present while the latest fault has not reached the run. */
+  readonly awaits?: string
   readonly terms?: Readonly<Record<string, string>>
-  /** The values of the lab's gains, prices and effects, by key. */
+  /** The values of the lab's figures and causes, by key. */
   readonly figures: Readonly<Record<string, number>>
   /** For each drop or delay so far, whether its message was in flight. A run does not always send the other's messages. */
   readonly intercepted?: readonly boolean[]
@@ -106,13 +126,45 @@ export function defineWithout<P extends Params, World>({
   }
 }
 
-/** Returns all of a lab's figures, most important first. */
+interface Successes<P extends Params, World> extends Pick<Figure<P, World>, 'text' | 'margin' | 'causes'> {
+  /** What is counted, for the labels: "Requests". */
+  readonly noun: string
+  readonly offered: (world: World) => number
+  readonly served: (world: World) => number
+}
+
+/**
+ * Declares the figures that compare callers' successes. Chance grows with the rarer of the two outcomes, so the shortfall
+ * shows a difference while most requests succeed, and the count of successes while most fail.
+ */
+export function successFigures<P extends Params, World>({
+  noun,
+  offered,
+  served,
+  ...rest
+}: Successes<P, World>): Readonly<Record<'succeeded' | 'served', Figure<P, World>>> {
+  const shared = { ...rest, isNoisy: true, topic: 'successes' } as const
+  return {
+    succeeded: {
+      ...shared,
+      label: `${noun} not served`,
+      read: (world) => offered(world) - served(world),
+      isShortfall: true,
+    },
+    served: { ...shared, label: `${noun} served`, read: served, isBenefit: true },
+  }
+}
+
+/** Returns all of a lab's figures, with those that callers experience first. A price that can outweigh a gain leads. */
 export function figuresOf<P extends Params, World>({
   gains,
   prices,
   effects,
 }: Pick<Without<P, World>, 'gains' | 'prices' | 'effects'>): Readonly<Record<string, Figure<P, World>>> {
-  return { ...gains, ...prices, ...effects }
+  const rank = ({ isInternal, outweighs }: Figure<P, World>): number => (isInternal ? 2 : outweighs ? 0 : 1)
+  return Object.fromEntries(
+    Object.entries({ ...gains, ...prices, ...effects }).sort(([, a], [, b]) => rank(a) - rank(b)),
+  )
 }
 
 /** Returns the smallest difference that matters between two values of a figure. */
@@ -120,19 +172,34 @@ export function marginOf({ margin = 1, isNoisy }: Pick<Figure, 'margin' | 'isNoi
   return isNoisy ? Math.sqrt(margin * Math.max(margin, Math.abs(a), Math.abs(b))) : margin
 }
 
-/** Reads the outcome of a run at its current position. */
+/** A healthy run has a few requests in flight, which a figure can count as not served. This many margins are harm. */
+const HARM_MARGINS = 3
+
+/** Reads the outcome of a run at its current position. With its `caption`, no fault is suggested while the run is failing. */
 export function readOutcome<P extends Params, World>(
   without: Without<P, World>,
   { world, params, now }: { readonly world: World; readonly params: Values<P>; readonly now: Millis },
   interceptions?: readonly Interception[],
+  caption?: Pick<Caption, 'tone'>,
 ): RunOutcome {
-  const { name, set, hint, isOff, offReason, terms } = without
+  const { awaits, gains, hint, isOff, name, noGainReason, offReason, set, terms } = without
   const figures: Record<string, number> = {}
-  for (const [key, { read }] of Object.entries(figuresOf(without))) figures[key] = read(world, params, now)
+  for (const [key, { read }] of Object.entries({ ...figuresOf(without), ...without.causes }))
+    figures[key] = read(world, params, now)
   const off = isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value)
+  const isHarmed =
+    caption?.tone === 'failed' ||
+    Object.entries(gains).some(
+      ([key, { isBenefit, isInternal, margin = 1 }]) =>
+        !isBenefit && !isInternal && figures[key]! > HARM_MARGINS * margin,
+    )
+  const awaited = awaits?.(world, now)
   return {
     name: name(params),
-    hint: off ? (offReason?.(params) ?? '') : hint(params),
+    hint: off
+      ? (offReason?.(params) ?? '')
+      : noGainReason?.(params, world) || (isHarmed ? '' : hint(params, world, now)),
+    ...(awaited && { awaits: awaited }),
     isOff: off,
     ...(terms && { terms: terms(params) }),
     figures,

@@ -54,6 +54,7 @@ export function buildFrame(
   const isShown: ScopeFilter = ({ scope }) => scope === undefined || (request.scopes?.includes(scope) ?? true)
   const hasScopes = Object.values<Scoped>(lab.probes).some(({ scope }) => scope !== undefined)
   const probes = hasScopes ? shownProbes(lab, isShown) : undefined
+  const caption = readCaption(lab, simulation)
   const without = lab.play?.without
   const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
   return {
@@ -68,9 +69,11 @@ export function buildFrame(
     numbers: tally.numbers.slice(),
     highlight: highlightOf(running, isShown),
     latest: latest(running),
-    caption: readCaption(lab, simulation),
+    caption,
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
-    ...(without ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world)) } : {}),
+    ...(without
+      ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
+      : {}),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

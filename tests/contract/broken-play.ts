@@ -29,6 +29,8 @@ const without = defineWithout<typeof params, ToyWorld>({
   },
 })
 
+const numberless = { ...without, gains: { served: { ...without.gains['served'], text: 'few got in' } } }
+
 const play = { charts: ['refused'], metrics: ['refused'], without }
 
 /** The toy lab with a Play that satisfies every rule. */
@@ -111,6 +113,16 @@ export const brokenPlays: readonly RuleViolationCase[] = [
   {
     rule: 'Without tells the two runs’ figures in a short sentence of a steady kind',
     message: /does not have/,
-    lab: withPlay({ without: { ...without, gains: { served: { ...without.gains['served'], text: 'few got in' } } } }),
+    lab: withPlay({ without: numberless }),
+  },
+  {
+    rule: 'Without agrees with the two runs under every option and fault, and after pairs of actions',
+    message: /does not have/,
+    lab: withPlay({ without: numberless }),
+  },
+  {
+    rule: 'Tune agrees with the two runs for every main slider',
+    message: /does not have/,
+    lab: withPlay({ without: numberless }),
   },
 ]

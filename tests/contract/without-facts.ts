@@ -4,6 +4,9 @@ import type { PlannedAct } from '../../src/contract/preset.ts'
 export interface WithoutFacts {
   /** The probe that counts arrivals, or shows the load that causes them. Both runs must agree on it at every instant. */
   readonly arrivals?: string
+  /** Probes that add up to what callers lost or, for `successes`, got. A clear difference in them must be told. */
+  readonly failures?: readonly string[]
+  readonly successes?: readonly string[]
   /** Random streams that the mechanism's own decisions draw from. Both runs must use every other stream alike. */
   readonly ownStreams?: readonly string[]
   /** What the mechanism is for, if that is not Play's fault button: acts that follow each other after 10 s. */
@@ -17,37 +20,47 @@ export interface WithoutFacts {
 export const withoutFacts: Readonly<Record<string, WithoutFacts>> = {
   // The contract's own test lab: only an admitted call can break the gate.
   'toy-gate': { ownStreams: ['faults'] },
-  'circuit-breaker': { arrivals: 'calls' },
-  'rate-limiting': { arrivals: 'calls', ownStreams: ['gateways', 'network'] },
+  'circuit-breaker': { successes: ['answered'], arrivals: 'calls' },
+  'rate-limiting': {
+    failures: ['droppedFirst', 'droppedOthers'],
+    arrivals: 'calls',
+    ownStreams: ['gateways', 'network'],
+  },
   // Closed loop: a client thinks again when its write is accepted or rejected. Pauses and crashes keep their times.
-  'distributed-lock': { ownStreams: ['wishes', 'work', 'backoff', 'network'] },
+  'distributed-lock': { failures: ['conflicts'], ownStreams: ['wishes', 'work', 'backoff', 'network'] },
   // Closed loop: backpressure works by changing what the producers send. Their wanted rate is a setting.
-  backpressure: { ownStreams: ['producer1', 'producer2', 'service', 'signals'] },
+  backpressure: { failures: ['lost'], ownStreams: ['producer1', 'producer2', 'service', 'signals'] },
   // Arrivals are a Poisson count for each interval, and a change of the fleet ends an interval. The load is the same.
   autoscaling: {
+    failures: ['refused', 'gaveUp'],
     arrivals: 'offered',
     ownStreams: ['arrivals', 'startUps', 'victims'],
     trouble: [{ set: { crashRate: 360 } }],
   },
   gossip: { ownStreams: ['partners', 'network'], trouble: [{ set: { loss: 0.4 } }] },
-  'health-checks': { arrivals: 'requests', ownStreams: ['jitter', 'probes', 'phases', 'queries', 'flaky', 'service'] },
-  'thundering-herd': { arrivals: 'reads', ownStreams: ['jitter', 'work', 'faults', 'retries'] },
+  'health-checks': {
+    successes: ['served'],
+    arrivals: 'requests',
+    ownStreams: ['jitter', 'probes', 'phases', 'queries', 'flaky', 'service'],
+  },
+  'thundering-herd': { failures: ['failed'], arrivals: 'reads', ownStreams: ['jitter', 'work', 'faults', 'retries'] },
   'cascading-timeouts': {
+    successes: ['answered'],
     arrivals: 'users',
     ownStreams: ['backoff', 'faults'],
     trouble: [{ do: 'stop' }, { do: 'start' }],
   },
-  'split-brain': { arrivals: 'asked', ownStreams: ['network', 'timeouts'] },
-  'api-gateway': { arrivals: 'offered', ownStreams: ['faults', 'backoff'] },
-  'deployment-controller': { arrivals: 'calls', ownStreams: ['faults', 'answers', 'pods'] },
+  'split-brain': { failures: ['lost'], arrivals: 'asked', ownStreams: ['network', 'timeouts'] },
+  'api-gateway': { successes: ['legitimateOk'], arrivals: 'offered', ownStreams: ['faults', 'backoff'] },
+  'deployment-controller': { failures: ['hurt'], arrivals: 'calls', ownStreams: ['faults', 'answers', 'pods'] },
   // Uploads are a closed loop under TCP. Mislabelled ones defeat priorities, which is what the fault button shows.
   'traffic-shaper': { ownStreams: ['loss'], trouble: [{ set: { uploads: 4 } }] },
   oscillation: { arrivals: 'needed' },
   'push-or-pull': { arrivals: 'sinceChange' },
   'without-consensus': { arrivals: 'merge' },
-  'feedback-loops': { arrivals: 'users', ownStreams: ['callers'] },
+  'feedback-loops': { successes: ['answered'], arrivals: 'users', ownStreams: ['callers'] },
   // One outlier crosses both thresholds.
-  hysteresis: { arrivals: 'reading', trouble: [{ set: { noise: 0.08 } }] },
+  hysteresis: { failures: ['changes'], arrivals: 'reading', trouble: [{ set: { noise: 0.08 } }] },
   // Static quotas need no parent, so its faults harm only the run that has one.
-  'hierarchical-control': { arrivals: 'questions', trouble: [{ set: { crowd: 6 } }] },
+  'hierarchical-control': { failures: ['missed'], arrivals: 'questions', trouble: [{ set: { crowd: 6 } }] },
 }

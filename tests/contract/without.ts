@@ -1,30 +1,37 @@
-import { formatNumber, formatRoundedDuration } from '../../src/base/units.ts'
-import { describeWithout, type WithoutAccount } from '../../src/contract/display/without-text.ts'
+import { describeTuning, describeWithout, type WithoutAccount } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { validValue } from '../../src/contract/param.ts'
 import { type RunOutcome, readOutcome } from '../../src/contract/without.ts'
+import { readCaption } from '../../src/explain/caption.ts'
 import { paramsAt } from '../../src/scenario/run.ts'
 import { isSameAct, type Scenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
 import { findFalseCaption } from './explaining/captions.ts'
+import { drawPairs } from './explaining/pairs.ts'
 import { ACTS_AT, STORY_LENGTH } from './explaining/stories.ts'
-import { listButtons, listStresses, listVariants } from './play.ts'
-import { drag, playPreset, playScenario, playUntil, press, virtualTime } from './play-session.ts'
+import { listButtons, listSliders, listStresses, listVariants } from './play.ts'
+import { drag, playParams, playPreset, playScenario, playUntil, press, virtualTime } from './play-session.ts'
 import type { ContractRule } from './rule.ts'
 import { type AnyRun, randomScenarios, startRun } from './running.ts'
+import { thorough } from './thorough.ts'
+import { findFalseAccount, findFalseFigures } from './without-account.ts'
 import { withoutFacts } from './without-facts.ts'
 
 // All times are seconds of playback at the opening speed.
 const SEEDS = [0, 1, 2] as const
 const FRAME = 0.25
 const BUTTON_GAP = 10
-/** Two lines of 700 px. */
-const MAX_LENGTH = 180
 /** A fault takes effect in stages: no difference, then the price, then the gain. */
 const MAX_KIND_CHANGES = 5
 const MAX_EVENTS = 20_000
+/** The sentence is read at these times under every option and fault, and each such run has this many events at most. */
+const READINGS = [4, 7, 12] as const
+const MAX_SAMPLED_EVENTS = thorough ? MAX_EVENTS : 2500
+const PAIRS = thorough ? 60 : 6
+const SEED = Number(process.env['SEED'] ?? 1)
 
-const outcomeOf = (lab: AnyLab, run: AnyRun): RunOutcome => readOutcome(lab.play!.without, run as never)
+const outcomeOf = (lab: AnyLab, run: AnyRun): RunOutcome =>
+  readOutcome(lab.play!.without, run as never, undefined, readCaption(lab, run))
 
 const startBoth = (lab: AnyLab, scenario: Scenario) =>
   [startRun(lab, scenario), startRun(lab, withoutMechanism(scenario, lab))] as const
@@ -58,24 +65,30 @@ function* playBoth(lab: AnyLab, scenario: Scenario) {
   }
 }
 
+/** Advances two runs to a time and reads them, unless one has too many events to get there. */
+function readAt(lab: AnyLab, runs: readonly [AnyRun, AnyRun], time: number) {
+  for (const run of runs) run.advance({ time, event: MAX_SAMPLED_EVENTS })
+  return runs.some((run) => run.now < time) ? undefined : ([outcomeOf(lab, runs[0]), outcomeOf(lab, runs[1])] as const)
+}
+
+/** Every option under every fault, and drawn pairs of actions, with the times at which each is read. */
+function listVisits(lab: AnyLab) {
+  const times = READINGS.map((second) => virtualTime(lab, second))
+  const stressed = listVariants(lab).flatMap(({ name, set }) =>
+    listStresses(lab).map((stress) => ({
+      name: `${stress.name} and ${name}`,
+      scenario: playScenario(lab, set, [ACTS_AT, stress]),
+      times,
+    })),
+  )
+  return [...stressed, ...drawPairs(lab, PAIRS, SEED).map(({ time, ...pair }) => ({ ...pair, times: [time] }))]
+}
+
 /** Names the streams whose state differs, because the runs drew different amounts from them. */
 function listDivergedStreams(lab: AnyLab, runs: readonly AnyRun[]): readonly string[] {
   const [first, second] = runs.map((run) => run.snapshot().streams)
   const words = first!.length / lab.model.streams.length
   return lab.model.streams.filter((_, index) => first![index * words] !== second![index * words])
-}
-
-/** Lists the numbers that the text must contain for a figure, in its order. */
-function listExpectedNumbers(lab: AnyLab, key: string, withIt: RunOutcome, withoutIt: RunOutcome): readonly string[] {
-  const { gains, prices } = lab.play!.without
-  const { isBenefit, isShortfall, unit } = gains[key] ?? prices[key]!
-  const own = withIt.figures[key]!
-  const other = withoutIt.figures[key]!
-  const format = (value: number) =>
-    unit === 'ms' ? formatRoundedDuration(value).replace(/^0 ms/, '0 s') : formatNumber(Math.round(value))
-  const isMore = isShortfall ? own < other : own > other
-  if (isBenefit || isShortfall) return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
-  return other === 0 ? [format(own)] : [format(own), `instead of ${format(other)}`]
 }
 
 function* findScenarioFaults(lab: AnyLab, scenario: Scenario): Iterable<string> {
@@ -160,15 +173,39 @@ export const withoutRules: readonly ContractRule[] = [
     *violations({ lab }) {
       for (const { name, scenario } of [{ name: 'no fault', scenario: playScenario(lab) }, ...listStressed(lab)]) {
         const kinds: string[] = []
-        for (const { account, withIt, withoutIt } of playBoth(lab, scenario)) {
-          const { figures, kind, text } = account
-          if (kind !== kinds.at(-1)) kinds.push(kind)
-          if (text.length > MAX_LENGTH || /[{}–]|-\d/.test(text)) yield `“${text}” is too long or malformed`
-          const expected = figures.flatMap((key) => listExpectedNumbers(lab, key, withIt, withoutIt))
-          if (!new RegExp(expected.map((number) => ` ${number}\\b`).join('.*')).test(text))
-            yield `“${text}” does not have ${expected.join(', ')}`
+        for (const { account, runs, withIt, withoutIt } of playBoth(lab, scenario)) {
+          if (account.kind !== 'pending' && account.kind !== kinds.at(-1)) kinds.push(account.kind)
+          for (const fault of findFalseAccount(lab, account, runs, withIt, withoutIt)) yield `with ${name}, ${fault}`
         }
         if (kinds.length > MAX_KIND_CHANGES + 1) yield `with ${name}, the kinds are ${kinds.join(', ')}`
+      }
+    },
+  },
+  {
+    name: 'Without agrees with the two runs under every option and fault, and after pairs of actions',
+    *violations({ lab }) {
+      for (const { name, scenario, times } of listVisits(lab)) {
+        const runs = startBoth(lab, scenario)
+        for (const time of times) {
+          const outcomes = readAt(lab, runs, time)
+          if (!outcomes) break
+          for (const fault of findFalseAccount(lab, describeWithout(lab, ...outcomes), runs, ...outcomes))
+            yield `with ${name} at ${time} ms, ${fault}`
+        }
+      }
+    },
+  },
+  {
+    name: 'Tune agrees with the two runs for every main slider',
+    *violations({ lab }) {
+      const before = troubledScenario(lab)
+      for (const slider of listSliders(lab, playParams(lab))) {
+        const { name, set } = drag(lab, slider, 0.65)
+        const runs = [startRun(lab, { ...before, params: playParams(lab, set) }), startRun(lab, before)] as const
+        const outcomes = readAt(lab, runs, virtualTime(lab, READINGS[2]))
+        if (!outcomes) continue
+        const account = describeTuning(lab, ...outcomes, 'another value')
+        for (const fault of findFalseFigures(lab, account, ...outcomes, true)) yield `with ${name}, ${fault}`
       }
     },
   },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeWithout } from '../../src/contract/display/without-text.ts'
+import { describeTuning, describeWithout } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
@@ -29,7 +29,7 @@ async function compare(id: string, set: ParamValues, acts: readonly PlannedAct[]
     }
   })
   const [own, other] = outcomes
-  return { withIt: withIt!, withoutIt: withoutIt!, text: describeWithout(lab, own!, other!).text }
+  return { withIt: withIt!, withoutIt: withoutIt!, ...describeWithout(lab, own!, other!) }
 }
 
 describe('the sentence', () => {
@@ -56,12 +56,32 @@ describe('the sentence', () => {
     ],
     [
       'worse',
-      { failed: 22, succeeded: 24 },
+      { failed: 22, succeeded: 24, rejected: 39 },
       { failed: 35 },
-      'The run with the breaker does worse: 26 fewer calls succeeded. However, 22 calls failed at the backend instead of 35.',
+      'The run with the breaker does worse: 26 fewer calls succeeded, because 39 calls were rejected. ' +
+        'However, 22 calls failed at the backend instead of 35.',
     ],
+    // No recorded cause accounts for the loss, so the sentence gives only its size.
+    ['worse', { failed: 9, rejected: 0 }, {}, 'With the breaker, 9 calls failed at the backend instead of 0.'],
   ])('is of the kind %s', (kind, withIt, withoutIt, text) => {
     expect(describeWithout(breaker, outcome(withIt), outcome(withoutIt))).toMatchObject({ kind, text })
+  })
+
+  test.each([
+    ['same', {}, 'With a shorter timeout, this run shows no clear difference.'],
+    ['helps', { succeeded: 61 }, 'With a shorter timeout, 11 more calls succeeded.'],
+    [
+      'worse',
+      { succeeded: 40, rejected: 10 },
+      'With a shorter timeout, 10 fewer calls succeeded, because 10 more calls were rejected.',
+    ],
+    [
+      'mixed',
+      { succeeded: 61, timedOut: 4 },
+      'With a shorter timeout, 11 more calls succeeded. In return, 4 more callers waited for a timeout.',
+    ],
+  ])('about a change of settings is of the kind %s', (kind, after, text) => {
+    expect(describeTuning(breaker, outcome(after), outcome({}), 'a shorter timeout')).toMatchObject({ kind, text })
   })
 
   test('says so if the user has turned the mechanism off', () => {
@@ -115,7 +135,7 @@ describe('the figures', () => {
   test.each<readonly [string, Omit<PlannedAct, 'at'>, number, RegExp]>([
     ['cascading-timeouts', { do: 'stop' }, 15_000, /^With .*, C’s queue holds \d+ abandoned calls? instead of \d\d\.$/],
     ['cascading-timeouts', { set: { slowShare: 0.61 } }, 16_554, /C’s queue holds 0 abandoned calls instead of 9\.$/],
-    ['gossip', { set: { loss: 0.64 } }, 20_000, /^With gossip, the rumors before this one missed \d+ nodes? in total/],
+    ['gossip', { set: { loss: 0.64 } }, 20_000, /^With gossip, the rumors missed \d+ nodes? instead of \d+/],
     ['without-consensus', { do: 'cut' }, 12_000, /combining the shops’ counts would lose 0 sales instead of \d+/],
   ])('of %s say what they count after %o', async (id, act, time, sentence) => {
     expect((await compare(id, {}, [{ at: 7450, ...act }], time)).text).toMatch(sentence)
@@ -154,6 +174,97 @@ describe('the figures', () => {
     const faulty = await compare('deployment-controller', { newErrors: 0.3 }, [], 120_000)
     expect(faulty.withIt.probe('badChecks')).toBeGreaterThan(0)
     expect(faulty.withIt['rolledBack']).toBe(0)
+  })
+})
+
+describe('the sentence agrees with the runs', () => {
+  const at = (time: number, act: string | ParamValues): PlannedAct =>
+    typeof act === 'string' ? { at: time, do: act } : { at: time, set: act }
+
+  test.each<readonly [string, readonly PlannedAct[], number, string]>([
+    [
+      'autoscaling',
+      [at(50_000, { rate: 1500 })],
+      95_000,
+      'With autoscaling, 16,463 requests failed instead of 28,756. In return, 6 instance-minutes were billed instead of 5.',
+    ],
+    [
+      'circuit-breaker',
+      [at(3000, { arrivalRate: 60 })],
+      20_000,
+      'With the breaker, 97 more calls succeeded, and 104 calls failed at the backend instead of 928. ' +
+        'In return, 711 calls were rejected.',
+    ],
+    [
+      'rate-limiting',
+      [at(3000, { background: 10 })],
+      14_000,
+      'With the limiter, 55 calls were rejected. In return, the backend received 12 calls in the last 3 s instead of 30.',
+    ],
+    ['distributed-lock', [at(3000, 'pause')], 6000, 'There is no clear difference yet.'],
+    [
+      'health-checks',
+      [at(5000, 'dbDown')],
+      20_000,
+      'The run with health checks does worse: 28 fewer requests were served, because 46 requests found no pod in rotation.',
+    ],
+    [
+      'gossip',
+      [at(3000, { rumorRate: 60 })],
+      20_000,
+      'With gossip, the nodes sent 1,798 messages instead of 187. There is no clear gain yet. Raise the message loss.',
+    ],
+    [
+      'split-brain',
+      [at(3100, 'part'), at(12_100, 'heal')],
+      20_050,
+      'With majority quorums, 0 committed writes were lost instead of 13.',
+    ],
+    [
+      'thundering-herd',
+      [at(2200, { clients: 5000 })],
+      2750,
+      'It is too early to compare: one run has not refreshed its key since the load rose.',
+    ],
+    [
+      'api-gateway',
+      [at(4100, { flaky: 0.8 })],
+      20_050,
+      'The run with breakers, retries and limits does worse: 19 fewer legitimate requests succeeded, because ' +
+        '103 requests found every backend ejected. Also, the backends received 10 retries.',
+    ],
+    [
+      'api-gateway',
+      [at(4100, { flaky: 0.5 })],
+      20_050,
+      'The run with breakers, retries and limits does worse: 21 fewer legitimate requests succeeded, because ' +
+        '64 requests found every backend ejected. Also, the backends received 11 retries.',
+    ],
+    ['traffic-shaper', [at(2000, 'mislabel')], 3000, 'There is no clear difference yet.'],
+    ['feedback-loops', [at(4100, { arrivalRate: 300 })], 15_000, 'There is no clear difference yet.'],
+    [
+      'hierarchical-control',
+      [at(4100, 'cutAll')],
+      12_000,
+      'The run with leased quotas does worse: 778 requests were rejected needlessly instead of 0, because ' +
+        'cut-off cells rejected 778 requests. Also, 96 control messages were sent.',
+    ],
+    [
+      'cascading-timeouts',
+      [at(6000, { slowShare: 0.5 })],
+      15_553,
+      'With deadlines and cancellation, C spent 17.4 s on abandoned calls instead of 23.6 s.',
+    ],
+  ])('of %s after %j', async (id, acts, time, sentence) => {
+    expect((await compare(id, {}, acts, time)).text).toBe(sentence)
+  })
+
+  test('of the herd, whenever the load rises', async () => {
+    for (let rise = 2000; rise < 3500; rise += 250)
+      for (const delay of [200, 550, 900])
+        expect((await compare('thundering-herd', {}, [at(rise, { clients: 1500 })], rise + delay)).kind).not.toBe(
+          'worse',
+        )
   })
 })
 

@@ -137,15 +137,15 @@ function useOtherEntry(
 /** The data to plot, updated only at this chart's scheduled redraws. */
 function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | null>): Drawn {
   const { chart, newest, levels, hidden } = props
-  const isOverlaid = props.shown.other !== undefined
+  const overlaid = props.shown.other?.probe
   const shown = useScheduledValue(props.scheduler, chart.key, element, newest)
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
     const before = last.current && hasSameSpan(last.current.view, shown.view) ? last.current.range : undefined
-    const data = prepareRowData({ ...shown, chart, levels, hidden, isOverlaid }, before, performance.now())
+    const data = prepareRowData({ ...shown, chart, levels, hidden, overlaid }, before, performance.now())
     last.current = data
     return { ...data, samples: shown.samples, besideSamples: shown.beside }
-  }, [shown, chart, levels, hidden, isOverlaid])
+  }, [shown, chart, levels, hidden, overlaid])
 }
 
 interface CurvesProps {

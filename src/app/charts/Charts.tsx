@@ -154,13 +154,24 @@ function useMarks(
 }
 
 /** The series that each chart draws. They keep their identity until another series appears. */
-function useShownSeries({ detail, beside, keepsZeros }: ChartsProps, charts: readonly Chart[]): readonly ShownSeries[] {
+function useShownSeries(
+  { detail, beside, keepsZeros, params }: ChartsProps,
+  charts: readonly Chart[],
+): readonly ShownSeries[] {
   const shown = useMemo(
     () =>
       charts.map((chart) =>
-        keepsZeros ? { own: chart.series } : selectSeries(chart, detail?.samples, beside?.samples, beside?.name),
+        keepsZeros
+          ? { own: chart.series }
+          : selectSeries(
+              chart,
+              detail?.samples,
+              beside?.samples,
+              beside?.name,
+              beside?.params && [params, beside.params],
+            ),
       ),
-    [charts, detail?.samples, beside?.samples, beside?.name, keepsZeros],
+    [charts, detail?.samples, beside?.samples, beside?.name, beside?.params, keepsZeros, params],
   )
   return useSameValue(shown)
 }

@@ -29,8 +29,8 @@ interface Input {
   readonly view: TimeRange
   /** Samples of the other run in a comparison, which the y-axis must also include. */
   readonly beside?: Samples | undefined
-  /** Whether that run is drawn in this chart. */
-  readonly isOverlaid?: boolean
+  /** The probe by which that run is drawn in this chart, if it is. */
+  readonly overlaid?: string | undefined
   /** Extra values that the y-axis must include, such as thresholds. */
   readonly levels: readonly number[]
   readonly hidden: ReadonlySet<string>
@@ -43,12 +43,15 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const { rows, bars } = toRows(input, samples, probes)
   const stacked = chart.kind === 'bars'
   const visible = probes.filter((probe) => !hidden.has(probe))
-  const other = toRows(input, input.beside, probes)
+  const { overlaid } = input
+  const besideProbes = overlaid === undefined || probes.includes(overlaid) ? probes : [overlaid]
+  const other = toRows(input, input.beside, besideProbes)
   // The other run may have been played further, as it has in the replay for a clip.
   const end = Math.max(samples?.time.at(-1) ?? 0, samples?.here.time || 0) + (stacked ? (bars?.span ?? 0) / 2 : 0)
-  const beside = input.isOverlaid ? { ...other, rows: other.rows.filter(({ time }) => time <= end) } : other
-  const shown = extent([...rows, ...beside.rows], visible, stacked)
-  const all = extent(input.isOverlaid ? [...rows, ...beside.rows] : rows, probes, stacked)
+  const beside = overlaid ? { ...other, rows: other.rows.filter(({ time }) => time <= end) } : other
+  const others = besideProbes === probes ? [] : besideProbes
+  const shown = extent([...rows, ...beside.rows], [...visible, ...others], stacked)
+  const all = extent(overlaid ? [...rows, ...beside.rows] : rows, [...probes, ...others], stacked)
   const floor = chart.floor ?? 0
   const high = Math.max(
     shown.high,
@@ -57,7 +60,7 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   )
   // Two compared charts have different histories, so their common scale must depend on the data alone.
   const range = updateAxisRange(
-    input.beside && !input.isOverlaid ? undefined : before,
+    input.beside && !overlaid ? undefined : before,
     Math.min(shown.low, ...levels),
     high,
     at,

@@ -1,4 +1,5 @@
 import type { Chart, Series } from '../../contract/chart.ts'
+import type { ParamValues } from '../../contract/param.ts'
 import type { Tone } from '../../machine/part.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import { getSampleInterval } from './samples.ts'
@@ -10,6 +11,12 @@ export interface ShownSeries {
   /** The one series of another run that is drawn over them, labelled with that run's name. */
   readonly other?: Series | undefined
 }
+
+/** A series, with the probe that measures the same in the other run. */
+type Pair = Series & { readonly otherProbe: string }
+
+/** The settings of this run and of the other. */
+type BothParams = readonly [own: ParamValues, other: ParamValues]
 
 const HARMFUL: ReadonlySet<Tone | undefined> = new Set(['caution', 'suspect', 'failed', 'refused'])
 
@@ -23,15 +30,26 @@ function hasValue(samples: Samples | undefined, { probe }: Series): boolean {
 }
 
 /** How far the other run's values exceed this run's, summed over the samples that both have. */
-function excessOf({ probe }: Series, samples: Samples | undefined, beside: Samples): number {
+function excessOf({ probe, otherProbe }: Pair, samples: Samples | undefined, beside: Samples): number {
   const own = samples?.values[probe]
-  return beside.values[probe]?.reduce((sum, value, i) => sum + (value - (own?.[i] ?? Number.NaN) || 0), 0) ?? 0
+  return beside.values[otherProbe]?.reduce((sum, value, i) => sum + (value - (own?.[i] ?? Number.NaN) || 0), 0) ?? 0
+}
+
+/** Lists the series that mean the same in the other run. Where strategies run side by side, most read a fixed one. */
+function listPairs({ shownWhen, showsAllOf }: Chart, series: readonly Series[], params?: BothParams): readonly Pair[] {
+  if (!params) return series.map((each) => ({ ...each, otherProbe: each.probe }))
+  const [own, other] = params
+  if (showsAllOf !== undefined && own[showsAllOf] !== other[showsAllOf]) return []
+  const appliesToOther = shownWhen?.(other as never) ?? true
+  return series.flatMap((each) =>
+    each.probeFor || appliesToOther ? { ...each, otherProbe: each.probeFor?.(other) ?? each.probe } : [],
+  )
 }
 
 /** Picks the harm of which the other run has the most in excess, or else the series in which the runs differ most. */
-function pickCompared(series: readonly Series[], samples: Samples | undefined, beside: Samples): Series | undefined {
+function pickCompared(series: readonly Pair[], samples: Samples | undefined, beside: Samples): Pair | undefined {
   const measured = series.filter(
-    ({ probe, theory }) => theory === undefined && beside.values[probe]?.some(Number.isFinite),
+    ({ otherProbe, theory }) => theory === undefined && beside.values[otherProbe]?.some(Number.isFinite),
   )
   const ranked = measured
     .map((item) => ({ item, excess: excessOf(item, samples, beside) }))
@@ -43,9 +61,16 @@ function pickCompared(series: readonly Series[], samples: Samples | undefined, b
  * Leaves out the series that are zero throughout in both runs, but keeps the first if all are. With `name`, one series
  * of the other run is added.
  */
-export function selectSeries(chart: Chart, samples: Samples | undefined, beside?: Samples, name?: string): ShownSeries {
+export function selectSeries(
+  chart: Chart,
+  samples: Samples | undefined,
+  beside?: Samples,
+  name?: string,
+  params?: BothParams,
+): ShownSeries {
   const used = chart.series.filter((series) => hasValue(samples, series) || hasValue(beside, series))
   const own = used.length > 0 ? used : chart.series.slice(0, 1)
-  const compared = beside && name !== undefined ? pickCompared(own, samples, beside) : undefined
-  return { own, other: compared && { probe: compared.probe, label: `${compared.label}, ${name}` } }
+  const compared =
+    beside && name !== undefined ? pickCompared(listPairs(chart, own, params), samples, beside) : undefined
+  return { own, other: compared && { probe: compared.otherProbe, label: `${compared.label}, ${name}` } }
 }

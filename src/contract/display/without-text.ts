@@ -1,85 +1,62 @@
-import { formatNumber, formatRoundedDuration, pluralize } from '../../base/units.ts'
+import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
-import { type Figure, figuresOf, marginOf, type RunOutcome, type Without } from '../without.ts'
+import { figuresOf, type RunOutcome, type Without } from '../without.ts'
+import { type Difference, formatFigure, listDifferences, type Selection, selectDifferences } from './differences.ts'
 
-/** A figure in which the two runs differ. */
-interface Difference {
-  readonly key: string
-  readonly figure: Figure
-  readonly withValue: number
-  readonly withoutValue: number
-  readonly gap: number
-  /** Whether the run with the mechanism has the better value. */
-  readonly isBetter: boolean
-}
+export { formatFigure }
 
-/** What the runs with and without the mechanism show. */
+/** What two runs show at one instant. */
 export interface WithoutAccount {
-  /** `same`: no difference yet. `costs`: a price and no gain. `off`: the user's own run has the mechanism off too. */
-  readonly kind: 'same' | 'helps' | 'worse' | 'costs' | 'off'
+  /**
+   * `same`: no clear difference. `costs`: a price and no gain. `mixed`: a change of settings has both. `pending`: the
+   * latest fault has not reached both runs. `off`: the user's own run has the mechanism off too.
+   */
+  readonly kind: 'same' | 'helps' | 'worse' | 'costs' | 'mixed' | 'pending' | 'off'
   /** Plain text, short enough for two lines unless it adds that the faults differ. */
   readonly text: string
   /** The keys of the figures that the text reports, in its order. */
   readonly figures: readonly string[]
 }
 
-/** A difference that the previous account reported stays until it falls below this part of its margin. */
-const HYSTERESIS = 0.5
+/** Once the mechanism helps, a price must be this many times larger than the gain to outweigh it. */
+const VERDICT_HYSTERESIS = 1.25
 
-function listDifferences(
-  figures: Without['gains'],
-  withIt: RunOutcome,
-  withoutIt: RunOutcome,
-  reported: readonly string[],
-): Difference[] {
-  return Object.entries(figures).flatMap(([key, figure]) => {
-    const { isBenefit = false } = figure
-    const withValue = withIt.figures[key] ?? NaN
-    const withoutValue = withoutIt.figures[key] ?? NaN
-    const threshold = marginOf(figure, withValue, withoutValue) * (reported.includes(key) ? HYSTERESIS : 1)
-    const gap = Math.abs(withValue - withoutValue)
-    const isBetter = isBenefit ? withValue > withoutValue : withValue < withoutValue
-    const looksDifferent = formatFigure(figure, withValue) !== formatFigure(figure, withoutValue)
-    return gap >= threshold && looksDifferent ? { key, figure, withValue, withoutValue, gap, isBetter } : []
-  })
-}
+const UNEQUAL_FAULTS = 'The faults differ: you dropped or delayed a message that only one run had in flight.'
 
-/** Formats a figure's value, with its unit if it has one. */
-export function formatFigure({ unit }: Pick<Figure, 'unit'>, value: number): string {
-  if (unit !== 'ms') return formatNumber(Math.round(value))
-  return value < 50 ? '0 s' : formatRoundedDuration(value)
-}
-
-const fillClause = (text: string, count: number, value: string): string =>
-  text
+const fillClause = ({ figure }: Difference, count: number, value: string): string =>
+  figure.text
     .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => pluralize(Math.round(count), one, many))
     .replace('{n}', value)
 
-/** Tells a difference as a clause. One that does not decide the comparison leaves out “instead of 0”. */
-function describeDifference({ figure, withValue, withoutValue, gap, isBetter }: Difference, decides: boolean): string {
-  if (figure.isBenefit || figure.isShortfall)
-    return fillClause(figure.text, gap, `${formatFigure(figure, gap)} ${isBetter ? 'more' : 'fewer'}`)
-  const clause = fillClause(figure.text, withValue, formatFigure(figure, withValue))
-  return withoutValue === 0 && !decides ? clause : `${clause} instead of ${formatFigure(figure, withoutValue)}`
+/** "5 fewer calls succeeded" */
+function tellGap(difference: Difference): string {
+  const { figure, gap, other, own } = difference
+  const isMore = figure.isShortfall ? own < other : own > other
+  return fillClause(difference, gap, `${formatFigure(figure, gap)} ${isMore ? 'more' : 'fewer'}`)
 }
 
-/** Tells the deciding difference, and then the most important one that points the other way. */
-function weigh(name: string, deciding: Difference, all: readonly Difference[]): WithoutAccount {
-  const opposite = all.find(({ isBetter }) => isBetter !== deciding.isBetter)
-  const first = describeDifference(deciding, true)
-  const figures = opposite ? [deciding.key, opposite.key] : [deciding.key]
-  const link = deciding.isBetter ? 'In return' : 'However'
-  const second = opposite ? ` ${link}, ${describeDifference(opposite, false)}.` : ''
-  return deciding.isBetter
-    ? { kind: 'helps', text: `With ${name}, ${first}.${second}`, figures }
-    : { kind: 'worse', text: `The run with ${name} does worse: ${first}.${second}`, figures }
+/** "12 calls failed instead of 96". A price leaves out "instead of 0". */
+function tellValues(difference: Difference, omitsZero: boolean): string {
+  const { figure, other, own } = difference
+  const clause = fillClause(difference, own, formatFigure(figure, own))
+  return omitsZero && other === 0 ? clause : `${clause} instead of ${formatFigure(figure, other)}`
 }
 
-/** Returns the first gain, unless a price of the same kind is larger. After “helps”, it must be a quarter larger. */
-function findDeciding(gain: Difference, prices: readonly Difference[], previous?: WithoutAccount): Difference {
-  const limit = previous?.kind === 'helps' ? gain.gap * 1.25 : gain.gap
-  const outweighs = ({ figure, gap, isBetter }: Difference) => figure.outweighs === gain.key && !isBetter && gap > limit
-  return (gain.isBetter && prices.find(outweighs)) || gain
+/** Joins a selection into one or two sentences that follow `opening`. `link` opens the second. */
+function compose(
+  kind: WithoutAccount['kind'],
+  opening: string,
+  link: string,
+  { cause, leading, opposite }: Selection,
+  tell: (difference: Difference) => string,
+): WithoutAccount {
+  const [lead, ...further] = leading.map(tell)
+  const first = cause
+    ? [`${lead}, because ${tell(cause)}`, ...further].join('. Also, ')
+    : [lead, ...further].join(', and ')
+  const second = opposite.length > 0 ? ` ${link}, ${opposite.map(tell).join(', and ')}.` : ''
+  const told = [leading[0], cause, ...leading.slice(1), ...opposite]
+  return { kind, text: `${opening} ${first}.${second}`, figures: told.flatMap((each) => each?.key ?? []) }
 }
 
 function withoutOf(lab: AnyLab): Without {
@@ -88,27 +65,61 @@ function withoutOf(lab: AnyLab): Without {
   return without
 }
 
-function compareFigures(
-  lab: AnyLab,
+const listAll = (
+  without: Without,
+  own: RunOutcome,
+  other: RunOutcome,
+  previous?: WithoutAccount,
+): readonly Difference[] =>
+  listDifferences({ ...figuresOf(without), ...without.causes }, own, other, previous?.figures ?? [])
+
+/** The first gain that differs decides, unless a price outweighs it. Without a gain, the first price does. */
+function decide(
+  { gains }: Without,
+  differences: readonly Difference[],
+  previous?: WithoutAccount,
+): 'helps' | 'worse' | 'costs' {
+  const gain = Object.keys(gains).flatMap((key) => differences.filter((each) => each.key === key))[0]
+  if (!gain) return differences[0]!.isBetter ? 'helps' : 'costs'
+  const limit = previous?.kind === 'helps' ? gain.gap * VERDICT_HYSTERESIS : gain.gap
+  const outweighs = ({ figure, gap, isBetter }: Difference): boolean =>
+    figure.outweighs?.includes(gain.key) === true && isBetter !== gain.isBetter && gap > limit
+  return (differences.find(outweighs) ?? gain).isBetter ? 'helps' : 'worse'
+}
+
+function weighMechanism(
+  without: Without,
   withIt: RunOutcome,
   withoutIt: RunOutcome,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  const without = withoutOf(lab)
   const { name, hint } = withIt
-  if (withIt.isOff)
-    return { kind: 'off', text: `Your settings leave both runs without ${name}. ${hint}`.trim(), figures: [] }
-  const gains = listDifferences(without.gains, withIt, withoutIt, previous?.figures ?? [])
-  const prices = listDifferences(without.prices, withIt, withoutIt, previous?.figures ?? [])
-  if (gains[0]) return weigh(name, findDeciding(gains[0], prices, previous), [...gains, ...prices])
-  const price = prices[0]
-  if (!price) return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
-  if (price.isBetter) return weigh(name, price, prices)
-  const text = `With ${name}, ${describeDifference(price, false)}. There is no clear gain yet. ${hint}`.trim()
-  return { kind: 'costs', text, figures: [price.key] }
+  const all = listAll(without, withIt, withoutIt, previous)
+  const differences = all.filter(({ key }) => key in without.gains || key in without.prices)
+  if (differences.length === 0)
+    return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
+  const kind = decide(without, differences, previous)
+  const tell = (each: Difference): string =>
+    each.figure.isBenefit || each.figure.isShortfall ? tellGap(each) : tellValues(each, !(each.key in without.gains))
+  if (kind === 'helps') {
+    // If only the price reaches callers, the sentence starts with it.
+    const experienced = differences.filter(({ figure }) => !figure.isInternal)
+    const leadsBetter = experienced.length === 0 || experienced.some(({ isBetter }) => isBetter)
+    return compose(kind, `With ${name},`, 'In return', selectDifferences(differences, leadsBetter), tell)
+  }
+  const selection = selectDifferences(differences, false, all)
+  const opening = kind === 'worse' && selection.cause ? `The run with ${name} does worse:` : `With ${name},`
+  const account = compose(kind, opening, 'However', selection, tell)
+  const hasOnlyPrices = kind === 'costs' && selection.opposite.length === 0
+  return hasOnlyPrices ? { ...account, text: `${account.text} There is no clear gain yet. ${hint}`.trim() } : account
 }
 
-const UNEQUAL_FAULTS = 'The faults differ: you dropped or delayed a message that only one run had in flight.'
+/** Fills in the settings that the text quotes, and adds a notice if the two runs had different faults. */
+function complete(account: WithoutAccount, own: RunOutcome, other: RunOutcome): WithoutAccount {
+  const text = account.text.replace(/\{(\w+)\}/g, (mark, term: string) => own.terms?.[term] ?? mark)
+  const missedOneRun = own.intercepted?.some((hit, index) => hit !== (other.intercepted?.[index] ?? hit))
+  return { ...account, text: missedOneRun ? `${text} ${UNEQUAL_FAULTS}` : text }
+}
 
 /**
  * Gives the mechanism's gain and price, from the outcomes of the runs with and without it at the same instant. During
@@ -120,7 +131,22 @@ export function describeWithout(
   withoutIt: RunOutcome,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  return complete(compareFigures(lab, withIt, withoutIt, previous), withIt, withoutIt)
+  const { hint, isOff, name } = withIt
+  if (isOff) return { kind: 'off', text: `Your settings leave both runs without ${name}. ${hint}`.trim(), figures: [] }
+  const delay = withIt.awaits ?? withoutIt.awaits
+  if (delay) return { kind: 'pending', text: `It is too early to compare: one run ${delay}.`, figures: [] }
+  return complete(weighMechanism(withoutOf(lab), withIt, withoutIt, previous), withIt, withoutIt)
+}
+
+function weighChange({ causes = {} }: Without, all: readonly Difference[], change: string): WithoutAccount {
+  const differences = all.filter(({ key }) => !(key in causes))
+  const [first] = differences
+  if (!first) return { kind: 'same', text: `With ${change}, this run shows no clear difference.`, figures: [] }
+  const selection = selectDifferences(differences, first.isBetter, all)
+  const kind = selection.opposite.length > 0 ? 'mixed' : first.isBetter ? 'helps' : 'worse'
+  const tell = (each: Difference): string =>
+    each.figure.unit || each.figure.isPeak ? tellValues(each, false) : tellGap(each)
+  return compose(kind, `With ${change},`, 'In return', selection, tell)
 }
 
 /**
@@ -134,18 +160,9 @@ export function describeTuning(
   change: string,
   previous?: WithoutAccount,
 ): WithoutAccount {
-  const all = listDifferences(figuresOf(withoutOf(lab)), after, before, previous?.figures ?? [])
-  const same: WithoutAccount = {
-    kind: 'same',
-    text: `With ${change}, this run shows no clear difference.`,
-    figures: [],
-  }
-  return complete(all[0] ? weigh(change, all[0], all) : same, after, before)
-}
-
-/** Fills in the settings that the text quotes, and adds a notice if the two runs had different faults. */
-function complete(account: WithoutAccount, withIt: RunOutcome, withoutIt: RunOutcome): WithoutAccount {
-  const text = account.text.replace(/\{(\w+)\}/g, (mark, term: string) => withIt.terms?.[term] ?? mark)
-  const missedOneRun = withIt.intercepted?.some((hit, index) => hit !== (withoutIt.intercepted?.[index] ?? hit))
-  return { ...account, text: missedOneRun ? `${text} ${UNEQUAL_FAULTS}` : text }
+  const without = withoutOf(lab)
+  const account = complete(weighChange(without, listAll(without, after, before, previous), change), after, before)
+  const delay = after.awaits ?? before.awaits
+  // Putting a fault off can be the very effect of a setting, so the figures stay.
+  return delay ? { ...account, kind: 'pending', text: `${account.text} One run ${delay}.` } : account
 }

@@ -1,4 +1,4 @@
-import { defineWithout } from '../../contract/without.ts'
+import { defineWithout, successFigures } from '../../contract/without.ts'
 import type { GatewayWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -6,16 +6,17 @@ import type { params } from './params/index.ts'
 export const without = defineWithout<typeof params, GatewayWorld>({
   name: 'breakers, retries and limits',
   set: { guard: 'none', tries: 1, addressRate: 0, userRate: 0, globalRate: 0 },
-  hint: ({ backend3 }) => (backend3 === 'healthy' ? 'Break a backend.' : ''),
+  hint: ({ flaky }, { backends }) =>
+    flaky === 0 && backends.every(({ condition }) => condition === 'healthy') ? 'Break a backend.' : '',
   gains: {
-    succeeded: {
-      label: 'Legitimate requests not served',
+    ...successFigures<typeof params, GatewayWorld>({
+      noun: 'Legitimate requests',
+      causes: ['noBackend', 'limitedUsers'],
       text: '{n} legitimate {request|requests} succeeded',
-      read: ({ counts }) => counts.legitimateArrivals - (counts.legitimate - counts.failed),
-      isShortfall: true,
       margin: 4,
-      isNoisy: true,
-    },
+      offered: ({ counts }) => counts.legitimateArrivals,
+      served: ({ counts }) => counts.legitimate - counts.failed,
+    }),
   },
   prices: {
     limited: {
@@ -25,8 +26,38 @@ export const without = defineWithout<typeof params, GatewayWorld>({
     },
     retries: {
       label: 'Retries',
+      isInternal: true,
       text: 'the backends received {n} {retry|retries}',
       read: ({ counts }) => counts.attempts - counts.firstAttempts,
+    },
+  },
+  effects: {
+    slow: {
+      label: 'Slow requests',
+      text: '{n} {request|requests} took over 250 ms',
+      read: ({ counts }) => counts.slow,
+      margin: 4,
+      isNoisy: true,
+    },
+    abusive: {
+      label: 'Abusive requests forwarded',
+      text: 'the backends received {n} abusive {request|requests}',
+      read: ({ counts }) => counts.abusiveForwarded,
+      isNoisy: true,
+      isInternal: true,
+    },
+  },
+  causes: {
+    noBackend: {
+      label: 'Requests with no backend',
+      text: '{n} {request|requests} found every backend ejected',
+      read: ({ counts }) => counts.failedAt.balancer,
+      isNoisy: true,
+    },
+    limitedUsers: {
+      label: 'Legitimate requests rate limited',
+      text: '{n} legitimate {request was|requests were} rate limited',
+      read: ({ counts: { failedAt } }) => failedAt.address + failedAt.user + failedAt.global,
     },
   },
 })

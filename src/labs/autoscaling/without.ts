@@ -1,5 +1,6 @@
 import { defineWithout } from '../../contract/without.ts'
 import type { ScalingWorld } from './model/world.ts'
+import { overdue } from './overdue.ts'
 import type { params } from './params/index.ts'
 import { probes } from './probes.ts'
 
@@ -14,6 +15,13 @@ export const without = defineWithout<typeof params, ScalingWorld>({
     return followsLoad && rate <= startInstances * capacity ? 'Raise the request rate.' : ''
   },
   gains: {
+    failed: {
+      label: 'Failed requests',
+      text: '{n} {request|requests} failed',
+      read: (world, values, now) => world.traffic.refused + world.traffic.gaveUp + overdue.count(world, values, now),
+      margin: 100,
+      isNoisy: true,
+    },
     slow: {
       label: 'Slow or failed requests',
       text: '{n} {request was|requests were} slow, queued or failed',
@@ -25,8 +33,18 @@ export const without = defineWithout<typeof params, ScalingWorld>({
   prices: {
     billed: {
       label: 'Instance-minutes billed',
+      isInternal: true,
       text: '{n} {instance-minute was|instance-minutes were} billed',
       read: (world, values, now) => probes.instanceHours.read(world, values, now) * 60,
+    },
+  },
+  effects: {
+    flaps: {
+      label: 'Flaps',
+      text: 'scaling reversed direction {n} {time|times}',
+      read: probes.flaps.read,
+      margin: 2,
+      isInternal: true,
     },
   },
 })

@@ -1,8 +1,18 @@
+import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
+import { arrivalTimeAt } from '../../engines/backpressure/timed-queue.ts'
 import type { PressureWorld } from './model/world.ts'
 import { overdue } from './overdue.ts'
 import type { params } from './params/index.ts'
 import { probes } from './probes.ts'
+
+/** The mean latency of the served items and, so far, of those that are queued or blocked. */
+function measureMeanLatency({ latencies, queue, totals }: PressureWorld, now: Millis): Millis {
+  let sum = totals.latency
+  for (const items of [queue.fifo, queue.blocked])
+    for (let index = 0; index < items.size; index += 1) sum += now - arrivalTimeAt(items, index)
+  return sum / (latencies.total + queue.fifo.size + queue.blocked.size)
+}
 
 /** The same producers when nothing slows them down, and a full queue rejects their items. */
 export const without = defineWithout<typeof params, PressureWorld>({
@@ -21,6 +31,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
   gains: {
     lost: {
       label: 'Lost or overdue items',
+      causes: ['dropped'],
       text: '{n} {item was|items were} lost or overdue',
       read: (world, values, now) => probes.lost.read(world, values, now) + overdue.count(world, values, now),
       isNoisy: true,
@@ -37,10 +48,38 @@ export const without = defineWithout<typeof params, PressureWorld>({
     // CoDel drops items to keep this low, so its losses alone would be half of the comparison.
     latency: {
       label: 'p99 latency',
+      topic: 'latency',
       text: 'the p99 latency is {n}',
       read: probes.p99.read,
       unit: 'ms',
       margin: 1000,
+      isNoisy: true,
+    },
+  },
+  effects: {
+    meanLatency: {
+      label: 'Mean latency',
+      text: 'the mean latency was {n}',
+      read: (world, _, now) => measureMeanLatency(world, now),
+      unit: 'ms',
+      margin: 100,
+      isNoisy: true,
+      topic: 'latency',
+    },
+    signals: {
+      label: 'Backpressure signals',
+      text: 'the queue sent {n} {signal|signals}',
+      read: ({ signalLog }) => signalLog.total,
+      margin: 2,
+      isNoisy: true,
+      isInternal: true,
+    },
+  },
+  causes: {
+    dropped: {
+      label: 'Items dropped from the queue',
+      text: 'the queue dropped {n} {item|items}',
+      read: ({ totals }) => totals.dropped,
       isNoisy: true,
     },
   },

@@ -1,21 +1,9 @@
-import type { Millis } from '../../base/units.ts'
-import { defineWithout } from '../../contract/without.ts'
-import { HELD_BY_SERVICE, PROCESSING } from '../../kits/requests/calls.ts'
+import { defineWithout, successFigures } from '../../contract/without.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
 import { countAbandonedInQueue } from './diagrams/call-machine.ts'
+import { measureWastedWork } from './model/wasted-work.ts'
 import type { ChainWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
-
-/** The time that C has worked on abandoned calls, including those that it has not finished. */
-function measureWastedWork({ requests: { calls, services }, stats }: ChainWorld, now: Millis): Millis {
-  const last = services.busy.length - 1
-  let wasted = stats.wasted
-  for (let row = 0; row < calls.held.length; row += 1) {
-    const isAtWork = (calls.held[row]! & HELD_BY_SERVICE) !== 0 && calls.phase[row] === PROCESSING
-    if (isAtWork && calls.service[row] === last && calls.orphan[row] === 1) wasted += now - calls.startedAt[row]!
-  }
-  return wasted
-}
 
 /** The same call chain when every service works on a call until it ends, whether or not its caller still waits. */
 export const without = defineWithout<typeof params, ChainWorld>({
@@ -25,18 +13,21 @@ export const without = defineWithout<typeof params, ChainWorld>({
     const { begins, cancels } = resolveCallSettings(values)
     return !cancels && begins === 'anything'
   },
-  hint: ({ service }) => (service === 'stopped' ? 'Start C again.' : 'Stop C for a few seconds, and then start it.'),
+  hint: ({ service, slowShare }) =>
+    service === 'running' && slowShare === 0 ? 'Stop C for a few seconds, and then start it.' : '',
+  noGainReason: ({ service }) => (service === 'stopped' ? 'Start C again.' : ''),
   gains: {
-    succeeded: {
-      label: 'Requests not served',
+    ...successFigures<typeof params, ChainWorld>({
+      noun: 'Requests',
+      causes: ['rejected'],
       text: '{n} {request|requests} succeeded',
-      read: ({ arrivals, requests }) => arrivals.total - requests.served.succeeded,
-      isShortfall: true,
       margin: 4,
-      isNoisy: true,
-    },
+      offered: ({ arrivals }) => arrivals.total,
+      served: ({ requests }) => requests.served.succeeded,
+    }),
     wasted: {
       label: 'Wasted work',
+      isInternal: true,
       text: 'C spent {n} on abandoned calls',
       read: (world, _, now) => measureWastedWork(world, now),
       unit: 'ms',
@@ -46,6 +37,7 @@ export const without = defineWithout<typeof params, ChainWorld>({
     // Work that C has yet to waste, which shows while it is stopped or fully busy in both runs.
     queued: {
       label: 'Abandoned calls in the queue',
+      isInternal: true,
       text: 'C’s queue holds {n} abandoned {call|calls}',
       read: ({ requests }) => countAbandonedInQueue(requests, requests.services.busy.length - 1),
       margin: 3,
@@ -53,4 +45,30 @@ export const without = defineWithout<typeof params, ChainWorld>({
     },
   },
   prices: {},
+  effects: {
+    slow: {
+      label: 'Slow requests',
+      text: '{n} {request|requests} took over 230 ms',
+      read: ({ stats }) => stats.slow,
+      margin: 4,
+      isNoisy: true,
+    },
+    calls: {
+      label: 'Calls at C',
+      text: 'C received {n} {call|calls}',
+      read: ({ requests }) => requests.services.reached.at(-1)!,
+      margin: 2,
+      isNoisy: true,
+      isInternal: true,
+    },
+  },
+  causes: {
+    rejected: {
+      label: 'Calls rejected by C',
+      text: 'C rejected {n} {call|calls}',
+      read: ({ requests }) => requests.services.rejected.at(-1)!,
+      margin: 2,
+      isNoisy: true,
+    },
+  },
 })

@@ -9,9 +9,11 @@ import type { BreakerParams, params } from './params/index.ts'
 /** A user waits about this many seconds for the breaker to react to a fault. */
 const EXPECTED_REACTION = 10
 
-/** Suggests a fault or, during one, names a minimum that the calls are slow to reach, such as a library's default of 100. */
-function hint(values: BreakerParams): string {
-  if (values.backend === 'up' && values.connectionErrors === 0) return 'Take the backend down.'
+const hasFault = ({ backend, connectionErrors }: BreakerParams): boolean => backend !== 'up' || connectionErrors > 0
+
+/** During a fault, names a minimum that the calls are slow to reach, such as a library's default of 100. */
+function noGainReason(values: BreakerParams): string {
+  if (!hasFault(values)) return ''
   const needed = minCallsToTrip(breakerConfigOf(values))
   const isSlow = needed > Math.max(1, values.arrivalRate * EXPECTED_REACTION)
   return isSlow ? `The breaker cannot open until it has counted ${formatCount(needed, 'calls')}.` : ''
@@ -24,7 +26,8 @@ export const without = defineWithout<typeof params, BreakerWorld>({
   act: 'disable',
   omittedActs: ['reset', 'force', 'disable'],
   isOff: (_, { audit }) => audit.state === 'disabled',
-  hint,
+  hint: (values) => (hasFault(values) ? '' : 'Take the backend down.'),
+  noGainReason,
   gains: {
     timedOut: {
       label: 'Timed-out calls',
@@ -43,7 +46,8 @@ export const without = defineWithout<typeof params, BreakerWorld>({
       text: '{n} {call|calls} succeeded',
       read: ({ requests }) => requests.served.succeeded,
       isBenefit: true,
-      outweighs: 'failed',
+      outweighs: ['timedOut', 'failed'],
+      causes: ['rejected'],
     },
     rejected: {
       label: 'Rejected calls',

@@ -1,12 +1,24 @@
+import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { hasTokens } from './model/config.ts'
+import { NEVER } from './model/counters.ts'
+import { maxOrphanedLockTime } from './model/faults.ts'
 import type { LockWorld } from './model/world.ts'
 import type { LockParams, params } from './params/index.ts'
 
-function hint({ guard, pauseRate, service }: LockParams): string {
-  if (service !== 'election' && guard !== 'none')
-    return 'The pre-write check stops a stale write, unless the client pauses just after it.'
-  if (pauseRate > 0) return ''
+const noGainReason = ({ guard, service }: LockParams): string =>
+  service !== 'election' && guard !== 'none'
+    ? 'The pre-write check stops a stale write, unless the client pauses just after it.'
+    : ''
+
+function hint(
+  { pauseRate, service }: LockParams,
+  { actors, groundTruth, totals, tracking }: LockWorld,
+  now: Millis,
+): string {
+  const isPausing = pauseRate > 0 || tracking.pauseNext > 0 || actors.some(({ pausedUntil }) => now < pausedUntil)
+  const isOrphaned = groundTruth.orphanedAt.some((since) => since !== NEVER)
+  if (isPausing || isOrphaned || totals.falseExpiries > 0) return ''
   return service === 'election'
     ? 'Pause the leader for longer than its lease.'
     : 'Pause the holder for longer than its TTL.'
@@ -20,6 +32,7 @@ export const without = defineWithout<typeof params, LockWorld>({
   isOff: (values) => values.fencing === 'none' || !hasTokens(values),
   offReason: (values) => (hasTokens(values) ? '' : 'Redlock issues no fencing tokens.'),
   hint,
+  noGainReason,
   gains: {
     stale: {
       label: 'Stale writes accepted',
@@ -32,6 +45,35 @@ export const without = defineWithout<typeof params, LockWorld>({
       label: 'Harmless writes rejected',
       text: '{n} harmless {write was|writes were} rejected',
       read: ({ totals }) => totals.harmlessRejections,
+    },
+  },
+  effects: {
+    lostLocks: {
+      label: 'Locks lost while in use',
+      text: '{n} {lock|locks} expired while in use',
+      read: ({ totals }) => totals.falseExpiries,
+    },
+    crashWait: {
+      label: 'Wait after a crash',
+      text: 'a crashed holder blocked the lock for up to {n}',
+      read: (world, _, now) => maxOrphanedLockTime(world, now),
+      unit: 'ms',
+      margin: 300,
+    },
+    writes: {
+      label: 'Valid writes',
+      text: 'the storage accepted {n} valid {write|writes}',
+      read: ({ totals }) => totals.accepted - totals.conflicts,
+      isBenefit: true,
+      isNoisy: true,
+    },
+    renewals: {
+      label: 'Heartbeats sent',
+      text: 'the clients sent {n} {heartbeat|heartbeats}',
+      read: ({ totals }) => totals.heartbeats,
+      margin: 2,
+      isNoisy: true,
+      isInternal: true,
     },
   },
 })

@@ -1,4 +1,4 @@
-import { defineWithout } from '../../contract/without.ts'
+import { defineWithout, successFigures } from '../../contract/without.ts'
 import type { FeedbackWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
@@ -12,16 +12,47 @@ export const without = defineWithout<typeof params, FeedbackWorld>({
   isOff: ({ late, tries, waiting }) => waiting === 'fixed' && (late === 'none' || (late === 'again' && tries === 0)),
   hint: ({ errors }) => (errors === 0 ? 'Raise the error rate, or pause the service.' : ''),
   gains: {
-    succeeded: {
-      label: 'Requests not served',
+    ...successFigures<typeof params, FeedbackWorld>({
+      noun: 'Requests',
+      causes: ['timeouts', 'throttled'],
       text: '{n} {request|requests} succeeded',
-      read: ({ answered, users }) => users - answered,
-      isShortfall: true,
+      margin: 5,
+      offered: ({ users }) => users,
+      served: ({ answered }) => answered,
+    }),
+  },
+  prices: {
+    retries: {
+      label: 'Retries',
+      isInternal: true,
+      text: 'the service received {n} {retry|retries}',
+      read: ({ repeated }) => repeated,
+    },
+  },
+  effects: {
+    capacity: {
+      label: 'Peak capacity',
+      text: 'the service needed capacity for {n} {request|requests} per second',
+      read: ({ peakCapacity }) => peakCapacity,
+      margin: 10,
+      isPeak: true,
+      isInternal: true,
+    },
+  },
+  causes: {
+    throttled: {
+      label: 'Throttled requests',
+      text: 'the clients throttled {n} {request|requests}',
+      read: ({ held }) => held,
       margin: 5,
       isNoisy: true,
     },
-  },
-  prices: {
-    retries: { label: 'Retries', text: 'the service received {n} {retry|retries}', read: ({ repeated }) => repeated },
+    timeouts: {
+      label: 'Timed-out attempts',
+      text: '{n} {attempt|attempts} timed out in the queue',
+      read: ({ timeouts }) => timeouts,
+      margin: 5,
+      isNoisy: true,
+    },
   },
 })

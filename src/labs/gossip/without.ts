@@ -1,37 +1,55 @@
+import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
-import { type GossipWorld, NEVER } from './model/world.ts'
+import { isOnItsWay } from './model/concurrent-rumors.ts'
+import { type GossipWorld, NEVER, type RumorSpread } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
 import { probes } from './probes.ts'
 
 const hasNextRumor = ({ rumorEvery, rumorRate }: GossipParams): boolean => rumorRate > 0 || rumorEvery > 0
 
-/** Counts the running nodes that each rumor did not reach, including the current one once nobody spreads it. */
-function countMisses(world: GossipWorld): number {
-  const { complete, inFlight, missedNodes, number, replicas, rumor } = world
-  const hasStopped = number > 0 && complete === NEVER && rumor.infective === 0 && inFlight === 0
-  return missedNodes + (hasStopped ? replicas.up - rumor.informed : 0)
+const listIncomplete = (world: GossipWorld): readonly RumorSpread[] =>
+  [world, ...world.concurrent].filter(({ complete, number }) => number !== 0 && complete === NEVER)
+
+/**
+ * Counts the running nodes that rumors did not reach. Direct mail ends long before gossip does, so while rumors follow
+ * each other, both runs count one at the same age: about twice the rounds in which it should have reached every node.
+ */
+function countMisses(world: GossipWorld, values: GossipParams, now: Millis): number {
+  const doublings = 32 - Math.clz32(values.nodes)
+  const deadline = 2 * (doublings + 1) * values.roundPeriod
+  return listIncomplete(world)
+    .filter((spread) => (hasNextRumor(values) ? now - spread.began >= deadline : !isOnItsWay(spread, values)))
+    .reduce((sum, { rumor }) => sum + world.replicas.up - rumor.informed, world.missedNodes)
+}
+
+/** The mean time that a node waited for a rumor, or has waited so far for one that is on its way. */
+function measureMeanWait(world: GossipWorld, values: GossipParams, now: Millis): Millis {
+  let { waited } = world
+  let nodes = world.totals.news
+  for (const { began, rumor } of listIncomplete(world).filter((spread) => isOnItsWay(spread, values))) {
+    const waiting = world.replicas.up - rumor.informed
+    waited += waiting * (now - began)
+    nodes += waiting
+  }
+  return waited / nodes
 }
 
 /** The same rumors when their source sends each to every node once. Without rumors, the same cluster with no failure detector. */
 export const without = defineWithout<typeof params, GossipWorld>({
   name: ({ rumors }) => (rumors ? 'gossip' : 'failure detection'),
   set: ({ rumors }) => (rumors ? { forwards: false, antiEntropy: 0 } : { watch: 'off' }),
-  hint: ({ loss, rumors }) => (!rumors ? 'Crash a node.' : loss === 0 ? 'Raise the message loss.' : ''),
+  hint: ({ loss, rumors }, { replicas }) => {
+    if (rumors) return loss === 0 ? 'Raise the message loss.' : ''
+    return replicas.up === replicas.nodes.used ? 'Crash a node.' : ''
+  },
   gains: {
-    // A rumor counts when the next one begins, which happens at the same time in both runs.
-    missedEarlier: {
-      label: 'Nodes missed',
-      text: 'the rumors before this one missed {n} {node|nodes} in total',
-      read: (world, values) => (hasNextRumor(values) ? world.missedNodes : NaN),
-      margin: 2,
-      isNoisy: true,
-    },
     missed: {
       label: 'Nodes missed',
-      text: 'finished rumors missed {n} {node|nodes} in total',
-      read: (world, values) => (hasNextRumor(values) ? NaN : countMisses(world)),
+      text: 'the rumors missed {n} {node|nodes}',
+      read: countMisses,
       margin: 2,
       isNoisy: true,
+      causes: ['overtaken'],
     },
     undetected: {
       label: 'Undetected failures',
@@ -48,9 +66,37 @@ export const without = defineWithout<typeof params, GossipWorld>({
     },
     messages: {
       label: 'Messages sent',
+      isInternal: true,
       text: 'the nodes sent {n} {message|messages}',
       read: (world, values, now) =>
         probes[values.rumors ? 'rumorTraffic' : 'memberTraffic'].read(world, values, now) * values.nodes,
+      isNoisy: true,
+    },
+  },
+  effects: {
+    wait: {
+      label: 'Mean wait for a rumor',
+      text: 'a rumor took {n} on average to reach a node',
+      read: measureMeanWait,
+      unit: 'ms',
+      margin: 50,
+      isNoisy: true,
+    },
+    detection: {
+      label: 'Time to detect a failure',
+      text: 'detecting a failure took up to {n}',
+      read: (world, values, now) => (values.rumors ? NaN : probes.firstKnew.read(world, values, now)),
+      unit: 'ms',
+      margin: 250,
+      isNoisy: true,
+    },
+  },
+  causes: {
+    overtaken: {
+      label: 'Nodes overtaken by the next rumor',
+      text: '{n} {was|were} still waiting when a new one began',
+      read: ({ overtakenNodes }) => overtakenNodes,
+      margin: 2,
       isNoisy: true,
     },
   },

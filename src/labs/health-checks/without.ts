@@ -1,32 +1,62 @@
-import { defineWithout } from '../../contract/without.ts'
-import type { HealthWorld } from './model/world.ts'
+import { defineWithout, successFigures } from '../../contract/without.ts'
+import { getMaxDetectionTime } from './model/rotation.ts'
+import { type HealthWorld, NOT_FAULTY } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 /** The same pods when nothing takes one out of rotation or restarts one that is running. */
 export const without = defineWithout<typeof params, HealthWorld>({
   name: 'health checks',
   set: { readyReads: 'none', liveReads: 'none', startupProbe: false, rotationBy: 'readiness', outliers: false },
-  hint: ({ hungShare }) => (hungShare === 0 ? 'Hang a process.' : ''),
+  hint: ({ hungShare }, { replicas }) =>
+    hungShare === 0 && replicas.every(({ fault }) => fault === NOT_FAULTY) ? 'Hang a process.' : '',
   gains: {
-    succeeded: {
-      label: 'Requests not served',
+    ...successFigures<typeof params, HealthWorld>({
+      noun: 'Requests',
+      causes: ['noPod'],
       text: '{n} {request was|requests were} served',
-      read: ({ totals }) => totals.requests - totals.served,
-      isShortfall: true,
       margin: 4,
-      isNoisy: true,
-    },
+      offered: ({ totals }) => totals.requests,
+      served: ({ totals }) => totals.served,
+    }),
   },
   prices: {
     falseRestarts: {
       label: 'Needless restarts',
+      isInternal: true,
       text: '{n} healthy {process was|processes were} restarted',
       read: ({ totals }) => totals.falseRestarts,
     },
     falseRemovals: {
       label: 'Needless removals',
+      isInternal: true,
       text: 'a healthy pod left the rotation {n} {time|times}',
       read: ({ totals }) => totals.falseRemovals,
+    },
+  },
+  effects: {
+    detection: {
+      label: 'Time to remove a faulty pod',
+      text: 'a faulty pod stayed in rotation for up to {n}',
+      read: (world, _, now) => getMaxDetectionTime(world, now),
+      unit: 'ms',
+      margin: 500,
+      isInternal: true,
+    },
+    restarts: {
+      label: 'Restarts',
+      text: 'the kubelet restarted {n} {process|processes}',
+      read: ({ totals }) => totals.restarts,
+      topic: 'falseRestarts',
+      isInternal: true,
+    },
+  },
+  causes: {
+    noPod: {
+      label: 'Requests with no pod in rotation',
+      text: '{n} {request|requests} found no pod in rotation',
+      read: ({ totals }) => totals.refused,
+      margin: 2,
+      isNoisy: true,
     },
   },
 })

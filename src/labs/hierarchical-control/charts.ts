@@ -14,14 +14,22 @@ export const metrics: readonly Metric<typeof params>[] = [
 
 const none = 'No requests yet.'
 
+const servedProbes: Readonly<Record<QuotaStrategy, string>> = { handed: 'byHanded', own: 'byOwn', central: 'byCentral' }
+
 /** What the database serves under one strategy. It is shown while that strategy is selected. */
-const databaseChart = (key: string, strategy: QuotaStrategy, probe: string): Chart<typeof params> =>
+const databaseChart = (key: string, strategy: QuotaStrategy): Chart<typeof params> =>
   bars(
     key,
     'Database load',
     'per second',
     none,
-    [series(probe, 'served', 'fine'), ...(strategy === 'handed' ? [series('tooMany', 'over budget', 'failed')] : [])],
+    [
+      {
+        ...series(servedProbes[strategy], 'served', 'fine'),
+        probeFor: ({ way }) => servedProbes[way as QuotaStrategy],
+      },
+      ...(strategy === 'handed' ? [series('tooMany', 'over budget', 'failed')] : []),
+    ],
     { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)], shownWhen: ({ way }) => way === strategy },
   )
 
@@ -39,16 +47,16 @@ export const charts: readonly Chart<typeof params>[] = [
     ],
     { stepped: true, tall: true, floor: 100, shownWhen: isLeased },
   ),
-  databaseChart('leasedLoad', 'handed', 'byHanded'),
-  databaseChart('staticLoad', 'own', 'byOwn'),
-  databaseChart('centralLoad', 'central', 'byCentral'),
+  databaseChart('leasedLoad', 'handed'),
+  databaseChart('staticLoad', 'own'),
+  databaseChart('centralLoad', 'central'),
   lines(
     'total',
     'All strategies: throughput so far',
     '%',
     none,
     [series('handed', 'leased', 'fine'), series('own', 'static', 'dashed'), series('central', 'centralized', 'dotted')],
-    { floor: 1 },
+    { floor: 1, showsAllOf: 'way' },
   ),
   lines('over', 'Over budget', 'per second', none, [series('tooMany', 'excess requests', 'failed')], {
     floor: 100,
@@ -64,16 +72,20 @@ export const charts: readonly Chart<typeof params>[] = [
       series('byOwn', 'static', 'dashed'),
       series('byCentral', 'centralized', 'dotted'),
     ],
-    { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)] },
+    { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)], showsAllOf: 'way' },
   ),
 
   lines('missed', 'Avoidable rejections', 'in total', none, [series('missed', 'rejections', 'failed')], {
     floor: 100,
   }),
-  lines('questions', 'Load on the parent', '/s', none, [
-    series('reports', 'leased', 'fine'),
-    series('questions', 'centralized', 'dotted'),
-  ]),
+  lines(
+    'questions',
+    'Load on the parent',
+    '/s',
+    none,
+    [series('reports', 'leased', 'fine'), series('questions', 'centralized', 'dotted')],
+    { showsAllOf: 'way' },
+  ),
   lines('recent', 'Throughput, last 10 s', '%', none, [series('recent', 'leased', 'fine')], {
     floor: 1,
     shownWhen: isLeased,

@@ -2,6 +2,9 @@ import { defineWithout } from '../../contract/without.ts'
 import type { SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
+/** With this much noise, readings cross a single threshold often. */
+const MUCH_NOISE = 0.08
+
 /** The same readings through a switch that follows each one across a single threshold. */
 export const without = defineWithout<typeof params, SwitchingWorld>({
   name({ averaged, band, hold, inARow }) {
@@ -9,7 +12,7 @@ export const without = defineWithout<typeof params, SwitchingWorld>({
     return inARow > 1 ? 'debouncing' : hold > 0 ? 'the hold time' : averaged > 1 ? 'averaging' : 'hysteresis'
   },
   set: { band: 0, inARow: 1, hold: 0, averaged: 1 },
-  hint: 'Raise the noise.',
+  hint: ({ noise }, { own }) => (noise < MUCH_NOISE && own.wrong === 0 ? 'Raise the noise.' : ''),
   gains: {
     changes: {
       label: 'State changes',

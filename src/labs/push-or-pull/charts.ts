@@ -23,8 +23,9 @@ export const charts: readonly Chart<typeof params>[] = [
     stepped: true,
     tall: true,
     floor: 10,
+    showsAllOf: 'way',
   }),
-  lines('messages', 'Messages', 'per second', 'No messages yet.', seriesByStrategy('sent')),
+  lines('messages', 'Messages', 'per second', 'No messages yet.', seriesByStrategy('sent'), { showsAllOf: 'way' }),
   lines('requests', 'Requests', 'per second', 'No requests yet.', [
     series('askedPull', 'pull', 'dotted'),
     series('askedWatch', 'watch', 'fine'),

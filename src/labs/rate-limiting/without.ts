@@ -1,4 +1,5 @@
-import { formatDuration } from '../../base/units.ts'
+import { valueAt } from '../../base/ring-buffer.ts'
+import { formatDuration, type Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { limiterIndex } from './model/lanes.ts'
 import type { LimiterWorld } from './model/world.ts'
@@ -21,6 +22,21 @@ function countPeakCalls(
   return units / cost
 }
 
+/** The calls that the charted limiter has allowed in the last window. NaN if its statistics began within that window. */
+function countRecentCalls(
+  { designSlot, designStats, stats }: LimiterWorld,
+  { cost, focus, window }: LimiterParams,
+  now: Millis,
+): number {
+  const counted = designSlot ? designStats : stats
+  if (!counted || now - counted.since < window) return NaN
+  const lane = designSlot ? 0 : limiterIndex[focus]
+  const recent = counted.recent[lane]!
+  let expired = 0
+  while (expired < recent.size && valueAt(recent, expired) <= now - window) expired += 1
+  return ((recent.size - expired) * counted.stride[lane]!) / cost
+}
+
 const countRejected = ({ designSlot, totals }: LimiterWorld, { focus }: LimiterParams): number =>
   designSlot ? totals.refusedByDesign : totals.refused[limiterIndex[focus]]!
 
@@ -29,23 +45,41 @@ export const without = defineWithout<typeof params, LimiterWorld>({
   name: 'the limiter',
   set: { limiting: false },
   omittedActs: ['setTokens', 'forget'],
-  hint: 'Send a burst.',
+  hint: (values, world) => (countRejected(world, values) === 0 && world.burst.calls === 0 ? 'Send a burst.' : ''),
   terms: ({ window }) => ({ window: formatDuration(window) }),
   gains: {
     peak: {
       label: 'Peak calls per window',
+      isPeak: true,
+      topic: 'load',
+      isInternal: true,
       text: 'the backend received at most {n} {call|calls} in any {window}',
       read: (world, values) => (isOnlyKey(values) ? countPeakCalls(world, values) : NaN),
       margin: PEAK_MARGIN,
     },
     peakOfKey: {
       label: 'Peak calls per window',
+      isPeak: true,
+      topic: 'load',
+      isInternal: true,
       text: 'the backend received at most {n} {call|calls} in any {window} for the key that is shown',
       read: (world, values) => (isOnlyKey(values) ? NaN : countPeakCalls(world, values)),
       margin: PEAK_MARGIN,
     },
+    // A bucket's first burst sets its peak, which then hides the rate that it sustains.
+    recent: {
+      label: 'Calls in the last window',
+      text: 'the backend received {n} {call|calls} in the last {window}',
+      read: (world, values, now) => (isOnlyKey(values) ? countRecentCalls(world, values, now) : NaN),
+      margin: PEAK_MARGIN,
+      isPeak: true,
+      topic: 'load',
+      isInternal: true,
+    },
     received: {
       label: 'Calls allowed',
+      topic: 'load',
+      isInternal: true,
       text: 'the backend received {n} {call|calls}',
       read: (world, values) => world.totals.calls - countRejected(world, values),
       margin: 4,

@@ -2,6 +2,7 @@ import { defineWithout } from '../../contract/without.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
 import type { ClusterWorld } from './model/world.ts'
 import type { params } from './params.ts'
+import { probes } from './probes.ts'
 
 /** The same writes when one node is enough to elect a leader and to commit. */
 export const without = defineWithout<typeof params, ClusterWorld>({
@@ -9,6 +10,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
   set: { votesNeeded: 1, copiesNeeded: 1, checkQuorum: false },
   isOff: (values) => !hasSafeQuorums(values),
   hint: 'Partition the network, and then heal it.',
+  noGainReason: (_, { replicas }) => (replicas.partitioned ? 'Heal the partition.' : ''),
   gains: {
     lost: {
       label: 'Lost writes',
@@ -23,12 +25,36 @@ export const without = defineWithout<typeof params, ClusterWorld>({
   },
   prices: {
     succeeded: {
-      label: 'Writes not committed',
-      text: '{n} {write was|writes were} committed',
-      read: ({ writes }) => writes.asked - writes.decided,
+      label: 'Writes not committed, or lost',
+      text: '{n} {write was|writes were} committed and kept',
+      read: ({ ledger, writes }) => writes.asked - (writes.decided - ledger.population.lost),
       isShortfall: true,
       margin: 4,
       isNoisy: true,
+    },
+  },
+  effects: {
+    leaderless: {
+      label: 'Time without a leader',
+      text: 'the cluster had no leader for {n}',
+      read: probes['leaderless']!.read,
+      unit: 'ms',
+      margin: 200,
+      isNoisy: true,
+    },
+    timedOut: {
+      label: 'Timed-out writes',
+      text: '{n} {write|writes} timed out',
+      read: ({ writes }) => writes.unanswered,
+      margin: 2,
+      isNoisy: true,
+    },
+    elections: {
+      label: 'Unnecessary elections',
+      text: 'the nodes held {n} unnecessary {election|elections}',
+      read: ({ counts }) => counts.needless,
+      isNoisy: true,
+      isInternal: true,
     },
   },
 })

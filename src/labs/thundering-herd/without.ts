@@ -1,9 +1,14 @@
+import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import type { HerdWorld } from './model/world.ts'
 import { overdue } from './overdue.ts'
 import type { params } from './params.ts'
 import { resolveCacheSettings } from './params.ts'
-import { probes } from './probes.ts'
+import { countSlowReaders, probes } from './probes.ts'
+
+/** A higher load or a slower query has no effect until the key is refreshed, which each run does at its own time. */
+const isUntested = (world: HerdWorld, now: Millis): boolean =>
+  !Number.isNaN(world.untestedSince) && !(world.failedAt >= world.untestedSince) && countSlowReaders(world, now) === 0
 
 /** The same reads through a plain cache-aside, in which every reader that misses queries the database. */
 export const without = defineWithout<typeof params, HerdWorld>({
@@ -13,16 +18,21 @@ export const without = defineWithout<typeof params, HerdWorld>({
     const { early, grace, scope } = resolveCacheSettings(values)
     return scope === 'none' && early === 'never' && grace === 0
   },
-  hint: 'Start a stampede.',
+  hint: (values, world, now) =>
+    Number.isNaN(world.crowdAt) && probes.slow.read(world, values, now) === 0 ? 'Start a stampede.' : '',
+  awaits: (world, now) => (isUntested(world, now) ? 'has not refreshed its key since the load rose' : ''),
   gains: {
     failed: {
       label: 'Failed reads',
+      margin: 2,
       text: '{n} {read|reads} failed',
       read: (world, values, now) => world.reads.failed + overdue.count(world, values, now),
       isNoisy: true,
     },
     peak: {
       label: 'Peak concurrent queries',
+      isPeak: true,
+      isInternal: true,
       text: 'the database ran at most {n} {query|queries} at once',
       read: ({ stats }) => stats.peakConcurrency,
       margin: 2,
@@ -49,9 +59,20 @@ export const without = defineWithout<typeof params, HerdWorld>({
     stale: { label: 'Stale reads', text: '{n} {read|reads} got a stale value', read: ({ reads }) => reads.stale },
     queries: {
       label: 'Database queries',
+      isInternal: true,
       text: 'the database ran {n} {query|queries}',
       read: ({ stats }) => stats.queries,
       margin: 5,
+      isNoisy: true,
+    },
+  },
+  effects: {
+    oldest: {
+      label: 'Oldest value served',
+      text: 'the oldest value served was {n} old',
+      read: ({ stats }) => stats.oldest,
+      unit: 'ms',
+      margin: 200,
       isNoisy: true,
     },
   },

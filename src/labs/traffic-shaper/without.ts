@@ -1,5 +1,6 @@
 import { defineWithout } from '../../contract/without.ts'
-import { MBIT, type ShaperWorld, UPLOADS, VIDEO } from './model/world.ts'
+import { percentile } from '../../kits/latencies.ts'
+import { MBIT, type ShaperWorld, totalDropped, UPLOADS, VIDEO } from './model/world.ts'
 import type { params } from './params.ts'
 
 /** The same traffic through one FIFO queue. */
@@ -11,7 +12,8 @@ export const without = defineWithout<typeof params, ShaperWorld>({
         ? 'traffic classes'
         : 'fair queueing',
   set: { scheduler: 'fifo' },
-  hint: ({ uploads }) => (uploads === 0 ? 'Start some uploads.' : ''),
+  hint: ({ mislabelled, uploads, uploadsB }, { calls }) =>
+    uploads + uploadsB === 0 && calls.state === 'good' && mislabelled !== 'uploads' ? 'Start some uploads.' : '',
   gains: {
     degraded: {
       label: 'Time with degraded calls',
@@ -38,6 +40,24 @@ export const without = defineWithout<typeof params, ShaperWorld>({
       isBenefit: true,
       margin: 2,
       isNoisy: true,
+    },
+  },
+  effects: {
+    videoDelay: {
+      label: 'Video delay, p99',
+      text: 'the video’s p99 delay is {n}',
+      read: ({ waits }, _, now) => percentile(waits[VIDEO]!, 0.99, now, Infinity),
+      unit: 'ms',
+      margin: 50,
+      isNoisy: true,
+    },
+    dropped: {
+      label: 'Dropped packets',
+      text: 'the queues dropped {n} {packet|packets}',
+      read: (world) => totalDropped(world) - world.packets.lost,
+      margin: 5,
+      isNoisy: true,
+      isInternal: true,
     },
   },
 })

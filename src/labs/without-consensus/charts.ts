@@ -36,6 +36,7 @@ const majority = series('majority', 'majority', 'dotted')
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
   lines('sold', 'Sold', 'tickets', nobody, [...byWay, series('rights', 'quotas', 'fine'), majority], {
+    showsAllOf: 'way',
     stepped: true,
     tall: true,
     floor: 4,
@@ -43,12 +44,14 @@ export const charts: readonly Chart<typeof params>[] = [
     shownWhen: only('tickets'),
   }),
   lines('counted', 'Likes counted', 'likes', nobody, [...byWay, majority], {
+    showsAllOf: 'way',
     stepped: true,
     tall: true,
     floor: 20,
     shownWhen: only('likes'),
   }),
   lines('things', 'Correct items', 'of 12', nobody, [...byWay, series('union', 'union', 'dotted')], {
+    showsAllOf: 'way',
     stepped: true,
     tall: true,
     floor: 12,
@@ -72,7 +75,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'buyers',
     nobody,
     [series('rightsRefused', 'quotas', 'fine'), series('majorityRefused', 'majority', 'dotted')],
-    { stepped: true, floor: 10, shownWhen: only('tickets', 'likes') },
+    { stepped: true, floor: 10, showsAllOf: 'way', shownWhen: only('tickets', 'likes') },
   ),
   lines('harm', 'Outcomes', 'buyers', nobody, [series('bad', 'oversold', 'failed'), series('refused', 'rejected')], {
     stepped: true,

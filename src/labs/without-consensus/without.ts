@@ -31,7 +31,7 @@ const incorrect =
 export const without = defineWithout<typeof params, ShopWorld>({
   name: (values) => names[selectedStrategy(values)],
   set: ({ shared }) => (shared === 'price' ? { writeAnswers: 1, readAnswers: 1 } : { way: 'overwrite' }),
-  hint: 'Partition the network, or raise the request rate.',
+  hint: (_, { replicas }) => (replicas.partitioned ? '' : 'Partition the network.'),
   gains: {
     oversold: { label: 'Oversold tickets', text: '{n} {ticket was|tickets were} oversold', read: incorrect('tickets') },
     forgotten: {
@@ -48,6 +48,16 @@ export const without = defineWithout<typeof params, ShopWorld>({
       label: 'Needless rejections',
       text: '{n} {request was|requests were} rejected needlessly',
       read: total('rejected'),
+    },
+  },
+  effects: {
+    messages: {
+      label: 'Messages sent',
+      text: 'the shops sent {n} {message|messages}',
+      read: ({ replicas }) => replicas.network.sent,
+      margin: 4,
+      isNoisy: true,
+      isInternal: true,
     },
   },
 })

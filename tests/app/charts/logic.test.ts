@@ -14,6 +14,7 @@ import type { Chart } from '../../../src/contract/chart.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { defineParams } from '../../../src/contract/param.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
+import { charts as quotaCharts } from '../../../src/labs/hierarchical-control/charts.ts'
 import type { FrameDetail, Samples } from '../../../src/worker/protocol.ts'
 import { doorLab } from '../../worker/door.ts'
 import { nowhere } from './lab.ts'
@@ -91,6 +92,19 @@ test('another run is shown by the harm of which it has more, even if a healthy s
   const other = sampled({ refused: [0, 0], answered: [0, 0], failed: [0, 3] })
   expect(selectSeries(calls, own, other, 'without').other).toEqual({ probe: 'failed', label: 'failed, without' })
   expect(selectSeries(calls, own, other).other).toBeUndefined()
+})
+
+test('another run’s line reads that run’s strategy, and is left out where the chart has none for it', () => {
+  const samples = sampled({ limit1: [200, 212], byHanded: [300, 400], byOwn: [250, 250], byCentral: [400, 400] })
+  const otherOf = (key: string, way: string) =>
+    selectSeries(quotaCharts.find((chart) => chart.key === key)!, samples, samples, 'without', [
+      { way: 'handed' },
+      { way },
+    ]).other
+  expect(otherOf('leasedLoad', 'own')).toEqual({ probe: 'byOwn', label: 'served, without' })
+  expect(otherOf('limits', 'own')).toBeUndefined()
+  expect(otherOf('served', 'own')).toBeUndefined()
+  expect(otherOf('limits', 'handed')?.probe).toBe('limit1')
 })
 
 test('lines on one value are drawn side by side within the plot, and others stay where they are', () => {
@@ -361,7 +375,7 @@ test('the line of another run ends where this run does', () => {
     here: nowhere,
   })
   const data = prepareRowData(
-    { ...input, chart: latency, samples: until(2), beside: until(8), isOverlaid: true },
+    { ...input, chart: latency, samples: until(2), beside: until(8), overlaid: 'p50' },
     undefined,
     0,
   )

@@ -132,6 +132,7 @@ function end(world: PressureWorld, ctx: PressureContext, work: WorkItem, served:
   returnPermit(world, ctx, work, served)
   if (!served) return
   recordLatency(world.latencies, now, now - since)
+  world.totals.latency += now - since
   add(world.flows.delivered, producerOf(world, item), 1, now)
   ctx.recordPart(flow.finishes, item, now - since)
   if (world.tracked.id === item)

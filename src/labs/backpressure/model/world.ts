@@ -40,6 +40,8 @@ export interface Totals {
   overloaded: number
   osDropped: number
   carried: number
+  /** Total latency of the served items. */
+  latency: Millis
   /** Total consumer busy time up to `workedAt`. */
   worked: Millis
   workedAt: Millis
@@ -134,6 +136,7 @@ const totals = (): Totals => ({
   overloaded: 0,
   osDropped: 0,
   carried: 0,
+  latency: 0,
   worked: 0,
   workedAt: 0,
 })

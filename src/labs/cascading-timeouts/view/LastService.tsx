@@ -1,5 +1,5 @@
 import { Trash2 } from 'lucide-react'
-import { formatCount, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatNumber, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { Route } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
@@ -15,6 +15,8 @@ import type { ChainLayout } from './layout.ts'
 
 /** An unbounded queue is drawn full at this many calls per worker. */
 const FULL_QUEUE_PER_WORKER = 6
+/** In a narrow picture, a longer wasted time leaves no room for its label. */
+const MAX_LABELLED_TIME: Millis = 60_000
 
 interface Props {
   readonly chain: ChainViewData
@@ -119,11 +121,10 @@ export function LastService(props: Props) {
   )
 }
 
-/** The work that nobody waited for drops into a bin. */
+/** The work that nobody waited for drops into a bin. It counts time, because a cancelled call wastes little. */
 function Bin({ chain, layout, place }: Props) {
   const [left, width] = layout.last
   const { bottom, isNarrow } = layout
-  const { total } = chain.discarded
   const bin = isNarrow ? 14 : 20
   return (
     <>
@@ -135,11 +136,11 @@ function Bin({ chain, layout, place }: Props) {
         ]}
         markers={place([0, 600], { ...chain.discarded, tone: 'failed' })}
       />
-      {total > 0 && (
+      {chain.wastedTime > 0 && (
         <Place box={[left, bottom + 4, width]} className="chain-bin" tone="failed">
           <Trash2 size={bin} />{' '}
           <b>
-            {formatNumber(total)} {!(isNarrow && total >= 1000) && 'wasted'}
+            {formatRoundedDuration(chain.wastedTime)} {!(isNarrow && chain.wastedTime >= MAX_LABELLED_TIME) && 'wasted'}
           </b>
         </Place>
       )}

@@ -10,6 +10,7 @@ import {
 } from '../../../kits/requests/calls.ts'
 import { serviceName } from '../../../kits/requests/worst-case.ts'
 import { activityKind, DISCARDED, isDrawn, MESSAGE } from '../model/activity.ts'
+import { measureWastedWork } from '../model/wasted-work.ts'
 import { type ChainWorld, FAILING_ERROR_RATE } from '../model/world.ts'
 import type { ChainParams } from '../params/index.ts'
 import { probes } from '../probes.ts'
@@ -131,6 +132,7 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     served: { ...served },
     rejectedAtC: services.rejected[last]!,
     isFailing: params.errorShare >= FAILING_ERROR_RATE,
-    discarded: { ...flowOf(DISCARDED), total: world.activity.counts[DISCARDED]! },
+    discarded: flowOf(DISCARDED),
+    wastedTime: measureWastedWork(world, now),
   }
 }

@@ -6,6 +6,7 @@ export interface LockTotals {
   /** Acquisitions started. Each may send several requests. */
   started: number
   requests: number
+  heartbeats: number
   acquired: number
   gaveUp: number
   /** When a client last gave up, or NaN if none has. */
@@ -86,6 +87,7 @@ export const NEVER: Millis = -1
 export const createTotals = (): LockTotals => ({
   started: 0,
   requests: 0,
+  heartbeats: 0,
   acquired: 0,
   gaveUp: 0,
   gaveUpAt: NaN,

@@ -113,6 +113,7 @@ export function sendHeartbeat(world: LockWorld, event: HolderTimer, ctx: LockCon
   if (params.heartbeat > 0) ctx.after(params.heartbeat, event.delayedBy ? { ...event, delayedBy: 0 } : event)
   const sentAt = clientTime(world, ctx, lock.number)
   if (!beginRenewal(lock, sentAt)) return
+  world.totals.heartbeats += 1
   recordClientTransitions(world, lock, ctx)
   const { number: client, owner, resource, token, generation } = lock
   const request = createMessage({ client, kind: EXTEND, resource, owner, token, generation, sentAt, ttl: params.ttl })

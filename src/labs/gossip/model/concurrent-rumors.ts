@@ -33,15 +33,15 @@ export function beginConcurrentRumor(world: GossipWorld, { now }: GossipContext,
   receiveRumor(rumor, source, now)
   world.concurrentBegun += 1
   const number = -world.concurrentBegun
-  world.concurrent.push({ rumor, number, source, complete: NEVER, inFlight: 0, ownTotals: createTotals() })
+  world.concurrent.push({ rumor, number, source, began: now, complete: NEVER, inFlight: 0, ownTotals: createTotals() })
 }
 
 /** Lets the current rumor go on without being drawn. Returns false if it has ended, or if the next one replaces it. */
 export function keepSpreading(world: GossipWorld, { params }: GossipContext): boolean {
   if (!areIndependent(params) || !(isOnItsWay(world, params) || (isWindingDown(world, world) && hasRoom(world))))
     return false
-  const { complete, inFlight, number, ownTotals, rumor, source } = world
-  world.concurrent.push({ complete, inFlight, number, ownTotals, rumor, source })
+  const { began, complete, inFlight, number, ownTotals, rumor, source } = world
+  world.concurrent.push({ began, complete, inFlight, number, ownTotals, rumor, source })
   return true
 }
 

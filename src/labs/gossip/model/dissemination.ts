@@ -45,6 +45,7 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   endTracking(world, end, 'caution', ctx)
   world.isOvertaking = !goesOn && world.complete === NEVER && world.rumor.infective > 0
   world.lastMissed = goesOn ? 0 : countMissedNodes(world, world)
+  if (world.isOvertaking) world.overtakenNodes += world.lastMissed
   world.previousStop = world.isOvertaking ? undefined : world.lastStop
   world.lastStop = undefined
   world.previousLostBy = world.lostBy
@@ -241,6 +242,7 @@ function recordDuplicate(
 function learn(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, from: number): boolean {
   if (!receiveRumor(spread.rumor, node, ctx.now)) return false
   count(world, spread, 'news')
+  world.waited += ctx.now - spread.began
   if (spread === world) recordFirstDelivery(world, ctx, node, from)
   if (!ctx.params.forwards) stopSpreading(spread.rumor, node)
   return true

@@ -73,6 +73,7 @@ export interface RumorSpread {
   /** Identifies its messages. The rumors that are drawn count from 1, and the others from −1. It is 0 before the first. */
   number: number
   source: number
+  began: Millis
   /** When the rumor had reached every running node; NEVER until then. */
   complete: Millis
   inFlight: number
@@ -91,7 +92,6 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** The rumors that spread beside the current one, and how many have begun there. */
   concurrent: RumorSpread[]
   concurrentBegun: number
-  began: Millis
   /** The round in which the rumor converged. */
   rounds: number
   /** Number of informed nodes that went down. `learnt` counts first deliveries. */
@@ -121,6 +121,10 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   incompleteRumors: number
   /** The running nodes that a rumor never reached, summed over all that have ended. */
   missedNodes: number
+  /** The part of `missedNodes` whose rumor was still spreading. */
+  overtakenNodes: number
+  /** The total time that nodes waited for a rumor, until it reached them. */
+  waited: Millis
   /** When the last infective node stopped spreading the current rumor and the previous one, if that has happened. */
   lastStop: Occurrence | undefined
   previousStop: Occurrence | undefined
@@ -206,6 +210,8 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     previousStop: undefined,
     incompleteRumors: 0,
     missedNodes: 0,
+    overtakenNodes: 0,
+    waited: 0,
     informedBy: {},
     tracked: createTracking(),
     roundGeneration: 0,

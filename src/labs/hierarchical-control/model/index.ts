@@ -123,6 +123,8 @@ function createWorld({ alone, budget: all, lease, rate, reportEvery }: BudgetPar
     served: { handed: 0, own: 0, central: 0 },
     /** Requests that cells admitted but that exceeded the database's capacity. */
     over: 0,
+    /** Requests rejected because a cell's lease had expired, or because the central limiter was unreachable. */
+    cutOff: { handed: 0, own: 0, central: 0 },
     /** Cumulative achievable and served requests at the start of each of the last ten seconds. */
     seconds: createCircularLog({ possible: new Float64Array(), handed: new Float64Array() }, 10),
     reports: 0,
@@ -163,6 +165,7 @@ function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission
     ctx.recordPart(hasCapacity ? callEdges.limitYes : callEdges.exceeds, world.calls, cell + 1, limit)
   } else {
     rejectedAt.handed = now
+    if (now >= world.leases[cell]!.until) world.cutOff.handed += 1
     ctx.recordPart(callEdges.limitNo, world.calls, cell + 1, limit)
   }
 
@@ -174,6 +177,7 @@ function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission
 
   ctx.recordPart(callEdges.asksParent, world.calls)
   const loss = drawLoss(world, cell, ctx)
+  if (loss) world.cutOff.central += 1
   if (loss) world.checkLoss = loss
   const reachedParent = !loss
   const central = reachedParent && tryAcquire(params.budget, buckets.central, now)

@@ -152,6 +152,8 @@ export const model: Model<HerdParams, HerdWorld, HerdEvent, (typeof streams)[num
     const rules = resolveCacheSettings(ctx.params)
     advanceJobs(world.database.service, before.cores, coreSpeed(before), ctx.now)
     world.rules = rules
+    if (rules.arrivalRate > before.arrivalRate || rules.recomputeTime > before.recomputeTime)
+      world.untestedSince = ctx.now
     world.audit.maxTtl = maxTtl(world)
     // An existing lock may have missed a write, so it cannot serve as a lease.
     if (rules.scope !== before.scope) invalidateLeases(world, ctx)

@@ -16,6 +16,7 @@ const { read: flow, refresh } = partRegistry.parts
 
 /** Removes a finished or failed query and completes its refresh. */
 export function endQuery(world: HerdWorld, row: number, result: 'value' | 'error', ctx: HerdContext): void {
+  if (world.queries.since[row]! >= world.untestedSince) world.untestedSince = NaN
   unlink(world.running, row)
   removeRow(world.queries, row)
   endRefresh(world, row, result, ctx)

@@ -114,6 +114,8 @@ export function createWorld(values: HerdParams) {
     refreshFailure: 'error' as 'down' | 'died' | 'error',
     /** When the latest read of a flash crowd arrived, or NaN. */
     crowdAt: NaN,
+    /** When the load or the recompute time last rose, until a query that began after it has ended. Otherwise NaN. */
+    untestedSince: NaN,
     /** When a slow read last ended, or NaN if none has. */
     slowAt: NaN,
     /** First query number and peak concurrency since the database was last idle. */

@@ -1,0 +1,114 @@
+import { formatFigure, type WithoutAccount } from '../../src/contract/display/without-text.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import {
+  type Figure,
+  figuresOf,
+  marginOf,
+  type RunOutcome,
+  readOutcome,
+  type Without,
+} from '../../src/contract/without.ts'
+import { readCaption } from '../../src/explain/caption.ts'
+import { openPlay } from './play-session.ts'
+import type { AnyRun } from './running.ts'
+import { withoutFacts } from './without-facts.ts'
+
+/** Two lines of 700 px. */
+const MAX_LENGTH = 190
+/** Callers' outcomes differ clearly from this count on, if that is also this part of the larger value. */
+const CLEAR_COUNT = 30
+const CLEAR_SHARE = 0.3
+/** A figure that was just told keeps its place until another is this many times larger. */
+const RANK_TOLERANCE = 1.25
+
+const withoutOf = (lab: AnyLab) => lab.play!.without as Without
+
+/** Lists the numbers that the text must contain for a figure, in its order. */
+function listExpectedNumbers(figure: Figure, own: number, other: number, isTuning: boolean): readonly string[] {
+  const { isBenefit, isPeak, isShortfall, unit } = figure
+  const format = (value: number) => formatFigure(figure, value)
+  const isMore = isShortfall ? own < other : own > other
+  if (isBenefit || isShortfall || (isTuning && !unit && !isPeak))
+    return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
+  return other === 0 ? [format(own)] : [format(own), `instead of ${format(other)}`]
+}
+
+/** Measures each figure's difference in margins. It is positive where the first run is better. */
+function measureAdvantages(figures: Readonly<Record<string, Figure>>, own: RunOutcome, other: RunOutcome) {
+  return Object.entries(figures).map(([key, figure]) => {
+    const gap = own.figures[key]! - other.figures[key]!
+    const margins = gap / marginOf(figure, own.figures[key]!, other.figures[key]!) || 0
+    return { key, figure, advantage: figure.isBenefit ? margins : -margins }
+  })
+}
+
+/** Checks that a sentence has the runs' figures, tells the largest difference, and tells both directions. */
+export function* findFalseFigures(
+  lab: AnyLab,
+  { figures: told, kind, text }: WithoutAccount,
+  own: RunOutcome,
+  other: RunOutcome,
+  isTuning = false,
+): Iterable<string> {
+  const { causes, gains, prices } = withoutOf(lab)
+  const figures = figuresOf(withoutOf(lab))
+  if (text.length > MAX_LENGTH || /[{}–]|-\d|NaN/.test(text)) yield `“${text}” is too long or malformed`
+  const expected = told.flatMap((key) =>
+    listExpectedNumbers(figures[key] ?? causes![key]!, own.figures[key]!, other.figures[key]!, isTuning),
+  )
+  if (!new RegExp(expected.map((number) => ` ${number}\\b`).join('.*')).test(text))
+    yield `“${text}” does not have ${expected.join(', ')}`
+  if (kind === 'off' || kind === 'pending') return
+  const all = measureAdvantages(isTuning ? figures : { ...gains, ...prices }, own, other)
+  const toldOf = all.filter(({ key }) => told.includes(key))
+  const largestTold = Math.max(1, ...toldOf.map(({ advantage }) => Math.abs(advantage)))
+  for (const { advantage, figure, key } of all.filter((each) => !told.includes(each.key))) {
+    if (Math.abs(advantage) > RANK_TOLERANCE * largestTold) yield `“${text}” omits ${key}, which differs most`
+    if (Math.abs(advantage) <= RANK_TOLERANCE) continue
+    if (!toldOf.some((each) => each.advantage * advantage > 0))
+      yield `“${text}” omits ${key}, which points the other way`
+    if (!figure.isInternal && figures[told[0] ?? '']?.isInternal && toldOf.length > 0)
+      yield `“${text}” does not lead with ${key}, which callers experienced`
+  }
+}
+
+/** Returns 1 if the lab's own probes show that callers clearly fared better in the first run, −1 if worse, or else 0. */
+function compareCallers(lab: AnyLab, runs: readonly AnyRun[]): number {
+  const { failures, successes } = withoutFacts[lab.id] ?? {}
+  const [own, other] = runs.map(({ now, params, world }) =>
+    (successes ?? failures ?? []).reduce((sum, name) => sum + lab.probes[name]!.read(world, params as never, now), 0),
+  ) as [number, number]
+  const isClear = Math.abs(own - other) >= Math.max(CLEAR_COUNT, CLEAR_SHARE * Math.max(own, other))
+  return isClear ? Math.sign(successes ? own - other : other - own) : 0
+}
+
+const openingHints = new WeakMap<AnyLab, string>()
+
+/** Returns the fault that the sentence asks for in a healthy run. */
+function findOpeningHint(lab: AnyLab): string {
+  const hint = openingHints.get(lab) ?? readOutcome(withoutOf(lab), openPlay(lab) as never).hint
+  openingHints.set(lab, hint)
+  return hint
+}
+
+/** Checks the sentence of Without against the two runs. */
+export function* findFalseAccount(
+  lab: AnyLab,
+  account: WithoutAccount,
+  runs: readonly AnyRun[],
+  withIt: RunOutcome,
+  withoutIt: RunOutcome,
+): Iterable<string> {
+  yield* findFalseFigures(lab, account, withIt, withoutIt)
+  const { figures, kind, text } = account
+  if (kind === 'off' || kind === 'pending') return
+  const without = withoutOf(lab)
+  const told = measureAdvantages(figuresOf(without), withIt, withoutIt).filter(({ key }) => figures.includes(key))
+  const callers = compareCallers(lab, runs)
+  if (callers !== 0 && !told.some(({ advantage, figure }) => !figure.isInternal && advantage * callers > 0))
+    yield `“${text}” does not say that callers fared ${callers > 0 ? 'better' : 'worse'}`
+  if (text.includes('does worse') && !text.includes(', because ')) yield `“${text}” gives no reason`
+  const request = findOpeningHint(lab)
+  if (request !== '' && text.includes(request) && runs.every((run) => readCaption(lab, run).tone === 'failed'))
+    yield `“${text}” asks for a fault while both runs are failing`
+}
