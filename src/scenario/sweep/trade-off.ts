@@ -92,12 +92,25 @@ function listEffects(lab: AnyLab, points: readonly TradeOffPoint[]): readonly Ef
 const pullApart = (a: Effect, b: Effect, points: readonly TradeOffPoint[]): boolean =>
   points.some((here) => points.some((there) => isBetter(a, here, there) && isBetter(b, there, here)))
 
+/** A figure stands for its topic unless a later one changes this many times as much. */
+const TOPIC_PREFERENCE = 3
+
+/** Keeps one of the effects that measure the same thing. */
+function onePerTopic(effects: readonly Effect[]): readonly Effect[] {
+  const topicOf = ({ figure, key }: Effect): string => figure.topic ?? key
+  return effects.filter((effect) => {
+    const related = effects.filter((other) => topicOf(other) === topicOf(effect))
+    const strongest = Math.max(...related.map(strengthOf))
+    return effect === related.find((other) => strengthOf(other) * TOPIC_PREFERENCE >= strongest)
+  })
+}
+
 /**
  * Returns the gain and the price that a setting changes most. If no two figures pull apart, it returns the one that
  * changes most, or none.
  */
 export function findTradeOff(lab: AnyLab, points: readonly TradeOffPoint[]): readonly Effect[] {
-  const effects = listEffects(lab, points)
+  const effects = onePerTopic(listEffects(lab, points))
   const pairs = effects.flatMap((a, index) =>
     effects.slice(index + 1).flatMap((b) => (pullApart(a, b, points) ? [[a, b]] : [])),
   )

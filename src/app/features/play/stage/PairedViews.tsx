@@ -11,6 +11,7 @@ import type { Pairing } from '../../../state/run/compare.ts'
 import { usePairedRun } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { Quantities } from '../../../ui/Emphasis.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
@@ -121,7 +122,9 @@ function Account({ account, waiting }: { readonly account: WithoutAccount | unde
   const playing = useSession((state) => state.playing)
   return (
     <p className="without-account" data-kind={account?.kind} role="status" aria-live={playing ? 'off' : 'polite'}>
-      {account?.text ?? `${waiting}…`}
+      <span>
+        <Quantities text={account?.text ?? `${waiting}…`} />
+      </span>
       {!account && share !== undefined && <progress aria-label={waiting} value={share} />}
     </p>
   )

@@ -1,6 +1,8 @@
+import type { Millis } from '../../../../base/units.ts'
 import { listMainSettings } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param, ParamValues } from '../../../../contract/param.ts'
+import { playSpeedOf } from '../../../../contract/play.ts'
 import { findTrouble, isTunable } from '../../../../scenario/tuning.ts'
 import { canTune } from '../../../state/run/tuning.ts'
 import type { Session } from '../../../state/session/session.ts'
@@ -11,7 +13,7 @@ const stages = ['break', 'why', 'without', 'change', 'replay', 'tune', 'again'] 
 export type HintStage = (typeof stages)[number]
 
 /** Returns the furthest stage that the screen shows the user to have reached. */
-function readStage(session: Session, troubleAt: number): HintStage {
+function readStage(session: Session, troubleAt: Millis): HintStage {
   const { study, why } = session
   if (study.tuning) return 'tune'
   if (canTune(session)) return 'replay'
@@ -20,9 +22,17 @@ function readStage(session: Session, troubleAt: number): HintStage {
   return hasWorked(session, troubleAt) ? 'why' : 'break'
 }
 
-/** Whether the run has reported harm since the user's fault. */
-const hasWorked = ({ detail }: Session, troubleAt: number): boolean =>
-  detail?.harms?.some(({ from, harm }) => harm !== undefined && from >= troubleAt) ?? false
+/** A fault that has done no harm in this much playback counts as absorbed by the mechanism. */
+const ABSORBED_AFTER: Millis = 12_000
+
+/** Whether the user's fault has done harm, or has been absorbed. */
+function hasWorked({ detail, frame, lab }: Session, troubleAt: Millis): boolean {
+  if (detail?.harms?.some(({ from, harm }) => harm !== undefined && from >= troubleAt)) return true
+  const latest = frame?.scenario.acts.at(-1)
+  // The outcome has no hint while the lab's own fault is present.
+  if (!lab || !frame || !latest || frame.outcome?.hint !== '') return false
+  return frame.position.time - latest.at >= ABSORBED_AFTER * playSpeedOf(lab)
+}
 
 /** Moves the hint on. It goes back only if the run has no fault any more, or if there is no change left to replay. */
 export function nextHintStage(stage: HintStage, session: Session): HintStage {
@@ -51,10 +61,10 @@ function settingToTune(lab: AnyLab, params: ParamValues): Param | undefined {
 export function describeHint(stage: Exclude<HintStage, 'break'>, lab: AnyLab, params: ParamValues): string {
   const label = settingToTune(lab, params)?.label
   return {
-    why: 'Now press **Why?** to see what caused this.',
+    why: 'Now press **Why?** to have the caption explained.',
     without: `Turn on **${lab.play?.without.label(params as never)}** to compare.`,
     change: `Now try your own fix: change ${label ? `**${label}**` : 'a setting'}.`,
-    replay: 'Did that help? Turn on **Replay with these settings**.',
+    replay: 'Is that better? Turn on **Replay with these settings** to find out.',
     tune: 'Try other values and watch the trade-off. **Keep** continues with the After run.',
     again: 'Play on with these settings, try another fault, or **Share** this run.',
   }[stage]
