@@ -3,7 +3,7 @@ import type { SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
 /** With this much noise, readings cross a single threshold often. */
-const MUCH_NOISE = 0.08
+const MUCH_NOISE = 0.06
 
 /** The same readings through a switch that follows each one across a single threshold. */
 export const without = defineWithout<typeof params, SwitchingWorld>({
