@@ -5,7 +5,6 @@ import { encodeSequenceLink } from '../src/scenario/sharing/sequence.ts'
 import { catalog } from './catalog.ts'
 import { findDiagramDefects } from './diagram-geometry.ts'
 import { test } from './fixtures.ts'
-import { suiteForLab } from './lab-turns.ts'
 import {
   button,
   clockOf,
@@ -196,38 +195,36 @@ for (const lab of catalog) {
   // Labs take turns with the themes, and the other theme is checked before a release.
   const [theme, otherTheme] = index % 2 === 0 ? (['light', 'dark'] as const) : (['dark', 'light'] as const)
 
-  test(
-    `${lab.id}: plays, and its views are whole, legible and accessible on a laptop and a phone`,
-    suiteForLab(lab.id, 'views'),
-    async ({ page }) => {
-      const errors = collectErrors(page)
-      const requests: string[] = []
-      // Strip the content hash, which could match a library name by chance.
-      page.on('request', (request) => requests.push(request.url().replace(/-[\w-]{8}\.\w+$/, '')))
-      const time = await openAtResult(page, lab, LAPTOP)
-      await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
-      await checkGeometry(page, 'Overview', LAPTOP)
-      // The phone layout scrolls, so only the diagram and playback are on screen at first.
-      await showDiagramOn(page, PHONE)
-      await checkViewport(page, lab, PHONE, [])
-      await checkGeometry(page, 'Overview', PHONE)
-      await openAllSettings(page)
-      await expect(page.locator('.settings').getByRole('slider').first()).toBeVisible()
-      expect(await horizontalOverflow(page)).toBe(0)
-      await button(page, /^All settings/).click()
+  test(`${lab.id}: plays, and its views are whole, legible and accessible on a laptop and a phone`, async ({
+    page,
+  }) => {
+    const errors = collectErrors(page)
+    const requests: string[] = []
+    // Strip the content hash, which could match a library name by chance.
+    page.on('request', (request) => requests.push(request.url().replace(/-[\w-]{8}\.\w+$/, '')))
+    const time = await openAtResult(page, lab, LAPTOP)
+    await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
+    await checkGeometry(page, 'Overview', LAPTOP)
+    // The phone layout scrolls, so only the diagram and playback are on screen at first.
+    await showDiagramOn(page, PHONE)
+    await checkViewport(page, lab, PHONE, [])
+    await checkGeometry(page, 'Overview', PHONE)
+    await openAllSettings(page)
+    await expect(page.locator('.settings').getByRole('slider').first()).toBeVisible()
+    expect(await horizontalOverflow(page)).toBe(0)
+    await button(page, /^All settings/).click()
 
-      await page.setViewportSize({ width: LAPTOP[0], height: LAPTOP[1] })
-      await checkDiagrams(page, lab, LAPTOP)
-      // `mermaid-text` is a Setpoint module, not the library.
-      expect(requests.filter((url) => /mermaid(?!-text)|elk|dagre/i.test(url))).toEqual([])
-      await checkAccessibility(page, lab, theme)
-      await button(page, 'Play').click()
-      await expect.poll(() => clockOf(page)).toBeGreaterThan(time)
-      await button(page, 'Pause').click()
-      await expect(button(page, 'Play')).toBeVisible()
-      expect(errors).toEqual([])
-    },
-  )
+    await page.setViewportSize({ width: LAPTOP[0], height: LAPTOP[1] })
+    await checkDiagrams(page, lab, LAPTOP)
+    // `mermaid-text` is a Setpoint module, not the library.
+    expect(requests.filter((url) => /mermaid(?!-text)|elk|dagre/i.test(url))).toEqual([])
+    await checkAccessibility(page, lab, theme)
+    await button(page, 'Play').click()
+    await expect.poll(() => clockOf(page)).toBeGreaterThan(time)
+    await button(page, 'Pause').click()
+    await expect(button(page, 'Play')).toBeVisible()
+    expect(errors).toEqual([])
+  })
 
   test(`${lab.id}: fits the other screens, and is accessible in the ${otherTheme} theme`, release, async ({ page }) => {
     const errors = collectErrors(page)

@@ -11,7 +11,6 @@ import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/step
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { catalog } from './catalog.ts'
-import { suiteForLab } from './lab-turns.ts'
 import {
   card,
   findLayoutFaults,
@@ -357,25 +356,21 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
 
 for (const lab of catalog) {
   // `tests/lessons` checks the results of the other steps without a browser.
-  test(
-    `${lab.id}: loads within its budget, and a goal is met on the picture`,
-    suiteForLab(lab.id, 'lesson'),
-    async ({ page }) => {
-      const errors = collectErrors(page)
-      const all = await openLesson(page, lab)
-      let wasTouched = false
-      for (const step of all) {
-        if (!step.turn || wasTouched) continue
-        if (step !== all[0]) await goToStep(page, step)
-        await skipToResult(page, step)
-        wasTouched = await solveGoal(page, step.turn)
-        await expectResultToFit(page, lab, step)
-        await expectEachControlOnce(page, lab, step)
-      }
-      expect(wasTouched, 'a goal can be met on the picture').toBe(true)
-      expect(errors).toEqual([])
-    },
-  )
+  test(`${lab.id}: loads within its budget, and a goal is met on the picture`, async ({ page }) => {
+    const errors = collectErrors(page)
+    const all = await openLesson(page, lab)
+    let wasTouched = false
+    for (const step of all) {
+      if (!step.turn || wasTouched) continue
+      if (step !== all[0]) await goToStep(page, step)
+      await skipToResult(page, step)
+      wasTouched = await solveGoal(page, step.turn)
+      await expectResultToFit(page, lab, step)
+      await expectEachControlOnce(page, lab, step)
+    }
+    expect(wasTouched, 'a goal can be met on the picture').toBe(true)
+    expect(errors).toEqual([])
+  })
 
   test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, release, async ({ page }) => {
     const errors = collectErrors(page)

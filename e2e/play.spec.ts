@@ -5,7 +5,6 @@ import { readLink } from '../src/scenario/sharing/codec.ts'
 import { drag, openPlay, virtualTime, watchDiagram } from '../tests/contract/play-session.ts'
 import { startRun } from '../tests/contract/running.ts'
 import { catalog } from './catalog.ts'
-import { suiteForLab } from './lab-turns.ts'
 import { inLockstep, installClock } from './lockstep.ts'
 import { button, clockOf, collectErrors, dragSlider, eventOf, findViolations, openAt, shownDigest } from './page.ts'
 
@@ -41,50 +40,46 @@ function readAddress(page: Page) {
 
 // `readme.spec.ts` opens Play from the home page, and reopens its address in another browser.
 for (const lab of catalog) {
-  test(
-    `${lab.id}: reacts to a slider and steps back, and its address gives the same run`,
-    suiteForLab(lab.id, 'play'),
-    async ({ page }) => {
-      const errors = collectErrors(page)
-      const { dial, parts } = findReaction(lab)
-      const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
-      const lit = page.locator(`.overview-diagram .d-taken:is(${arrows.join()})`)
-      await installClock(page)
-      await openAt(page, `/${lab.id}/play`, virtualTime(lab, DRAG_AT))
-      await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
-      await expect(lit).toHaveCount(0)
+  test(`${lab.id}: reacts to a slider and steps back, and its address gives the same run`, async ({ page }) => {
+    const errors = collectErrors(page)
+    const { dial, parts } = findReaction(lab)
+    const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
+    const lit = page.locator(`.overview-diagram .d-taken:is(${arrows.join()})`)
+    await installClock(page)
+    await openAt(page, `/${lab.id}/play`, virtualTime(lab, DRAG_AT))
+    await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
+    await expect(lit).toHaveCount(0)
 
-      await page.locator(`[data-param="${dial}"]`).waitFor()
-      await inLockstep(page, async (clock) => {
-        await page.keyboard.press('Space')
-        await dragSlider(page, dial, FAR)
-        await clock.runUntil(async () => (await lit.count()) > 0)
-        await page.keyboard.press('Space')
+    await page.locator(`[data-param="${dial}"]`).waitFor()
+    await inLockstep(page, async (clock) => {
+      await page.keyboard.press('Space')
+      await dragSlider(page, dial, FAR)
+      await clock.runUntil(async () => (await lit.count()) > 0)
+      await page.keyboard.press('Space')
+    })
+    await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
+    await expect(button(page, 'Play')).toBeVisible()
+    expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
+    await button(page, 'Next transition').click()
+    // The digest appears once the step has arrived, also if there is no further transition.
+    await shownDigest(page)
+    await page.keyboard.press('Escape')
+    // A step can change the time without the event, or the event without the time.
+    const position = async (): Promise<number> => (await eventOf(page)) + (await clockOf(page))
+    const before = await position()
+    await button(page, 'Previous transition').click()
+    await expect.poll(position).toBeLessThan(before)
+    const digest = await shownDigest(page)
+    await expect
+      .poll(() => {
+        const { scenario, position } = readAddress(page)!
+        const run = startRun(lab, scenario)
+        run.advance(position!)
+        return runDigest(lab, run)
       })
-      await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
-      await expect(button(page, 'Play')).toBeVisible()
-      expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
-      await button(page, 'Next transition').click()
-      // The digest appears once the step has arrived, also if there is no further transition.
-      await shownDigest(page)
-      await page.keyboard.press('Escape')
-      // A step can change the time without the event, or the event without the time.
-      const position = async (): Promise<number> => (await eventOf(page)) + (await clockOf(page))
-      const before = await position()
-      await button(page, 'Previous transition').click()
-      await expect.poll(position).toBeLessThan(before)
-      const digest = await shownDigest(page)
-      await expect
-        .poll(() => {
-          const { scenario, position } = readAddress(page)!
-          const run = startRun(lab, scenario)
-          run.advance(position!)
-          return runDigest(lab, run)
-        })
-        .toBe(digest)
-      expect(errors).toEqual([])
-    },
-  )
+      .toBe(digest)
+    expect(errors).toEqual([])
+  })
 }
 
 test('after a drag, Space resumes and pauses, help stays off the picture and axe passes', async ({ page }) => {

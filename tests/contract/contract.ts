@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, inject, test } from 'vitest'
-import { labIds, loadLab } from '../../src/labs/catalog.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
 import { withTools } from '../labs/with-tools.ts'
 import { behaviourRules } from './behaviour.ts'
 import type { CaptionFacts } from './captions/figures.ts'
@@ -70,19 +70,6 @@ export const contractRules: readonly ContractRule[] = [...quickRules, ...slowRul
 export const listTierRules = (): readonly ContractRule[] =>
   ({ quick: quickRules, slow: slowRules, both: contractRules })[inject('tier') ?? 'both']
 
-/** Rules that try generated scenarios. A lab has one group in the slow tier, and all of them in `npm test -- <lab>`. */
-const generatedRules: readonly (readonly ContractRule[])[] = [
-  [...fuzzRules, ...viewRules],
-  [...settingChangeRules, ...determinismRules],
-  whyRules,
-]
-
-function listLabRules(id: string): readonly ContractRule[] {
-  if (inject('tier') !== 'slow') return listTierRules()
-  const others = generatedRules.toSpliced(labIds.indexOf(id) % generatedRules.length, 1).flat()
-  return slowRules.filter((rule) => !others.includes(rule))
-}
-
 /** Test timeout: hours in thorough mode, and otherwise minutes to allow for fuzzing on a busy machine. */
 const timeout = thorough ? 1e8 : 900_000
 
@@ -107,6 +94,6 @@ export async function testLabContract(id: string): Promise<void> {
   const path = `src/labs/${id}/about.md`
   const complete = await withTools(lab)
   const facts = await loadCaptionFacts(id)
-  testContract({ lab: complete, facts, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listLabRules(id))
+  testContract({ lab: complete, facts, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
   if (inject('tier') !== 'slow') testLabFiles(complete)
 }
