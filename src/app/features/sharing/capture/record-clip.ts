@@ -1,3 +1,4 @@
+import { EXCERPT_LENGTH } from '../../../state/page/excerpt.ts'
 import { replayRun } from '../../../state/run/replay.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { type ClipCaption, type ClipPlan, listDelays, MAX_CAPTIONS } from './clip-plan.ts'
@@ -8,8 +9,8 @@ import { createViewCamera, findView, nextPaint, waitForLayout } from './view-cam
 const CLIP_WIDTH = 800
 /** The encoder holds all frames in memory. This limits the enlargement of a phone's narrow, tall view. */
 const MAX_PIXELS = 800_000
-/** The chart begins this part of the clip's length earlier, so that it is not empty in the first frame. */
-const CHART_PAST = 0.25
+/** The chart covers more playback than the longest clip, so that it is not empty in the first frame. */
+const CHART_SPAN = 1.25 * EXCERPT_LENGTH
 
 /** A comparison ends on its sentence. Another clip ends on the run's caption, if its moments leave room. */
 function listCaptions({ captions, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
@@ -34,7 +35,7 @@ async function film(plan: ClipPlan, onProgress: (share: number) => void, signal:
   try {
     await replayRun(speed, signal, async (showAt) => {
       const to = times.at(-1)!
-      const from = Math.max(0, times[0]! - (to - times[0]!) * CHART_PAST)
+      const from = Math.max(0, to - CHART_SPAN * speed)
       useSession.setState({ view: { from, to }, zoomed: true })
       await showAt(times[0]!)
       sheet = createSheet(view)
