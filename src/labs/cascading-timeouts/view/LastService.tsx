@@ -138,7 +138,7 @@ function Bin({ chain, layout, place }: Props) {
       />
       {chain.wastedTime > 0 && (
         <Place box={[left, bottom + 4, width]} className="chain-bin" tone="failed">
-          <Trash2 size={bin} />{' '}
+          {!isNarrow && <Trash2 size={bin} />}{' '}
           <b>
             {formatRoundedDuration(chain.wastedTime)} {!(isNarrow && chain.wastedTime >= MAX_LABELLED_TIME) && 'wasted'}
           </b>

@@ -1,5 +1,5 @@
 import { Lock, LockOpen, Pencil, Shield, X } from 'lucide-react'
-import { formatNumber } from '../../../base/units.ts'
+import { formatNumber, pluralize } from '../../../base/units.ts'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { Crowd } from '../../../view/system/Crowd.tsx'
@@ -53,11 +53,13 @@ export function LockService({ layout: { margin, serverSize, servers }, system }:
 
 /** The stored value above the latest writes, behind a gate that checks fencing tokens. */
 export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }, system }: LockPartProps) {
-  const { highestToken, isFenced, rejected, staleWrite, values } = system
+  const { highestToken, isFenced, rejected, staleWrite, staleWrites, values } = system
   const [x, y] = storage
   const value = values.at(-1)
   const isStale = value !== undefined && (value.flags & STALE) !== 0
-  const gateTone = staleWrite?.accepted === false ? 'failed' : undefined
+  // Rejecting an old token is what the gate is for, so only an accepted stale write is drawn as a failure.
+  const gateTone = staleWrite?.accepted === false ? 'caution' : undefined
+  const freeLines = (isLow ? 0 : isTall ? 2 : 1) - Number(staleWrites > 0)
   return (
     <>
       <Node kind="store" at={storage} size={size} name="Storage" object="storage" tone={isStale ? 'failed' : 'plain'}>
@@ -80,9 +82,16 @@ export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }
           ))}
         </span>
         {values.length > 0 &&
-          (isTall || (!isLow && rejected === 0)) &&
+          freeLines > Number(rejected > 0) &&
           (values.length > 1 ? `last ${values.length} writes` : 'last write')}
-        {!isLow && <DroppedWork count={rejected} label="rejected" object="rejected" />}
+        {!isLow && staleWrites > 0 && (
+          <DroppedWork
+            count={staleWrites}
+            label={pluralize(staleWrites, 'stale write', 'stale writes')}
+            object="stale-writes"
+          />
+        )}
+        {freeLines > 0 && <DroppedWork count={rejected} label="rejected" tone="caution" object="rejected" />}
       </Place>
     </>
   )

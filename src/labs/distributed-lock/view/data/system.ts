@@ -88,6 +88,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
     values: writes.filter(({ flags }) => (flags & STORED) !== 0).slice(-MAX_VALUES),
     staleWrite: describeStaleWrite(writes, now - RECENT),
     rejected: totals.rejected,
+    staleWrites: totals.conflicts,
     late: findLateMessage(world, now),
     messages: messages.map((message) => ({
       ...message,
