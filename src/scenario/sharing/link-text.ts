@@ -27,6 +27,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'tuning',
   'say',
   'picture',
+  'edits',
   'speed',
   'course',
   'lesson',

@@ -2,11 +2,13 @@
 import { act, useState } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { gossip } from '../../../src/labs/gossip/lab.ts'
 import View from '../../../src/labs/gossip/View.tsx'
 import { readPropagationFrame } from '../../../src/labs/gossip/view/data/propagation.ts'
 import { readRumorRounds } from '../../../src/labs/gossip/view/data/rounds.ts'
 import { readMembershipTables } from '../../../src/labs/gossip/view/data/tables.ts'
 import { parseDisplayOptions, withDisplayOptions } from '../../../src/scenario/sharing/bookmark.ts'
+import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import { play, playPreset } from './run.ts'
 
 let root: Root
@@ -126,6 +128,12 @@ test('a link shows its recipient the edited tables', () => {
   show('merge', live, parseDisplayOptions(withDisplayOptions('/gossip/play', { picture: 'merge', edits })).edits)
   expect(rows()).toEqual(sent)
   expect(sent[0]).toMatchObject({ member: 'A', merged: 'alive v7' })
+})
+
+test('edits in a link are not mistaken for a parameter', () => {
+  const plain = readLink('/gossip/play?picture=merge&end', [gossip])
+  expect(plain.kind).toBe('lab')
+  expect(readLink('/gossip/play?picture=merge&edits=document-dead-&end', [gossip])).toEqual(plain)
 })
 
 test.each(['document', 'incarnation-dead--A.asleep.1-', 'incarnation-dead--A.alive.1'])(
