@@ -37,6 +37,22 @@ describe('What happens when requests stack up in a call chain, and how do you se
     expect(served({ timeouts: 'shorter' })).toBeGreaterThan(40)
     expect(served({ timeouts: 'longer', passesDeadline: true })).toBeGreaterThan(55)
   })
+
+  concludes(
+    'cascading-timeouts',
+    'once calls queue upstream too, only a propagated deadline ends the collapse',
+    (open) => {
+      const served = (settings: object) =>
+        open()
+          .followHint()
+          .wait(15)
+          .set({ ...settings })
+          .wait(8)
+          .growth('answered', 10)
+      expect(served({ timeouts: 'shorter' })).toBeLessThan(10)
+      expect(served({ passesDeadline: true })).toBeGreaterThan(40)
+    },
+  )
 })
 
 describe('What happens in a 3–2 partition, and how do you prevent conflicting decisions?', () => {

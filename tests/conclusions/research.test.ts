@@ -34,6 +34,12 @@ describe('Why does Kubernetes pull, and what are the trade-offs?', () => {
     expect(open().followHint().set({ resyncEvery: 0 }).wait(40).probe('wrongWatch')).toBeGreaterThan(12)
   })
 
+  concludes('push-or-pull', 'a shorter resync interval repairs sooner, and costs no messages', (open) => {
+    const [often, rarely] = [1000, 20_000].map((resyncEvery) => open().set({ resyncEvery }).followHint().wait(40))
+    expect(often!.probe('wrongShare')).toBeLessThan(rarely!.probe('wrongShare') / 2)
+    expect(often!.probe('sentWatch')).toBe(rarely!.probe('sentWatch'))
+  })
+
   concludes('push-or-pull', 'a watch outlasts message loss, which leaves push behind', (open) => {
     for (const loss of [0.1, 0.3]) expect(open().set({ loss }).wait(60).verdict.kind).toBe('helps')
   })

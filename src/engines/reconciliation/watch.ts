@@ -1,6 +1,6 @@
 import { defineMachine } from '../../machine/machine.ts'
 
-/** Numeric watcher states, in the order of `watchMachine.states`. A stalled or drifted agent is still `WATCHING`. */
+/** Numeric watcher states, in the order of `watchMachine.states`. An agent that is behind is still `WATCHING`. */
 export const LISTING = 0
 export const WATCHING = 1
 export const DISCONNECTED = 2
@@ -28,14 +28,9 @@ export const watchMachine = defineMachine({
       description: 'The agent has detected a broken watch stream and will reconnect.',
       tone: 'failed',
     },
-    stalled: {
-      label: 'Stalled',
-      description: 'An event was lost. The connection stays open, but later events wait behind that one.',
-      tone: 'caution',
-    },
-    drifted: {
-      label: 'Worker missing',
-      description: 'A worker has died, and the agent has not reconciled since.',
+    behind: {
+      label: 'Behind',
+      description: 'The stream is open, but the agent is waiting for a lost event, or has not replaced a dead worker.',
       tone: 'caution',
     },
   },
@@ -56,7 +51,7 @@ export const watchMachine = defineMachine({
     breaks: {
       from: ['watching', 'listing'],
       to: 'disconnected',
-      label: 'disconnect',
+      label: 'breaks',
       description: 'A partition or a server failure breaks the stream, which the agent detects.',
     },
     resumes: {
@@ -68,34 +63,32 @@ export const watchMachine = defineMachine({
     refused: {
       from: 'disconnected',
       to: 'disconnected',
-      label: 'no response',
+      label: 'no<br/>response',
       description: 'The connection fails. The agent retries after a random delay.',
     },
     expired: {
       from: 'disconnected',
       to: 'listing',
-      label: '410 Gone',
+      label: '410<br/>Gone',
       description: 'The server has compacted the requested revision, so the agent must list again.',
     },
-    lost: { from: 'watching', to: 'stalled', label: 'event lost', description: 'The network drops a change event.' },
-    retransmitted: {
-      from: 'stalled',
-      to: 'watching',
-      label: 'TCP resends',
-      description: 'TCP retransmits the event, with exponential backoff, until it gets through.',
+    lost: {
+      from: 'watching',
+      to: 'behind',
+      label: 'event<br/>lost',
+      description: 'The network drops an event. TCP retransmits it with exponential backoff, and later events wait.',
     },
     workerDies: {
       from: 'watching',
-      to: 'drifted',
-      label: 'worker dies',
+      to: 'behind',
+      label: 'worker<br/>dies',
       description: 'The desired state has not changed, so no event follows.',
     },
     repairs: {
-      from: 'drifted',
+      from: 'behind',
       to: 'watching',
-      label: 'reconcile',
-      description:
-        'At its next resync or event, the agent compares its workers with its cache and replaces the missing ones.',
+      label: 'repair',
+      description: 'TCP gets the lost event through, or the agent reconciles and replaces its dead workers.',
     },
   },
 })

@@ -2,7 +2,7 @@ import { defineWithout } from '../../contract/without.ts'
 import type { LoopWorld } from './model/index.ts'
 import type { LoopParams, params } from './params.ts'
 
-const MITIGATIONS = { waits: 'the cooldown', remembers: 'delay compensation', averages: 'the moving average' } as const
+const MITIGATIONS = { waits: 'the cooldown', remembers: 'delay compensation', averages: 'averaging' } as const
 
 const nameMitigation = ({ cure, rule }: LoopParams): string | undefined =>
   rule === 'hand' || cure === 'none' ? undefined : MITIGATIONS[cure]
@@ -16,6 +16,7 @@ export const without = defineWithout<typeof params, LoopWorld>({
   gains: {
     rejected: {
       label: 'Rejected requests',
+      causes: ['swings'],
       text: '{n} {request was|requests were} rejected',
       read: ({ refused }) => refused,
       margin: 200,
@@ -25,9 +26,29 @@ export const without = defineWithout<typeof params, LoopWorld>({
   prices: {
     idle: {
       label: 'Idle instance-seconds',
+      isInternal: true,
       text: '{n} {instance-second was|instance-seconds were} idle',
       read: ({ idle }) => idle,
       margin: 20,
+      isNoisy: true,
+    },
+  },
+  effects: {
+    churn: {
+      label: 'Instances added or removed',
+      text: '{n} {instance was|instances were} added or removed',
+      read: ({ ordered, returned }) => ordered + returned,
+      margin: 4,
+      isNoisy: true,
+      isInternal: true,
+    },
+  },
+  causes: {
+    swings: {
+      label: 'Rejections after overcorrecting',
+      text: 'old metrics cost {n}',
+      read: ({ refusedAfterRepeat }) => refusedAfterRepeat,
+      margin: 200,
       isNoisy: true,
     },
   },

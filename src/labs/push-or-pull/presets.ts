@@ -32,7 +32,7 @@ export const presets: readonly Preset<typeof params>[] = [
     baseline: { title: 'with watch', set: { way: 'watch' } },
     shows: {
       by: 60_000,
-      parts: { 'controller.changes': 1, 'messages.asks': 1000, 'watch.retransmitted': 2, 'reconcile.differs': 120 },
+      parts: { 'controller.changes': 1, 'messages.asks': 1000, 'watch.lost': 2, 'reconcile.differs': 120 },
     },
   },
   {

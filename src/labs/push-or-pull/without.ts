@@ -9,10 +9,13 @@ export const without = defineWithout<typeof params, FleetWorld>({
   name: ({ way }) =>
     ({ push: 'reconciliation', ack: 'acknowledgements', pull: 'polling', watch: 'watch and resync' })[way],
   set: { way: 'push' },
-  hint({ changes, lifetime, loss, way }) {
-    if (loss === 0 && way === 'ack') return 'Raise the message loss.'
-    if (loss === 0 && lifetime === 0) return 'Kill workers.'
-    return changes > 0 ? 'Lower the change rate, because each push also repairs the last.' : ''
+  hint({ lifetime, loss, way }) {
+    if (way === 'ack') return loss === 0 ? 'Raise the message loss.' : ''
+    return lifetime === 0 ? 'Kill workers.' : ''
+  },
+  noGainReason({ changes, lifetime, loss, way }) {
+    if (way === 'ack' && loss === 0) return lifetime > 0 ? 'Acknowledgements repair only lost messages.' : ''
+    return changes > 0 && loss + lifetime > 0 ? 'Lower the change rate, because each push also repairs the last.' : ''
   },
   gains: {
     outOfSync: {
@@ -30,8 +33,27 @@ export const without = defineWithout<typeof params, FleetWorld>({
       label: 'Messages sent',
       text: '{n} {message was|messages were} sent',
       read: probes.sent.read,
+      isInternal: true,
       margin: 4,
       isNoisy: true,
+    },
+  },
+  effects: {
+    peak: {
+      label: 'Peak requests per second',
+      text: 'the controller received at most {n} {request|requests} in a second',
+      read: probes.peak.read,
+      margin: 3,
+      isPeak: true,
+      isInternal: true,
+    },
+    resyncs: {
+      label: 'Resyncs',
+      text: 'the agents ran {n} {resync|resyncs}',
+      read: ({ resyncs }, { way }) => (way === 'watch' ? resyncs : NaN),
+      margin: 4,
+      isNoisy: true,
+      isInternal: true,
     },
   },
 })

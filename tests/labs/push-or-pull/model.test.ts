@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
+import { markerLabel } from '../../../src/contract/display/text.ts'
 import { pushOrPull } from '../../../src/labs/push-or-pull/lab.ts'
 import { ACK, type FleetWorld, PULL, PUSH, WATCH } from '../../../src/labs/push-or-pull/model/world.ts'
 import type { FleetParams } from '../../../src/labs/push-or-pull/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'
 import { runChallenge } from '../../course/check/runs.ts'
+import { runnerOf } from '../runner.ts'
 import { withTools } from '../with-tools.ts'
 
 const lab = await withTools(pushOrPull)
@@ -82,4 +84,16 @@ test('pull reaches half of the agents in about half a period, and repairs the dr
   expect(pull.convergenceP95).toBeGreaterThan(4500)
   expect(pull.repaired).toBeGreaterThan(15)
   expect(push.drifted.filter(Boolean).length).toBeGreaterThan(15)
+})
+
+test('message loss delays watch events, but breaks no stream', () => {
+  const { play, taken } = runnerOf(lab, lab.model)
+  const run = play(60_000, { loss: 0.3, lifetime: 0 }, [{ at: 100, do: 'more' }])
+  expect(taken(run, 'watch.lost')).toBeGreaterThan(15)
+  expect(taken(run, 'watch.repairs')).toBe(taken(run, 'watch.lost'))
+  expect([taken(run, 'watch.breaks'), (run.world as FleetWorld).fleets[WATCH]!.outOfSync]).toEqual([0, 0])
+})
+
+test('choosing among strategies that run side by side is marked as a change of view', () => {
+  expect(markerLabel(lab, { at: 0, set: { way: 'pull' } }, {})).toBe('showing pull')
 })

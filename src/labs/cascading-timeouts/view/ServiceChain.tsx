@@ -53,6 +53,7 @@ export function ServiceChain({ compact, compared, data, params, speed }: LabView
           work={chain.workAtC}
           timeout={callTimeout}
           scale={Math.max(chain.budgetSpan, ((compared ?? chain) as ChainViewData).budgetSpan)}
+          queuesUpstream={chain.hops.slice(0, -1).some((hop) => countQueued(hop) > 0)}
           rejectsLate={begins === 'canFinish' && last.wasted === 0}
         />
       )}

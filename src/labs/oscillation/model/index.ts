@@ -37,6 +37,9 @@ const createWorld = (params: LoopParams, now: Millis) => ({
   at: now,
   served: 0,
   refused: 0,
+  /** Set from a repeated removal until the count covers the demand again, and the requests rejected meanwhile. */
+  hasOvershrunk: false,
+  refusedAfterRepeat: 0,
   /** Accumulated shortfall and surplus, in instance-seconds. */
   missing: 0,
   idle: 0,
@@ -72,6 +75,8 @@ function count(world: LoopWorld, params: LoopParams, now: Millis): void {
   const served = Math.min(load, world.ready * INSTANCE_CAPACITY)
   world.served += served * seconds
   world.refused += (load - served) * seconds
+  if (missing <= 0) world.hasOvershrunk = false
+  if (world.hasOvershrunk) world.refusedAfterRepeat += (load - served) * seconds
   if (missing > 0) world.missing += missing * seconds
   else world.idle -= missing * seconds
 }
@@ -200,6 +205,7 @@ const loop = defineControlLoop<LoopWorld, LoopContext>({
       rule: params.rule,
     }
     act(world, order, difference, ctx)
+    if (order < 0 && world.repeat.at === now) world.hasOvershrunk = true
     // Record an overshoot immediately so that the state diagram matches the plot.
     if (!params.blind && Math.abs(needed - world.ready) > SETTLING_TOLERANCE)
       enterState(world, needed - world.ready, ctx)

@@ -10,14 +10,13 @@ import type { FleetParams, params } from '../params.ts'
 const POLL_EDGES = ['polled', 'pollLost', 'pollSame', 'pollDiffers']
 const WATCH_EDGES = ['heard', 'passed', 'same', 'differs']
 
-const states = ['listing', 'watching', 'disconnected', 'stalled', 'drifted']
+const states = ['listing', 'watching', 'disconnected', 'behind']
 
 /** An agent with several troubles is shown with that of its connection. */
 const statesOf = ({ fleets, lossesInRow, stream }: FleetWorld) =>
   Array.from(stream, (state, agent) => {
     if (state !== WATCHING) return states[state]!
-    if (lossesInRow[agent]! > 0) return 'stalled'
-    return fleets[WATCH]!.drifted[agent] ? 'drifted' : 'watching'
+    return lossesInRow[agent]! > 0 || fleets[WATCH]!.drifted[agent] ? 'behind' : 'watching'
   })
 
 /** Counts the agents at each outcome of a push strategy. */
@@ -60,9 +59,11 @@ function describeWatcher(move: FleetMove): MoveDetails {
     listed: `It fetched the full state at revision ${world.desired.revision}.`,
     told: `Revision ${world.cachedRevision[agent]} arrived, with ${formatCount(world.cachedWorkers[agent]!, 'workers')}.`,
     lost: 'The network lost its event, so later ones wait until TCP has retransmitted it.',
-    retransmitted: 'TCP sent the lost event again, and this time it got through.',
     workerDies: 'One of its workers died, and no event follows.',
-    repairs: `It compared its workers with its cache, and now runs ${formatCount(world.cachedWorkers[agent]!, 'workers')} again.`,
+    repairs:
+      before.lossesInRow[agent]! > world.lossesInRow[agent]!
+        ? 'TCP sent the lost event again, and this time it got through.'
+        : `It compared its workers with its cache, and now runs ${formatCount(world.cachedWorkers[agent]!, 'workers')} again.`,
     breaks: `Its stream broke, because ${obstacle}.`,
     resumes: `Its watch request arrived, so the controller sends revision ${world.desired.revision}.`,
     refused: `Its watch request got no response, because ${obstacle}.`,
@@ -108,10 +109,8 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     key: 'watch',
     tab: 'Watch',
     highlight: (world) => countByState(states, statesOf(world)),
-    omits: ({ lifetime, loss }) => [
-      ...(loss === 0 ? ['lost', 'retransmitted'] : []),
-      ...(lifetime === 0 ? ['workerDies', 'repairs'] : []),
-    ],
+    omits: ({ lifetime, loss }, _, inStep) =>
+      inStep && lifetime + loss === 0 ? ['lost', 'workerDies', 'repairs'] : [],
     describeMove: describeWatcher,
   },
   { key: 'messages', tab: 'Message sequence', highlight: () => ({ current: [] }), describeMove: describeAgent },

@@ -102,7 +102,7 @@ const createWatchEvent = ({ desired, streamId }: FleetWorld, agent: number): Fle
 function streamState(world: FleetWorld, agent: number, ctx: FleetContext): void {
   const losses = world.lossesInRow[agent]!
   if (transmit(world, WATCH, agent, false, createWatchEvent(world, agent), ctx)) {
-    if (losses > 0) ctx.recordPart(watch.retransmitted, agent)
+    if (losses > 0) ctx.recordPart(watch.repairs, agent)
     world.lossesInRow[agent] = 0
     return
   }
@@ -246,7 +246,9 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       if (generation !== world.generations.resync) return
       ctx.after(ctx.params.resyncEvery, event)
       const desiredWorkers = world.cachedWorkers[agent]!
-      if (desiredWorkers >= 0) reconcileAgent(world, WATCH, agent, desiredWorkers, false, ctx)
+      if (desiredWorkers < 0) return
+      world.resyncs += 1
+      reconcileAgent(world, WATCH, agent, desiredWorkers, false, ctx)
     },
     command(world, { agent, delta, revision, desiredWorkers, strategy }, ctx) {
       const target = ctx.params.commands === 'state' ? desiredWorkers : world.fleets[strategy]!.workers[agent]! + delta

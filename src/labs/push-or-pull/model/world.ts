@@ -97,6 +97,8 @@ export function createWorld({ agents }: FleetParams) {
     lossesInRow: new Int32Array(agents),
     /** When the last scheduled retransmission is due. */
     retransmitsUntil: 0,
+    /** How often a watching agent has reconciled on its timer. */
+    resyncs: 0,
     /** The number of watch events that delivered an older revision than the agent had. */
     revisionRegressions: 0,
     /** Requests to the controller per strategy: in total, in the current second, and in the busiest second. */

@@ -32,7 +32,7 @@ interface CompactPlayerProps extends Parts {
   /** Subtitle. */
   readonly note?: string | undefined
   readonly sentence?: string
-  /** Places the bar of controls above the run, where a tall run cannot push it out of the window. */
+  /** Places the controls and the caption above the run, where a tall run cannot push them out of the window. */
   readonly controlsFirst?: boolean
   /** Controls for the bar. Without any, the Play button moves to the header. */
   readonly children?: ReactNode
@@ -60,7 +60,7 @@ export default function CompactPlayer(props: CompactPlayerProps) {
         {sentence !== undefined && <p>{sentence}</p>}
       </header>
       {controlsFirst && children && bar}
-      {placeholder ?? (lab && <Run key={lab.id} lab={lab} {...parts} />)}
+      {placeholder ?? (lab && <Run key={lab.id} lab={lab} captionFirst={controlsFirst} {...parts} />)}
       <RunProgress />
       {!controlsFirst && children && bar}
     </section>
@@ -83,14 +83,20 @@ export function useOpenClip(clip: RunClip | undefined): ReactNode {
   return clip && outcome?.clip !== clip ? <p className="starting">Loading…</p> : undefined
 }
 
-function Run({ lab, view, charts, showMetrics }: Parts & { readonly lab: AnyLab }) {
+interface RunProps extends Parts {
+  readonly lab: AnyLab
+  readonly captionFirst: boolean
+}
+
+function Run({ lab, view, charts, showMetrics, captionFirst }: RunProps) {
   const tab = findViewTab(lab, view)
   const firstChart = useSession((state) => listVisibleCharts(lab, state.frame?.params)[0]?.key ?? '')
   useViewData(lab, tab)
   return (
     <ReadOnlyContext value>
+      {captionFirst && <CaptionBar tab={tab} />}
       <TabView lab={lab} tab={tab} natural compact />
-      <CaptionBar tab={tab} />
+      {!captionFirst && <CaptionBar tab={tab} />}
       {showMetrics && <Metrics lab={lab} />}
       {charts?.length !== 0 && <ChartArea lab={lab} only={charts ?? [firstChart]} />}
     </ReadOnlyContext>
