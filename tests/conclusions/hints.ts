@@ -1,7 +1,13 @@
-import type { Visit } from './first-screen.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+
+interface Gestures {
+  set(settings: ParamValues): this
+  press(act: string): this
+  wait(seconds: number): this
+}
 
 /** By lab, the words of the first screen's hint that name its controls, and what a user who follows it does. */
-export const hints: Readonly<Record<string, readonly [wording: RegExp, follow: (visit: Visit) => Visit]>> = {
+export const hints: Readonly<Record<string, readonly [wording: RegExp, follow: (visit: Gestures) => Gestures]>> = {
   'circuit-breaker': [/connection errors/i, (visit) => visit.set({ connectionErrors: 0.8 })],
   'rate-limiting': [/request rate/i, (visit) => visit.set({ background: 20 })],
   'distributed-lock': [/pause rate/i, (visit) => visit.set({ pauseRate: 0.3 })],
