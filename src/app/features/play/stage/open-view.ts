@@ -1,7 +1,7 @@
 import { listActivatingSettings } from '../../../../contract/display/layout.ts'
 import { formatParams } from '../../../../contract/display/text.ts'
-import type { AnyLab, TabOffer } from '../../../../contract/lab.ts'
-import type { Params, ParamValues } from '../../../../contract/param.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { ParamValues } from '../../../../contract/param.ts'
 import { withSettings } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { play } from '../../../state/run/playback.ts'
@@ -36,7 +36,7 @@ export function activateView(lab: AnyLab, key: string): boolean {
 }
 
 /** Injects the fault that a view offers, and plays the run to show its effect. */
-export function acceptOffer(offer: TabOffer<Params>): void {
+export function acceptOffer(offer: NonNullable<AnyLab['layout']['offers']>[string]): void {
   if ('act' in offer) {
     void triggerAction(offer.act).then(play)
     return
