@@ -23,7 +23,7 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('term', 'Highest term', '', EMPTY, [series('term', 'term')], steps),
   bars('reads', 'Reads', 'per second', EMPTY, [series('fresh', 'fresh', 'fine'), series('stale', 'stale', 'failed')]),
   lines('harm', 'Lost and conflicting writes', 'so far', EMPTY, harm, steps),
-  lines('queue', 'Queued writes', '', EMPTY, queue, { shownWhen: when('minority', 'queue') }),
+  lines<typeof params>('queue', 'Queued writes', '', EMPTY, queue, { shownWhen: when('minority', 'queue') }),
   lines('time', 'Commit latency', 'ms', EMPTY, [series('p50', 'p50', 'solid'), series('p95', 'p95', 'dashed')]),
   bars('messages', 'Messages', 'per second', EMPTY, [series('messages', 'sent', 'idle')]),
 ]
