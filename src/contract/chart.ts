@@ -61,7 +61,7 @@ interface CommonChart<P extends Params> extends Scoped {
   readonly key: string
   readonly title: string
   /** The setting whose options all have a series here. A run that differs in it adds no line, because it has one. */
-  readonly showsAllOf?: keyof P & string
+  readonly showsAllOf?: string
   readonly unit: string
   readonly series: readonly Series[]
   readonly marks?: readonly ReferenceLine<P>[]

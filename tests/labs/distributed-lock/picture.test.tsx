@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { PLAY } from '../../../src/contract/play.ts'
 import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
@@ -10,8 +11,9 @@ import { BLOCKED, ORPHANED, STALE_VALUE } from '../../../src/labs/distributed-lo
 import { readLockSystem } from '../../../src/labs/distributed-lock/view/data/system.ts'
 import { readHolders } from '../../../src/labs/distributed-lock/view/data/timeline.ts'
 import { arrangeLock } from '../../../src/labs/distributed-lock/view/layout.ts'
-import { describeLock } from '../../../src/labs/distributed-lock/view/Services.tsx'
+import { describeLock, Storage } from '../../../src/labs/distributed-lock/view/Services.tsx'
 import TimelineTab from '../../../src/labs/distributed-lock/view/TimelineTab.tsx'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { designed, play } from '../../design/running.ts'
 import { type LockRun, preset, runLab } from './run.ts'
 
@@ -40,6 +42,22 @@ test('a stale write is drawn as an overwritten value unless fencing rejects it',
   const fenced = read(preset('pause', 10_000, { fencing: 'maxSeen' }))
   expect(fenced.staleWrite?.accepted).toBe(false)
   expect(fenced.values.filter(({ kind }) => kind === STALE_VALUE)).toEqual([])
+})
+
+test('the storage keeps an accepted stale write in red, and does not draw a rejection as a failure', () => {
+  const settings = presetScenario(lab, PLAY).params
+  const acts = [{ at: 3300, do: 'pause' }]
+  const draw = ({ now, params, world }: LockRun): string => {
+    const system = readLockSystem(world, params, now)
+    const layout = arrangeLock({ width: 350, height: 290, isNarrow: true }, system)
+    return renderToStaticMarkup(<Storage layout={layout} system={system} />)
+  }
+  expect(draw(runLab({ ...settings, fencing: 'none' }, acts, 20_000))).toMatch(
+    /data-tone="failed" data-object="stale-writes".*1 stale write/,
+  )
+  const fenced = draw(runLab(settings, acts, 20_000))
+  expect(fenced).toContain('1 rejected')
+  expect(fenced).not.toContain('data-tone="failed"')
 })
 
 const watch = (...[set, acts]: Parameters<typeof runLab>) =>
