@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { importSystem, reviewSystem, toLink } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import { system as lab } from '../system/shop.ts'
 import { sampleOf } from '../sample.ts'
+import { system as lab } from '../system/shop.ts'
 
 async function review(system: string): Promise<string> {
   const { stdout } = await runSimCommand([await toLink({ system }), '--review', '--jobs=1'], [lab])

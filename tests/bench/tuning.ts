@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import type { Browser, Page } from '@playwright/test'
+import { listMainSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { serializeActs } from '../../src/scenario/act-text.ts'
@@ -10,9 +11,15 @@ import { median, plain, printTable } from './table.ts'
 
 const SOAK_MINUTES = 5
 
+/** The setting that the hint suggests if it has a slider, or else the first main one that has. */
+const sliderOf = (lab: AnyLab): string =>
+  [lab.play!.firstToTune!, ...listMainSettings(lab, playParams(lab))].find(
+    (name) => lab.params[name].kind === 'number',
+  )!
+
 /** Play after 30 s of playback: the fault button was pressed at 3 s, and the suggested setting moved just now. */
 function addressOf(lab: AnyLab): string {
-  const setting = lab.play!.firstToTune!
+  const setting = sliderOf(lab)
   const { set } = [0.3, 0.7]
     .map((at) => drag(lab, setting, at))
     .find((move) => move.set![setting] !== playParams(lab)[setting])!
@@ -70,7 +77,7 @@ export async function reportTuning(ids: readonly string[]): Promise<void> {
       await page.waitForTimeout(1500)
       const curve = await timeCurve(page)
       const moves: number[] = []
-      while (moves.length < 5) moves.push(await timeMove(page, lab.play!.firstToTune!))
+      while (moves.length < 5) moves.push(await timeMove(page, sliderOf(lab)))
       await page.getByRole('button', { name: 'Play', exact: true }).click()
       await page.waitForTimeout(500)
       rows.push([id, ...[...curve, median(moves), await countFrames(page)].map(plain)])

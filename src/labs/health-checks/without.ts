@@ -14,7 +14,7 @@ export const without = defineWithout<typeof params, HealthWorld>({
       noun: 'Requests',
       causes: ['noPod'],
       text: '{n} {request was|requests were} served',
-      margin: 4,
+      margin: 2,
       offered: ({ totals }) => totals.requests,
       served: ({ totals }) => totals.served,
     }),

@@ -15,5 +15,5 @@ export const play: Playground<typeof params, LoopWorld> = {
         }
       : undefined,
   without,
-  firstToTune: 'gain',
+  firstToTune: 'cure',
 }

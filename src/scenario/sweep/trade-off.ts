@@ -105,6 +105,9 @@ function onePerTopic(effects: readonly Effect[]): readonly Effect[] {
   })
 }
 
+/** What callers do not experience, such as messages sent, counts for less. */
+const INTERNAL_WEIGHT = 0.25
+
 /**
  * Returns the gain and the price that a setting changes most. If no two figures pull apart, it returns the one that
  * changes most, or none.
@@ -115,7 +118,10 @@ export function findTradeOff(lab: AnyLab, points: readonly TradeOffPoint[]): rea
     effects.slice(index + 1).flatMap((b) => (pullApart(a, b, points) ? [[a, b]] : [])),
   )
   const weigh = (choice: readonly Effect[]): number =>
-    choice.reduce((product, effect) => product * strengthOf(effect), 1)
+    choice.reduce(
+      (product, effect) => product * strengthOf(effect) * (effect.figure.isInternal ? INTERNAL_WEIGHT : 1),
+      1,
+    )
   const choices = pairs.length > 0 ? pairs : effects.map((effect) => [effect])
   return choices.toSorted((a, b) => weigh(b) - weigh(a))[0] ?? []
 }

@@ -10,13 +10,13 @@ import type { Machine } from '../../../src/machine/machine.ts'
 import type { Sequence } from '../../../src/machine/sequence.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'
+import { sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import { virtualTime } from '../play-session.ts'
 import type { ContractRule } from '../rule.ts'
 import { presetsOf, startRun } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
 import { linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
-import { sampleSize } from '../../sample.ts'
 
 const MAX_EVENTS = 15_000
 /** Each arrow is checked in this many runs. */

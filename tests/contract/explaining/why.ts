@@ -3,6 +3,7 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'
+import { sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import { virtualTime } from '../play-session.ts'
 import type { ContractRule } from '../rule.ts'
@@ -10,7 +11,6 @@ import { startRun } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
 import { oracleRule } from './oracle.ts'
 import { ACTS_AT, linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
-import { sampleSize } from '../../sample.ts'
 
 const MAX_EVENTS = 15_000
 /** Each kind of caption is asked about in this many runs. */

@@ -11,9 +11,9 @@ import { normalizeSystem } from '../../../src/system/format/normalize.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
+import { sampleOf } from '../../sample.ts'
 import { start } from '../run.ts'
 import { nonFixes } from './attempts.ts'
-import { sampleOf } from '../../sample.ts'
 
 async function make(options: ExerciseOptions): Promise<Exercise> {
   const result = await createExercise(system, options)
