@@ -121,7 +121,7 @@ function listEvents(source: MomentSource, series: readonly Series[], reported: R
         position: first.position,
         tone: toneOf(first.part),
         part: lab.partRegistry.names[first.part]!,
-        text: count > 1 ? withNote(text, `the first of ${times}`) : text,
+        ...(count > 1 ? { text: withNote(text, `the first of ${times}`), firstText: text } : { text }),
       }
     })
 }

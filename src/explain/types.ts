@@ -14,6 +14,8 @@ export interface Moment {
   readonly tone: Tone
   /** A sentence in the past tense. */
   readonly text: string
+  /** For an event that repeats: the sentence about its first occurrence, without the count. */
+  readonly firstText?: string
   /** The name of an event's part. */
   readonly part?: string
 }

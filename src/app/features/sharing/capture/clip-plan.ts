@@ -37,10 +37,11 @@ export function planClip({ from, to }: TimeRange, speed: number, moments: readon
   const times = [...Array.from({ length: steps }, (_, step) => Math.round(from + ((to - from) * step) / steps)), to]
   const earlier = moments.findLast(({ kind, position }) => kind === 'action' && position.time < from)
   const shown = moments.filter((moment) => moment === earlier || moment.position.time >= from)
-  const captions = chooseExcerpt(shown, to, speed).moments.map(({ position: { time }, text, tone }) => ({
+  const captions = chooseExcerpt(shown, to, speed).moments.map(({ position: { time }, text, firstText, tone }) => ({
     frame: times.findIndex((frameTime) => frameTime >= time),
     time,
-    text,
+    // The repeats may come after the clip's end.
+    text: firstText ?? text,
     tone,
   }))
   return { speed: fitted, times, captions }

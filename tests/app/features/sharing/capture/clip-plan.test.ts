@@ -48,7 +48,8 @@ describe('a clip and a playing link', () => {
     expect(told).toEqual(expected)
     expect(link.position?.time).toBe(from)
     expect(moments.every(({ position: { time } }) => from < time && time < to)).toBe(true)
-    expect(plan.captions.map(({ text }) => text)).toEqual(moments.map(({ text }) => text))
+    expect(plan.captions.map(({ text }) => text)).toEqual(moments.map(({ text, firstText }) => firstText ?? text))
+    expect(plan.captions.map(({ text }) => text).join()).not.toContain('the first of')
     expect(
       plan.captions.map(({ frame, time }) => [plan.times[frame - 1]! < time!, plan.times[frame]! >= time!]),
     ).toEqual(moments.map(() => [true, true]))
