@@ -1,4 +1,4 @@
-import { checkSoon } from './state/run/watchdog.ts'
+import { scheduleTimeoutCheck } from './state/run/watchdog.ts'
 import './styles.css'
 import { createRoot } from 'react-dom/client'
 import { getStepInterval } from '../view/motion.ts'
@@ -31,7 +31,7 @@ function start(): void {
   if (!root) throw new Error('the page has no root')
   surviveTranslation(document.body)
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
-  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps(), checkSoon)
+  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps(), scheduleTimeoutCheck)
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   startRouter()

@@ -22,7 +22,7 @@ type NextFrame = (call: (wall: Millis) => void) => void
  * Schedules the next check of a timeout, which a hidden tab postpones. An animation frame for each would make the browser
  * restyle every moving marker.
  */
-export const checkSoon: NextFrame = (call) =>
+export const scheduleTimeoutCheck: NextFrame = (call) =>
   void setTimeout(() => (document.hidden ? requestAnimationFrame(call) : call(performance.now())), MAX_FRAME_GAP / 2)
 
 /** Rejects if the response times out. The timeout restarts on each check in which `isAlive` is true. */

@@ -99,7 +99,9 @@ function askNumbers(unknowns: Unknowns, service: ServicePlan): Question | undefi
     ...(rates[0] ? ['what is the peak rate'] : []),
   ]
   if (clauses.length === 0) return undefined
-  const note = workers ? ` ${service.spec.workersNote ?? 'Look in its server’s configuration.'}` : ''
+  const note = workers
+    ? ` ${service.spec.workersNote ?? 'Its server’s configuration gives the number of workers.'}`
+    : ''
   const text = `${capitalize(formatList(clauses))}?${note}${describeProbe(service)}`
   return ask('capacity', text, [...[workers ?? [], time ?? []].flat(), ...rates])
 }
