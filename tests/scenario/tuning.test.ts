@@ -44,9 +44,24 @@ test('Before has the settings of the first fault, and After has the current ones
   expect(after.params['openWait']).toBe(2000)
   expect(after.acts.map((act) => act.do)).toEqual(['sendOne', 'kill', 'heal'])
   expect(tuning).toMatchObject({ before: { openWait: 8000 }, setting: 'openWait' })
-  expect(describeSettingChange(breaker, after.params, tuning.before, 'openWait')).toBe(
-    'recovery timeout at 2 s instead of 8 s',
+  expect(describeSettingChange(breaker, after.params, tuning.before)).toBe('recovery timeout at 2 s instead of 8 s')
+})
+
+test('the sentence credits no single setting if several have changed', () => {
+  const lock = labNamed('distributed-lock')
+  const after = { ttl: 6000, fencing: 'none', heartbeat: 100 }
+  expect(describeSettingChange(lock, after, { ttl: 1500, fencing: 'stamped' })).toBe(
+    'TTL at 6 s and fencing token check set to Off',
   )
+  expect(describeSettingChange(lock, after, { ttl: 1500, fencing: 'stamped', heartbeat: 500 })).toBe(
+    'all 3 changes to the settings',
+  )
+})
+
+test('a run in which no holder has crashed has no wait after a crash to compare', () => {
+  const lock = labNamed('distributed-lock')
+  const question = { scenario: scenarioOf(lock, '2000:pause'), setting: 'ttl', until: 9000 }
+  expect(runSweep(lock, createTradeOffSweep(lock, question, [1000]))[0]!.figures!['crashWait']).toBeNaN()
 })
 
 test('a button that changes the mechanism counts as that change', () => {

@@ -52,7 +52,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
       text: 'the p99 latency is {n}',
       read: probes.p99.read,
       unit: 'ms',
-      margin: 1000,
+      margin: 400,
       isNoisy: true,
     },
   },

@@ -56,7 +56,8 @@ export const without = defineWithout<typeof params, LockWorld>({
     crashWait: {
       label: 'Wait after a crash',
       text: 'a crashed holder blocked the lock for up to {n}',
-      read: (world, _, now) => maxOrphanedLockTime(world, now),
+      // A crash can find the lock free in one run, which says nothing about that run's TTL.
+      read: (world, _, now) => maxOrphanedLockTime(world, now) || NaN,
       unit: 'ms',
       margin: 300,
     },

@@ -13,5 +13,5 @@ export const play: Playground<typeof params, GossipWorld> = {
       : undefined,
   sendOne: { act: 'sendOne', noun: 'rumor', stops: ({ tracked }) => tracked.stops },
   without,
-  firstToTune: 'fanout',
+  firstToTune: 'k',
 }

@@ -33,11 +33,14 @@ import { Session } from '../../../src/worker/session.ts'
 const calls: ((wall: number) => void)[] = []
 let wall = 0
 let opens = 0
+let workerClock = 0
+/** How long each reading of a worker's clock takes. */
+let workerTick = 0
 /** While set, the responses of each newly connected worker wait here. */
 let held: (() => void)[] | undefined
 
 function connect(): SimulationClient {
-  const session = new Session([lab], () => 0)
+  const session = new Session([lab], () => (workerClock += workerTick))
   const waiting = held
   let id = 0
   return {
@@ -94,6 +97,7 @@ beforeEach(async () => {
 
 afterEach(() => {
   held = undefined
+  workerTick = 0
 })
 
 test('a replay is offered only after a fault and then a change to the mechanism', async () => {
@@ -131,6 +135,22 @@ test('a quick drag replays its first and last values, and restores a setting tha
   expect(frame().params).toMatchObject({ high, low })
   expect(session().study.versus).toEqual({})
   expect(session().dragged).toBeUndefined()
+})
+
+test('a fault during a long replay happens at the instant that was on screen', async () => {
+  await breakAndChange()
+  await act(() => triggerAction('heal'))
+  await act(() => seek(200_000))
+  await act(startTuning)
+  workerTick = 500
+  setParam('capacity', 77)
+  await advanceFrames(1)
+  expect(frame().underway).toBeDefined()
+  void triggerAction('stop')
+  await advanceFrames(3)
+  workerTick = 0
+  await advanceFrames()
+  expect(frame().scenario.acts.at(-1)).toMatchObject({ at: 200_000, do: 'stop' })
 })
 
 test('Keep continues with the After run, Undo takes that back, and turning the replay off restores the own run', async () => {

@@ -41,7 +41,7 @@ const pairedRuns: Readonly<Record<Pairing, PairedRun>> = {
     tell(lab, own, other, previous) {
       const after = own.scenario.params
       const before = differingFrom(other.scenario.params, after)
-      const change = describeSettingChange(lab, after, before, useSession.getState().study.tuning ?? '')
+      const change = describeSettingChange(lab, after, before)
       return change === '' ? SAME_SETTINGS : describeTuning(lab, own.outcome, other.outcome, change, previous)
     },
   },

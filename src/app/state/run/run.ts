@@ -193,7 +193,9 @@ export function pushUndoStep(change: string, { lab = useSession.getState().lab, 
  * same faults. Lesson steps and systems always keep them.
  */
 function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
-  const { lab, pauseAt, frame, breakpoints } = useSession.getState()
+  const { lab, pauseAt, frame, breakpoints, study } = useSession.getState()
+  // An After run that is still being replayed has not reached the instant at which the user acts.
+  if (study.tuning && getPendingOpenCommand()) return sendCommand({ kind: 'resume' }).then(() => intervene(action))
   if (pauseAt && frame && !isSystem(lab) && !useLesson.getState().active) {
     const { scenario, position } = frame
     const acts = scenario.acts.filter(({ at }) => at <= position.time)

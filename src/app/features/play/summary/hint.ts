@@ -66,6 +66,6 @@ export function describeHint(stage: Exclude<HintStage, 'break'>, lab: AnyLab, pa
     change: `Now try your own fix: change ${label ? `**${label}**` : 'a setting'}.`,
     replay: 'Is that better? Turn on **Replay with these settings** to find out.',
     tune: 'Try other values and watch the trade-off. **Keep** continues with the After run.',
-    again: 'Play on with these settings, try another fault, or **Share** this run.',
+    again: 'Play on, try another fault, or **Share** this run.',
   }[stage]
 }

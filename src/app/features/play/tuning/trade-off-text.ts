@@ -17,7 +17,7 @@ export function describeTradeOff({ request, points, effects, unconfirmed, failur
     return `Up to ${time}. These differences may be chance: other seeds do not repeat them.`
   if (doubtful[0]) return `Up to ${time}. The difference in “${doubtful[0].figure.label}” may be chance.`
   return effects.length === 1
-    ? `Up to ${time}, your run shows no trade-off. Another fault may.`
+    ? `Up to ${time}, this setting shows no trade-off. Another fault may reveal one.`
     : `Your run up to ${time}, at each value.`
 }
 
