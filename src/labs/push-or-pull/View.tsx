@@ -23,7 +23,7 @@ function Results({ summary }: { readonly summary: StrategySummary }) {
         data-tone={signs.includes('x') ? 'failed' : 'caution'}
         style={{ backgroundSize: `${(100 * outOfSync) / signs.length}%` }}
       />
-      <span>{describeSync(summary)}</span>
+      <span>{outOfSync === 0 ? 'all' : signs.length - outOfSync} in sync</span>
     </>
   )
 }
