@@ -3,8 +3,14 @@ import { concludes } from './first-screen.ts'
 
 describe('When should a client stop calling, and when should it resume?', () => {
   concludes('circuit-breaker', 'an open breaker spares a failing backend most calls', (open) => {
-    const run = open().followHint().wait(15)
+    const run = open().set({ connectionErrors: 0.8 }).wait(15)
     expect(run.probe('failed')).toBeLessThan(run.without().probe('failed') / 2)
+    expect(run.verdict.kind).toBe('helps')
+  })
+
+  concludes('circuit-breaker', 'during an outage, callers fail fast instead of waiting for a timeout', (open) => {
+    const run = open().followHint().wait(15)
+    expect(run.figure('timedOut')).toBeLessThan(run.without().figure('timedOut') / 2)
     expect(run.verdict.kind).toBe('helps')
   })
 

@@ -83,6 +83,11 @@ export class Visit {
     return this.lab.probes[name]!.read(this.#run.world, this.#run.params as never, this.now)
   }
 
+  /** One of the totals by which two runs are compared. */
+  figure(key: string): number {
+    return readOutcome(this.lab.play!.without, this.#run as never).figures[key]!
+  }
+
   /** Waits, and returns how much a probe has grown meanwhile. */
   growth(name: string, seconds: number): number {
     const before = this.probe(name)

@@ -8,7 +8,7 @@ interface Gestures {
 
 /** By lab, the words of the first screen's hint that name its controls, and what a user who follows it does. */
 export const hints: Readonly<Record<string, readonly [wording: RegExp, follow: (visit: Gestures) => Gestures]>> = {
-  'circuit-breaker': [/connection errors/i, (visit) => visit.set({ connectionErrors: 0.8 })],
+  'circuit-breaker': [/backend down/i, (visit) => visit.press('kill')],
   'rate-limiting': [/request rate/i, (visit) => visit.set({ background: 20 })],
   'distributed-lock': [/pause rate/i, (visit) => visit.set({ pauseRate: 0.3 })],
   backpressure: [/consumer slowdown/i, (visit) => visit.set({ slowdown: 6 })],
@@ -28,6 +28,6 @@ export const hints: Readonly<Record<string, readonly [wording: RegExp, follow: (
   'push-or-pull': [/kill workers/i, (visit) => visit.press('kill')],
   'without-consensus': [/request rate/i, (visit) => visit.set({ rate: 10 })],
   'feedback-loops': [/arrival rate/i, (visit) => visit.set({ arrivalRate: 400 })],
-  hysteresis: [/noise/i, (visit) => visit.set({ noise: 0.07 })],
+  hysteresis: [/noise.*utilization to 65%/i, (visit) => visit.set({ noise: 0.07 }).wait(5).set({ level: 0.65 })],
   'hierarchical-control': [/hotspot multiplier/i, (visit) => visit.set({ crowd: 6 })],
 }

@@ -96,6 +96,7 @@ describe('Which feedback stabilizes a system, and which is dangerous?', () => {
 describe('How does hysteresis prevent flapping?', () => {
   concludes('hysteresis', 'two thresholds ignore the noise that makes one flap', (open) => {
     const run = open().followHint().wait(30)
+    expect(run.probe('changes')).toBeGreaterThan(0)
     expect(run.probe('changes')).toBeLessThan(run.probe('singleChanges') / 4)
     expect(run.verdict.kind).toBe('helps')
   })
