@@ -50,7 +50,7 @@ test.each([
     'health-checks',
     'last',
     stateDiagram('[*] --> In', 'In --> Away : fail', 'In --> Away : timeout', 'Away : asked / out'),
-    'Away keeps every replica of a service out while a dependency is down, so even requests that do not need it ' +
+    'Away keeps every pod of a service out while a dependency is down, so even requests that do not need it ' +
       'are rejected.',
   ],
   [

@@ -54,11 +54,11 @@ test('reads pass the cache only when they miss, and only one passes a shared loc
 test('the callers’ timers run out, and work is discarded, only when C is slow', async () => {
   const healthy = await readPicture<ChainViewData>('cascading-timeouts', {})
   expect(Math.max(...healthy.hops.flatMap(({ timers }) => timers))).toBeLessThan(0.3)
-  expect(healthy.discarded.total).toBe(0)
+  expect(healthy.discarded.events.length).toBe(0)
   const slow = await readPicture<ChainViewData>('cascading-timeouts', { slowShare: 1 })
   expect(slow.hops[1]!.timers[0]).toBeGreaterThan(0.7)
   expect(slow.hops.flatMap(({ flows }) => flows.timeouts.events).length).toBeGreaterThan(0)
-  expect(slow.discarded.total).toBeGreaterThan(0)
+  expect(slow.discarded.events.length).toBeGreaterThan(0)
 })
 
 test.each([2, 3, 4, 5])('each drawn hop of a chain of %i carries its own calls', async (depth) => {

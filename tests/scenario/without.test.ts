@@ -93,8 +93,8 @@ describe('the sentence', () => {
     const short = (requests: number) => outcome({ succeeded: requests })
     const reported = describeWithout(health, short(70), short(100))
     expect(reported.kind).toBe('helps')
-    expect(describeWithout(health, short(85), short(100)).kind).toBe('same')
-    expect(describeWithout(health, short(85), short(100), reported).kind).toBe('helps')
+    expect(describeWithout(health, short(88), short(100)).kind).toBe('same')
+    expect(describeWithout(health, short(88), short(100), reported).kind).toBe('helps')
   })
 })
 

@@ -274,7 +274,7 @@ export const rules: readonly Requirement<typeof params, ReleaseWorld>[] = [
   },
   {
     key: 'again',
-    title: 'ReleaseJudge the next release afresh',
+    title: 'Judge the next release afresh',
     checks: [
       run(
         'A bad release is followed by a good one at 75 s.',

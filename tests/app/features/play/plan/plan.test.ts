@@ -60,7 +60,7 @@ test('a crash ends by restarting the same node, and every ending action exists',
 })
 
 test.each([
-  ['health-checks', 'kill', { replica: 4 }, 'process killed (replica: orders-2)'],
+  ['health-checks', 'kill', { replica: 4 }, 'process killed (pod: orders-2)'],
   ['health-checks', 'cut', { service: 0, dependency: 2 }, 'service disconnected (service: Auth, dependency: Cache)'],
   ['split-brain', 'part', { sides: 10 }, 'partition (isolated nodes: B D)'],
   ['split-brain', 'part', {}, 'partition (isolated nodes: up to half, including the leader)'],
