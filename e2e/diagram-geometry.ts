@@ -42,6 +42,7 @@ function measure(svg: SVGSVGElement) {
   })
   const fontSizes = [...svg.querySelectorAll('text')].map((text) => Number.parseFloat(getComputedStyle(text).fontSize))
   return {
+    isConnected: svg.isConnected,
     textSize: scale * Math.min(...fontSizes),
     isSequence: svg.closest('[data-kind="sequence"]') !== null,
     window: { left: 0, top: 0, right: innerWidth, bottom: innerHeight },
@@ -68,8 +69,10 @@ const exceedsHeight = (item: Box, clip: Box): boolean =>
 
 /** Lists everything in a diagram that is clipped, covered or too small. With `pageScrolls`, it may be below the fold. */
 export async function findDiagramDefects(svg: Locator, pageScrolls: boolean): Promise<string[]> {
-  const { textSize, isSequence, window, clips, lines, texts, labels, heads, shapes, leaves } =
+  const { isConnected, textSize, isSequence, window, clips, lines, texts, labels, heads, shapes, leaves } =
     await svg.evaluate(measure)
+  // A diagram is drawn again when the run starts to use its mechanism, which can happen while it is being located.
+  if (!isConnected) return findDiagramDefects(svg, pageScrolls)
   const bounds = [...clips, window]
   const verticalBounds = pageScrolls ? clips.slice(0, 1) : isSequence ? [] : bounds
   const isClipped = (item: Box) =>
