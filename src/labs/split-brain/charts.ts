@@ -33,6 +33,5 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Writes committed', 'decided', 'of {asked}', { tone: 'fine' }),
   metric('Writes rejected', 'refused', 'and {unanswered} timed out', { tone: 'failed' }),
   metric('Failover time', 'takeover', 'until a new leader', { none: 'no new leader yet' }),
-  metric('Conflicting commits', 'contradicted', 'by two leaders'),
   metric('Lost writes', 'lost', 'after commit'),
 ]

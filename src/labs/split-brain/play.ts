@@ -7,7 +7,7 @@ import { without } from './without.ts'
 export const play: Playground<typeof params, ClusterWorld> = {
   buttons: [['crash', 'restart']],
   charts: ['leaders', 'decisions'],
-  metrics: ['decided', 'contradicted'],
+  metrics: ['decided', 'lost'],
   off(values) {
     if (hasSafeQuorums(values)) return undefined
     const majority = Math.floor(values.nodes / 2) + 1
