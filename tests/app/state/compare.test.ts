@@ -94,6 +94,17 @@ test('when paused, both runs show values for the exact position', async () => {
   expect([first().detail?.samples.here.time, second().detail?.samples.here.time]).toEqual([now, now])
 })
 
+test('while its chart data is not due, a playing second run does not keep asking for it', async () => {
+  startComparison()
+  play()
+  await advanceFrames(6)
+  const before = sent
+  zoomTo({ from: 500, to: 1500 })
+  await advanceFrames(4)
+  expect(sent - before).toBeLessThanOrEqual(3 * 4)
+  zoomTo(undefined)
+})
+
 test('overrides apply from time 0, with the same seed and actions', async () => {
   void triggerAction(deed)
   await advanceFrames(4)

@@ -145,8 +145,13 @@ export class SecondaryRun {
     // During playback, refresh only if the window moved. When paused, all data must match the exact position.
     const known = this.#store.getState().detail?.window
     const moved = !known || !isSameWindow(known, toChartWindow(view))
-    const stale = playing ? !second.detail && moved : !second.detail || moved
+    const stale = playing ? !second.detail && moved && this.#isDetailDue() : !second.detail || moved
     return stale || scopes !== this.#scopes ? { kind: 'inspect' } : undefined
+  }
+
+  #isDetailDue(): boolean {
+    const { playing, isReplaying } = useSession.getState()
+    return !playing || isReplaying || performance.now() - this.#detailed >= DETAIL_INTERVAL
   }
 
   /** Sends commands one at a time until the runs are in sync. */
@@ -157,12 +162,8 @@ export class SecondaryRun {
     if (!command) return
     this.#busy = true
     this.#scopes = first.scopes
-    const now = performance.now()
-    const detail =
-      !first.playing || first.isReplaying || now - this.#detailed >= DETAIL_INTERVAL
-        ? toChartWindow(first.view)
-        : undefined
-    if (detail) this.#detailed = now
+    const detail = this.#isDetailDue() ? toChartWindow(first.view) : undefined
+    if (detail) this.#detailed = performance.now()
     this.#client.send(command, detail, first.labView, first.scopes).then(
       (frame) => {
         if (this.#closed) return
