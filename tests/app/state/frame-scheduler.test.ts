@@ -246,3 +246,13 @@ test('a spaced step requests only the animation frame that shows it, and the nex
   await fireFrame(0)
   expect([requested, waiting(), sent.length]).toEqual([[0], 1, 1])
 })
+
+test('a refresh during playback brings its data without waiting for the next spaced step', async () => {
+  const playTo = (): Command => ({ kind: 'go', to: position })
+  const { scheduler, sent, fireFrame } = bench({ playTo, stepInterval: () => 100 })
+  scheduler.wake()
+  await fireFrame(0)
+  scheduler.refresh()
+  await fireFrame(16)
+  expect(sent.map(({ detail }) => detail)).toEqual([true, true])
+})

@@ -69,6 +69,7 @@ export class FrameScheduler {
   /** Wall-clock time up to which playback has advanced. `#reached` is the matching virtual time. */
   #played: Millis | undefined
   #reached: Millis = 0
+  /** When chart data was last requested. `refresh` resets it. */
   #detailed: Millis = -Infinity
   #detailDue = false
   /** True if the last step ran out of its budget, so that the next one must not wait. */
@@ -121,8 +122,9 @@ export class FrameScheduler {
     return this.#client.run(job, onProgress, signal)
   }
 
-  /** Requests fresh chart and log data, such as after a zoom or a pause. */
+  /** Requests fresh view, chart and log data, such as after a zoom or a pause. It does not wait for the next step. */
   refresh(): void {
+    this.#detailed = -Infinity
     this.#detailDue = true
     this.wake()
   }
@@ -167,7 +169,8 @@ export class FrameScheduler {
         : Math.min(Math.max(0, wall - this.#played), interval + MAX_FRAME_GAP)
     const command = this.#host.playTo(elapsed)
     const early = interval - elapsed - ANIMATION_FRAME / 2
-    if (command && early > 0 && this.#played !== undefined && !this.#behind) {
+    const isUrgent = this.#behind || this.#detailed === -Infinity
+    if (command && early > 0 && this.#played !== undefined && !isUrgent) {
       // Waiting with animation frames would make the browser restyle every moving marker in each of them.
       clearTimeout(this.#stepTimer)
       const wait = interval - elapsed - (this.#host.wall() - wall)
