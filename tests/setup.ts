@@ -1,14 +1,7 @@
 import fc from 'fast-check'
-import { loadExplainer } from '../src/explain/why-loader.ts'
-import { loadInterpreter } from '../src/labs/catalog.ts'
 
 /** Property tests use a fixed seed. Set `SEED=n` to use another. */
 fc.configureGlobal({ seed: Number(process.env['SEED'] ?? 20_251_125) })
-
-// Many tests import a lab's module instead of loading it through the catalog.
-await loadInterpreter()
-// Tests also use a session without the worker's entry, which loads this on demand.
-await loadExplainer()
 
 // Node.js 25 and later have their own Web Storage globals, which Vitest does not replace with the document's.
 if ('happyDOM' in globalThis) {

@@ -13,8 +13,12 @@ const WITH_GLOBALS = [
 /** These run three to four times slower after other tests have made the engines' call sites megamorphic. */
 const NEEDS_FRESH_PROCESS = ['tests/theory/rows.test.ts', 'tests/labs/api-gateway/contract.test.ts']
 
+/** Loading these takes a second, which a test with its own process pays only if it imports them. */
+const setupFiles = ['tests/load-on-demand.ts']
+
 /** Node loads these tests itself, because Vite's module runner slows both loading and simulations down. */
 const native = {
+  setupFiles,
   experimental: { viteModuleRunner: false, nodeLoader: false },
   execArgv: ['--import', './src/tooling/source-hook.mjs'],
 }
@@ -33,7 +37,7 @@ const nativeShared = {
 const projects = {
   alone: native,
   // Components that are only rendered to text need Vite, but can share a process.
-  markup: { isolate: false },
+  markup: { setupFiles, isolate: false },
   page: {},
   // The other tests have no side effects, so they share a process and load each lab once.
   pure: nativeShared,

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'

@@ -1,3 +1,4 @@
+import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
