@@ -2,7 +2,6 @@ import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
   button,
-  clockOf,
   eventOf,
   findViolations,
   openAt,
@@ -10,6 +9,7 @@ import {
   openTab,
   openTool,
   release,
+  runPast,
   stepUntil,
   tabTo,
   waitForLab,
@@ -104,7 +104,7 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await expect(button(page, 'Scenarios 30 s outage')).toBeFocused()
   await page.locator('#main').focus()
 
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(200)
+  await runPast(page, 200)
   await page.keyboard.press('Space')
   await expect(button(page, 'Play')).toBeVisible()
   // Playback has stopped wherever this machine had got to.

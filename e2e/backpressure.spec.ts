@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, openAt, openView } from './page.ts'
 
 test('backpressure from a slow network propagates through the buffers', async ({ page }) => {
@@ -20,6 +21,6 @@ test('the tab of the buffers keeps the time, and offers the fault that fills the
   await expect(offer).toBeVisible()
   await expect.poll(() => clockOf(page)).toBe(9000)
   await offer.click()
-  await expect(page.locator('[data-state="os"].d-current')).toBeVisible()
+  await runUntil(page, page.locator('[data-state="os"].d-current:visible'))
   await expect(offer).toHaveCount(0)
 })

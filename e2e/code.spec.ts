@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, collectErrors, expectAccessible, openAt, openLab, openView, release, stepUntil } from './page.ts'
 
 const highlighted = (page: Page, text?: string) => page.locator('.listing mark', text ? { hasText: text } : {})
@@ -38,7 +39,7 @@ test('settings beyond the code are named, and one button loads matching ones', a
   await expect(highlighted(page)).toHaveCount(0)
   await button(page, 'Load matching settings').click()
   await expect(notice(page)).toHaveCount(0)
-  await expect(highlighted(page, 'log.length >= this.config.limit')).toBeVisible({ timeout: 20_000 })
+  await runUntil(page, () => highlighted(page, 'log.length >= this.config.limit').isVisible())
 
   await page.locator('.listing').hover()
   await page.mouse.wheel(0, 100)
@@ -68,7 +69,7 @@ for (const { lab, colorScheme, isRepeat } of themes) {
         if (lab.solutions!.length > 1) await page.getByRole('radio', { name: title, exact: true }).check()
         await expect(page.getByRole('region', { name: `${key}.ts` })).toBeVisible()
         if (await notice(page).isVisible()) await button(page, 'Load matching settings').click()
-        await expect(highlighted(page).first()).toBeVisible({ timeout: 30_000 })
+        await runUntil(page, () => highlighted(page).first().isVisible())
       }
       await button(page, 'Pause').click()
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, collectErrors, findViolations, openAt, openLab, openTool, openView, playUntil } from './page.ts'
 
 test('pressing P pauses the holder', async ({ page }) => {
@@ -38,11 +39,11 @@ test('the sequence diagram highlights the current message and branch, and marks 
   await openLab(page, '/distributed-lock?preset=contention')
   await openView(page, 'Lock acquisition')
   const view = page.locator('#view')
-  await expect(view.locator('.d-edge.d-last').first()).toBeAttached()
-  await expect(view.locator('.d-branch.d-on').first()).toBeAttached()
+  await runUntil(page, view.locator('.d-edge.d-last'))
+  await runUntil(page, view.locator('.d-branch.d-on'))
   await expect(view.locator('.d-lost')).toHaveCount(0)
   await page.goto('./#/distributed-lock?preset=contention&loss=0.5')
-  await expect(view.locator('.d-lost .d-cross').first()).toBeVisible({ timeout: 20_000 })
+  await runUntil(page, view.locator('.d-lost .d-cross:visible'))
   expect(errors).toEqual([])
 })
 
@@ -66,5 +67,5 @@ test('a paused user reads a message by keyboard, rewinds to its flight, drops it
   await button(page, 'Undo Drop a message').click()
   await expect(heartbeat).toHaveAccessibleName(/in flight$/)
   await button(page, 'Play').click()
-  await expect(page.locator('.scene-message')).toHaveCount(0)
+  await runUntil(page, async () => (await page.locator('.scene-message').count()) === 0)
 })

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { createServer, get, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { testUncached as test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { clockOf, collectErrors, expandShare, expectAccessible } from './page.ts'
 
 /** The Content Security Policy that docs/guides/embedding.md documents. */
@@ -89,7 +91,8 @@ test('the embed code runs cross-site under strict security policies without affe
   await page.locator('iframe').scrollIntoViewIfNeeded()
   const { top } = await host()
   // By then a lab would have registered its service worker.
-  await expect(figure.locator('.caption')).toContainText(/the breaker (re)?opened/, { timeout: 60_000 })
+  await expect(play).toHaveAttribute('aria-label', 'Pause')
+  await runUntil(page.frames()[1]!, figure.locator('.caption', { hasText: /the breaker (re)?opened/ }))
   expect(await host()).toEqual({ top, historyLength, focus: 'INPUT' })
   await figure.locator('.diagram-window').hover()
   await page.mouse.wheel(0, -2000)

@@ -1,8 +1,10 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { createGradebook } from '../src/api/index.ts'
 import { loadTasks } from '../src/labs/task-catalog.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
+import { test } from './fixtures.ts'
 import { goToStep } from './lesson-page.ts'
+import { runUntil } from './lockstep.ts'
 import { collectErrors } from './page.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
@@ -32,13 +34,11 @@ async function saveProgress(page: Page): Promise<void> {
 
 /** Presses a lesson's main button until another page opens. A click inside the page does not wait for animations. */
 const pressThroughLesson = (page: Page) =>
-  page.waitForFunction(
-    () => {
+  runUntil(page, () =>
+    page.evaluate(() => {
       if (!location.hash.includes('task=')) document.querySelector<HTMLElement>('.step-action')?.click()
       return location.hash.includes('task=')
-    },
-    undefined,
-    { polling: 200, timeout: 120_000 },
+    }),
   )
 
 test('the main button leads from the home page through the evening to a link that is graded', async ({ page }) => {

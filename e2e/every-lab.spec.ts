@@ -13,6 +13,7 @@ import {
   openAllSettings,
   openTool,
   release,
+  runPast,
   showPhoneDiagram,
   showSystemView,
 } from './page.ts'
@@ -220,7 +221,7 @@ for (const lab of catalog) {
     expect(requests.filter((url) => /mermaid(?!-text)|elk|dagre/i.test(url))).toEqual([])
     await checkAccessibility(page, lab, theme)
     await button(page, 'Play').click()
-    await expect.poll(() => clockOf(page)).toBeGreaterThan(time)
+    await runPast(page, time)
     await button(page, 'Pause').click()
     await expect(button(page, 'Play')).toBeVisible()
     expect(errors).toEqual([])

@@ -1,4 +1,5 @@
 import { type BrowserContext, test as base, type Page } from '@playwright/test'
+import { installClock } from './lockstep.ts'
 
 /** A page that consecutive tests share. */
 interface SharedPage {
@@ -22,6 +23,7 @@ function afterEachCall(target: object, method: string, listener: (result: never)
 }
 
 async function openSharedPage(context: BrowserContext, options: string): Promise<SharedPage> {
+  await installClock(context)
   const page = await context.newPage()
   const shared: SharedPage = { page, options, scripts: [], isSpent: false }
   const spend = (): void => {
@@ -31,7 +33,6 @@ async function openSharedPage(context: BrowserContext, options: string): Promise
   for (const method of ['route', 'exposeFunction']) afterEachCall(page, method, spend)
   for (const method of ['route', 'addInitScript', 'grantPermissions', 'newCDPSession', 'setOffline'])
     afterEachCall(context, method, spend)
-  afterEachCall(page.clock, 'install', spend)
   context.on('page', spend)
   return shared
 }
@@ -51,9 +52,17 @@ async function reset({ page, scripts }: SharedPage): Promise<void> {
   await page.mouse.move(-1, -1)
 }
 
+/** Playwright's `test`, with playback in lockstep. It is for tests of loading, which need an empty cache. */
+export const testUncached = base.extend({
+  async context({ context }, use) {
+    await installClock(context)
+    await use(context)
+  },
+})
+
 /**
- * Playwright's `test`, except that consecutive tests share a page, so that the site's scripts are already downloaded and
- * compiled. Each test still starts on a blank page with empty storage. Tests of loading use Playwright's own `test`.
+ * Like `testUncached`, except that consecutive tests share a page, so that the site's scripts are already downloaded and
+ * compiled. Each test still starts on a blank page with empty storage.
  */
 export const test = base.extend<object, { slot: { shared?: SharedPage | undefined } }>({
   slot: [({ browser: _ }, use) => use({}), { scope: 'worker' }],

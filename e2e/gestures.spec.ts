@@ -1,7 +1,8 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import fc from 'fast-check'
 import { labIds } from '../src/labs/catalog.ts'
-import { inLockstep, installClock } from './lockstep.ts'
+import { test } from './fixtures.ts'
+import { runFor, runUntil } from './lockstep.ts'
 import {
   button,
   clockOf,
@@ -20,7 +21,7 @@ test.use({ viewport: { width: 1366, height: 768 } })
 const SEEDS = [1, 2, 3]
 const GESTURES_PER_SEED = 8
 const EXERCISES = 7
-const PAUSE_BETWEEN_GESTURES = 250
+const PAUSE_BETWEEN_GESTURES = 300
 
 const sliders = (page: Page): Locator => page.getByRole('region', { name: 'Load and faults' }).getByRole('slider')
 
@@ -66,19 +67,16 @@ for (const seed of SEEDS) {
     async ({ browser, page }) => {
       const errors = collectErrors(page)
       const [first = 0, ...numbers] = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 1 + 2 * GESTURES_PER_SEED })
-      await installClock(page)
       await openAt(page, `/${labIds[first % EXERCISES]}/play`, 1000)
-      await inLockstep(page, async (clock) => {
-        await button(page, 'Play').click()
-        for (let i = 0; i < numbers.length; i += 2) {
-          const [find, use] = gestures[numbers[i]! % gestures.length]!
-          const share = numbers[i + 1]! / 1000
-          await clock.runUntil(() => find(page, share).isVisible())
-          await (use ? use(find(page, share), share) : find(page, share).click())
-          await clock.runFor(PAUSE_BETWEEN_GESTURES)
-        }
-        if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click()
-      })
+      await button(page, 'Play').click()
+      for (let i = 0; i < numbers.length; i += 2) {
+        const [find, use] = gestures[numbers[i]! % gestures.length]!
+        const share = numbers[i + 1]! / 1000
+        await runUntil(page, () => find(page, share).isVisible())
+        await (use ? use(find(page, share), share) : find(page, share).click())
+        await runFor(page, PAUSE_BETWEEN_GESTURES)
+      }
+      if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click()
       await expect.poll(async () => page.url().includes(`~${await eventOf(page)}&`)).toBe(true)
       const recipient = await (
         await browser.newContext({ viewport: page.viewportSize(), serviceWorkers: 'block' })
@@ -95,7 +93,6 @@ for (const seed of SEEDS) {
 }
 
 test('the same gestures give the same address, also on a slow device', async ({ page }) => {
-  await installClock(page)
   const device = await page.context().newCDPSession(page)
   const addresses: string[] = []
   for (const slowdown of [1, 3]) {
@@ -103,15 +100,13 @@ test('the same gestures give the same address, also on a slow device', async ({ 
     await openAt(page, '/circuit-breaker/play', 2000)
     await page.locator('.overview-diagram .d-drawing').waitFor()
     await device.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
-    await inLockstep(page, async (clock) => {
-      await button(page, 'Play').click()
-      await clock.runFor(480)
-      await button(page, 'Take backend down').click()
-      await clock.runFor(480)
-      await dragSlider(page, 'arrivalRate', 0.5)
-      await clock.runFor(480)
-      await button(page, 'Pause').click()
-    })
+    await button(page, 'Play').click()
+    await runFor(page, 500)
+    await button(page, 'Take backend down').click()
+    await runFor(page, 500)
+    await dragSlider(page, 'arrivalRate', 0.5)
+    await runFor(page, 500)
+    await button(page, 'Pause').click()
     await device.send('Emulation.setCPUThrottlingRate', { rate: 1 })
     await expect(page).toHaveURL(new RegExp(`kill;.*arrivalRate.*~${await eventOf(page)}&`))
     addresses.push(page.url())
@@ -145,13 +140,13 @@ test('a translated page keeps working, and its caption stays current', async ({ 
   await expect(caption.locator('font').first()).toBeAttached()
   await page.getByRole('switch', { name: /^Without/ }).click()
   await page.getByRole('slider', { name: 'Connection errors' }).press('End')
-  await expect(caption).toContainText(/opened/)
+  await runUntil(page, caption.filter({ hasText: /opened/ }))
   await button(page, 'Next transition').click()
   await button(page, 'Why?').click()
   await expect(page.getByTestId('account')).toContainText(/connection errors/i)
   await openTab(page, 'Charts')
   await button(page, 'Start over').click()
-  await expect(caption).toContainText(/closed/)
+  await runUntil(page, caption.filter({ hasText: /closed/ }))
   await expect(caption).not.toContainText(/opened/)
   expect(errors).toEqual([])
 })

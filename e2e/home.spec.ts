@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { labIds } from '../src/labs/catalog.ts'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, collectErrors } from './page.ts'
 
 test('a visitor breaks and restores the backend on the home page, and is told what to do next', async ({ page }) => {
@@ -18,9 +19,9 @@ test('a visitor breaks and restores the backend on the home page, and is told wh
   })
   for (const id of labIds) await expect(page.locator(`a[href="#/${id}/play"]`).last()).toBeVisible()
   await button(page, 'Take down (Backend)').click()
-  await expect(run).toContainText('Press the backend again to restore it.')
+  await runUntil(page, run.getByText('Press the backend again to restore it.'))
   await page.keyboard.press('Enter')
-  await expect(run).toContainText('Calls succeed again.', { timeout: 30_000 })
+  await runUntil(page, run.getByText('Calls succeed again.'))
   await page.getByRole('combobox').fill('timeout')
   await expect(page.getByRole('option').nth(2)).toBeInViewport()
   expect(errors).toEqual([])

@@ -1,6 +1,17 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, eventOf, openAllSettings, openAt, openLab, playUntil } from './page.ts'
+import { runUntil } from './lockstep.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  eventOf,
+  openAllSettings,
+  openAt,
+  openLab,
+  playUntil,
+  runPast,
+} from './page.ts'
 
 test('a user watches the breaker trip, rewinds to it and reads why', async ({ page }) => {
   const errors = collectErrors(page)
@@ -77,10 +88,11 @@ test('a reload restores a paused run at the same event', async ({ page }) => {
 test('a playing run continues after a reload', async ({ page }) => {
   await openLab(page)
   await page.getByLabel('Speed').selectOption('10')
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(4000)
+  await runPast(page, 4000)
   await page.reload()
   await expect(button(page, 'Pause')).toBeVisible()
   await expect.poll(() => clockOf(page)).toBeGreaterThan(4000)
+  await runPast(page, 4000)
 })
 
 test('a breakpoint pauses before its transition', async ({ page }) => {
@@ -97,8 +109,8 @@ test('a breakpoint pauses before its transition', async ({ page }) => {
   await page.getByRole('switch', { name: /Pause before this/ }).check()
   await page.getByLabel('Speed').selectOption('20')
   await button(page, 'Play').click()
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(7000)
-  await expect(button(page, 'Play')).toBeVisible()
+  await runUntil(page, button(page, 'Play'))
+  expect(await clockOf(page)).toBeGreaterThan(7000)
   await expect(page.getByText('Has not occurred yet.')).toBeVisible()
   await page.keyboard.press('.')
   await expect(page.getByText(/Occurred once, at/)).toBeVisible()
@@ -112,8 +124,8 @@ test('a breakpoint pauses when a metric reaches a threshold', async ({ page }) =
   await button(page, 'Add').click()
   await page.getByLabel('Speed').selectOption('10')
   await button(page, 'Play').click()
+  await runUntil(page, button(page, 'Play'))
   await expect(page.getByText('Fallback at least 5 calls').last()).toBeVisible()
-  await expect(button(page, 'Play')).toBeVisible()
   expect(await clockOf(page)).toBeGreaterThan(7000)
   await page.getByRole('button', { name: 'Remove breakpoint Fallback at least 5 calls' }).click()
   await expect(page.getByRole('button', { name: /^Remove breakpoint/ })).toHaveCount(0)
@@ -147,6 +159,6 @@ test('time and occurrence breakpoints are stored in the link', async ({ page }) 
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/stop=machine.reopens:2,at:1250/)
   await button(page, 'Play').click()
-  await expect(page.locator('.caption')).toContainText('at 00:01.250')
+  await runUntil(page, page.locator('.caption', { hasText: 'at 00:01.250' }))
   expect(await clockOf(page)).toBe(1250)
 })

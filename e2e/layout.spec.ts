@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import {
   button,
   collectErrors,
@@ -57,17 +58,17 @@ test('dragging the load and failure sliders changes the diagram, caption and cha
     return Number(new RegExp(`${series} ([\\d.]+)`).exec(label)?.[1])
   }
   const open = page.locator('.overview-diagram .d-current[data-state="open"]')
-  await expect.poll(() => rate('succeeded')).toBeLessThan(25)
+  await runUntil(page, async () => (await rate('succeeded')) < 25)
   await holdSliderAt(page, 'arrivalRate', 0.7)
-  await expect.poll(() => rate('succeeded')).toBeGreaterThan(35)
+  await runUntil(page, async () => (await rate('succeeded')) > 35)
   await page.mouse.up()
   await expect(open).toHaveCount(0)
 
   await holdSliderAt(page, 'connectionErrors', 1)
-  await expect(open).toBeVisible()
+  await runUntil(page, () => open.isVisible())
   // Read without retrying: the caption must change together with the diagram.
   expect(await page.locator('.caption-text').textContent()).toMatch(/opened|probing/)
-  await expect.poll(() => rate('succeeded')).toBe(0)
+  await runUntil(page, async () => (await rate('succeeded')) === 0)
   await expect(button(page, 'Pause')).toBeVisible()
 })
 

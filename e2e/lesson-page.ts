@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import type { LessonStep } from '../src/contract/lesson-step.ts'
+import { runUntil } from './lockstep.ts'
 
 export const card = (page: Page): Locator => page.getByRole('region', { name: 'Lesson step' })
 
@@ -16,7 +17,7 @@ export async function goToStep(page: Page, { key, title }: LessonStep): Promise<
 
 /** Waits until the run is at the step's pause point, and its pictures, diagram and chart are drawn. */
 export async function waitForResult(page: Page): Promise<void> {
-  await page.locator('.lesson-step[data-phase="at"]').waitFor({ timeout: 120_000 })
+  await runUntil(page, page.locator('.lesson-step[data-phase="at"]'))
   await page.waitForFunction(() => {
     const now = document.querySelector('[data-testid="clock"]')?.textContent
     const times = [...document.querySelectorAll('.step-picture')].map((picture) => picture.getAttribute('data-time'))
@@ -30,7 +31,7 @@ export async function waitForResult(page: Page): Promise<void> {
 export async function skipToResult(page: Page, step: LessonStep): Promise<void> {
   if (step.prediction) await page.locator('.step-options button').first().click()
   const skip = step.turn ? page.locator('.step-skip') : cardButton(page, 'Skip to result')
-  // The button is replaced if playback gets there first.
+  // A step can open at its result.
   await page.locator('.lesson-step[data-phase="at"]').or(skip).first().waitFor()
   await skip.evaluateAll((buttons) => buttons.map((button) => (button as HTMLElement).click()))
   await waitForResult(page)
@@ -45,7 +46,7 @@ export async function showSolution(page: Page): Promise<void> {
 /** Waits until the goal is met. A fault plays from the start of the step, which is skipped. */
 export async function waitForSuccess(page: Page): Promise<void> {
   await page.locator('.step-skip').evaluateAll((buttons) => buttons.map((button) => (button as HTMLElement).click()))
-  await page.locator('.turn-verdict[data-solved="true"]').waitFor({ timeout: 120_000 })
+  await runUntil(page, page.locator('.turn-verdict[data-solved="true"]'))
   await waitForResult(page)
 }
 

@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { formatMetrics } from '../src/contract/display/text.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { LearnerMove, LessonStep } from '../src/contract/lesson-step.ts'
@@ -11,6 +11,7 @@ import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/step
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { catalog } from './catalog.ts'
+import { test, testUncached } from './fixtures.ts'
 import {
   card,
   findLayoutFaults,
@@ -21,6 +22,7 @@ import {
   waitForSuccess,
 } from './lesson-page.ts'
 import { openWithinBudget } from './loading-budget.ts'
+import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, eventOf, expectAccessible, labTab, release, tabTo } from './page.ts'
 import {
   dragHandleTo,
@@ -50,7 +52,7 @@ async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: Le
   await expect(card(page)).toHaveAttribute('data-step', step.key)
   const announced = card(page).locator('[aria-live]')
   const text = withoutTermMarks(reportStep(lab, step, move ?? {}, result)?.text ?? 'no report').replaceAll('**', '')
-  await expect(announced, step.key).toContainText(text, { timeout: 60_000 })
+  await runUntil(page, announced.filter({ hasText: text }))
   await waitForResult(page)
   expect(await eventOf(page)).toBe(result.position.event)
   const shown = { ...lab, metrics: listStepMetrics(lab, step.screen) }
@@ -231,8 +233,9 @@ test.describe('on a phone', () => {
   test('a result that arrives below Next has a button that brings it into view', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 700 })
     await page.goto(addressOf('parts'))
+    await waitForResult(page)
     // Playwright's own tap would scroll first, which already shows the result.
-    const cue = (await button(page, 'See result').boundingBox({ timeout: 30_000 }))!
+    const cue = (await button(page, 'See result').boundingBox())!
     await page.touchscreen.tap(cue.x + cue.width / 2, cue.y + cue.height / 2)
     await expect(button(page, 'See result')).toBeHidden()
     const { y, height } = (await page.locator('.step-outcome').boundingBox())!
@@ -247,14 +250,16 @@ test.describe('on a phone', () => {
     await page.goto(`./#/gossip?lesson=${gossip.findIndex(({ prediction }) => prediction) + 1}`)
     await options(page).first().tap()
     const result = page.locator('.step-result')
-    await expect(result).toBeInViewport({ ratio: 1, timeout: 30_000 })
+    await runUntil(page, result)
+    await expect(result).toBeInViewport({ ratio: 1 })
     const { y, height } = (await result.boundingBox())!
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
   })
 
   test('a covered verdict has a button, and a drag does not move its own handle', async ({ page }) => {
     await page.goto(addressOf('tipping-point'))
-    await expect(button(page, 'See verdict')).toBeInViewport({ timeout: 30_000 })
+    await runUntil(page, button(page, 'See verdict'))
+    await expect(button(page, 'See verdict')).toBeInViewport()
     const handle = page.locator('#view .grip')
     const before = (await handle.boundingBox())!
     const touch = await page.context().newCDPSession(page)
@@ -356,7 +361,7 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
 
 for (const lab of catalog) {
   // `tests/lessons` checks the results of the other steps without a browser.
-  test(`${lab.id}: loads within its budget, and a goal is met on the picture`, async ({ page }) => {
+  testUncached(`${lab.id}: loads within its budget, and a goal is met on the picture`, async ({ page }) => {
     const errors = collectErrors(page)
     const all = await openLesson(page, lab)
     let wasTouched = false
@@ -372,16 +377,20 @@ for (const lab of catalog) {
     expect(errors).toEqual([])
   })
 
-  test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, release, async ({ page }) => {
-    const errors = collectErrors(page)
-    const all = await openLesson(page, lab)
-    for (const step of all) {
-      await expect(card(page)).toHaveAttribute('data-step', step.key)
-      await (step.turn ? showSolution(page) : skipToResult(page, step))
-      await expectResultToFit(page, lab, step)
-      await expectEachControlOnce(page, lab, step)
-      if (step !== all.at(-1)) await button(page, 'Next').click()
-    }
-    expect(errors).toEqual([])
-  })
+  testUncached(
+    `${lab.id}: every step fits a laptop and shows the headless runner’s result`,
+    release,
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      const all = await openLesson(page, lab)
+      for (const step of all) {
+        await expect(card(page)).toHaveAttribute('data-step', step.key)
+        await (step.turn ? showSolution(page) : skipToResult(page, step))
+        await expectResultToFit(page, lab, step)
+        await expectEachControlOnce(page, lab, step)
+        if (step !== all.at(-1)) await button(page, 'Next').click()
+      }
+      expect(errors).toEqual([])
+    },
+  )
 }

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
-import { clockOf, openAllSettings, openLab, openTool } from './page.ts'
+import { expect, type Page } from '@playwright/test'
+import { testUncached as test } from './fixtures.ts'
+import { clockOf, openAllSettings, openLab, openTool, runPast } from './page.ts'
 
 /** Responds with 404 for matching files, as a server does after a new deployment. Returns a function that restores them. */
 async function blockFiles(page: Page, files: string): Promise<() => Promise<void>> {
@@ -28,11 +29,11 @@ test('a failed lazy load is reported in place while the run continues, and retry
   await expect(failure).toContainText('The export could not be loaded.')
   await expect(again).toHaveCount(0)
   const before = await clockOf(page)
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(before)
+  await runPast(page, before)
   await restoreExport()
   await failure.getByRole('button', { name: 'Reload and keep the run' }).click()
   await expect(failure).toHaveCount(0)
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(before)
+  await runPast(page, before)
   await openTool(page, 'Export')
   await expect(page.getByRole('dialog', { name: 'Export' })).toBeVisible()
 })

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { testUncached as test } from './fixtures.ts'
 import { openWithinBudget } from './loading-budget.ts'
 import { button, collectErrors } from './page.ts'
 

@@ -1,114 +1,125 @@
-import type { Page } from '@playwright/test'
+import type { BrowserContext, Frame, Locator, Page } from '@playwright/test'
 
-/** The page's time per tick, in milliseconds: six animation frames, which is less than the gap that playback still counts. */
-const TICK = 96
-const ANIMATION_FRAME = 16
+/** The page's time per tick, in milliseconds: the longest gap between two frames that playback counts in full. */
+const TICK = 100
 /** A wait fails after this much of the page's time. */
 const MAX_WAIT = 60_000
 
-/** Moves the page's clock by hand. The result does not depend on how fast the machine is. */
-export interface Lockstep {
-  /** Lets at least this many milliseconds pass. */
-  runFor(duration: number): Promise<void>
-  /** Lets time pass until a condition on the run holds. */
-  runUntil(isReached: () => Promise<boolean>): Promise<void>
+/** Runs in the page. Stops its clock while a run plays, and offers `moveClock`, which also fires the timers that it passes. */
+function holdClock(): void {
+  const { setTimeout, clearTimeout, requestAnimationFrame } = window
+  const readRealTime = performance.now.bind(performance)
+  const timers = new Map<number, { due: number; fire(): void }>()
+  let time = 0
+  let readAt = 0
+
+  performance.now = () => {
+    const real = readRealTime()
+    if (!document.documentElement?.hasAttribute('data-plays')) time += real - readAt
+    readAt = real
+    // Whole numbers keep the differences exact.
+    return Math.floor(time)
+  }
+  Object.assign(window, {
+    requestAnimationFrame: (call: FrameRequestCallback) => requestAnimationFrame(() => call(performance.now())),
+    // Timers also fire in real time, so that a dialog or a delayed check needs no ticks.
+    setTimeout(call: (...values: unknown[]) => void, delay = 0, ...values: unknown[]) {
+      const fire = (): void => {
+        window.clearTimeout(id)
+        call(...values)
+      }
+      const id: number = setTimeout(fire, delay)
+      timers.set(id, { due: performance.now() + delay, fire })
+      return id
+    },
+    clearTimeout(id: number) {
+      timers.delete(id)
+      clearTimeout(id)
+    },
+    moveClock(duration: number) {
+      time += duration
+      for (const id of [...timers.keys()]) if ((timers.get(id)?.due ?? Infinity) <= time) timers.get(id)?.fire()
+    },
+  })
 }
 
-/** Runs in the page. While `isHeld`, the responses of the simulation's workers wait for `deliver`. */
-function interceptWorkers(): void {
-  type Listener = (event: MessageEvent) => void
-  const unanswered = new Map<Worker, Set<number>>()
-  const inboxes = new Map<Worker, (() => void)[]>()
-  let onAnswer = (): void => undefined
+/** Runs in the page. Offers `settle`, which waits until the workers have responded and the page has asked for no more. */
+function watchWorkers(): void {
   const { postMessage, terminate } = Worker.prototype
+  /** How many commands and jobs each worker has not finished. */
+  const unfinished = new Map<Worker, number>()
+  const finishing = new Map<Worker, () => void>()
+  let sent = 0
+  let playedTo: number | undefined
 
-  /** React renders in a task of its own. A timer would wait for the stopped clock. */
-  const nextTask = (): Promise<unknown> =>
-    new Promise((resolve) => {
-      const { port1, port2 } = new MessageChannel()
-      port1.onmessage = resolve
-      port2.postMessage(undefined)
-    })
-
-  function watch(worker: Worker): void {
-    const listener = worker.onmessage as Listener
-    unanswered.set(worker, new Set())
-    inboxes.set(worker, [])
-    worker.onmessage = (event) => {
-      if (!('begun' in event.data)) unanswered.get(worker)?.delete(event.data.id)
-      if (lockstep.isHeld) inboxes.get(worker)?.push(() => listener(event))
-      else listener(event)
-      onAnswer()
-    }
+  function finish(worker: Worker, count: number): void {
+    const left = Math.max(0, (unfinished.get(worker) ?? 0) - count)
+    unfinished.set(worker, left)
+    if (left === 0) finishing.get(worker)?.()
   }
 
-  const lockstep = {
-    isHeld: false,
-    /** Hands over all responses, worker by worker, and then those to the requests that they cause. */
-    async deliver(): Promise<void> {
-      for (;;) {
-        while ([...unanswered.values()].some(({ size }) => size > 0))
-          await new Promise<void>((resolve) => {
-            onAnswer = resolve
-          })
-        const responses = [...inboxes.values()].flatMap((inbox) => inbox.splice(0))
-        if (responses.length === 0) return
-        for (const respond of responses) {
-          respond()
-          await nextTask()
-        }
-      }
-    },
+  function watch(worker: Worker): void {
+    // The page's own listener comes first and can send the next command, so the count is lowered before it.
+    const listener = worker.onmessage
+    worker.onmessage = (event) => {
+      const { data } = event
+      if (!data.begun && ('id' in data || 'finished' in data || 'failed' in data)) finish(worker, 1)
+      listener?.call(worker, event)
+    }
+    worker.addEventListener('error', () => finish(worker, Infinity))
   }
 
   Worker.prototype.postMessage = function (this: Worker, message) {
-    const { request } = message
-    if (!request) return postMessage.call(this, message)
-    if (!unanswered.has(this)) watch(this)
-    unanswered.get(this)?.add(request.id)
+    const { request, job } = message
+    if (!request && !job) return postMessage.call(this, message)
+    // Each job replaces the listener.
+    if (job || !unfinished.has(this)) watch(this)
+    unfinished.set(this, (unfinished.get(this) ?? 0) + 1)
+    const isPlayback = request?.kind === 'go' && !('jump' in request)
+    // A view that is redrawn in every animation frame repeats its step while the clock stands still.
+    if (!isPlayback || request.to.time !== playedTo) sent += 1
+    if (isPlayback) playedTo = request.to.time
     // The worker measures its budget in real time, and would cut a step short on a busy machine.
-    postMessage.call(this, lockstep.isHeld ? { ...message, request: { ...request, budget: Infinity } } : message)
+    postMessage.call(this, isPlayback ? { request: { ...request, budget: Infinity } } : message)
   }
   Worker.prototype.terminate = function (this: Worker) {
-    unanswered.delete(this)
-    onAnswer()
+    finish(this, Infinity)
     terminate.call(this)
   }
-  Object.assign(window, { lockstep })
-}
 
-/** Prepares a page for `inLockstep`. Call it before the page loads. */
-export async function installClock(page: Page): Promise<void> {
-  await page.addInitScript(interceptWorkers)
-  await page.clock.install()
-}
-
-/**
- * Stops the page's clock while `gestures` runs, so that playback advances only when it says so. The worker responds
- * between two ticks. Start with a paused run and end with one: then the same gestures always give the same run.
- */
-export async function inLockstep(page: Page, gestures: (clock: Lockstep) => Promise<void>): Promise<void> {
-  const tick = async (duration = TICK): Promise<void> => {
-    await page.clock.runFor(duration)
-    await page.evaluate('lockstep.deliver()')
+  async function showResponses(): Promise<void> {
+    const busy = [...unfinished].filter(([, count]) => count > 0)
+    await Promise.all(busy.map(([worker]) => new Promise<void>((resolve) => finishing.set(worker, resolve))))
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
   }
-  await page.evaluate('lockstep.isHeld = true')
-  // The clock can be paused only in its future. Each timer that is due until then fires once.
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + MAX_WAIT)
-  await tick(ANIMATION_FRAME - ((await page.evaluate(() => performance.now())) % ANIMATION_FRAME))
-  await tick()
-  await gestures({
-    async runFor(duration) {
-      for (let time = 0; time < duration; time += TICK) await tick()
-    },
-    async runUntil(isReached) {
-      for (let time = 0; !(await isReached()); time += TICK) {
-        if (time > MAX_WAIT) throw new Error(`After ${MAX_WAIT} ms, this is still false: ${isReached}`)
-        await tick()
-      }
-    },
-  })
-  await tick()
-  await page.evaluate('lockstep.deliver().then(() => { lockstep.isHeld = false })')
-  await page.clock.resume()
+
+  async function settle(): Promise<void> {
+    await showResponses()
+    for (let before = -1; before !== sent; await showResponses()) before = sent
+  }
+  Object.assign(window, { settle })
+}
+
+/** From now on, a playing run advances only by `runFor` and `runUntil`, so the same gestures always give the same run. */
+export async function installClock(context: BrowserContext): Promise<void> {
+  await context.addInitScript(holdClock)
+  await context.addInitScript(watchWorkers)
+}
+
+const tick = (page: Page | Frame): Promise<unknown> => page.evaluate(`moveClock(${TICK}), settle()`)
+
+/** Lets at least this many milliseconds pass. */
+export async function runFor(page: Page | Frame, duration: number): Promise<void> {
+  await page.evaluate('settle()')
+  for (let time = 0; time < duration; time += TICK) await tick(page)
+}
+
+/** Lets time pass until an element exists, or until a condition holds. */
+export async function runUntil(page: Page | Frame, goal: Locator | (() => Promise<boolean>)): Promise<void> {
+  const isReached = typeof goal === 'function' ? goal : async () => (await goal.count()) > 0
+  await page.evaluate('settle()')
+  for (let time = 0; !(await isReached()); time += TICK) {
+    if (time > MAX_WAIT) throw new Error(`After ${MAX_WAIT} ms of playback, this is still missing: ${goal}`)
+    await tick(page)
+  }
 }

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, openLab } from './page.ts'
+import { button, clockOf, collectErrors, openLab, runPast } from './page.ts'
 
 test('a link to a distant time shows progress, can be stopped, and plays from there', async ({ page }) => {
   const errors = collectErrors(page)
@@ -18,6 +18,6 @@ test('a link to a distant time shows progress, can be stopped, and plays from th
   const stopped = await clockOf(page)
   expect(stopped).toBeGreaterThan(0)
   await button(page, 'Play').click()
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(stopped)
+  await runPast(page, stopped)
   expect(errors).toEqual([])
 })

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
-import { clockOf, collectErrors, openTab, waitForLab } from './page.ts'
+import { expect } from '@playwright/test'
+import { testUncached as test } from './fixtures.ts'
+import { collectErrors, openTab, runPast, waitForLab } from './page.ts'
 import { startPrivateServer } from './site.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -36,7 +37,7 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
   await page.reload()
   await page.getByRole('button', { name: 'Open in Play' }).click()
   await expect(page.getByRole('button', { name: '5 · Autoscaling' })).toBeVisible()
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await runPast(page, 0)
   await expect(page.locator('.overview-diagram .d-drawing')).toBeVisible()
   await openTab(page, 'Log')
   await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()

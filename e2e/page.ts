@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import AxeBuilder from '@axe-core/playwright'
 import { type BrowserContext, expect, type Locator, type Page, type TestDetails } from '@playwright/test'
 import { labIds, loadLabCore } from '../src/labs/catalog.ts'
+import { runFor, runUntil } from './lockstep.ts'
 
 /** Test details for a repetition on another screen, theme, browser or install method: `npm run test:release` runs it. */
 export const release = { tag: '@release' }
@@ -150,8 +151,15 @@ export async function eventOf(page: Page): Promise<number> {
 export async function playUntil(page: Page, time: number, speed = '10'): Promise<void> {
   await selectSpeed(page, speed)
   await button(page, 'Play').click()
-  await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(time)
+  await runUntil(page, async () => (await clockOf(page)) === time)
   await expect(button(page, 'Play')).toBeVisible()
+}
+
+/** Lets a playing run pass a virtual time. */
+export async function runPast(page: Page, time: number): Promise<void> {
+  const start = await clockOf(page)
+  await runFor(page, 1)
+  await runUntil(page, async () => (await clockOf(page)) > Math.max(start, time))
 }
 
 /** Presses the shortcut of Next transition until an element appears. Steps also stop at actions and new captions. */

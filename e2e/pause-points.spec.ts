@@ -1,7 +1,18 @@
 import { expect } from '@playwright/test'
 import { backpressure } from '../src/labs/backpressure/lab.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, openTool, screens, selectSpeed, suiteFor, waitForLab } from './page.ts'
+import { runUntil } from './lockstep.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  openTool,
+  runPast,
+  screens,
+  selectSpeed,
+  suiteFor,
+  waitForLab,
+} from './page.ts'
 
 for (const [screen, size] of screens) {
   test(
@@ -21,7 +32,7 @@ for (const [screen, size] of screens) {
       await page.goto('./#/circuit-breaker/outage')
       await waitForLab(page)
       await speedUp()
-      await takeOver.waitFor({ timeout: 30_000 })
+      await runUntil(page, takeOver)
       expect(await clockOf(page)).toBe(39_721)
       await expect(page.getByText('It closed 2.7 s after the backend came back.')).toBeVisible()
 
@@ -31,14 +42,14 @@ for (const [screen, size] of screens) {
         await expect.poll(() => clockOf(page)).toBeLessThan(39_000)
         await expect(page.getByText('Watch the switch when the backend goes down.')).toBeVisible()
         await speedUp()
-        await again.waitFor({ timeout: 30_000 })
+        await runUntil(page, again)
         await page.keyboard.press('Enter')
       } else await takeOver.click()
       await expect(fault).toBeFocused()
       // Taking control cancels the scenario's scheduled actions.
       await expect.poll(() => clockOf(page)).toBeLessThan(39_000)
       await speedUp()
-      await expect.poll(() => clockOf(page)).toBeGreaterThan(10_000)
+      await runPast(page, 10_000)
       await expect(page.getByText('backend down', { exact: true })).toHaveCount(0)
       await expect(fault).toHaveText('Take backend down')
       await fault.click()
@@ -56,26 +67,25 @@ test('a scenario does not pause once it has been seen or changed', async ({ page
   await page.goto('./#/rate-limiting/token-bucket')
   await waitForLab(page)
   await selectSpeed(page, '5')
-  await page.getByRole('button', { name: 'Try it yourself' }).waitFor({ timeout: 30_000 })
+  await runUntil(page, button(page, 'Try it yourself'))
   await page.reload()
   await page.goto('./#/')
   await page.goto('./#/rate-limiting/token-bucket')
   await waitForLab(page)
   await selectSpeed(page, '5')
-  await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(7000)
+  await runPast(page, 7000)
   await page.goto(`./#/backpressure/${backpressure.presets[0]?.key}`)
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(500)
+  await runPast(page, 500)
   await page.locator('.fault-button').first().click()
   await selectSpeed(page, '10')
-  await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(20_000)
+  await runPast(page, 20_000)
 })
 
 test('after the user takes control, a notice names the action that continues the scenario', async ({ page }) => {
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
-  await selectSpeed(page, '5')
-  await page.getByText(/To continue the scenario, press .*backend/).waitFor({ timeout: 30_000 })
+  await runUntil(page, page.getByText(/To continue the scenario, press .*backend/))
 })
 
 test('changing a setting before the pause point keeps the scenario’s fault', async ({ page }) => {
@@ -87,5 +97,5 @@ test('changing a setting before the pause point keeps the scenario’s fault', a
   await page.getByRole('slider', { name: 'Failures to open' }).press('ArrowRight')
   await selectSpeed(page, '5')
   await button(page, 'Play').click()
-  await expect(page.locator('.fault-button').first()).toHaveText('Restore backend', { timeout: 30_000 })
+  await runUntil(page, page.locator('.fault-button', { hasText: 'Restore backend' }))
 })

@@ -1,11 +1,12 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import type { AnyLab } from '../src/contract/lab.ts'
 import { runDigest } from '../src/experiment/run-digest.ts'
 import { readLink } from '../src/scenario/sharing/codec.ts'
 import { drag, openPlay, virtualTime, watchDiagram } from '../tests/contract/play-session.ts'
 import { startRun } from '../tests/contract/running.ts'
 import { catalog } from './catalog.ts'
-import { inLockstep, installClock } from './lockstep.ts'
+import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, dragSlider, eventOf, findViolations, openAt, shownDigest } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
@@ -45,18 +46,15 @@ for (const lab of catalog) {
     const { dial, parts } = findReaction(lab)
     const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
     const lit = page.locator(`.overview-diagram .d-taken:is(${arrows.join()})`)
-    await installClock(page)
     await openAt(page, `/${lab.id}/play`, virtualTime(lab, DRAG_AT))
     await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
     await expect(lit).toHaveCount(0)
 
     await page.locator(`[data-param="${dial}"]`).waitFor()
-    await inLockstep(page, async (clock) => {
-      await page.keyboard.press('Space')
-      await dragSlider(page, dial, FAR)
-      await clock.runUntil(async () => (await lit.count()) > 0)
-      await page.keyboard.press('Space')
-    })
+    await page.keyboard.press('Space')
+    await dragSlider(page, dial, FAR)
+    await runUntil(page, lit)
+    await page.keyboard.press('Space')
     await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
     await expect(button(page, 'Play')).toBeVisible()
     expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
@@ -98,7 +96,7 @@ test('after a drag, Space resumes and pauses, help stays off the picture and axe
 test('one call sent while paused is followed to its outcome, and rewinding takes it back', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play', 3000)
   await button(page, 'Send one call').click()
-  await expect(page.locator('.tracked-marker')).toHaveAttribute('data-outcome', 'fine')
+  await runUntil(page, page.locator('.tracked-marker[data-outcome="fine"]'))
   await expect(page.locator('.overview-diagram .d-state.d-tracked')).toHaveText(/Closed/)
   await expect(page.locator('.overview-diagram .d-edge.d-tracked')).toHaveCount(1)
   await expect(button(page, 'Play')).toBeVisible()

@@ -1,6 +1,7 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import jsQR from 'jsqr'
 import { encodeSequenceLink, serializeSequenceFile } from '../src/scenario/sharing/sequence.ts'
+import { test } from './fixtures.ts'
 import {
   button,
   clockOf,
@@ -9,6 +10,7 @@ import {
   expandShare,
   expectAccessible,
   openTool,
+  runPast,
   screens,
   suiteFor,
   waitForLab,
@@ -91,7 +93,7 @@ for (const [device, { width, height }] of screens) {
       await student.context().close()
 
       await page.keyboard.press('Space')
-      await expect.poll(() => clockOf(page)).toBeGreaterThan(9000)
+      await runPast(page, 9000)
       await page.keyboard.press('Escape')
       await waitForLab(page)
       await page.goBack()

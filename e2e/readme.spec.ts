@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
-import { inLockstep, installClock } from './lockstep.ts'
-import { button, clockOf, collectErrors, dragSlider, eventOf, shownDigest } from './page.ts'
+import { testUncached as test } from './fixtures.ts'
+import { runFor, runUntil } from './lockstep.ts'
+import { button, collectErrors, dragSlider, eventOf, runPast, shownDigest } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -11,18 +12,15 @@ test('the README’s steps: break the backend, ask why, see the run without the 
   browser,
 }) => {
   const errors = collectErrors(page)
-  await installClock(page)
   await page.goto('./')
   await page.getByRole('link', { name: /^1 Circuit breaker/ }).click()
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await runPast(page, 0)
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
 
-  await inLockstep(page, async (clock) => {
-    await button(page, 'Take backend down').click()
-    await clock.runUntil(() => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
-    await clock.runFor(2000)
-    await button(page, 'Why?').click()
-  })
+  await button(page, 'Take backend down').click()
+  await runUntil(page, () => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
+  await runFor(page, 2000)
+  await button(page, 'Why?').click()
   await expect(button(page, 'Play')).toBeVisible()
   await expect(page.locator('.caption')).toContainText('opened')
   await expect(page.getByTestId('account')).toContainText(/Take backend down.*threshold/s)

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, eventOf, findViolations, openAt } from './page.ts'
+import { runUntil } from './lockstep.ts'
+import { button, collectErrors, eventOf, findViolations, openAt, runPast } from './page.ts'
 
 const ANSWER = 'Nobody sees the present, and no two see the same past.'
 const answer = (page: Page) => page.getByRole('textbox', { name: 'Your answer', exact: true })
@@ -9,7 +10,7 @@ const answer = (page: Page) => page.getByRole('textbox', { name: 'Your answer', 
 /** Opens Reflection and pauses its example run. */
 async function open(page: Page): Promise<void> {
   await page.goto('./#/reflection')
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await runPast(page, 0)
   await button(page, 'Pause').click()
 }
 
@@ -56,17 +57,17 @@ test('a bookmark plays in Reflection, opens in its lab at the same event, and Ba
   await page.goBack()
   await expect(stage).toContainText('Two holders.')
   await button(page, 'Play').click()
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(8200)
+  await runPast(page, 8200)
   expect(errors).toEqual([])
 })
 
 test('an example run stops at its end and shows its result, also after returning from its lab', async ({ page }) => {
   await page.goto('./#/reflection?question=1&run=fenced')
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await runPast(page, 0)
   await page.getByRole('slider', { name: 'Position' }).fill('9702')
   await expect(page.getByTestId('clock')).toHaveText('00:09.702')
   await button(page, 'Play').click()
-  await expect(page.getByText('There was no conflict.')).toBeVisible()
+  await runUntil(page, () => page.getByText('There was no conflict.').isVisible())
   await button(page, 'Open in the lab').click()
   await expect(page).toHaveTitle(/Distributed lock/)
   await page.goBack()
@@ -136,7 +137,7 @@ test('at 320 px the page is accessible, and a bookmark and an answer can be adde
 test('Pause and the list of runs are in the window while a run plays', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto('./#/reflection?question=4')
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await runPast(page, 0)
   await expect(button(page, 'Pause')).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('list', { name: 'Runs' })).toBeInViewport({ ratio: 1 })
 })

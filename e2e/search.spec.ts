@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clockOf, collectErrors, openAt, screens, selectSpeed, suiteFor } from './page.ts'
+import { clockOf, collectErrors, openAt, runPast, screens, selectSpeed, suiteFor } from './page.ts'
 
 /** Searches with Ctrl-K and selects the first result once it has the given title. */
 async function find(page: Page, title: string): Promise<void> {
@@ -43,7 +43,7 @@ for (const [screen, size] of screens) {
         await expect(page).toHaveTitle(/Backpressure/)
         await expect(page.getByRole('region', { name: 'Settings', exact: true })).toBeVisible()
         await selectSpeed(page, '10')
-        await expect.poll(() => clockOf(page)).toBeGreaterThan(25_000)
+        await runPast(page, 25_000)
       })
 
       await find(page, 'Export')

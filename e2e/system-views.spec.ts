@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { clockOf } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
@@ -8,6 +9,7 @@ test('the token bucket preset shows its flow and chart, and a query keeps the de
   await page.goto('./#/rate-limiting/token-bucket')
   await expect(page.getByRole('button', { name: 'Scenarios Token bucket under a burst' })).toBeVisible()
   await expect(page.locator('.overview-diagram [data-diagram="bucket"]')).toBeVisible()
+  await runUntil(page, page.locator('.chart-row[data-chart]'))
   await expect(page.locator('.chart-row[data-chart]').first()).toHaveAttribute('data-chart', 'tokens')
   await expect(page.locator('[data-param="refill"]')).toBeVisible()
   await page.goto('./#/rate-limiting?at=1000')

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runFor, runUntil } from './lockstep.ts'
 import {
   button,
   collectErrors,
@@ -65,27 +66,27 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
   await addService(page, 'reviews')
   await button(page, 'Inject errors').click()
   await expect(page.getByRole('region', { name: 'Charts' }).getByText('System', { exact: true })).toBeVisible()
-  await expect(page.locator('.caption-text')).toContainText('requests failed')
-  await expect(part(page, 'Service web')).toHaveAttribute('data-tone', /caution|failed/)
+  await runUntil(page, page.locator('.caption-text', { hasText: 'requests failed' }))
+  await runUntil(page, part(page, 'Service web').and(page.locator('[data-tone="caution"], [data-tone="failed"]')))
 
   await selectCall(page, 'Call from web to reviews')
   await button(page, 'Add mechanism').click()
   await page.getByRole('menuitem', { name: 'Circuit breaker' }).click()
   await setNumber(page, /^Failure rate threshold/, '10')
-  await expect(part(page, 'Call from web to reviews')).toContainText('breaker open')
+  await runUntil(page, part(page, 'Call from web to reviews').filter({ hasText: 'breaker open' }))
   await button(page, 'Circuit breaker').click()
   await expect(page.locator('.system-mechanisms .d-current')).toContainText('Open')
   await page.getByRole('switch', { name: 'Optional' }).click()
-  await expect(page.locator('.caption-text')).toContainText('All requests succeeded')
+  await runUntil(page, page.locator('.caption-text', { hasText: 'All requests succeeded' }))
 
   await openTool(page, 'Share')
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
   const recipient = await context.newPage()
   await recipient.goto(link)
-  await expect(part(recipient, 'Service reviews')).toContainText('errors injected')
+  await runUntil(recipient, part(recipient, 'Service reviews').filter({ hasText: 'errors injected' }))
   await openYaml(recipient)
+  await runUntil(recipient, editor(recipient).filter({ hasText: 'optional: true' }))
   await expect(editor(recipient)).toContainText('failureRate: 10%')
-  await expect(editor(recipient)).toContainText('optional: true')
   await recipient.goto(link.replace('#/', '#/embed/'))
   await expect(graph(recipient).getByRole('img', { name: 'Service reviews' })).toBeVisible()
   expect(errors).toEqual([])
@@ -128,6 +129,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await page.keyboard.type('5')
   await expect(button(page, /^Line 7/)).toContainText('needs a unit')
   const before = await page.getByTestId('clock').getAttribute('data-event')
+  await runFor(page, 500)
   await expect(page.getByTestId('clock')).not.toHaveAttribute('data-event', before!)
   await page.keyboard.type('ms')
   await expect(button(page, /^Line 7/)).toBeHidden()

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, openAt } from './page.ts'
 
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code in TypeScript' })
@@ -63,6 +64,7 @@ test('the Code tab runs the learner’s code, reports an endless loop, and keeps
   await page.getByRole('radio', { name: 'Your code' }).check()
   await write(page, limiter('while (true) {} // mine'))
   await page.keyboard.press('ControlOrMeta+Enter')
+  await runUntil(page, button(page, 'Go to line 3'))
   await button(page, 'Go to line 3').click()
   await expect(editor(page)).toBeFocused()
   await page.keyboard.press('Tab')
@@ -99,6 +101,7 @@ test('on a phone, Run shows the output, and a failure shows its explanation', as
   await expect(page.getByRole('tabpanel', { name: 'Diagram' })).toBeInViewport({ ratio: 0.9 })
   await write(page, limiter('return 7'))
   await button(page, 'Run').click()
+  await runUntil(page, page.locator('.code-problem'))
   await expect(page.locator('.code-problem')).toBeInViewport({ ratio: 0.9 })
 })
 

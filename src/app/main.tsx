@@ -32,6 +32,8 @@ function start(): void {
   surviveTranslation(document.body)
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
   connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps(), scheduleTimeoutCheck)
+  // Browser tests stop the page's clock while this is set.
+  useSession.subscribe(({ playing }) => document.documentElement.toggleAttribute('data-plays', playing))
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   startRouter()
