@@ -117,12 +117,13 @@ test('the picture follows a handle while the mouse holds it', async ({ page }) =
 
 test('the mouse finishes a lesson on the picture', release, async ({ page }) => {
   await page.goto(addressOf('parts'))
+  await waitForResult(page)
   const mouse = mouseOf(page)
   for (const step of steps.slice(1)) {
     await button(page, 'Next').click()
     await expect(card(page)).toHaveAttribute('data-step', step.key)
     await (step.turn ? solveWithPointer(page, mouse, step.turn) : skipToResult(page, step))
-    if (step.turn) await expect(verdict(page)).toContainText('Goal met')
+    if (step.turn) await runUntil(page, verdict(page).filter({ hasText: 'Goal met' }))
   }
 })
 
