@@ -101,7 +101,7 @@ export const acts = {
     group: 'faults',
     icon: 'triangle-alert',
     key: 'z',
-    flag: '{share} lost',
+    flag: 'zone failed',
     args: {
       share: {
         kind: 'number',

@@ -21,7 +21,7 @@ export function describeEvent(event: ScalingEvent): string | undefined {
     case 'kill':
       return '1 instance was lost'
     case 'outage':
-      return `${formatQuantity(event.share, 'share')} of the instances were lost`
+      return `A zone with about ${formatQuantity(event.share, 'share')} of the instances failed`
     case 'byHand':
       return `Manually scaled to ${formatQuantity(event.instances, 'instances')}`
     default:
