@@ -127,8 +127,10 @@ export function rateAt(samples: Samples, bars: BarChartData, probe: string, at: 
   if (grown === undefined) return here.levels[probe] ?? height
   const step = getSampleInterval(samples) || time[0]!
   const end = time.findLastIndex((sampleTime) => sampleTime <= at) + 1
-  const start = Math.max(0, end - Math.round(bars.span / step))
   if (end === 0 || Number.isNaN(height)) return height
+  // A sample that is due counts as taken, as it is in a run that has been played further.
+  const due = at - time[end - 1]! >= step && bars.span > step ? 1 : 0
+  const start = Math.max(0, end + due - Math.round(bars.span / step))
   const sampled = ((end - start) * step) / SECOND
   const seconds = sampled + (at - time[end - 1]!) / SECOND
   const count = meanOf(samples.values[probe], start, end) * sampled + grown

@@ -4,7 +4,7 @@ import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import { type AxisRange, updateAxisRange } from './range.ts'
 import { type BarChartData, barHeightAt, chooseBarSpan, isCounter, samplesToBars } from './rates.ts'
-import { type ChartPoint, getSampleInterval, pointAtEnd, samplesToPoints } from './samples.ts'
+import { type ChartPoint, getSampleInterval, pointAtEnd, samplesToPoints, samplesUntil } from './samples.ts'
 
 /** The data that a chart plots until its next redraw. */
 export interface ChartRowData {
@@ -45,10 +45,9 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const visible = probes.filter((probe) => !hidden.has(probe))
   const { overlaid } = input
   const besideProbes = overlaid === undefined || probes.includes(overlaid) ? probes : [overlaid]
-  const other = toRows(input, input.beside, besideProbes)
   // The other run may have been played further, as it has in the replay for a clip.
-  const end = Math.max(samples?.time.at(-1) ?? 0, samples?.here.time || 0) + (stacked ? (bars?.span ?? 0) / 2 : 0)
-  const beside = overlaid ? { ...other, rows: other.rows.filter(({ time }) => time <= end) } : other
+  const other = overlaid && input.beside ? samplesUntil(input.beside, samples) : input.beside
+  const beside = toRows(input, other, besideProbes)
   const others = besideProbes === probes ? [] : besideProbes
   const shown = extent([...rows, ...beside.rows], [...visible, ...others], stacked)
   const all = extent(overlaid ? [...rows, ...beside.rows] : rows, [...probes, ...others], stacked)

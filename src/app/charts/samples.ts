@@ -26,6 +26,17 @@ export function pointAtEnd({ here, time }: Samples, probes: readonly string[]): 
   return [{ ...Object.fromEntries(probes.map((probe) => [probe, known(here.levels[probe])])), time: here.time }]
 }
 
+/** Leaves out what another run has not sampled yet, so that the unfinished bars of both cover the same time. */
+export function samplesUntil({ time, values, here }: Samples, other: Samples | undefined): Samples {
+  const end = other?.time.at(-1) ?? 0
+  const count = time.findLastIndex((sampleTime) => sampleTime <= end) + 1
+  return {
+    time: time.subarray(0, count),
+    values: Object.fromEntries(Object.entries(values).map(([probe, column]) => [probe, column.subarray(0, count)])),
+    here: here.time > Math.max(end, other?.here.time || 0) ? { ...here, time: 0 } : here,
+  }
+}
+
 /** Index of the last sample at or before `at`, or −1 if it is more than one interval old. */
 export function findSampleIndex(samples: Samples, at: Millis): number {
   const { time } = samples
