@@ -165,6 +165,8 @@ test('the state strip is not green while the caption reports failures', () => {
     'Closed · warning',
   ])
   expect(harmed!.from).toBeGreaterThan(5000)
+  // Half-open has the warning's colour too.
+  expect(shown.ownTones).toEqual({ [harmed!.state]: 'fine' })
 })
 
 test('two compared numbers are printed with enough digits to differ', () => {

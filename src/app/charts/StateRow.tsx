@@ -28,7 +28,14 @@ export const StateRow = memo(function StateRow({ machine, spans, harms, end, vie
   const named = transient.length < 2
   return (
     <svg className="chart-strip" width={width} height={row.height} aria-hidden="true" focusable="false">
-      <StateSegments machine={shown.machine} segments={segments} y={0} height={row.height} named={named} />
+      <StateSegments
+        machine={shown.machine}
+        ownTones={shown.ownTones}
+        segments={segments}
+        y={0}
+        height={row.height}
+        named={named}
+      />
       <StateSegments machine={machine} segments={transient} y={0} height={row.height} />
       {transitionPositions(spans, end, view, width).map((x) => (
         <rect key={x} className="chart-transition" x={x - 0.75} y={0} width="1.5" height="5" />

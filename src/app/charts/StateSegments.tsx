@@ -1,10 +1,13 @@
 import type { Machine } from '../../machine/machine.ts'
+import type { ShownStates } from './harm.ts'
 import type { StateSegment } from './segments.ts'
 import { toneColour, toneFill } from './series-style.ts'
 import { stateLabel, stateTone } from './tones.ts'
 
 interface StateSegmentsProps {
   readonly machine: Machine | undefined
+  /** A state that has the colour of a harm keeps a band of its own, because another state may have that colour. */
+  readonly ownTones?: ShownStates['ownTones']
   readonly segments: readonly StateSegment[]
   readonly y: number
   readonly height: number
@@ -15,17 +18,22 @@ interface StateSegmentsProps {
 /** Average character width of bold 11 px text. */
 const CHAR_WIDTH = 6.4
 const INSET = 10
+const BAND_HEIGHT = 4
 
 /** A machine's states over time, as coloured and hatched segments. */
-export function StateSegments({ machine, segments, y, height, named = false }: StateSegmentsProps) {
+export function StateSegments({ machine, ownTones, segments, y, height, named = false }: StateSegmentsProps) {
   return segments.map(({ x, width, state }) => {
     const tone = stateTone(machine, state)
+    const ownTone = ownTones?.[state]
     const label = stateLabel(machine, state)
     const labelWidth = label.length * CHAR_WIDTH
     const ink = tone === 'plain' ? 'var(--accent-ink)' : `var(--${tone === 'refused' ? 'failed' : tone}-ink)`
     return (
       <g key={x}>
         <rect x={x} y={y} width={width} height={height} fill={toneFill(tone)} />
+        {ownTone && (
+          <rect x={x} y={y + height - BAND_HEIGHT} width={width} height={BAND_HEIGHT} fill={toneColour(ownTone)} />
+        )}
         {named && width >= labelWidth + 2 * INSET && (
           <>
             <rect x={x + INSET - 4} y={y} width={labelWidth + 8} height={height} fill={toneColour(tone)} />

@@ -169,7 +169,13 @@ const States = memo(function States({ lab, spans, harms, end, whole, bar, layout
   const transient = transientSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
   return (
     <>
-      <StateSegments machine={shown.machine} segments={segments} y={layout.top} height={layout.bar} />
+      <StateSegments
+        machine={shown.machine}
+        ownTones={shown.ownTones}
+        segments={segments}
+        y={layout.top}
+        height={layout.bar}
+      />
       <StateSegments machine={machine} segments={transient} y={layout.top} height={layout.bar} />
       {transitionPositions(spans, end, whole, bar).map((x) => (
         <rect key={x} className="strip-tick" x={x - 0.75} y={layout.top - 5} width="1.5" height="5" />

@@ -1,4 +1,5 @@
 import type { Machine } from '../../machine/machine.ts'
+import type { Tone } from '../../machine/part.ts'
 import type { HarmSpan, StateSpan } from '../../worker/protocol.ts'
 import { stateLabel, stateTone } from './tones.ts'
 
@@ -8,6 +9,8 @@ const HARM_LABELS = { caution: 'warning', failed: 'failing' } as const
 export interface ShownStates {
   readonly machine: Machine | undefined
   readonly spans: readonly StateSpan[]
+  /** The own colour of each state that has been given the caption's. */
+  readonly ownTones?: Readonly<Record<string, Tone>>
 }
 
 /** A state hides harm if it is green, or has no warning colour while most work fails. */
@@ -23,11 +26,13 @@ function hidesHarm(machine: Machine, state: string, harm: NonNullable<HarmSpan['
 export function markHarm({ machine, spans }: ShownStates, harms: readonly HarmSpan[] | undefined): ShownStates {
   if (!machine || !harms?.length) return { machine, spans }
   const states: Record<string, Machine['states'][string]> = { ...machine.states }
+  const ownTones: Record<string, Tone> = {}
   const mark = (span: StateSpan, harm: HarmSpan['harm']): StateSpan => {
     if (!harm || !hidesHarm(machine, span.state, harm)) return span
     const state = `${span.state} ${harm}`
     const label = `${stateLabel(machine, span.state)} · ${HARM_LABELS[harm]}`
     states[state] ??= { ...machine.states[span.state]!, label, tone: harm }
+    ownTones[state] = stateTone(machine, span.state)
     return { ...span, state }
   }
   const marked: StateSpan[] = []
@@ -38,5 +43,5 @@ export function markHarm({ machine, spans }: ShownStates, harms: readonly HarmSp
     for (; (harms[next]?.from ?? Infinity) < (spans[index + 1]?.from ?? Infinity); next += 1)
       marked.push(mark({ ...span, from: harms[next]!.from }, harms[next]!.harm))
   }
-  return { machine: { ...machine, states }, spans: marked }
+  return { machine: { ...machine, states }, spans: marked, ownTones }
 }
