@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { centerOf, drag, drawn, fillIn, finish, popoverOf, waitForDrawing } from './drawing.ts'
 import { test } from './fixtures.ts'
-import { button, collectErrors, findViolations, runPast } from './page.ts'
+import { button, clockOf, collectErrors, findViolations } from './page.ts'
 
 const TASK = './#/circuit-breaker?task=1.1'
 
@@ -23,7 +23,7 @@ test('task 1.1 is solved by dragging alone', async ({ page }) => {
     await fillIn(page, { When })
     await finish(page)
   }
-  await runPast(page, 0)
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
   await button(page, 'Check').click()
   await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
   const { x, y } = await centerOf(drawn(page, 'HalfOpen'))

@@ -75,6 +75,7 @@ test('a scenario does not pause once it has been seen or changed', async ({ page
   await selectSpeed(page, '5')
   await runPast(page, 7000)
   await page.goto(`./#/backpressure/${backpressure.presets[0]?.key}`)
+  await expect.poll(() => clockOf(page)).toBeLessThan(500)
   await runPast(page, 500)
   await page.locator('.fault-button').first().click()
   await selectSpeed(page, '10')
