@@ -1,5 +1,5 @@
-import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
 import { listFirstCharts, listFirstMetrics } from '../../src/contract/display/first-screen.ts'
+import { sliderStops } from '../../src/contract/display/slider-stops.ts'
 import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
@@ -11,6 +11,7 @@ import {
 } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
+import { pressButton } from '../../src/scenario/play-faults.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { type AnyRun, startRun } from './running.ts'
 
@@ -59,7 +60,7 @@ export function drag(lab: AnyLab, name: string, position: number, before: ParamV
 }
 
 export function press(lab: AnyLab, act: string): Gesture {
-  return { name: `the button ${act}`, do: act, with: lab.acts[act]?.targetArgs?.(playParams(lab) as never) ?? {} }
+  return { name: `the button ${act}`, with: {}, ...pressButton(lab, act, playParams(lab)) }
 }
 
 /** How often each arrow of the visible diagram fires between two seconds of playback, and which states light up. */

@@ -5,6 +5,7 @@ import type { ParamValues } from '../../src/contract/param.ts'
 import type { TrackedStop } from '../../src/contract/play.ts'
 import { readCaption } from '../../src/explain/caption.ts'
 import { topLevelState } from '../../src/machine/machine.ts'
+import { endOf, listButtons } from '../../src/scenario/play-faults.ts'
 import {
   changeOf,
   drag,
@@ -34,8 +35,6 @@ const FAR = 0.8
 const NOTICEABLE = 0.05
 /** Bounds the cost of a run at the end of a slider. */
 const MAX_EVENTS = 50_000
-
-export const listButtons = (lab: AnyLab) => [playPreset(lab).fault!, ...(lab.play?.buttons ?? [])]
 
 export const listStresses = (lab: AnyLab): readonly Gesture[] => [
   ...lab.dials.toReversed().map((dial) => drag(lab, dial, FAR)),
@@ -99,10 +98,8 @@ function lightsOverview(lab: AnyLab, values: ParamValues, path: readonly Tracked
 
 /** Moves a slider back, or presses the button that reverts a fault. */
 export function undo(lab: AnyLab, gesture: Gesture): Gesture {
-  const back = listButtons(lab).find(([act]) => act === gesture.do)?.[1]
-  const values = playParams(lab)
-  const set = Object.fromEntries(Object.keys(gesture.set ?? {}).map((name) => [name, values[name]!]))
-  return back === undefined ? { name: 'back', set } : press(lab, back)
+  const end = endOf(lab, gesture, playParams(lab)) ?? { set: {} }
+  return { name: end.do === undefined ? 'back' : `the button ${end.do}`, ...end }
 }
 
 /** Rules that read Play's declarations or run it for a few seconds. */

@@ -1,5 +1,5 @@
-import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
 import { labOf, SPEC } from '../../src/contract/derive.ts'
+import { sliderStops } from '../../src/contract/display/slider-stops.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { LearnerMove, LessonStep, StepControl, Turn } from '../../src/contract/lesson-step.ts'
 import type { ParamValue } from '../../src/contract/param.ts'

@@ -8,7 +8,7 @@ import { connectSimulation } from '../../../src/app/state/run/simulation-connect
 import { selectShownParams } from '../../../src/app/state/session/displayed-run.ts'
 import { fetchLab } from '../../../src/app/state/session/loaded-labs.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
-import { sliderStops } from '../../../src/app/ui/controls/slider-stops.ts'
+import { sliderStops } from '../../../src/contract/display/slider-stops.ts'
 import { runDigest } from '../../../src/experiment/run-digest.ts'
 import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import { Session } from '../../../src/worker/session.ts'

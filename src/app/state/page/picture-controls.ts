@@ -1,3 +1,4 @@
+import { sliderStops } from '../../../contract/display/slider-stops.ts'
 import { formatParamValue } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { StepControl } from '../../../contract/lesson-step.ts'
@@ -10,7 +11,6 @@ import {
 } from '../../../contract/param.ts'
 import { narrowParam } from '../../../course/model/step-move.ts'
 import type { PictureControls, PictureNumber } from '../../../view/touch/controls.ts'
-import { sliderStops } from '../../ui/controls/slider-stops.ts'
 
 /** A slider can have thousands of stops. The longest text is among the highest ones. */
 const MEASURED_STOPS = 100

@@ -1,8 +1,8 @@
 import { RotateCcw } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
+import { sliderStops } from '../../../contract/display/slider-stops.ts'
 import type { NumberParam } from '../../../contract/param.ts'
 import { displayUnit, formatFieldUnit, formatFieldValue, parseFieldInput } from './field-text.ts'
-import { sliderStops } from './slider-stops.ts'
 
 export interface NumberControlProps {
   readonly param: NumberParam

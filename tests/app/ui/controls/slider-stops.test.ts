@@ -1,6 +1,6 @@
 import { array, assert, integer, property } from 'fast-check'
 import { expect, test } from 'vitest'
-import { sliderStops } from '../../../../src/app/ui/controls/slider-stops.ts'
+import { sliderStops } from '../../../../src/contract/display/slider-stops.ts'
 import { type NumberParam, roundToGrid, validValue } from '../../../../src/contract/param.ts'
 
 const rate: NumberParam = {

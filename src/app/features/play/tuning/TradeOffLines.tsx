@@ -1,7 +1,7 @@
+import { sliderStops } from '../../../../contract/display/slider-stops.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import { type NumberParam, withDependentBounds } from '../../../../contract/param.ts'
 import type { TradeOffPoint } from '../../../../scenario/sweep/trade-off.ts'
-import { sliderStops } from '../../../ui/controls/slider-stops.ts'
 import { Legend, type MarkedTradeOff } from './Legend.tsx'
 import { describePoints } from './trade-off-text.ts'
 

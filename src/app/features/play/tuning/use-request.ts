@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { sliderStops } from '../../../../contract/display/slider-stops.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
 import { coarseToFine } from '../../../../scenario/sweep/trade-off.ts'
@@ -6,7 +7,6 @@ import { baseOf } from '../../../../scenario/tuning.ts'
 import type { TradeOffRequest } from '../../../state/jobs/trade-off.ts'
 import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
 import { getTuning, type Session, useSession } from '../../../state/session/session.ts'
-import { sliderStops } from '../../../ui/controls/slider-stops.ts'
 
 /** A run with more events than this gets 9 points instead of 17. */
 const MAX_EVENTS_FOR_FINE_CURVE = 30_000

@@ -1,5 +1,5 @@
-import { type NumberParam, roundToGrid } from '../../../contract/param.ts'
-import { roundToValid } from '../../../contract/range.ts'
+import { type NumberParam, roundToGrid } from '../param.ts'
+import { roundToValid } from '../range.ts'
 
 /** Number of steps on a logarithmic slider, before duplicates are merged. */
 const LOG_STEPS = 160

@@ -1,0 +1,69 @@
+import { sliderStops } from '../contract/display/slider-stops.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { type ParamValues, withDependentBounds, withImpliedChanges } from '../contract/param.ts'
+import { PLAY } from '../contract/play.ts'
+import type { PlannedAct } from '../contract/preset.ts'
+
+/** What a user does with one control: an act without its time. */
+export type Gesture = Omit<PlannedAct, 'at'>
+
+/** A fault or a rise in load that Play's first screen offers. */
+export interface PlayFault {
+  /** The key of the button's act or of the dial's parameter. */
+  readonly key: string
+  readonly start: Gesture
+  /** Absent if the fault passes by itself, as a burst does. */
+  readonly end: Gesture | undefined
+}
+
+/** Returns Play's fault buttons, the main one first, each with the act that reverts it. */
+export function listButtons(lab: AnyLab): readonly (readonly [act: string, back?: string])[] {
+  const main = lab.presets.find(({ key }) => key === PLAY)?.fault
+  return [...(main ? [main] : []), ...(lab.play?.buttons ?? [])]
+}
+
+/** Presses a button, which targets the node or key that `params` select. */
+export function pressButton(lab: AnyLab, act: string, params: ParamValues): Gesture {
+  const target = lab.acts[act]?.targetArgs?.(params as never)
+  return target ? { do: act, with: target } : { do: act }
+}
+
+/** Moves a dial by `reach`, from 0 to 1, of the track that remains above its value. Undefined if it would not move. */
+function raiseDial(lab: AnyLab, name: string, params: ParamValues, reach: number): Gesture | undefined {
+  const param = lab.params[name]
+  if (param?.kind !== 'number' || param.restarts || param.shownWhen?.(params) === false) return undefined
+  const stops = sliderStops(withDependentBounds(param, params))
+  const current = Number(params[name])
+  const from = stops.indexOf(current)
+  const value = stops.valueAt(Math.round(from + reach * (stops.last - from)))
+  return value > current ? { set: withImpliedChanges(lab.params, name, value, params) } : undefined
+}
+
+/**
+ * Returns the gesture that ends any fault or change of load: the button that reverts it, or else its settings as they
+ * are in `calm`. Undefined if it passes by itself.
+ */
+export function endOf(lab: AnyLab, fault: Gesture, calm: ParamValues): Gesture | undefined {
+  const declared = lab.acts[fault.do ?? '']
+  const back = listButtons(lab).find(([act]) => act === fault.do)?.[1] ?? declared?.endedBy
+  if (back !== undefined) {
+    const press = pressButton(lab, back, calm)
+    const shared = Object.entries(fault.with ?? {}).filter(([name]) => lab.acts[back]?.args?.[name])
+    return shared.length > 0 ? { do: back, with: { ...press.with, ...Object.fromEntries(shared) } } : press
+  }
+  const changed = { ...declared?.sets, ...fault.set }
+  const restored = Object.entries(calm).filter(([name]) => Object.hasOwn(changed, name))
+  return restored.length > 0 ? { set: Object.fromEntries(restored) } : undefined
+}
+
+/**
+ * Lists Play's fault buttons, its fault dial and its load dial, as they would be used in a run with `params`. A dial
+ * moves by `reach` of the way to its track's end.
+ */
+export function listPlayFaults(lab: AnyLab, params: ParamValues, reach = 0.5): readonly PlayFault[] {
+  const buttons = listButtons(lab).map(([key]) => ({ key, start: pressButton(lab, key, params) }))
+  const dials = lab.dials.toReversed().map((key) => ({ key, start: raiseDial(lab, key, params, reach) }))
+  return [...buttons, ...dials].flatMap(({ key, start }) =>
+    start ? { key, start, end: endOf(lab, start, params) } : [],
+  )
+}
