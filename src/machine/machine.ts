@@ -28,6 +28,8 @@ export type StateName<S extends Readonly<Record<string, OuterState>>> = (keyof S
 export interface Edge<Name extends string> extends PartText {
   readonly from: Name | readonly Name[]
   readonly to: Name
+  /** Its guard is a count, a level or a timer. The layout keeps room for the value in `Highlight.guards`. */
+  readonly hasProgress?: true
 }
 
 /** The input to `defineMachine`. */

@@ -11,6 +11,11 @@ export const RENDERER_REVISION = 8
 export const FONT_SIZE = 16
 export const DIAGRAM_FONT = `${FONT_SIZE}px "Inter Variable", sans-serif`
 
+/** Space between a label's text and its outline, in drawing units. */
+export const PILL_PADDING = { x: 8, y: 3 }
+/** Room for a guard's present value, directly above its label. */
+export const PROGRESS_SIZE = { width: 112, height: 18 }
+
 /** The ways to arrange a diagram, in order of preference. The page shows the one that fits with the largest text. */
 export const LAYOUTS = {
   wide: { direction: 'LR', wrap: { node: 15, edge: 13 } },

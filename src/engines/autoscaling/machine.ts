@@ -38,6 +38,7 @@ export const scalerMachine = defineMachine({
   },
   edges: {
     exceeds: {
+      hasProgress: true,
       from: 'stable',
       to: 'scalingUp',
       label: 'threshold<br/>exceeded',
@@ -49,6 +50,7 @@ export const scalerMachine = defineMachine({
       tone: 'caution',
     },
     underuses: {
+      hasProgress: true,
       from: 'stable',
       to: 'scalingDown',
       label: 'under-<br/>utilized',
@@ -60,6 +62,7 @@ export const scalerMachine = defineMachine({
       tone: 'caution',
     },
     added: {
+      hasProgress: true,
       from: 'scalingUp',
       to: 'cooldown',
       label: 'action taken',
@@ -71,6 +74,7 @@ export const scalerMachine = defineMachine({
       tone: 'idle',
     },
     removed: {
+      hasProgress: true,
       from: 'scalingDown',
       to: 'cooldown',
       label: 'action taken',
@@ -82,6 +86,7 @@ export const scalerMachine = defineMachine({
       tone: 'idle',
     },
     addedFreely: {
+      hasProgress: true,
       from: 'scalingUp',
       to: 'stable',
       label: 'no cooldown',
@@ -92,6 +97,7 @@ export const scalerMachine = defineMachine({
       tone: 'plain',
     },
     removedFreely: {
+      hasProgress: true,
       from: 'scalingDown',
       to: 'stable',
       label: 'no cooldown',
@@ -102,6 +108,7 @@ export const scalerMachine = defineMachine({
       tone: 'plain',
     },
     expires: {
+      hasProgress: true,
       from: 'cooldown.waiting',
       to: 'stable',
       label: 'timer<br/>expires',

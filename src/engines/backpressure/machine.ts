@@ -47,6 +47,7 @@ export const queueMachine = defineMachine({
   },
   edges: {
     fills: {
+      hasProgress: true,
       from: 'accepting.normal',
       to: 'accepting.filling',
       label: 'queue<br/>grows',
@@ -57,6 +58,7 @@ export const queueMachine = defineMachine({
       quiet: true,
     },
     empties: {
+      hasProgress: true,
       from: 'accepting.filling',
       to: 'accepting.normal',
       label: 'drains',
@@ -67,6 +69,7 @@ export const queueMachine = defineMachine({
       quiet: true,
     },
     presses: {
+      hasProgress: true,
       from: 'accepting',
       to: 'pressuring',
       label: 'above high<br/>watermark',
@@ -89,6 +92,7 @@ export const queueMachine = defineMachine({
       quiet: true,
     },
     fillsUp: {
+      hasProgress: true,
       from: 'pressuring',
       to: 'rejecting',
       label: 'queue full',
@@ -133,6 +137,7 @@ export const queueMachine = defineMachine({
       quiet: true,
     },
     eases: {
+      hasProgress: true,
       from: 'rejecting',
       to: 'pressuring',
       label: 'slot free',
@@ -144,6 +149,7 @@ export const queueMachine = defineMachine({
       tone: 'caution',
     },
     relaxes: {
+      hasProgress: true,
       from: 'pressuring',
       to: 'accepting',
       label: 'below low<br/>watermark',

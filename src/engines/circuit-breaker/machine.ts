@@ -86,6 +86,7 @@ export const breakerMachine = defineMachine({
       quiet: true,
     },
     renews: {
+      hasProgress: true,
       from: 'closed',
       to: 'closed',
       label: 'interval ends',
@@ -97,6 +98,7 @@ export const breakerMachine = defineMachine({
       tone: 'idle',
     },
     opens: {
+      hasProgress: true,
       from: 'closed',
       to: 'open',
       label: 'too many<br/>failures',
@@ -108,6 +110,7 @@ export const breakerMachine = defineMachine({
       tone: 'failed',
     },
     opensSlow: {
+      hasProgress: true,
       from: 'closed',
       to: 'open',
       label: 'too many<br/>slow calls',
@@ -151,6 +154,7 @@ export const breakerMachine = defineMachine({
       tone: 'failed',
     },
     halfOpens: {
+      hasProgress: true,
       from: 'open',
       to: 'halfOpen',
       label: 'timeout<br/>expired',
@@ -183,6 +187,7 @@ export const breakerMachine = defineMachine({
       quiet: true,
     },
     reopens: {
+      hasProgress: true,
       from: 'halfOpen',
       to: 'open',
       label: 'a probe<br/>failed',
@@ -194,6 +199,7 @@ export const breakerMachine = defineMachine({
       tone: 'failed',
     },
     closes: {
+      hasProgress: true,
       from: 'halfOpen',
       to: 'closed',
       label: 'enough probes<br/>succeeded',
@@ -205,6 +211,7 @@ export const breakerMachine = defineMachine({
       tone: 'fine',
     },
     givesUp: {
+      hasProgress: true,
       from: 'halfOpen',
       to: 'open',
       label: 'half-open<br/>timeout',
@@ -215,6 +222,7 @@ export const breakerMachine = defineMachine({
       tone: 'failed',
     },
     presumes: {
+      hasProgress: true,
       from: 'halfOpen',
       to: 'closed',
       label: 'presumed<br/>healthy',

@@ -32,6 +32,7 @@ export const backendMachine = defineMachine({
   each: { numbers: ['backend'] },
   edges: {
     barred: {
+      hasProgress: true,
       from: 'used',
       to: 'passedOver',
       label: 'failures',
@@ -42,6 +43,7 @@ export const backendMachine = defineMachine({
       tone: 'failed',
     },
     trial: {
+      hasProgress: true,
       from: 'passedOver',
       to: 'onTrial',
       label: 'timeout',
@@ -50,6 +52,7 @@ export const backendMachine = defineMachine({
       tone: 'caution',
     },
     recovers: {
+      hasProgress: true,
       from: 'onTrial',
       to: 'used',
       label: 'probes succeed',
@@ -67,6 +70,7 @@ export const backendMachine = defineMachine({
       reason: 'Its probe failed, so it gets no traffic for another recovery timeout.',
     },
     returns: {
+      hasProgress: true,
       from: 'passedOver',
       to: 'used',
       label: 'ejection ends',

@@ -71,6 +71,7 @@ export const memberMachine = defineMachine({
       tone: 'fine',
     },
     confirms: {
+      hasProgress: true,
       from: 'suspect',
       to: 'dead',
       label: 'timeout',
@@ -101,6 +102,7 @@ export const memberMachine = defineMachine({
       tone: 'failed',
     },
     quiets: {
+      hasProgress: true,
       from: 'alive',
       to: 'suspect',
       label: 'no heartbeat',
@@ -112,6 +114,7 @@ export const memberMachine = defineMachine({
       tone: 'suspect',
     },
     expires: {
+      hasProgress: true,
       from: 'suspect',
       to: 'dead',
       label: 'dead timeout',
@@ -123,6 +126,7 @@ export const memberMachine = defineMachine({
       tone: 'failed',
     },
     convicts: {
+      hasProgress: true,
       from: 'alive',
       to: 'dead',
       label: 'phi',

@@ -41,6 +41,7 @@ export const checkMachine = defineMachine({
       quiet: true,
     },
     repeats: {
+      hasProgress: true,
       from: ['success', 'failed', 'timeout'],
       to: 'running',
       label: 'next run',
@@ -104,6 +105,7 @@ export const checkMachine = defineMachine({
       tone: 'failed',
     },
     timesOut: {
+      hasProgress: true,
       from: 'running.execute',
       to: 'timeout',
       label: 'timed out',

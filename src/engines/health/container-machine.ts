@@ -32,6 +32,7 @@ export const containerMachine = defineMachine({
   },
   edges: {
     starts: {
+      hasProgress: true,
       from: 'waiting',
       to: 'starting',
       label: 'started',
@@ -43,6 +44,7 @@ export const containerMachine = defineMachine({
       tone: 'plain',
     },
     startsUp: {
+      hasProgress: true,
       from: 'starting',
       to: 'unready',
       label: 'startup<br/>succeeded',
@@ -54,6 +56,7 @@ export const containerMachine = defineMachine({
       tone: 'plain',
     },
     readies: {
+      hasProgress: true,
       from: 'unready',
       to: 'ready',
       label: 'ready',
@@ -65,6 +68,7 @@ export const containerMachine = defineMachine({
       tone: 'fine',
     },
     unreadies: {
+      hasProgress: true,
       from: 'ready',
       to: 'unready',
       label: 'not ready',
@@ -77,6 +81,7 @@ export const containerMachine = defineMachine({
       tone: 'refused',
     },
     startupKills: {
+      hasProgress: true,
       from: 'starting',
       to: 'stopping',
       label: 'startup failed',
@@ -88,6 +93,7 @@ export const containerMachine = defineMachine({
       tone: 'failed',
     },
     livenessKills: {
+      hasProgress: true,
       from: ['unready', 'ready'],
       to: 'stopping',
       label: 'liveness failed',
@@ -110,6 +116,7 @@ export const containerMachine = defineMachine({
       tone: 'failed',
     },
     stops: {
+      hasProgress: true,
       from: 'stopping',
       to: 'waiting',
       label: 'stopped',

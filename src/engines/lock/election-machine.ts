@@ -181,6 +181,7 @@ export const electionMachine = defineMachine({
       quiet: true,
     },
     stops: {
+      hasProgress: true,
       from: 'leader',
       to: 'ended',
       label: 'renew<br/>deadline',

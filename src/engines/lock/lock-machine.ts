@@ -185,6 +185,7 @@ export const lockMachine = defineMachine({
       tone: 'failed',
     },
     expires: {
+      hasProgress: true,
       from: ['acquired', 'extended'],
       to: 'expired',
       label: 'TTL expired',
@@ -217,6 +218,7 @@ export const lockMachine = defineMachine({
       quiet: true,
     },
     reclaims: {
+      hasProgress: true,
       from: 'expired',
       to: 'available',
       label: 'auto-release',

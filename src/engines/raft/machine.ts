@@ -43,6 +43,7 @@ export const roleMachine = defineMachine({
   },
   edges: {
     asks: {
+      hasProgress: true,
       from: 'follower',
       to: 'asking',
       label: 'timeout',
@@ -54,6 +55,7 @@ export const roleMachine = defineMachine({
       tone: 'caution',
     },
     stands: {
+      hasProgress: true,
       from: 'asking',
       to: 'candidate',
       label: 'granted',
@@ -63,6 +65,7 @@ export const roleMachine = defineMachine({
       tone: 'caution',
     },
     timesOut: {
+      hasProgress: true,
       from: ['follower', 'candidate'],
       to: 'candidate',
       label: 'timeout',
@@ -72,6 +75,7 @@ export const roleMachine = defineMachine({
       tone: 'caution',
     },
     splits: {
+      hasProgress: true,
       from: 'candidate',
       to: 'asking',
       label: 'split vote',
@@ -99,6 +103,7 @@ export const roleMachine = defineMachine({
       quiet: true,
     },
     wins: {
+      hasProgress: true,
       from: 'candidate',
       to: 'leader',
       label: 'wins',
@@ -148,6 +153,7 @@ export const roleMachine = defineMachine({
       reason: 'A majority has responded to it again in term {term}.',
     },
     stepsDown: {
+      hasProgress: true,
       from: 'leader',
       to: 'follower.leaderless',
       label: 'quorum lost',

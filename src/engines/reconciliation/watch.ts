@@ -55,6 +55,7 @@ export const watchMachine = defineMachine({
       description: 'A partition or a server failure breaks the stream, which the agent detects.',
     },
     resumes: {
+      hasProgress: true,
       from: 'disconnected',
       to: 'watching',
       label: 'resume',
@@ -85,6 +86,7 @@ export const watchMachine = defineMachine({
       description: 'The desired state has not changed, so no event follows.',
     },
     repairs: {
+      hasProgress: true,
       from: 'behind',
       to: 'watching',
       label: 'repair',

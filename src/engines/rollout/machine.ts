@@ -83,6 +83,7 @@ export const rolloutMachine = defineMachine({
       reason: 'A new pod template started its release.',
     },
     ready: {
+      hasProgress: true,
       from: 'progressing.addingPods',
       to: 'progressing.weighing',
       label: 'available',
@@ -100,6 +101,7 @@ export const rolloutMachine = defineMachine({
       reason: 'Its traffic weight is now {weight}.',
     },
     steps: {
+      hasProgress: true,
       from: 'progressing.watching',
       to: 'progressing.addingPods',
       label: 'next step',
@@ -107,6 +109,7 @@ export const rolloutMachine = defineMachine({
       message: 'Version {version} advanced to the next step',
     },
     passes: {
+      hasProgress: true,
       from: 'progressing',
       to: 'promoting',
       label: 'done',
@@ -115,6 +118,7 @@ export const rolloutMachine = defineMachine({
       tone: 'fine',
     },
     completes: {
+      hasProgress: true,
       from: 'promoting',
       to: 'stable',
       label: 'all available',
@@ -122,9 +126,18 @@ export const rolloutMachine = defineMachine({
       message: 'Version {version} became the stable version',
       tone: 'fine',
     },
-    fails: { ...analysisFailed, from: 'progressing' },
-    failsLate: { ...analysisFailed, from: ['paused', 'promoting', 'stuck'] },
+    fails: {
+      hasProgress: true,
+      ...analysisFailed,
+      from: 'progressing',
+    },
+    failsLate: {
+      hasProgress: true,
+      ...analysisFailed,
+      from: ['paused', 'promoting', 'stuck'],
+    },
     errs: {
+      hasProgress: true,
       from: ['progressing', 'paused', 'promoting', 'stuck'],
       to: 'rollingBack',
       label: 'no metrics',
@@ -134,6 +147,7 @@ export const rolloutMachine = defineMachine({
       reason: 'Five metrics queries in a row failed.',
     },
     timesOut: {
+      hasProgress: true,
       ...late,
       from: 'progressing',
       to: 'rollingBack',
@@ -146,6 +160,7 @@ export const rolloutMachine = defineMachine({
     abortsLate: { ...manualAbort, from: 'promoting' },
     undoes: { ...manualAbort, from: 'stuck', label: 'undo' },
     restores: {
+      hasProgress: true,
       from: 'rollingBack',
       to: 'degraded',
       description: 'The new version has no traffic left. Its pods may stay a little longer.',
@@ -194,6 +209,7 @@ export const rolloutMachine = defineMachine({
       tone: 'caution',
     },
     stalls: {
+      hasProgress: true,
       ...late,
       from: 'progressing',
       to: 'stuck',

@@ -13,6 +13,7 @@ export const backendBreakerMachine = defineMachine({
   each: { numbers: ['backend'], quiet: true },
   edges: {
     barred: {
+      hasProgress: true,
       from: 'used',
       to: 'passedOver',
       label: '{errorsInRow} failed in a row',
@@ -22,6 +23,7 @@ export const backendBreakerMachine = defineMachine({
       tone: 'failed',
     },
     trial: {
+      hasProgress: true,
       from: 'passedOver',
       to: 'onTrial',
       label: 'recovery timeout',
@@ -30,6 +32,7 @@ export const backendBreakerMachine = defineMachine({
       tone: 'caution',
     },
     recovers: {
+      hasProgress: true,
       from: 'onTrial',
       to: 'used',
       label: 'probes succeeded',

@@ -85,6 +85,7 @@ export const callMachine = defineMachine({
       reason: '{watched} has no successful response yet, so it sends attempt {attempt}.',
     },
     refuses: {
+      hasProgress: true,
       from: 'waiting',
       to: 'refused',
       label: 'full or too late',
@@ -122,6 +123,7 @@ export const callMachine = defineMachine({
       reason: 'Its call to the next service failed, and {watched} will not retry it.',
     },
     forsakenInLine: {
+      hasProgress: true,
       from: 'waiting',
       to: 'orphan.inLine',
       label: 'caller gave up',
@@ -132,6 +134,7 @@ export const callMachine = defineMachine({
       reason: 'A caller gave up after it had waited {waited} in the queue.',
     },
     forsakenAtWork: {
+      hasProgress: true,
       from: 'working',
       to: 'orphan.atWork',
       label: 'caller gave up',

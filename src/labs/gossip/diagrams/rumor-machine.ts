@@ -57,6 +57,7 @@ export const rumorMachine = defineMachine({
       quiet: true,
     },
     tires: {
+      hasProgress: true,
       from: 'telling',
       to: 'silent',
       label: 'stops spreading',

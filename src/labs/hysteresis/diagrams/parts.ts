@@ -58,6 +58,7 @@ const own = defineMachine({
   each: { numbers: ['utilization:share', 'limit:share', 'row'] },
   edges: {
     turnsOn: {
+      hasProgress: true,
       from: 'off',
       to: 'on',
       label: 'above',
@@ -67,6 +68,7 @@ const own = defineMachine({
       tone: 'fine',
     },
     turnsOff: {
+      hasProgress: true,
       from: 'on',
       to: 'off',
       label: 'below',
@@ -75,11 +77,26 @@ const own = defineMachine({
       message: 'Your switch turned off: {utilization} was below {limit}',
       tone: 'idle',
     },
-    asksOn: { from: 'off', to: 'rising', label: 'above', description: pendingDescription, quiet: true },
-    asksOff: { from: 'on', to: 'falling', label: 'below', description: pendingDescription, quiet: true },
+    asksOn: {
+      hasProgress: true,
+      from: 'off',
+      to: 'rising',
+      label: 'above',
+      description: pendingDescription,
+      quiet: true,
+    },
+    asksOff: {
+      hasProgress: true,
+      from: 'on',
+      to: 'falling',
+      label: 'below',
+      description: pendingDescription,
+      quiet: true,
+    },
     staysOff: { from: 'rising', to: 'off', label: 'reset', description: resetDescription, quiet: true },
     staysOn: { from: 'falling', to: 'on', label: 'reset', description: resetDescription, quiet: true },
     confirmsOn: {
+      hasProgress: true,
       from: 'rising',
       to: 'on',
       label: 'persists',
@@ -89,6 +106,7 @@ const own = defineMachine({
       tone: 'fine',
     },
     confirmsOff: {
+      hasProgress: true,
       from: 'falling',
       to: 'off',
       label: 'persists',
