@@ -13,6 +13,7 @@ export const SYSTEM_FILES = [
   'traced-concepts.yaml',
   'guessed-calls.yaml',
   'deployment-facts.yaml',
+  'timed-settings.yaml',
 ]
 
 export const readInput = (name: string): string => readFileSync(`tests/compatibility/inputs/${name}`, 'utf8')

@@ -145,3 +145,10 @@ failover:
     web: {}
     spare: { errorRate: 20% }
   faults: [{ at: 2s, service: web, crash: 1 }]
+leastRequest:
+  traffic: { to: web, rate: 60, balancer: least-request }
+  services: { web: { replicas: 4, workers: 1, queue: 1, serviceTime: 60ms } }
+set:
+  traffic: { to: web, rate: 30 }
+  services: { web: { replicas: 4, workers: 1, queue: 2, serviceTime: 60ms } }
+  faults: [{ at: 2s, set: { web.replicas: 1 } }]
