@@ -129,6 +129,8 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await page.keyboard.press('ArrowRight')
   await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused()
   await expect(page.getByTestId('account')).toBeVisible()
+  await tabTo(page, page.getByRole('button', { name: 'Details', exact: true }))
+  await page.keyboard.press('Enter')
   await tabTo(page, page.getByRole('switch', { name: 'Show all transitions' }))
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')

@@ -100,6 +100,7 @@ test('a breakpoint pauses before its transition', async ({ page }) => {
   await page.keyboard.press('Home')
   await expect.poll(() => eventOf(page)).toBe(0)
   await page.getByRole('tab', { name: 'Why' }).click()
+  await button(page, 'Details').click()
   await page.getByRole('switch', { name: 'Show all transitions' }).check()
   await page
     .locator('.part-list')
@@ -111,6 +112,7 @@ test('a breakpoint pauses before its transition', async ({ page }) => {
   await button(page, 'Play').click()
   await runUntil(page, button(page, 'Play'))
   expect(await clockOf(page)).toBeGreaterThan(7000)
+  await page.getByRole('tab', { name: 'Why' }).click()
   await expect(page.getByText('Has not occurred yet.')).toBeVisible()
   await page.keyboard.press('.')
   await expect(page.getByText(/Occurred once, at/)).toBeVisible()
@@ -119,6 +121,7 @@ test('a breakpoint pauses before its transition', async ({ page }) => {
 test('a breakpoint pauses when a metric reaches a threshold', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 1000)
   await page.getByRole('tab', { name: 'Why' }).click()
+  await button(page, 'Details').click()
   await page.getByLabel('Pause when').selectOption('Fallback')
   await page.getByLabel('Value', { exact: true }).fill('5')
   await button(page, 'Add').click()
@@ -127,6 +130,8 @@ test('a breakpoint pauses when a metric reaches a threshold', async ({ page }) =
   await runUntil(page, button(page, 'Play'))
   await expect(page.getByText('Fallback at least 5 calls').last()).toBeVisible()
   expect(await clockOf(page)).toBeGreaterThan(7000)
+  await page.getByRole('tab', { name: 'Why' }).click()
+  await button(page, 'Details').click()
   await page.getByRole('button', { name: 'Remove breakpoint Fallback at least 5 calls' }).click()
   await expect(page.getByRole('button', { name: /^Remove breakpoint/ })).toHaveCount(0)
 })
@@ -151,6 +156,7 @@ test('a value beyond the slider is used, and one past the limit is rejected', as
 test('time and occurrence breakpoints are stored in the link', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 1000)
   await page.getByRole('tab', { name: 'Why' }).click()
+  await button(page, 'Details').click()
   await page.getByLabel('Pause when').selectOption('machine.reopens')
   await page.getByLabel('occurrence').fill('2')
   await page.keyboard.press('Enter')

@@ -82,6 +82,7 @@ test('a step gives its deciding value and links to Why', async ({ page }) => {
   await expect(page.getByTestId('guard')).toContainText('Closed → Open')
   await expectAccessible(page)
   await page.getByTestId('guard').getByRole('button').click()
+  await button(page, 'Details').click()
   await expect(page.locator('.rule')).toContainText(/5.*≥.*5/)
   await openTool(page, 'Run details')
   await expect(page.getByTestId('run-digest')).toHaveText(/^[0-9a-f]{16}$/)

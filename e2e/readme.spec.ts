@@ -20,13 +20,18 @@ test('the README’s steps: break the backend, ask why, see the run without the 
   await button(page, 'Take backend down').click()
   await runUntil(page, () => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
   await runFor(page, 2000)
+  const chart = page.locator('#results-column [data-chart="outcomes"]')
+  await expect(chart).toBeInViewport({ ratio: 1 })
   await button(page, 'Why?').click()
   await expect(button(page, 'Play')).toBeVisible()
   await expect(page.locator('.caption')).toContainText('opened')
   await expect(page.getByTestId('account')).toContainText(/Take backend down.*threshold/s)
+  await expect(chart).toBeInViewport({ ratio: 1 })
 
   await page.getByRole('switch', { name: 'Without the breaker' }).click()
   await expect(page.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
+  await expect(chart).toContainText('failed, without')
+  await expect(chart).toBeInViewport({ ratio: 1 })
 
   await dragSlider(page, 'failuresToOpen', 0)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()
@@ -35,6 +40,7 @@ test('the README’s steps: break the backend, ask why, see the run without the 
     'aria-busy',
     'false',
   )
+  await expect(chart).toBeInViewport({ ratio: 1 })
   const sentence = await page.locator('.without-account').textContent()
 
   const digest = await shownDigest(page)

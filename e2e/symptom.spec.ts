@@ -54,6 +54,7 @@ for (const [screen, size] of screens) {
         await expect(comparedRun(page, 'B')).toBeVisible()
         await expect.poll(() => clockOf(page)).toBe(125_000)
         await openTab(page, 'Why')
+        await button(page, 'Details').click()
         await page.getByRole('switch', { name: 'Show all transitions' }).click()
         await page.locator('.part-list').getByRole('button').first().click()
         await expect(page.locator('.why-subject')).toBeVisible()

@@ -128,3 +128,19 @@ export function withDesign(lab: AnyLab, scenario: Scenario, design: string): Sce
   })
   return withSettings({ ...scenario, acts }, { ...needsOf(lab, design), [DESIGN]: design })
 }
+
+/** Returns what remains of the acts after a new one: all but the later changes of the settings that it has moved. */
+export const listActsAfter = (acts: readonly PlannedAct[], added: PlannedAct): readonly PlannedAct[] =>
+  acts.flatMap((act) => {
+    if (act.at <= added.at) return []
+    if (added.do !== undefined || act.do !== undefined) return [act]
+    const others = Object.entries(act.set ?? {}).filter(([name]) => !Object.hasOwn(added.set ?? {}, name))
+    return others.length > 0 ? [{ ...act, set: Object.fromEntries(others) }] : []
+  })
+
+/** Adds an act as a gesture does. Later acts stay, so that a new value meets the same faults, unless they would replace it. */
+export const withAct = (acts: readonly PlannedAct[], added: PlannedAct): readonly PlannedAct[] => [
+  ...acts.filter(({ at }) => at <= added.at),
+  added,
+  ...listActsAfter(acts, added),
+]

@@ -30,8 +30,6 @@ export interface AbandonedBranch<Params, Event> {
 export class Timeline<Params, World, Event, Stream extends string = string> {
   readonly simulation: Simulation<Params, World, Event, Stream>
   #acts: readonly Intervention<Params, Event>[]
-  /** The scenario's original acts, which apply on every branch. */
-  readonly #script: ReadonlySet<Intervention<Params, Event>>
   #checkpoints: Checkpoint<Params, World, Event>[] = []
   /** The newest checkpoint that is small enough to resume from after a resource limit is exceeded. */
   #safeCheckpoint: Checkpoint<Params, World, Event> | undefined
@@ -47,7 +45,6 @@ export class Timeline<Params, World, Event, Stream extends string = string> {
     this.#setup = setup
     this.simulation = new Simulation(setup)
     this.#acts = acts
-    this.#script = new Set(acts)
     this.simulation.plan(acts)
     this.#addCheckpoint()
     this.end = this.simulation.position
@@ -123,11 +120,10 @@ export class Timeline<Params, World, Event, Stream extends string = string> {
   }
 
   /**
-   * Applies an act now and starts a new branch. Later user acts are discarded but can be restored until the next act.
-   * The scenario's original acts still apply. Returns false if finishing the current timestamp exceeds a resource
-   * limit.
+   * Applies an act now and starts a new branch. `later` replaces the acts that follow it. The previous branch can be
+   * restored until the next act. Returns false if finishing the current timestamp exceeds a resource limit.
    */
-  act(what: Omit<Intervention<Params, Event>, 'at'>): boolean {
+  act(what: Omit<Intervention<Params, Event>, 'at'>, later?: readonly Intervention<Params, Event>[]): boolean {
     const { simulation } = this
     if (!this.#finishInstant()) return false
     this.#before = simulation.snapshot()
@@ -135,7 +131,7 @@ export class Timeline<Params, World, Event, Stream extends string = string> {
     const from = simulation.position
     const left = this.#acts.slice(simulation.acted)
     const rewound = this.end.event > from.event || this.end.time > from.time
-    const retained = left.filter((act) => this.#script.has(act))
+    const retained = later ?? left
     this.abandoned = retained.length < left.length || rewound ? { acts: this.#acts, end: this.end, from } : undefined
     this.#dropCheckpointsAfter(from)
     this.#plan([...this.#acts.slice(0, simulation.acted), { ...what, at }, ...retained])
@@ -178,9 +174,8 @@ export class Timeline<Params, World, Event, Stream extends string = string> {
   undoLastAct(): boolean {
     const { simulation } = this
     const index = simulation.acted - 1
-    const last = this.#acts[index]
     const before = this.#before
-    if (!before || last === undefined || this.#script.has(last)) return false
+    if (!before) return false
     this.#dropCheckpointsAfter(before.position)
     this.#plan(this.#acts.toSpliced(index, 1))
     simulation.restore(before)

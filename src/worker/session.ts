@@ -16,7 +16,7 @@ import { findNextStep, findPreviousStep, type SearchResult } from '../explain/tr
 import { explainer } from '../explain/why-loader.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import { listActsAfter, type Scenario, withAct } from '../scenario/scenario.ts'
 import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
@@ -334,12 +334,12 @@ export class Session {
     const left = dragging ? run.abandoned : undefined
     if (dragging) this.#acts = this.#acts.toSpliced(simulation.acted, 1)
     recorder.truncate(simulation.position)
-    if (!run.act(toIntervention(lab, act))) return this.#begin(this.#finish({ digest: true }))
+    const added = { ...act, at: simulation.now }
+    const later = listActsAfter(this.#acts, added).map((each) => ({ ...toIntervention(lab, each), at: each.at }))
+    if (!run.act(toIntervention(lab, act), later)) return this.#begin(this.#finish({ digest: true }))
     if (dragging) run.abandoned = left
     else this.#abandoned = run.abandoned ? this.#acts : []
-    const made = simulation.acted - 1
-    const retained = this.#acts.slice(made).filter((planned) => scenario.acts.includes(planned))
-    this.#acts = [...this.#acts.slice(0, made), { ...act, at: simulation.now }, ...retained]
+    this.#acts = withAct(this.#acts, added)
     return simulation.halted ? this.#begin(this.#finish({ digest: true })) : { digest: true }
   }
 

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import type { Browser, Page } from '@playwright/test'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
@@ -6,10 +5,8 @@ import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { serializeActs } from '../../src/scenario/act-text.ts'
 import { drag, playParams, playPreset, virtualTime } from '../contract/play-session.ts'
 import { countFrames } from './playback.ts'
-import { clockOf, onSite } from './site.ts'
+import { onSite } from './site.ts'
 import { median, plain, printTable } from './table.ts'
-
-const SOAK_MINUTES = 5
 
 /** The setting that the hint suggests if it has a slider, or else the first main one that has. */
 const sliderOf = (lab: AnyLab): string =>
@@ -85,41 +82,4 @@ export async function reportTuning(ids: readonly string[]): Promise<void> {
     }
   })
   printTable('Replay with these settings', rows)
-}
-
-/** The resident memory of the browser's page processes, which include the workers. */
-async function residentMegabytes(browser: Browser): Promise<number> {
-  const session = await browser.newBrowserCDPSession()
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
-  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id)
-  const sizes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' }).trim().split(/\s+/)
-  return sizes.reduce((total, size) => total + Number(size) / 1024, 0)
-}
-
-/** Compares in each lab in turn in one tab, plays the last at top speed with Why open, and prints the tab's memory. */
-export async function reportSoak(ids: readonly string[]): Promise<void> {
-  const rows = [['Seconds', 'Simulated hours', 'Resident MB', 'Page heap MB', 'DOM nodes']]
-  await onSite(async (browser, site) => {
-    const page = await openPage(browser)
-    const session = await page.context().newCDPSession(page)
-    await session.send('Performance.enable')
-    for (const id of ids.length > 0 ? ids : ['gossip', 'distributed-lock', 'backpressure']) {
-      await page.goto(`${site}${addressOf((await loadLab(id))!)}&why=caption&speed=3600`)
-      await replaySwitch(page).and(page.locator(':not(:checked)')).waitFor()
-      await timeCurve(page)
-    }
-    await page.getByRole('button', { name: 'Play', exact: true }).click()
-    for (let seconds = 30; seconds <= SOAK_MINUTES * 60; seconds += 30) {
-      await page.waitForTimeout(30_000)
-      const { metrics } = await session.send('Performance.getMetrics')
-      const metric = (wanted: string): number => metrics.find(({ name }) => name === wanted)?.value ?? NaN
-      const hours = (await clockOf(page)) / 3_600_000
-      rows.push(
-        [seconds, hours, await residentMegabytes(browser), metric('JSHeapUsedSize') / 2 ** 20, metric('Nodes')].map(
-          plain,
-        ),
-      )
-    }
-  })
-  printTable('Memory at top speed', rows)
 }

@@ -112,7 +112,7 @@ describe('acting', () => {
     expect(digest()).toBe(future)
   })
 
-  test('the original acts of a scenario survive an earlier user act', () => {
+  test('the later acts of the scenario and of the user survive an earlier user act', () => {
     const { say, go } = opened({ ...scenario, acts: [{ at: 7000, do: 'oil' }] })
     go(3000)
     say({ kind: 'act', act: { set: { rate: 90 } } })
@@ -124,7 +124,7 @@ describe('acting', () => {
     ])
     expect(frame.abandoned).toBeUndefined()
     go(1000)
-    expect(say({ kind: 'act', act: { do: 'oil' } }).scenario.acts.map(({ at }) => at)).toEqual([1000, 7000])
+    expect(say({ kind: 'act', act: { do: 'oil' } }).scenario.acts.map(({ at }) => at)).toEqual([1000, 3000, 7000])
     expect(say({ kind: 'restore' }).scenario.acts.map(({ at }) => at)).toEqual([3000, 7000])
   })
 

@@ -5,7 +5,6 @@ import {
   setSecondRunParam,
   startComparison,
   stopComparing,
-  useComparison,
   useSecondRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
@@ -160,7 +159,7 @@ test('promoting the second run makes it current and closes its worker', async ()
   const workers = open
   promoteSecondRun()
   await advanceFrames(8)
-  expect(useComparison.getState().on).toBe(false)
+  expect(useSession.getState().comparison.kind).toBe('none')
   expect(first().frame?.params[name]).toBe(other)
   expect(first().frame?.position.time).toBe(3000)
   expect(open).toBe(workers - 1)
@@ -174,7 +173,7 @@ test('a failed second run ends the comparison, and Retry restores its overrides'
   setSecondRunParam('doors', 2)
   await advanceFrames(4)
   failing = false
-  expect(useComparison.getState().on).toBe(false)
+  expect(useSession.getState().comparison.kind).toBe('none')
   const [told] = first().notices
   told?.actions.find(({ label }) => label === 'Try again')?.run()
   await advanceFrames(8)
@@ -186,7 +185,7 @@ test('opening another lab or ending the comparison clears its state', async () =
   setSecondRunParam(name, other)
   await advanceFrames(4)
   stopComparing()
-  expect(useComparison.getState()).toMatchObject({ on: false, overrides: {} })
+  expect(useSession.getState().comparison).toEqual({ kind: 'none' })
   expect(second().frame).toBeUndefined()
 })
 

@@ -1,84 +1,10 @@
 // @vitest-environment happy-dom
-import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { Command, Frame } from '../../../src/worker/protocol.ts'
-import { Session } from '../../../src/worker/session.ts'
+import { follow, page, unload } from './page.ts'
 
 /** Waits for a condition, with a timeout that allows for slow machines. */
 const until = (check: () => void) => vi.waitFor(check, 50_000)
-
-let closePreviousPage = () => {}
-
-/** Loads the app at the current URL, preserving session storage. */
-async function page() {
-  closePreviousPage()
-  vi.resetModules()
-  const address = await import('../../../src/app/state/routing/navigation.ts')
-  const places = await import('../../../src/app/state/page/history.ts')
-  const run = await import('../../../src/app/state/run/run.ts')
-  const connection = await import('../../../src/app/state/run/simulation-connection.ts')
-  const time = await import('../../../src/app/state/run/playback.ts')
-  const { useSession } = await import('../../../src/app/state/session/session.ts')
-  const { useProgress } = await import('../../../src/app/state/storage/progress.ts')
-  const { fetchLab } = await import('../../../src/app/state/session/loaded-labs.ts')
-  const tabs = await import('../../../src/app/state/routing/lab-tabs.ts')
-  const { useLesson } = await import('../../../src/app/state/session/lesson.ts')
-  const labs: AnyLab[] = []
-  let id = 0
-  const connect = () => {
-    const session = new Session(labs, () => performance.now())
-    return {
-      send: async (command: Command): Promise<Frame> => {
-        id += 1
-        const lab = command.kind === 'open' ? await fetchLab(command.scenario.lab) : undefined
-        if (lab && !labs.includes(lab)) labs.push(lab)
-        return session.handle({ ...command, id })
-      },
-      run: () => Promise.reject(new Error('no jobs here')),
-      close: () => undefined,
-    }
-  }
-  connection.connectSimulation(connect, (call) => void setImmediate(() => call(performance.now())))
-  const listen = vi.spyOn(globalThis, 'addEventListener')
-  address.startRouter()
-  const listeners = [...listen.mock.calls]
-  listen.mockRestore()
-  // As in a browser, a page that was replaced no longer receives events or writes to the URL.
-  closePreviousPage = () => {
-    for (const [type, listener] of listeners) removeEventListener(type, listener)
-    places.setActiveHistoryEntry(undefined)
-    useSession.setState({ playing: false })
-  }
-  const state = () => useSession.getState()
-  return {
-    ...address,
-    ...places,
-    ...tabs,
-    step: () => useLesson.getState().active?.index,
-    ...run,
-    ...connection,
-    ...time,
-    state,
-    left: () => useProgress.getState().left,
-    kind: () => address.usePage.getState().page.kind,
-    /** The state that must survive navigation: lab, actions and position. */
-    run: () => ({
-      lab: state().frame?.scenario.lab,
-      acts: state().frame?.scenario.acts,
-      event: state().frame?.position.event,
-    }),
-  }
-}
-
-/** Follows a link within the page. */
-function follow(hash: string): void {
-  history.pushState(null, '', hash)
-  dispatchEvent(new PopStateEvent('popstate'))
-}
-
-/** Leaves the page as a reload or another site does. */
-const unload = () => dispatchEvent(new Event('pagehide'))
 
 /** Opens a lab, changes a setting mid-run and keeps playing, so the URL is out of date. */
 async function busy(hash = '#/circuit-breaker') {

@@ -7,8 +7,8 @@ import { getCurrentRun, toSystemText } from '../../../src/app/features/builder/s
 import {
   compareWith,
   promoteSecondRun,
+  selectOverrides,
   stopComparing,
-  useComparison,
   useSecondRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
@@ -163,8 +163,8 @@ test('a comparison follows an edit and keeps the settings that still exist', asy
   await settle()
   runSystem(smallShopText, 'edit')
   await settle()
-  expect(useComparison.getState()).toMatchObject({ on: true })
-  expect(state().study.versus).toEqual({ 'order-db.workers': 9 })
+  expect(state().comparison.kind).toBe('settings')
+  expect(selectOverrides(state())).toEqual({ 'order-db.workers': 9 })
   expect(useSecondRun.getState().frame?.params).toEqual({ ...specScenario(small).params, 'order-db.workers': 9 })
 })
 

@@ -3,13 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
-import {
-  applyExperimentConfig,
-  compareSettings,
-  setWithout,
-  stopComparing,
-  useComparison,
-} from '../../../src/app/state/run/compare.ts'
+import { resetExperiment, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
 import { dragParam } from '../../../src/app/state/run/drag.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { explainSentence } from '../../../src/app/state/run/inspection.ts'
@@ -25,7 +19,7 @@ import {
 } from '../../../src/app/state/run/run.ts'
 import { SecondaryRun } from '../../../src/app/state/run/secondary-run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
-import { canTune, discardTuning, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
+import { canTune, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import { backpressure as lab } from '../../../src/labs/backpressure/lab.ts'
 import { encodeShortLink, readLink } from '../../../src/scenario/sharing/codec.ts'
@@ -86,7 +80,7 @@ let lowered = 0
 connectSimulation(connect, (call) => void calls.push(call))
 
 beforeEach(async () => {
-  stopComparing()
+  resetExperiment()
   useSession.setState({ lab: undefined, frame: undefined, past: [], future: [] })
   void openPreset(lab, 'play')
   pause()
@@ -121,7 +115,10 @@ test('a slider rewrites the After run at the same instant, and leaves the Before
   await act(() => dragParam('capacity', 77))
   expect(frame().scenario).toMatchObject({ params: { high: lowered, capacity: 77 }, acts: [{ at: 3000, do: 'stop' }] })
   expect(frame().position.time).toBe(8000)
-  expect(session().study).toMatchObject({ versus: { high, capacity: expect.any(Number) }, tuning: 'capacity' })
+  expect(toSharedScenario(session())).toMatchObject({
+    versus: { high, capacity: expect.any(Number) },
+    tuning: 'capacity',
+  })
   await act(() => setParam('offered', 20))
   expect(frame().scenario.acts.at(-1)).toEqual({ at: 8000, set: { offered: 20 } })
 })
@@ -134,7 +131,7 @@ test('a quick drag replays its first and last values, and restores a setting tha
   await advanceFrames()
   expect(opens).toBe(2)
   expect(frame().params).toMatchObject({ high, low })
-  expect(session().study.versus).toEqual({})
+  expect(toSharedScenario(session())?.versus).toEqual({})
   expect(session().dragged).toBeUndefined()
 })
 
@@ -159,16 +156,14 @@ test('Keep continues with the After run, Undo takes that back, and turning the r
   const { scenario, digest } = frame()
   await act(startTuning)
   await act(keepTuning)
-  expect(session().study.tuning).toBeUndefined()
+  expect(toSharedScenario(session())?.tuning).toBeUndefined()
   expect(frame().scenario.params['high']).toBe(lowered)
-  compareSettings()
   await act(undo)
-  expect(useComparison.getState().on).toBe(false)
-  expect(session().study).toMatchObject({ versus: { high }, tuning: 'high' })
+  expect(toSharedScenario(session())).toMatchObject({ versus: { high }, tuning: 'high' })
   await act(() => setParam('capacity', 77))
-  await act(discardTuning)
+  await act(stopComparing)
   expect(frame()).toMatchObject({ scenario, digest })
-  expect(session().study.versus).toBeUndefined()
+  expect(toSharedScenario(session())?.versus).toBeUndefined()
 })
 
 test('a link opens the same comparison, and another scenario ends it', async () => {
@@ -178,14 +173,13 @@ test('a link opens the same comparison, and another scenario ends it', async () 
   const read = readLink(encodeShortLink(toSharedScenario(session())!, lab), [lab])
   if (read.kind !== 'lab') throw new Error('the link is unreadable')
   await act(() => openPreset(lab, 'play'))
-  expect(session().study.tuning).toBeUndefined()
+  expect(toSharedScenario(session())?.tuning).toBeUndefined()
   await act(() => {
-    void openSharedScenario(lab, read.shared, false)
-    applyExperimentConfig(read.shared)
+    void openSharedScenario(lab, read.shared, { play: false })
   })
   expect(frame().digest).toBe(digest)
-  expect(session().study).toMatchObject({ versus: { high }, tuning: 'high' })
-  await act(discardTuning)
+  expect(toSharedScenario(session())).toMatchObject({ versus: { high }, tuning: 'high' })
+  await act(stopComparing)
   expect(frame().params['high']).toBe(high)
 })
 

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest'
 import {
   compareSettings,
+  selectCompared,
   setSecondRunParam,
   stopComparing,
-  useComparison,
   useSecondRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
@@ -59,7 +59,7 @@ test('changing the observed subject in the second run applies to both runs', asy
   compareSettings()
   setSecondRunParam('watched', 7)
   await settle()
-  expect(useComparison.getState().overrides).toEqual({})
+  expect(selectCompared(state())?.overrides).toEqual({})
   expect([state(), useSecondRun.getState()].map(({ frame }) => frame?.params['watched'])).toEqual([7, 7])
 })
 

@@ -6,7 +6,7 @@ import { presentRun } from '../../features/sharing/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
-import { compareSettings, startComparison, stopComparing, useComparison, usePairing } from '../../state/run/compare.ts'
+import { compareSettings, startComparison, stopComparing, useIsComparing, usePairing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -80,7 +80,7 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
   const isPaired = usePairing() !== undefined
-  const comparing = useComparison((state) => state.on) || isPaired
+  const comparing = useIsComparing() || isPaired
   return [
     { key: 'compare', label: 'Compare', checked: comparing, onSelect: comparing ? stopComparing : startComparison },
     ...(isPaired ? [{ key: 'versus', label: 'Compare other settings', onSelect: compareSettings }] : []),

@@ -5,11 +5,11 @@ import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
 import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
 import { Metrics } from '../../features/play/stage/Metrics.tsx'
-import { PlayResults } from '../../features/play/stage/PlayResults.tsx'
-import { selectResultsTab, showResultsTab } from '../../state/page/panels.ts'
+import { MainChart, PlayResults } from '../../features/play/stage/PlayResults.tsx'
+import { selectResultsTab, showResultsTab, usePanels } from '../../state/page/panels.ts'
 import { useSelectedScope } from '../../state/page/scope.ts'
-import { useComparison } from '../../state/run/compare.ts'
-import { useSession } from '../../state/session/session.ts'
+import { useIsComparing } from '../../state/run/compare.ts'
+import { getTuning, useSession } from '../../state/session/session.ts'
 import { usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -17,6 +17,7 @@ import { Tabs } from '../../ui/Tabs.tsx'
 import { NoticeDock } from '../Notices.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
+const TradeOff = lazyComponent('The trade-off', () => import('../../features/play/tuning/TradeOff.tsx'))
 const ServiceTable = lazyComponent('The services', () =>
   afterFirstPicture(() => import('../../features/builder/system/ServiceTable.tsx')),
 )
@@ -24,8 +25,11 @@ const EventLog = lazyComponent('The log', () => import('../../features/play/insp
 
 /** The right column, with the Charts, Why and Log tabs. Run details has a tab while it is open or an invariant is violated. */
 export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
-  const tab = usePreferences(selectResultsTab)
-  const comparing = useComparison((state) => state.on)
+  const preferred = usePreferences(selectResultsTab)
+  const tab = usePanels(({ isWhyOpen }) => (isWhyOpen ? 'why' : preferred))
+  // In one column, the trade-off follows its slider instead.
+  const tuned = useSession((session) => (stacked || tab !== 'charts' ? undefined : getTuning(session)?.setting))
+  const comparing = useIsComparing()
   const Results = isSystem(lab) ? SystemResults : PlayResults
   const violated = useSession(
     ({ detail }) => detail?.invariantStatuses.filter(({ state }) => state === 'broken').length,
@@ -44,9 +48,11 @@ export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; 
         <Tabs label="Results" panel="results" tabs={shown} selected={tab} onSelect={showResultsTab} />
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
+      {(tab === 'why' || tab === 'details' || tuned) && <MainChart lab={lab} />}
       <div key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
-        {tab === 'charts' && !comparing && <Results lab={lab} />}
+        {tab === 'charts' && !comparing && !tuned && <Results lab={lab} />}
+        {tuned && <TradeOff lab={lab} setting={tuned} />}
         {tab === 'why' && <WhyPanel lab={lab} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}

@@ -7,7 +7,7 @@ import { Settings } from '../../features/play/parameters/Settings.tsx'
 import { ScenarioSummary } from '../../features/play/summary/ScenarioSummary.tsx'
 import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
-import { useComparison } from '../../state/run/compare.ts'
+import { useIsComparing } from '../../state/run/compare.ts'
 import { withInterpreter } from '../../state/session/loaded-labs.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -40,7 +40,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const tool = usePanels((state) => state.tool)
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
-  const comparing = useComparison((state) => state.on)
+  const comparing = useIsComparing()
   useSettingFocus()
   return (
     <section id="learning-column" className="column" aria-label="Controls">

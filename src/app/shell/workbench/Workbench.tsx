@@ -3,7 +3,7 @@ import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { STACKED_LAYOUT_QUERY } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
 import { usePage } from '../../state/routing/navigation.ts'
-import { useComparison } from '../../state/run/compare.ts'
+import { useIsComparing } from '../../state/run/compare.ts'
 import { startPresetPlayback } from '../../state/run/preset-playback.ts'
 import { useLesson } from '../../state/session/lesson.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -25,7 +25,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
   const lab = useSession((state) => state.lab)
   const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
   const isStepScreen = useLesson((state) => state.active !== undefined)
-  const comparing = useComparison((state) => state.on)
+  const comparing = useIsComparing()
   useEffect(startPresetPlayback, [])
   // Only Play has room for a comparison.
   useEffect(() => {

@@ -11,11 +11,11 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { loadModule } from '../../ui/module-loading.ts'
 import { closeSideTool, showCourseItem } from '../page/panels.ts'
-import { applyExperimentConfig } from '../run/compare.ts'
 import { clearExplanation } from '../run/inspection.ts'
-import { pause, play, seekPosition, setSpeed } from '../run/playback.ts'
+import { pause, play, seekPosition } from '../run/playback.ts'
 import { openSession, pushUndoStep } from '../run/run.ts'
 import { getPendingOpenCommand } from '../run/simulation-connection.ts'
+import { readComparison } from '../session/comparison.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE, type StepPhase, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { type Session, subscribeToRun, useSession } from '../session/session.ts'
@@ -89,9 +89,10 @@ function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun
     preset: step.scenario.preset ?? (isSystem(lab) ? undefined : lab.presets[0]?.key),
     position: position ?? { time: step.from ?? 0, event: LAST_EVENT },
     play: false,
+    study: { goals: restored?.shared.goals, trial: restored?.shared.trial },
+    comparison: readComparison(restored?.shared ?? {}),
+    speed: step.speed ?? 1,
   })
-  applyExperimentConfig(restored?.shared ?? {})
-  setSpeed(step.speed ?? 1)
   const waits = isAwaitingAnswer(active) || step.stepThrough !== undefined
   if (restored?.playing ?? (!position && !waits)) play()
   void loadResult(active)

@@ -1,7 +1,7 @@
 import { parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import type { LinkTarget } from '../../../scenario/sharing/codec.ts'
 import type { FileReadResult } from '../../../scenario/sharing/file.ts'
-import { getUndoHistory, type SavedRun } from '../page/history.ts'
+import type { SavedRun } from '../page/history.ts'
 import { setSpeed } from '../run/playback.ts'
 import { fetchLabCore } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
@@ -41,7 +41,7 @@ export async function loadLessonOpener(id: string): Promise<LessonOpener | undef
     useSession.setState({ sentence: parseDisplayOptions(link).say })
     if (saved) {
       setSpeed(saved.speed)
-      useSession.setState(getUndoHistory(id, saved) ?? {})
+      useSession.setState(saved.undoHistory ?? {})
     }
     for (const text of opened.notices) showTextNotice(text)
     return frame

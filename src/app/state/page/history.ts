@@ -8,8 +8,8 @@ import { type DisplayOptions, withDisplayOptions } from '../../../scenario/shari
 import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../../scenario/sharing/codec.ts'
 import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
-import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { type NoticeAction, onBeforeReload, recoveryActions } from '../../ui/recovery.ts'
+import { toLinkFields } from '../session/comparison.ts'
 import { isStepUnchanged, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { pendingOpen } from '../session/pending-open.ts'
@@ -20,16 +20,36 @@ import { recordLastRun } from '../storage/progress.ts'
 import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
 import { openDialog } from './dialogs.ts'
 import { usePanels } from './panels.ts'
+import { takeSnapshot } from './snapshot.ts'
 import { atExcerptStart, describeView } from './view-link.ts'
 
-/** A run saved when the user navigated away. */
+const values = v.record(v.string(), v.union([v.number(), v.string(), v.boolean()]))
+const replaced = v.object({ params: values, acts: v.array(v.object({ at: v.number(), set: values })) })
+const tuning = v.object({
+  before: values,
+  setting: v.string(),
+  base: v.optional(values),
+  replaced: v.optional(replaced),
+})
+const comparisonSchema = v.variant('kind', [
+  v.object({ kind: v.picklist(['none', 'without']) }),
+  v.object({ kind: v.literal('settings'), overrides: values, editing: v.picklist(['first', 'second']) }),
+  v.object({ kind: v.literal('tuning'), tuning, ownRun: v.optional(v.string()) }),
+])
+
+/** The snapshot of a history entry. Releases up to 0.8.0 stored no view, preset or comparison beside the link. */
 export interface SavedRun {
   /** The run's link, or its scenario file if the link would be too long. */
   readonly run: string
   readonly playing: boolean
   readonly speed: number
+  readonly view?: string | undefined
+  readonly preset?: string | undefined
+  readonly comparison?: Session['comparison'] | undefined
   /** Index of the lesson step that the run belonged to. */
   readonly lessonStep?: number | undefined
+  /** Not stored, so a reload loses it. */
+  readonly undoHistory?: Pick<Session, 'past' | 'future'>
 }
 
 /** The shortest time between two updates of the URL. Safari throws after 100 calls of `replaceState` in 30 s. */
@@ -43,16 +63,13 @@ const runsSchema = dictionary<SavedRun>(
   v.object({
     run: v.string(),
     playing: v.optional(v.boolean(), false),
-    speed: v.optional(v.number(), 1),
+    speed: v.optional(v.pipe(v.number(), v.gtValue(0)), 1),
+    view: v.optional(v.string()),
+    preset: v.optional(v.string()),
+    comparison: v.optional(comparisonSchema),
     lessonStep: v.optional(v.number()),
   }),
 )
-
-/** A run's undo and redo stacks. */
-type UndoHistory = Pick<Session, 'past' | 'future'>
-
-/** Undo history of the last saved run in each lab. Lost on reload. */
-const undoHistories = new Map<string, readonly [run: string, UndoHistory]>()
 
 /** Saved runs by history entry id, oldest first. Loaded lazily from session storage. */
 let runs: Readonly<Record<string, SavedRun>> | undefined
@@ -94,17 +111,15 @@ export function saveRunForEntry(entryId: string, run: SavedRun): void {
   const { [entryId]: _, ...others } = loadSavedRuns()
   runs = Object.fromEntries([...Object.entries(others).slice(1 - MAX_SAVED_RUNS), [entryId, run]])
   const name = toScopedKey(KEY)
-  if (!storeText(name, JSON.stringify(runs), tab)) storeText(name, JSON.stringify({ [entryId]: run }), tab)
+  const toText = (saved: object): string =>
+    JSON.stringify(saved, (key, value) => (key === 'undoHistory' ? undefined : value))
+  if (!storeText(name, toText(runs), tab)) storeText(name, toText({ [entryId]: run }), tab)
 }
 
-/** Returns the undo history of a saved run, if it is still in memory. */
-export function getUndoHistory(lab: string, { run }: SavedRun): UndoHistory | undefined {
-  const [known, saved] = undoHistories.get(lab) ?? []
-  return known === run ? saved : undefined
-}
+export const encodeRun = (shared: SharedScenario): string => encodeLinkIfShort(shared) ?? serializeScenarioFile(shared)
 
 /** Parses a saved run. Never throws. */
-export const parseSavedRun = ({ run }: SavedRun, labs: readonly AnyLab[]): LinkTarget | FileReadResult =>
+export const parseSavedRun = ({ run }: Pick<SavedRun, 'run'>, labs: readonly AnyLab[]): LinkTarget | FileReadResult =>
   run.startsWith('{') ? parseScenarioFile(run, labs) : readLink(run, labs)
 
 /** Sets the history entry that owns the current run. Pass undefined while another page is shown. */
@@ -133,44 +148,32 @@ export function persistCurrentRun(): void {
       timer = undefined
     }
   })
-  useViewEdits.subscribe(() => {
+  const writeSoon = (): void => {
     if (activeEntry !== undefined) timer ??= setTimeout(write, URL_INTERVAL)
-  })
-  usePreferences.subscribe(({ diagram, resultsTab }, before) => {
-    if (activeEntry !== undefined && (diagram !== before.diagram || resultsTab !== before.resultsTab))
-      timer ??= setTimeout(write, URL_INTERVAL)
-  })
+  }
+  useViewEdits.subscribe(writeSoon)
+  usePanels.subscribe(({ isWhyOpen }, before) => isWhyOpen !== before.isWhyOpen && writeSoon())
+  usePreferences.subscribe(({ diagram }, before) => diagram !== before.diagram && writeSoon())
 }
 
 /** Whether the link's content changed, apart from its position. This runs for every frame, so it compares no scenarios. */
 const wasEdited = (session: Session, before: Session): boolean =>
   (['opened', 'past', 'requested', 'study', 'breakpoints', 'playing', 'speed', 'pinned', 'pinnedEvent'] as const).some(
     (field) => session[field] !== before[field],
-  ) || session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
+  ) ||
+  session.comparison !== before.comparison ||
+  session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
 
 /** Saves the current run so that returning to its history entry restores it. */
 export function saveCurrentRun(): void {
-  const { playing, speed, past, future, ...session } = useSession.getState()
-  // The page shows an edit or a resumed lesson before its first frame, so a reload must not restore the previous run.
-  const pending = pendingOpen.current?.command
-  const shared: SharedScenario | undefined = pending
-    ? {
-        scenario: pending.scenario,
-        position: pending.position ?? { time: 0, event: 0 },
-        breakpoints: session.breakpoints,
-        ...session.study,
-      }
-    : toSharedScenario(session)
-  if (!shared?.position || activeEntry === undefined || session.isReplaying) return
-  // If a seek is in progress, save its target position.
-  const to = !pending && session.frame?.underway?.to
-  const goal = to && to.time < Infinity && { position: { time: to.time, event: Math.min(to.event, LAST_EVENT) } }
-  const saved = { ...shared, ...goal }
-  const run = encodeLinkIfShort(saved) ?? serializeScenarioFile(saved)
-  recordLastRun({ lab: shared.scenario.lab, link: run, at: shared.position.time })
-  const step = useLesson.getState().active
-  saveRunForEntry(activeEntry, { run, playing, speed, ...(step && { lessonStep: step.index }) })
-  undoHistories.set(shared.scenario.lab, [run, { past, future }])
+  const { playing, past, future, breakpoints, study, isReplaying } = useSession.getState()
+  const snapshot = takeSnapshot()
+  if (!snapshot || activeEntry === undefined || isReplaying) return
+  const { scenario, position, system: _, ...shown } = snapshot
+  const run = encodeRun({ scenario, position, breakpoints, ...study, ...toLinkFields(shown.comparison) })
+  recordLastRun({ lab: scenario.lab, link: run, at: position.time })
+  const lessonStep = useLesson.getState().active?.index
+  saveRunForEntry(activeEntry, { ...shown, run, playing, lessonStep, undoHistory: { past, future } })
 }
 
 /**
@@ -222,13 +225,8 @@ export const createRetryActions = (again: (() => void) | undefined): readonly No
   recoveryActions(again, reportUnreachable)
 
 /** Returns the shareable state at the current position, or undefined before the first frame. */
-export function toSharedScenario({
-  frame,
-  breakpoints,
-  study,
-}: Pick<Session, 'frame' | 'breakpoints' | 'study'>): SharedScenario | undefined {
-  return frame && { scenario: frame.scenario, position: frame.position, breakpoints, ...study }
-}
+export const toSharedScenario = ({ frame, breakpoints, study, comparison }: Session): SharedScenario | undefined =>
+  frame && { scenario: frame.scenario, position: frame.position, breakpoints, ...study, ...toLinkFields(comparison) }
 
 /** Encodes a run as a link. Returns undefined if it exceeds `MAX_LINK_LENGTH`. */
 export function encodeLinkIfShort(shared: SharedScenario): string | undefined {

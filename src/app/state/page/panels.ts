@@ -1,10 +1,12 @@
 import { create } from 'zustand'
+import { subscribeToRun } from '../session/session.ts'
 import { type Preferences, type ResultsTab, setPreferences, usePreferences } from '../storage/preferences.ts'
 
 /** A tool that opens above Play's settings. */
 export type SideTool = 'goals' | 'notes' | 'about'
 
 interface PanelState {
+  readonly isWhyOpen?: boolean
   readonly tool?: SideTool | undefined
   /** The lab whose "Read more" section is expanded. */
   readonly readMore?: string | undefined
@@ -20,9 +22,17 @@ export const usePanels = create<PanelState>()(() => ({}))
 /** Windows that are too small for three columns stack them instead. */
 export const STACKED_LAYOUT_QUERY = '(max-width: 1023px), (max-height: 479px)'
 
-/** Returns the right column's tab. Falls back to `guideTab`, where earlier releases stored the Why and Log tabs. */
-export const selectResultsTab = ({ resultsTab, guideTab }: Preferences): ResultsTab =>
-  resultsTab ?? (guideTab === 'why' || guideTab === 'log' ? guideTab : 'charts')
+/** Returns the right column's tab while Why is closed. Earlier releases also stored Why, and used `guideTab`. */
+export function selectResultsTab({ resultsTab, guideTab }: Preferences): ResultsTab {
+  const stored = resultsTab ?? guideTab
+  return stored === 'log' || stored === 'details' ? stored : 'charts'
+}
+
+// An answer is about one instant of one run.
+subscribeToRun(({ playing, opened, comparison }, before) => {
+  const isRetuned = comparison !== before.comparison && comparison.kind === 'tuning'
+  if ((playing && !before.playing) || opened !== before.opened || isRetuned) usePanels.setState({ isWhyOpen: false })
+})
 
 function scrollToColumn(id: string): void {
   if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById(id)?.scrollIntoView()
@@ -46,8 +56,9 @@ export function showCourseItem(course: string | undefined): void {
 }
 
 /** Reveals a tab of the right column. */
-export function showResultsTab(resultsTab: ResultsTab): void {
-  setPreferences({ resultsTab, guideOpen: true })
+export function showResultsTab(tab: ResultsTab): void {
+  usePanels.setState({ isWhyOpen: tab === 'why' })
+  setPreferences({ resultsTab: tab === 'why' ? 'charts' : tab, guideOpen: true })
   scrollToColumn('results-column')
 }
 

@@ -11,7 +11,7 @@ import type { Session } from '../session/session.ts'
 import { getViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { chooseExcerpt, continuesDrag, listActionMoments, toLeadInStart } from './excerpt.ts'
-import { selectResultsTab } from './panels.ts'
+import { usePanels } from './panels.ts'
 
 /** The moments of the current run, or else its actions. */
 export function listKnownMoments({ frame, lab, moments, speed }: Session): readonly Moment[] {
@@ -38,14 +38,13 @@ export function describeLeadIn(lab: AnyLab, { position, scenario }: SharedScenar
 /** What Play shows besides the run: the view, the speed, and what Why explains. The view is named even if it is the first. */
 export function describeView({ lab, preset, speed, pinned, pinnedEvent }: Session): DisplayOptions {
   if (!lab) return {}
-  const preferences = usePreferences.getState()
   const part = pinned && (pinnedEvent === undefined ? pinned : `${pinned}~${pinnedEvent}`)
   const isUsualSpeed = speed === 1 && (findPreset(lab, preset)?.speed ?? 1) === 1
-  const picture = findViewTab(lab, preferences.diagram[lab.id]).key
+  const picture = findViewTab(lab, usePreferences.getState().diagram[lab.id]).key
   return {
     picture,
     edits: getViewEdits(lab.id, picture),
     speed: isUsualSpeed ? undefined : speed,
-    why: selectResultsTab(preferences) === 'why' ? (part ?? WHY_SENTENCE) : undefined,
+    why: usePanels.getState().isWhyOpen ? (part ?? WHY_SENTENCE) : undefined,
   }
 }

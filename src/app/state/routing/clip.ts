@@ -2,10 +2,10 @@ import type { Millis } from '../../../base/units.ts'
 import type { Bookmark, DisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { labIdInLink } from '../../../scenario/sharing/codec.ts'
 import { parseSavedRun, type SavedRun } from '../page/history.ts'
-import { applyExperimentConfig } from '../run/compare.ts'
 import { PLAYBACK_SPEEDS, seek, setSpeed, zoomTo } from '../run/playback.ts'
 import { openSharedScenario } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
+import { NO_COMPARISON } from '../session/comparison.ts'
 import { fetchLabFor } from '../session/loaded-labs.ts'
 import { showTextNotice, subscribeToRun, useSession } from '../session/session.ts'
 import { applyDisplayOptions } from './navigation.ts'
@@ -38,13 +38,11 @@ export async function openClip(clip: RunClip, signal: AbortSignal): Promise<void
   const run = left ?? { run: link, speed, playing: !paused }
   const read = lab && parseSavedRun(run, [lab])
   if (!lab || read?.kind !== 'lab') throw new Error('the link refers to an unknown lab')
-  const opened = openSharedScenario(lab, read.shared, run.playing)
+  const comparison = clip.display ? undefined : NO_COMPARISON
+  const opened = openSharedScenario(lab, read.shared, { play: run.playing, comparison })
   if (!left) useSession.setState({ past: [], future: [] })
   setSpeed(PLAYBACK_SPEEDS.find((known) => known === speed) ?? 1)
-  if (clip.display) {
-    applyDisplayOptions(clip.display)
-    applyExperimentConfig(read.shared)
-  }
+  if (clip.display) applyDisplayOptions(clip.display)
   for (const text of read.notices) showTextNotice(text)
   if (until === undefined) return
   zoomTo({ from: getClipStart(clip), to: until })

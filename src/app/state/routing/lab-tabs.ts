@@ -5,15 +5,9 @@ import { listSavedRuns, parseSavedRun, type SavedRun } from '../page/history.ts'
 import { currentScenario } from '../run/simulation-connection.ts'
 import { leaveLesson, useLesson } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'
-import { selectView } from '../storage/preferences.ts'
 import { pushHistoryEntry, resumeRun } from './navigation.ts'
 
 export type LabTab = 'play' | 'lesson' | 'practice'
-
-/** Play's view in each lab. Lessons and tasks select views of their own. */
-const playViews = new Map<string, string>()
-
-export const rememberPlayView = (lab: string, view: string): void => void playViews.set(lab, view)
 
 /** Returns to the run that the user left in Play or in the lesson. Returns false if there is none. */
 export function resumeTab(lab: AnyLab, tab: 'play' | 'lesson'): boolean {
@@ -23,7 +17,6 @@ export function resumeTab(lab: AnyLab, tab: 'play' | 'lesson'): boolean {
     return read.kind === 'unknown' && read.name === lab.id
   }
   const saved = listSavedRuns().findLast((run) => (run.lessonStep === undefined) === (tab === 'play') && isOfLab(run))
-  if (tab === 'play') selectView(lab.id, playViews.get(lab.id) ?? '')
   if (saved) resumeRun(lab.id, saved)
   return saved !== undefined
 }

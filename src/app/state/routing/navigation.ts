@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { PLAY } from '../../../contract/play.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import { quoteUntrusted } from '../../../scenario/notice.ts'
-import { presetScenario } from '../../../scenario/scenario.ts'
+import { findMatchingPreset, presetScenario } from '../../../scenario/scenario.ts'
 import { type DisplayOptions, parseDisplayOptions, WHY_SENTENCE } from '../../../scenario/sharing/bookmark.ts'
 import { labIdInLink, readLink } from '../../../scenario/sharing/codec.ts'
 import { parseScenarioFile } from '../../../scenario/sharing/file.ts'
@@ -17,8 +17,8 @@ import {
   createRetryActions,
   getHistoryEntryId,
   getSavedRun,
-  getUndoHistory,
   keepEntryAcrossReloads,
+  listSavedRuns,
   parseSavedRun,
   persistCurrentRun,
   type SavedRun,
@@ -27,12 +27,12 @@ import {
   setActiveHistoryEntry,
 } from '../page/history.ts'
 import { playLink } from '../page/lab-links.ts'
-import { closeSideTool, showCourseItem } from '../page/panels.ts'
+import { closeSideTool, showCourseItem, usePanels } from '../page/panels.ts'
 import { describeLeadIn } from '../page/view-link.ts'
-import { applyExperimentConfig, stopComparing } from '../run/compare.ts'
+import { resetExperiment } from '../run/compare.ts'
 import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
-import { openSharedScenario } from '../run/run.ts'
+import { type OpenOptions, openSharedScenario, pushUndoStep } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
 import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
 import { fetchLabCore, fetchLabFor, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
@@ -95,10 +95,11 @@ export function pushHistoryEntry(): void {
   setActiveHistoryEntry(shownEntryId)
 }
 
-/** Resumes a saved run in a new history entry. */
+/** Resumes a run in a new history entry, with the rest of its snapshot if this tab has saved it in Play. */
 export function resumeRun(lab: string, run: SavedRun): void {
   history.pushState(null, '', `#/${lab}`)
-  saveRunForEntry(getHistoryEntryId(), run)
+  const known = listSavedRuns().findLast((saved) => saved.run === run.run && saved.lessonStep === undefined)
+  saveRunForEntry(getHistoryEntryId(), { ...known, ...run })
   dispatchEvent(new PopStateEvent('popstate'))
 }
 
@@ -158,18 +159,16 @@ export async function showCurrentRoute(): Promise<void> {
       closeSideTool()
       setPreferences({ resultsTab: 'charts' })
     }
-    // A run that this tab has saved is newer than its address, and the view is in the preferences.
-    const options = {
-      ...parseDisplayOptions(link),
-      ...(saved && { speed: saved.speed, picture: undefined, why: undefined }),
-    }
-    void showLab(opened, saved?.playing ?? options.playing, false, isPlay ? PLAY : undefined).then(() => {
+    // A run that this tab has saved is newer than its address.
+    const options = { ...parseDisplayOptions(link), ...(saved && { speed: undefined, picture: undefined }) }
+    const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
+    void showLab(opened, { ...(opened === before && saved), play }, isPlay ? PLAY : undefined).then(() => {
       if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
       return activate()
     })
     applyDisplayOptions(options)
-    if (saved) useSession.setState(getUndoHistory(lab, saved) ?? {})
-    else if (options.playing)
+    useSession.setState(saved?.undoHistory ?? { past: [], future: [] })
+    if (!saved && options.playing)
       useSession.setState(({ lab: shown }) => ({
         leadIn: shown && describeLeadIn(shown, opened.shared, options.speed ?? 1),
       }))
@@ -211,7 +210,8 @@ export function applyDisplayOptions({ say, picture: viewKey, edits, speed, cours
 /** Opens the Why panel as a link's `why` describes it. */
 function openSharedWhy(why: string): void {
   const [part = '', event] = why.split('~')
-  setPreferences({ resultsTab: 'why', guideOpen: true })
+  usePanels.setState({ isWhyOpen: true })
+  setPreferences({ guideOpen: true })
   if (part === WHY_SENTENCE) return
   if (!useSession.getState().lab?.partRegistry.names.includes(part))
     showTextNotice(`The link selects the transition ${quoteUntrusted(part)}, which this lab does not have.`)
@@ -234,8 +234,7 @@ const HOME_START = { time: 3000, event: LAST_EVENT }
 
 async function showHome(): Promise<void> {
   usePage.setState({ page: { kind: 'home' } })
-  stopComparing()
-  useSession.setState({ study: {} })
+  resetExperiment()
   try {
     const [id = ''] = labIds
     preloadLab(id)
@@ -243,8 +242,7 @@ async function showHome(): Promise<void> {
     if (!first || usePage.getState().page.kind !== 'home') return
     // The visitor causes the outage, so the preset's own is left out.
     const scenario = { ...presetScenario(first, undefined), acts: [] }
-    void openSharedScenario(first, { scenario, position: HOME_START, breakpoints: [] }, true)
-    setSpeed(1)
+    void openSharedScenario(first, { scenario, position: HOME_START, breakpoints: [] }, { play: true, speed: 1 })
   } catch {
     showNotice(
       'The lab that runs on this page could not be loaded.',
@@ -254,14 +252,14 @@ async function showHome(): Promise<void> {
   }
 }
 
-/** Opens a scenario from a link or file and shows its warnings as notices. */
-function showLab({ shared, notices }: ReadLab, playing?: boolean, undoable = false, preset?: string): Promise<unknown> {
+/** Opens a scenario from a link or file and shows its warnings. `origin` is its preset if none matches. */
+function showLab({ shared, notices }: ReadLab, options: Partial<OpenOptions>, origin?: string): Promise<unknown> {
   const lab = useLoadedLabs.getState().labs.find(({ id }) => id === shared.scenario.lab)
   if (!lab) throw new Error(`the link refers to a lab that is not loaded: ${shared.scenario.lab}`)
   updateProgress(lab.id, { opened: true })
   usePage.setState({ page: { kind: 'lab' } })
-  const opened = openSharedScenario(lab, shared, playing ?? shared.position === undefined, undoable, preset)
-  applyExperimentConfig(shared)
+  const preset = options.preset ?? findMatchingPreset(lab, shared.scenario) ?? origin
+  const opened = openSharedScenario(lab, shared, { ...options, preset })
   for (const text of notices) showTextNotice(text)
   return opened
 }
@@ -280,7 +278,9 @@ export async function openFile(file: Blob): Promise<string | undefined> {
   }
   const read = parseScenarioFile(text, useLoadedLabs.getState().labs)
   if (read.kind !== 'lab') return `This file is for an unknown lab, “${name}”. Nothing was changed.`
-  if (usePage.getState().page.kind === 'lab') void showLab(read, undefined, true)
-  else resumeRun(name, { run: text.trim(), playing: read.shared.position === undefined, speed: 1 })
+  if (usePage.getState().page.kind === 'lab') {
+    pushUndoStep('opening the file')
+    void showLab(read, { undoable: true })
+  } else resumeRun(name, { run: text.trim(), playing: read.shared.position === undefined, speed: 1 })
   return undefined
 }

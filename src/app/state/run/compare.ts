@@ -1,62 +1,71 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
-import { SPEC } from '../../../contract/derive.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
-import { isSystem } from '../../../contract/system/lab.ts'
-import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { withVersus } from '../../../scenario/variation.ts'
 import type { RunPair } from '../../../worker/protocol.ts'
 import { createRetryActions } from '../page/history.ts'
+import { type Comparison, type EditedRun, NO_COMPARISON } from '../session/comparison.ts'
 import { isEmbedded } from '../session/embedded.ts'
-import { type Session, setTuning, showNotice, updateExperimentConfig, useSession } from '../session/session.ts'
-import { openScenario, setParam } from './run.ts'
+import { type Session, showNotice, useSession } from '../session/session.ts'
+import { openScenario, pushUndoStep, setParam } from './run.ts'
 import { SecondaryRun } from './secondary-run.ts'
-
-/** A second run of the same scenario with different settings, synchronized with the first. */
-export interface Comparison {
-  readonly on: boolean
-  /** The run that the settings panel edits. */
-  readonly editing: 'first' | 'second'
-  /** Settings that differ in the second run. They apply from time 0. */
-  readonly overrides: ParamValues
-}
-
-const inactive: Comparison = { on: false, editing: 'first', overrides: {} }
-
-export const useComparison = create<Comparison>()(() => inactive)
+import { returnToOwnRun } from './tuning.ts'
 
 /** Session store of the second run. Speed, time range and cursor mirror the first run. */
 export const useSecondRun = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
-let secondaryRun: SecondaryRun | undefined
+/** Selects Compare's settings. An embed shows one run, and has a comparison only for its link to the full lab. */
+export const selectCompared = ({ comparison }: Session): Extract<Comparison, { kind: 'settings' }> | undefined =>
+  comparison.kind === 'settings' && !isEmbedded ? comparison : undefined
 
-// When the system changes, the second run keeps the settings that still exist. A second system is no longer comparable.
-useSession.subscribe(({ lab }, before) => {
-  const { on, overrides } = useComparison.getState()
-  if (!on || !isSystem(lab) || lab === before.lab || lab.id !== before.lab?.id) return
-  if (SPEC in overrides) return stopComparing()
-  const versus = Object.fromEntries(Object.entries(overrides).filter(([name]) => Object.hasOwn(lab.params, name)))
-  useComparison.setState({ overrides: versus })
-  updateExperimentConfig({ versus })
+const NO_OVERRIDES: ParamValues = {}
+
+export const selectOverrides = (session: Session): ParamValues => selectCompared(session)?.overrides ?? NO_OVERRIDES
+
+export const useIsComparing = (): boolean => useSession((session) => selectCompared(session) !== undefined)
+
+/** The run that the settings edit, during Compare. */
+export const useEditedRun = (): EditedRun | undefined => useSession((session) => selectCompared(session)?.editing)
+
+/** Run B's overrides, while the settings edit that run. */
+export const useEditedOverrides = (): ParamValues | undefined =>
+  useSession((session) => (selectCompared(session)?.editing === 'second' ? selectOverrides(session) : undefined))
+
+let runB: { readonly lab: string; readonly run: SecondaryRun } | undefined
+
+// Run B has a worker for as long as the session compares settings in one lab.
+useSession.subscribe((session) => {
+  const lab = selectCompared(session) && session.lab
+  if (lab?.id === runB?.lab) return
+  runB?.run.close()
+  const name = 'The second run of the comparison'
+  runB = lab && { lab: lab.id, run: new SecondaryRun(useSecondRun, { name, vary, ended }) }
 })
 
-// Undo can bring back a tuning, which takes the place of a comparison.
-useSession.subscribe(({ study }) => {
-  if (study.tuning && useComparison.getState().on) closeComparison()
-})
+const vary = (scenario: Scenario): Scenario =>
+  withVersus(useSession.getState().lab!, scenario, selectOverrides(useSession.getState()))
 
 /** The run that Play shows beside the user's, if any. The view that shows it also runs it. */
 export type Pairing = 'without' | 'before'
 
+const pairings: Partial<Record<Comparison['kind'], Pairing>> = { without: 'without', tuning: 'before' }
+
 export const usePairing = (): Pairing | undefined =>
-  useSession(({ study }) => (isEmbedded ? undefined : study.tuning ? 'before' : study.without && 'without'))
+  useSession(({ comparison }) => (isEmbedded ? undefined : pairings[comparison.kind]))
+
+/** Replaces the comparison as the undo step `change`. A tuning gives way to the user's own run. */
+function changeComparison(comparison: Comparison, change: string, separate = true): void {
+  if (comparison === useSession.getState().comparison) return
+  pushUndoStep(change, { separate })
+  returnToOwnRun()
+  useSession.setState({ comparison })
+}
 
 /** Shows or hides the run without the mechanism, in place of any other comparison. */
-export function setWithout(on: boolean): void {
-  stopComparing()
-  if (on) updateExperimentConfig({ without: true })
-}
+export const setWithout = (on: boolean): void =>
+  on ? changeComparison({ kind: 'without' }, 'comparing') : stopComparing()
 
 /** Starts a comparison with identical settings and selects the second run for editing. */
 export const compareSettings = (): void => compareWith({})
@@ -66,58 +75,39 @@ export const startComparison = (): void =>
   useSession.getState().lab?.play?.without ? setWithout(true) : compareSettings()
 
 /** Starts a comparison with these setting overrides, replacing any current one. */
-export function compareWith(overrides: ParamValues, editing: Comparison['editing'] = 'second'): void {
-  stopComparing()
-  useComparison.setState({ on: true, editing, overrides })
-  updateExperimentConfig({ versus: overrides })
-  const vary = (scenario: Scenario): Scenario =>
-    withVersus(useSession.getState().lab!, scenario, useComparison.getState().overrides)
-  secondaryRun = new SecondaryRun(useSecondRun, { name: 'The second run of the comparison', vary, ended })
-}
-
-/** Applies the goals, seed count, run length and comparison from a link or file. */
-export function applyExperimentConfig({ goals, trial, versus, without, tuning }: ExperimentConfig): void {
-  updateExperimentConfig({ goals, trial })
-  // An embed shows one run, but retains the comparison for its link to the full lab.
-  if (isEmbedded) updateExperimentConfig({ versus, without, tuning })
-  else if (versus && tuning) setTuning({ before: versus, setting: tuning })
-  else if (versus) compareWith(versus)
-  else setWithout(without === true)
-}
+export const compareWith = (overrides: ParamValues, editing: EditedRun = 'second'): void =>
+  changeComparison({ kind: 'settings', overrides, editing }, 'comparing')
 
 /** Opens two runs side by side, paused at `time`, with the first selected for editing. */
 export function openComparison({ scenario, versus }: RunPair, time: Millis): void {
-  openScenario(scenario, false, { position: { time, event: LAST_EVENT } })
-  compareWith(versus, 'first')
+  const comparison = { kind: 'settings', overrides: versus, editing: 'first' } as const
+  openScenario(scenario, false, { position: { time, event: LAST_EVENT }, comparison })
 }
 
-function closeComparison(): void {
-  useComparison.setState(inactive)
-  secondaryRun?.close()
-}
+export const stopComparing = (): void => changeComparison(NO_COMPARISON, 'ending the comparison')
 
-/** Ends any comparison. The first run, or the After run, continues. */
-export function stopComparing(): void {
-  closeComparison()
-  updateExperimentConfig({ versus: undefined, without: undefined, tuning: undefined })
-}
+/** Clears the goals and the comparison without an undo step, for a page that opens runs of its own. */
+export const resetExperiment = (): void => useSession.setState({ study: {}, comparison: NO_COMPARISON })
 
-export const selectEditedRun = (editing: Comparison['editing']): void => useComparison.setState({ editing })
+export function selectEditedRun(editing: EditedRun): void {
+  const compared = selectCompared(useSession.getState())
+  if (compared) useSession.setState({ comparison: { ...compared, editing } })
+}
 
 /** Overrides a setting of the second run from time 0. Setting the first run's value removes the override. */
 export function setSecondRunParam(name: string, value: ParamValue): void {
-  const { overrides } = useComparison.getState()
-  const { frame, lab } = useSession.getState()
+  const { frame, lab, comparison } = useSession.getState()
+  if (!lab || comparison.kind !== 'settings') return
+  const { overrides } = comparison
   // A setting that selects the observed node or client applies to both runs, so that their logs stay comparable.
-  if (lab?.params[name]?.replays) {
+  if (lab.params[name]?.replays) {
     setParam(name, value)
     return
   }
-  const change = withImpliedChanges(lab?.params ?? {}, name, value, { ...frame?.params, ...overrides })
+  const change = withImpliedChanges(lab.params, name, value, { ...frame?.params, ...overrides })
   const differs = ([key]: [string, ParamValue]): boolean => !(key in change) || change[key] !== frame?.params[key]
   const versus = Object.fromEntries(Object.entries({ ...overrides, ...change }).filter(differs))
-  useComparison.setState({ overrides: versus })
-  updateExperimentConfig({ versus })
+  changeComparison({ ...comparison, overrides: versus }, `${lab.params[name]?.label ?? 'settings'} of run B`, false)
 }
 
 /** Ends the comparison and continues with the second run at its current position. */
@@ -125,13 +115,12 @@ export function promoteSecondRun(): void {
   const { frame } = useSecondRun.getState()
   if (!frame) return
   const { playing, system } = useSession.getState()
-  stopComparing()
-  openScenario(frame.scenario, playing, { position: frame.position, system })
+  openScenario(frame.scenario, playing, { position: frame.position, system, comparison: NO_COMPARISON })
 }
 
 function ended(failure?: string): void {
-  const { overrides } = useComparison.getState()
-  stopComparing()
+  const overrides = selectOverrides(useSession.getState())
+  useSession.setState({ comparison: NO_COMPARISON })
   const again = createRetryActions(() => compareWith(overrides))
   if (failure !== undefined) showNotice('The second run failed, so the comparison ended.', [failure], again)
 }

@@ -7,7 +7,7 @@ import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { differingFrom } from '../../../scenario/tuning.ts'
 import { withoutMechanism } from '../../../scenario/without.ts'
 import type { Frame } from '../../../worker/protocol.ts'
-import { showNotice, useSession } from '../session/session.ts'
+import { getTuning, showNotice, useSession } from '../session/session.ts'
 import { useBaselineRun } from './baseline-store.ts'
 import { type Pairing, stopComparing } from './compare.ts'
 import { SecondaryRun } from './secondary-run.ts'
@@ -35,9 +35,9 @@ const pairedRuns: Readonly<Record<Pairing, PairedRun>> = {
   },
   before: {
     name: 'The Before run',
-    // `versus` is relative to the newest After run, which may not have a frame yet.
+    // `before` is relative to the newest After run, which may not have a frame yet.
     vary: (_, scenario) =>
-      withSettings(getPendingOpenCommand()?.scenario ?? scenario, useSession.getState().study.versus ?? {}),
+      withSettings(getPendingOpenCommand()?.scenario ?? scenario, getTuning(useSession.getState())?.before ?? {}),
     tell(lab, own, other, previous) {
       const after = own.scenario.params
       const before = differingFrom(other.scenario.params, after)

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { parseCondition, parseGoal } from '../../../contract/condition.ts'
-import { completeParams, labOf, runsDesign, specOf } from '../../../contract/derive.ts'
+import { completeParams, labOf, runsDesign, SPEC, specOf } from '../../../contract/derive.ts'
 import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
 import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -15,18 +15,20 @@ import type { PlannedAct } from '../../../contract/preset.ts'
 import { asSystem, isSystem } from '../../../contract/system/lab.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
 import {
-  type ExperimentConfig,
   findMatchingPreset,
   presetScenario,
   type Scenario,
   type SharedScenario,
+  withAct,
   withDesign,
   withSettings,
 } from '../../../scenario/scenario.ts'
 import { withSpec } from '../../../scenario/spec-positions.ts'
-import { isTunable, retune, type TunedRun, type Tuning } from '../../../scenario/tuning.ts'
+import { isTunable, retune } from '../../../scenario/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
+import { type Comparison, NO_COMPARISON, readComparison } from '../session/comparison.ts'
 import { leaveLesson, useLesson } from '../session/lesson.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
@@ -38,7 +40,7 @@ import {
   pickDifferentSeed,
   withSeed,
 } from '../session/scenario-edits.ts'
-import { getTuning, initialRunState, setTuning, type UndoStep, useSession } from '../session/session.ts'
+import { initialRunState, type Session, type Snapshot, type UndoStep, useSession } from '../session/session.ts'
 import { selectView, usePreferences } from '../storage/preferences.ts'
 import { getPendingOpenCommand, sendCommand, sendOpenCommand } from './simulation-connection.ts'
 
@@ -54,24 +56,20 @@ const TUNING_BUDGET: Millis = 400
 /** The latest undo step and its wall-clock time, for merging rapid changes. */
 let gesture: { readonly step: UndoStep; readonly wall: Millis } | undefined
 
-interface OpenOptions {
+/** Without `system`, a run with another text is another system. */
+export type OpenOptions = { readonly [Field in keyof Snapshot]?: Snapshot[Field] | undefined } & {
   readonly lab: AnyLab
   readonly scenario: Scenario
-  readonly position?: Frame['position'] | undefined
-  readonly preset?: string | undefined
   readonly breakpoints?: readonly string[]
+  readonly study?: Session['study']
   readonly play: boolean
   /** True if a preset is opened from its start, with guided playback. */
   readonly guided?: boolean
   /** Preserves the undo history, even across labs. */
   readonly undoable?: boolean
-  /** The system that this run is an edit of. Without it, a run with another text is another system. */
-  readonly system?: string | undefined
-  /** Set if the run is the After run of a tuning. Any other run ends the tuning. */
-  readonly tunedWith?: Tuning | undefined
 }
 
-/** Replaces the current run. Within the same lab, the selected transition, goals and comparison are preserved. */
+/** Restores a snapshot, or opens a new run. Within a lab, that keeps the selected transition, goals and comparison. */
 export function openSession({
   lab: named,
   scenario: requested,
@@ -82,7 +80,10 @@ export function openSession({
   position = guided ? getPresetStart(named, preset) : undefined,
   undoable,
   system,
-  tunedWith,
+  comparison,
+  study,
+  view,
+  speed,
 }: OpenOptions): Promise<Frame> {
   const before = useSession.getState()
   const lab = labOf(named, requested.params)
@@ -97,10 +98,14 @@ export function openSession({
   if (lab.main === DESIGN && design !== before.design) selectView(lab.id, isCode(design) ? CODE : DESIGN)
   // Guided playback needs the lab's view, not an empty editor left open earlier.
   if (guided && design === '' && usePreferences.getState().diagram[lab.id] === DESIGN) selectView(lab.id, '')
+  if (view !== undefined) selectView(lab.id, view)
+  const keepsSpeed = same && !guided && preset === before.preset
   useSession.setState({
     ...initialRunState,
     ...preserved,
-    study: same ? withSupportedGoals(lab, before.study) : {},
+    study: study ?? (same ? withSupportedGoals(lab, before.study) : {}),
+    comparison: comparison ?? carryComparison(lab, before),
+    speed: speed ?? (keepsSpeed ? before.speed : findPreset(lab, preset)?.speed) ?? 1,
     design,
     lab,
     preset,
@@ -108,8 +113,6 @@ export function openSession({
     playing: play,
     opened: { guided, undone: undoable === true, system },
   })
-  setTuning(tunedWith)
-  if (guided || !same || preset !== before.preset) useSession.setState({ speed: findPreset(lab, preset)?.speed ?? 1 })
   if (!same && !undoable) useSession.setState({ past: [], future: [] })
   const opened = sendOpenCommand({ kind: 'open', scenario, breakpoints, ...(position && { position }) })
   const { pinned } = useSession.getState()
@@ -118,23 +121,45 @@ export function openSession({
 }
 
 /** Removes the goals on probes that a derived lab no longer has. */
-const withSupportedGoals = (lab: AnyLab, study: ExperimentConfig): ExperimentConfig =>
+const withSupportedGoals = (lab: AnyLab, study: Session['study']): Session['study'] =>
   isSystem(lab) && study.goals?.some((goal) => !parseGoal(lab, goal))
     ? { ...study, goals: study.goals.filter((goal) => parseGoal(lab, goal)) }
     : study
 
-/** Opens a scenario from a link or file. Files are opened as an undoable step. `origin` is its preset if none matches. */
-export function openSharedScenario(
-  lab: AnyLab,
-  shared: SharedScenario,
-  play: boolean,
-  undoable = false,
-  origin?: string,
-): Promise<Frame> {
-  if (undoable) pushUndoStep('opening the file')
-  const preset = findMatchingPreset(lab, shared.scenario) ?? origin
+/** A tuning ends with its run. In an edited system, run B keeps the settings that still exist, unless it has its own text. */
+function carryComparison(lab: AnyLab, { comparison, lab: before }: Session): Comparison {
+  if (lab.id !== before?.id || comparison.kind === 'tuning') return NO_COMPARISON
+  if (comparison.kind !== 'settings' || !isSystem(lab) || lab === before) return comparison
+  const kept = Object.entries(comparison.overrides).filter(([name]) => Object.hasOwn(lab.params, name))
+  return SPEC in comparison.overrides ? NO_COMPARISON : { ...comparison, overrides: Object.fromEntries(kept) }
+}
+
+/** Opens the run, goals and comparison of a link or file. */
+export function openSharedScenario(lab: AnyLab, shared: SharedScenario, options: Partial<OpenOptions>): Promise<Frame> {
+  const guided = shared.position === undefined
+  const preset = options.preset ?? findMatchingPreset(lab, shared.scenario)
+  const comparison = options.comparison ?? readComparison(shared)
+  const study = { goals: shared.goals, trial: shared.trial }
   leaveLesson()
-  return openSession({ lab, ...shared, preset, play, guided: shared.position === undefined, undoable })
+  return openSession({ lab, ...shared, study, guided, play: guided, ...options, preset, comparison })
+}
+
+/** Opens a variation of the run as the undo step `change`. Whatever `vary` does not return stays as it is. */
+export function varyRun(change: string, vary: (shown: Snapshot) => Partial<OpenOptions>, separate = true): void {
+  const { lab, breakpoints, playing } = useSession.getState()
+  const shown = takeSnapshot()
+  if (!lab || !shown) return
+  pushUndoStep(change, { separate })
+  void openSession({ ...shown, lab, breakpoints, play: playing, ...vary(shown) })
+}
+
+/** Pauses, and schedules acts at or after the current time as one undo step. Resolves once the run has them. */
+export function addActs(acts: readonly PlannedAct[], change: string): Promise<Frame> {
+  varyRun(change, ({ scenario }) => ({
+    scenario: { ...scenario, acts: acts.reduce(withAct, scenario.acts) },
+    play: false,
+  }))
+  return sendCommand({ kind: 'resume' })
 }
 
 /** Opens and plays a preset. Falls back to the first preset for an unknown key. `change` labels the undo step. */
@@ -153,9 +178,9 @@ export function openPresetWithoutActions(): Promise<unknown> {
   const { lab, preset } = useSession.getState()
   if (!lab) return Promise.resolve()
   pushUndoStep('taking control')
-  useSession.setState({ speed: 1 })
   return openSession({
     lab,
+    speed: 1,
     scenario: { ...presetScenario(lab, preset), acts: [] },
     position: getPresetStart(lab, preset),
     preset,
@@ -163,18 +188,10 @@ export function openPresetWithoutActions(): Promise<unknown> {
   })
 }
 
-/** Returns the run that is opening, or else the one that is shown. An opening run may have no frame yet. */
-export function getLatestRun(): Pick<UndoStep, 'scenario' | 'position' | 'system' | 'tunedWith'> | undefined {
-  const session = useSession.getState()
-  const run = getPendingOpenCommand() ?? session.frame
-  const position = run?.position ?? { time: 0, event: 0 }
-  return run && { scenario: run.scenario, position, system: session.system, tunedWith: getTuning(session) }
-}
-
 /** Pushes the current or pending run onto the undo stack. Rapid repeats are merged unless `separate` is set. */
 export function pushUndoStep(change: string, { lab = useSession.getState().lab, separate = false } = {}): void {
-  const { preset, past, lab: present } = useSession.getState()
-  const run = getLatestRun()
+  const { past, lab: present } = useSession.getState()
+  const run = takeSnapshot()
   if (!run || lab?.id !== present?.id || run.scenario.lab !== lab?.id) return
   const before = past.at(-1)
   const again =
@@ -182,20 +199,20 @@ export function pushUndoStep(change: string, { lab = useSession.getState().lab, 
     before.change === change &&
     gesture?.step === before &&
     performance.now() - gesture.wall < UNDO_MERGE_WINDOW
-  const step = again ? before : { ...run, preset, change }
+  const step = again ? before : { ...run, change }
   gesture = separate ? undefined : { step, wall: performance.now() }
   if (!again) useSession.setState({ past: [...past.slice(1 - MAX_UNDO_STEPS), step], future: [] })
 }
 
 /**
  * Applies an action or setting change at the current position. An action before a preset's pause point cancels its
- * remaining scheduled actions, and Undo restores them. Changing a setting keeps them, so that the new value meets the
- * same faults. Lesson steps and systems always keep them.
+ * remaining scheduled actions, and Undo restores them. Otherwise later acts stay, as `withAct` describes.
  */
 function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
-  const { lab, pauseAt, frame, breakpoints, study } = useSession.getState()
+  const { lab, pauseAt, frame, breakpoints, comparison } = useSession.getState()
   // An After run that is still being replayed has not reached the instant at which the user acts.
-  if (study.tuning && getPendingOpenCommand()) return sendCommand({ kind: 'resume' }).then(() => intervene(action))
+  if (comparison.kind === 'tuning' && getPendingOpenCommand())
+    return sendCommand({ kind: 'resume' }).then(() => intervene(action))
   if (pauseAt && frame && !isSystem(lab) && !useLesson.getState().active) {
     const { scenario, position } = frame
     const acts = scenario.acts.filter(({ at }) => at <= position.time)
@@ -222,25 +239,18 @@ export function triggerAction(name: string, args?: Readonly<Record<string, numbe
 
 /** Changes a setting at the current position. Structural settings restart the run. */
 export function setParam(name: string, value: ParamValue): void {
-  const { lab, frame, preset, breakpoints, playing, system, drill } = useSession.getState()
+  const { lab, frame, drill } = useSession.getState()
   const param = lab?.params[name]
   // The controls appear before the run's first frame, so an early change waits for it.
   if (!frame && getPendingOpenCommand())
     void sendCommand({ kind: 'inspect' }).then(() => useSession.getState().lab === lab && setParam(name, value))
   if (tune({ [name]: value }) || !lab || !param || !frame || frame.params[name] === value) return
-  pushUndoStep(param.label)
   const change = withImpliedChanges(lab.params, name, value, frame.params)
-  if (param.replays || drill) replay(withSettings((getPendingOpenCommand() ?? frame).scenario, change))
-  else if (param.restarts) {
-    void openSession({
-      lab,
-      scenario: withSettings(frame.scenario, change),
-      preset,
-      breakpoints,
-      play: playing,
-      system,
-    })
-  } else void intervene({ set: change })
+  const scenario = withSettings((getPendingOpenCommand() ?? frame).scenario, change)
+  pushUndoStep(param.label)
+  if (param.replays || drill) replay(scenario)
+  else if (param.restarts) varyRun(param.label, () => ({ scenario, position: undefined }), false)
+  else void intervene({ set: change })
 }
 
 /**
@@ -255,29 +265,33 @@ function replay(scenario: Scenario, options: Pick<OpenCommand, 'position' | 'bud
   if (pinned !== undefined) void sendCommand({ kind: 'why', part: pinned })
 }
 
-/** Shows a variation of the run, paused at the same instant. With a `tuning`, it is that one's After run. */
-export function showAtSameInstant({ after, tuning }: Pick<TunedRun, 'after'> & Partial<TunedRun>): void {
-  const { time } = getLatestRun()?.position ?? { time: 0 }
+/** Shows a variation of the run with its comparison, paused, and by default at the same instant. */
+export function showVariation(
+  scenario: Scenario,
+  comparison: Comparison,
+  time = takeSnapshot()?.position.time ?? 0,
+): void {
   useSession.setState({ playing: false, stop: undefined, pauseAt: undefined })
-  replay(after, { position: { time, event: LAST_EVENT }, budget: TUNING_BUDGET })
-  setTuning(tuning)
+  replay(scenario, { position: { time, event: LAST_EVENT }, budget: TUNING_BUDGET })
+  useSession.setState({ comparison })
 }
 
 /** Whether a change to a setting rewrites the whole After run, instead of acting from now on. */
 export function isTuned(name: string): boolean {
-  const { lab, study } = useSession.getState()
-  return study.tuning !== undefined && lab !== undefined && isTunable(lab, name)
+  const { lab, comparison } = useSession.getState()
+  return comparison.kind === 'tuning' && lab !== undefined && isTunable(lab, name)
 }
 
 /** Rewrites the After run with these settings. Returns false, and does nothing, unless they are being tuned. */
 function tune(values: ParamValues): boolean {
   const { lab } = useSession.getState()
-  const { scenario, tunedWith: tuning } = getLatestRun() ?? {}
+  const { scenario, comparison } = takeSnapshot() ?? {}
   const [name = ''] = Object.keys(values)
-  if (!lab || !scenario || !tuning || !isTuned(name)) return false
+  if (!lab || !scenario || comparison?.kind !== 'tuning' || !isTuned(name)) return false
   if (Object.entries(values).every(([key, value]) => scenario.params[key] === value)) return true
   pushUndoStep(lab.params[name].label)
-  showAtSameInstant(retune(lab, scenario, tuning, values))
+  const { after, tuning } = retune(lab, scenario, comparison.tuning, values)
+  showVariation(after, { ...comparison, tuning })
   return true
 }
 
@@ -288,44 +302,24 @@ export function setParams(values: ParamValues): Promise<Frame> {
   return intervene({ set: values })
 }
 
-/** Returns the scenario that a restart opens: the current settings, with the planned acts only. */
-const getRestartScenario = (lab: AnyLab, { scenario, end }: Frame, preset: string | undefined): Scenario =>
-  createRestartScenario(
-    scenario,
-    useLesson.getState().active?.scenario.acts ?? findPreset(lab, preset)?.acts ?? asSystem(lab)?.plannedActs ?? [],
-    end.time,
-  )
-
 /** Restarts the run with the current settings and without the user's actions. */
-export function restartRun(): void {
-  const { lab, frame, preset, breakpoints } = useSession.getState()
-  if (!lab || !frame) return
-  pushUndoStep('reset')
-  void openSession({
-    lab,
-    scenario: getRestartScenario(lab, frame, preset),
-    preset,
-    breakpoints,
-    play: true,
-  })
-}
+export const restartRun = (): void => restartWithSettings({}, 'reset')
 
 /** Restarts the scenario with another seed. */
-export function restartWithSeed(seed?: number): void {
-  const { lab, frame, preset, breakpoints } = useSession.getState()
-  if (!lab || !frame) return
-  pushUndoStep('seed')
-  const next = seed ?? pickDifferentSeed(frame.scenario.seed, Math.random())
-  const tunedWith = getTuning(useSession.getState())
-  void openSession({ lab, scenario: withSeed(frame.scenario, next), preset, breakpoints, play: true, tunedWith })
-}
+export const restartWithSeed = (seed?: number): void =>
+  varyRun('seed', ({ scenario }) => ({
+    scenario: withSeed(scenario, seed ?? pickDifferentSeed(scenario.seed, Math.random())),
+    position: undefined,
+    play: true,
+  }))
 
-/** Restarts the run with these settings applied from time 0. `change` labels the undo step. */
+/** Restarts the run with only its planned acts, and these settings from time 0. `change` labels the undo step. */
 export function restartWithSettings(values: ParamValues, change: string): void {
   const { lab, frame, preset, breakpoints, system } = useSession.getState()
   if (!lab || !frame) return
   pushUndoStep(change)
-  const over = getRestartScenario(lab, frame, preset)
+  const origin = useLesson.getState().active?.scenario ?? findPreset(lab, preset)
+  const over = createRestartScenario(frame.scenario, origin?.acts ?? asSystem(lab)?.plannedActs ?? [], frame.end.time)
   const params = applyDependentBounds(lab.params, { ...over.params, ...values })
   void openSession({ lab, scenario: { ...over, params }, preset, breakpoints, play: true, system })
 }
@@ -334,7 +328,7 @@ export function restartWithSettings(values: ParamValues, change: string): void {
 export function openScenario(
   scenario: Scenario,
   play: boolean,
-  { preset, ...options }: Pick<OpenOptions, 'position' | 'preset' | 'system'> = {},
+  { preset, ...options }: Pick<OpenOptions, 'position' | 'preset' | 'system' | 'comparison'> = {},
 ): void {
   const { lab } = useSession.getState()
   if (!lab || lab.id !== scenario.lab) return
@@ -366,13 +360,13 @@ export const redo = (): void => moveInHistory('future', 'past')
 
 function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
   const state = useSession.getState()
-  const { lab, preset, breakpoints } = state
-  const run = getLatestRun()
+  const { lab, breakpoints } = state
+  const run = takeSnapshot()
   const step = state[from].at(-1)
   const targetLab = step && [lab, ...useLoadedLabs.getState().labs].find((item) => item?.id === step.scenario.lab)
   if (!targetLab || !run || !step) return
   gesture = undefined
-  const here: UndoStep = { ...run, preset, change: step.change }
+  const here: UndoStep = { ...run, change: step.change }
   useSession.setState({ [from]: state[from].slice(0, -1), [to]: [...state[to], here] })
   const text = specOf(step.scenario.params)
   if (
@@ -385,6 +379,9 @@ function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
   }
   void openSession({
     ...step,
+    // The builder's views are editors of one text, and a lesson step has its own baseline.
+    ...(isSystem(targetLab) && { view: undefined }),
+    ...(useLesson.getState().active && { comparison: NO_COMPARISON }),
     lab: targetLab,
     breakpoints: lab === targetLab ? breakpoints : [],
     play: false,

@@ -1,41 +1,57 @@
 import { rememberLast } from '../../../base/remember.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import { planTuning, withoutTuning } from '../../../scenario/tuning.ts'
-import { type Session, setTuning, useSession } from '../session/session.ts'
-import { getLatestRun, pushUndoStep, showAtSameInstant } from './run.ts'
+import { encodeRun, parseSavedRun } from '../page/history.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
+import { NO_COMPARISON } from '../session/comparison.ts'
+import { useLoadedLabs } from '../session/loaded-labs.ts'
+import { type Session, useSession } from '../session/session.ts'
+import { pushUndoStep, showVariation } from './run.ts'
+import { getPendingOpenCommand } from './simulation-connection.ts'
 
 const lastPlan = rememberLast(planTuning)
 
 /** Whether a mechanism's setting has changed since a fault or a change of load. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {
-  const latest = frame?.scenario.acts.findLast(({ at }) => at <= frame.position.time)
-  return (
-    lab !== undefined &&
-    frame !== undefined &&
-    latest !== undefined &&
-    lastPlan(lab, frame.scenario, latest.at) !== undefined
-  )
+  if (!lab || !frame) return false
+  const { scenario, position } = getPendingOpenCommand() ?? frame
+  const latest = scenario.acts.findLast(({ at }) => at <= (position?.time ?? 0))
+  return latest !== undefined && lastPlan(lab, scenario, latest.at) !== undefined
 }
 
 /** Replays the run with its current settings from the start, beside the run with those that it had when the trouble began. */
 export function startTuning(): void {
   const { lab } = useSession.getState()
-  const run = getLatestRun()
+  const run = takeSnapshot()
   const tuned = lab && run && planTuning(lab, run.scenario, run.position.time)
   if (!tuned) return
   pushUndoStep('replaying', { separate: true })
-  showAtSameInstant(tuned)
+  showVariation(tuned.after, { kind: 'tuning', tuning: tuned.tuning })
 }
 
-/** Ends the tuning and returns to the run that it replaced. */
-export function discardTuning(): void {
-  const { scenario, tunedWith: tuning } = getLatestRun() ?? {}
-  if (!scenario || !tuning) return
-  pushUndoStep('ending the replay', { separate: true })
-  showAtSameInstant({ after: withoutTuning(scenario, tuning) })
+/** Shows another incident as Before and After, paused at `time`, as one undo step. `after` has After's settings. */
+export function showIncident(after: Scenario, time: Millis): void {
+  const shown = takeSnapshot()
+  if (shown?.comparison.kind !== 'tuning') return
+  const { scenario, position, comparison } = shown
+  const own = { scenario: withoutTuning(scenario, comparison.tuning), position, breakpoints: [] }
+  pushUndoStep('showing the incident', { separate: true })
+  showVariation(after, { ...comparison, ownRun: comparison.ownRun ?? encodeRun(own) }, time)
+}
+
+/** Ends a tuning, if there is one, and returns to the run that it replaced. The caller records the undo step. */
+export function returnToOwnRun(): void {
+  const shown = takeSnapshot()
+  if (shown?.comparison.kind !== 'tuning') return
+  const { tuning, ownRun } = shown.comparison
+  const own = ownRun === undefined ? undefined : parseSavedRun({ run: ownRun }, useLoadedLabs.getState().labs)
+  if (own?.kind === 'lab') showVariation(own.shared.scenario, NO_COMPARISON, own.shared.position?.time)
+  else showVariation(withoutTuning(shown.scenario, tuning), NO_COMPARISON)
 }
 
 /** Ends the tuning and continues with the After run. */
 export function keepTuning(): void {
   pushUndoStep('keeping the settings', { separate: true })
-  setTuning(undefined)
+  useSession.setState({ comparison: NO_COMPARISON })
 }

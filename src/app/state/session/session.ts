@@ -6,6 +6,7 @@ import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tuning.ts'
 import type { Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
+import { type Comparison, NO_COMPARISON } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
 
 /** A message shown until the user dismisses it. */
@@ -16,13 +17,19 @@ export interface Notice {
   readonly actions: readonly NoticeAction[]
 }
 
-/** The state needed to undo or redo a change. */
-export interface UndoStep {
+/** What Play shows. Undo, the browser's history, the tabs and a reload each restore all of it. */
+export interface Snapshot {
   readonly scenario: Scenario
   readonly position: Frame['position']
   readonly preset: string | undefined
   readonly system?: string | undefined
-  readonly tunedWith?: Tuning | undefined
+  readonly comparison: Comparison
+  /** Key of the selected view. */
+  readonly view: string
+  readonly speed: number
+}
+
+export interface UndoStep extends Snapshot {
   /** Label of the change, such as "Arrival rate" or "Burst". */
   readonly change: string
 }
@@ -102,10 +109,9 @@ export interface Session {
   readonly pinnedEvent: number | undefined
   readonly why: WhyExplanation | undefined
   readonly breakpoints: readonly string[]
-  /** Goals, seed count, run length and comparison. Preserved across scenarios of the same lab. */
-  readonly study: ExperimentConfig
-  /** The parts of a tuning that are not in `study`, because a link does not carry them. */
-  readonly tuningMemory?: Pick<Tuning, 'base' | 'replaced'>
+  /** Goals, seed count and run length. Preserved across scenarios of the same lab. */
+  readonly study: Pick<ExperimentConfig, 'goals' | 'trial'>
+  readonly comparison: Comparison
   /** Why the run paused. Cleared on resume. */
   readonly stop: StopReason | undefined
   readonly notices: readonly Notice[]
@@ -145,6 +151,7 @@ export const useSession = create<Session>()(() => ({
   ...initialRunState,
   lab: undefined,
   study: {},
+  comparison: NO_COMPARISON,
   labView: undefined,
   scopes: [],
   speed: 1,
@@ -160,25 +167,12 @@ export const subscribeToRun = (listener: (session: Session, before: Session) => 
     if (!session.isReplaying && !before.isReplaying) listener(session, before)
   })
 
-/** Updates the goals, trial or comparison. */
-export const updateExperimentConfig = (change: ExperimentConfig): void =>
+export const updateExperimentConfig = (change: Session['study']): void =>
   useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
 
 /** Returns the comparison with the Before run, while the user's run is its After run. */
-export function getTuning({ study: { versus, tuning }, tuningMemory }: Session): Tuning | undefined {
-  return versus && tuning ? { before: versus, setting: tuning, ...tuningMemory } : undefined
-}
-
-/** Starts or changes the comparison with the Before run in place of any other, or ends it. */
-export function setTuning(tuning: Tuning | undefined): void {
-  const { study } = useSession.getState()
-  if (!tuning && !study.tuning) return
-  const comparison = { versus: tuning?.before, tuning: tuning?.setting, without: undefined }
-  useSession.setState({
-    study: { ...study, ...comparison },
-    tuningMemory: { base: tuning?.base, replaced: tuning?.replaced },
-  })
-}
+export const getTuning = ({ comparison }: Session): Tuning | undefined =>
+  comparison.kind === 'tuning' ? comparison.tuning : undefined
 
 let lastNoticeId = 0
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { labOf } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { useComparison } from '../../../state/run/compare.ts'
+import { useEditedOverrides } from '../../../state/run/compare.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useSystemText, withChanges } from './system-text.ts'
 
@@ -14,6 +14,6 @@ interface SystemExportProps {
 export default function SystemExport({ children, lab }: SystemExportProps) {
   const text = useSystemText(lab)
   const params = useSession((state) => state.frame?.params)
-  const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
+  const overrides = useEditedOverrides()
   return children(overrides ? withChanges(labOf(lab, overrides), { ...params, ...overrides }) : text)
 }

@@ -7,8 +7,8 @@ import { detectTopology } from '../../../../system/import/detect.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { selectScope } from '../../../state/page/scope.ts'
 import { pushHistoryEntry, resumeRun, usePage } from '../../../state/routing/navigation.ts'
-import { stopComparing } from '../../../state/run/compare.ts'
 import { openSession, pushUndoStep } from '../../../state/run/run.ts'
+import { NO_COMPARISON } from '../../../state/session/comparison.ts'
 import { fetchLab } from '../../../state/session/loaded-labs.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
 import { SYSTEM } from '../../../state/session/system.ts'
@@ -26,9 +26,8 @@ export function showSystem(lab: AnyLab, id: string): void {
   selectScope(undefined)
   if (usePage.getState().page.kind === 'lab' && useSession.getState().lab?.id === SYSTEM) {
     pushHistoryEntry()
-    stopComparing()
     pushUndoStep('opening a system', { separate: true })
-    void openSession({ lab, scenario, play: true })
+    void openSession({ lab, scenario, play: true, comparison: NO_COMPARISON })
   } else resumeRun(SYSTEM, { run: serializeScenarioFile({ scenario, breakpoints: [] }), playing: true, speed: 1 })
   setEntrySystem(id)
 }

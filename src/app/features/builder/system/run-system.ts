@@ -8,7 +8,7 @@ import { findMatchingPreset, isSameAct, specScenario } from '../../../../scenari
 import { changeSpec } from '../../../../scenario/spec-change.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { type Positions, setPositions } from '../../../../system/format/positions.ts'
-import { compareWith, useComparison } from '../../../state/run/compare.ts'
+import { compareWith, selectCompared, selectOverrides } from '../../../state/run/compare.ts'
 import { openSession, pushUndoStep, replacePositions } from '../../../state/run/run.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
 import { readFailures, reportReplay } from './edit-report.ts'
@@ -58,8 +58,16 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
   const failures = readFailures(useSession.getState())
   pushUndoStep(change, { separate: true })
   const preset = findMatchingPreset(lab, scenario)
-  void openSession({ lab, scenario, position: { time, event: LAST_EVENT }, preset, breakpoints, play: playing, system })
-  useSession.setState({ speed })
+  void openSession({
+    lab,
+    scenario,
+    position: { time, event: LAST_EVENT },
+    preset,
+    breakpoints,
+    play: playing,
+    system,
+    speed,
+  })
   reportReplay(time, failures)
   if (lost.length > 0) showNotice('Removed what the edited system no longer supports.', lost)
   return undefined
@@ -90,7 +98,7 @@ export function savePositions(change: string, positions: Positions, separate = t
 /** Applies an edit to run B of a comparison only. */
 function editSecondRun(edit: (text: string) => string): string | undefined {
   const { lab: first, frame } = useSession.getState()
-  const { overrides } = useComparison.getState()
+  const overrides = selectOverrides(useSession.getState())
   if (!isSystem(first) || !frame) return NOT_STARTED
   const text = edit(withChanges(labOf(first, overrides), { ...frame.params, ...overrides }))
   const { lab, diagnostics } = first.derive(text)
@@ -104,8 +112,8 @@ function editSecondRun(edit: (text: string) => string): string | undefined {
 
 /** Adds, removes or changes a mechanism in the run that the controls edit. */
 export function editMechanism(change: string, edit: (text: string) => string): void {
-  const { on, editing } = useComparison.getState()
-  report(on && editing === 'second' ? editSecondRun(edit) : tryEdit(change, edit))
+  const editing = selectCompared(useSession.getState())?.editing
+  report(editing === 'second' ? editSecondRun(edit) : tryEdit(change, edit))
 }
 
 /** Applies an edit, and reports an invalid result as a notice. */

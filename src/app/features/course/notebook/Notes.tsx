@@ -2,7 +2,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Bookmark } from '../../../../scenario/sharing/bookmark.ts'
 import { labIdInLink } from '../../../../scenario/sharing/codec.ts'
 import { resumeRun } from '../../../state/routing/navigation.ts'
-import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
 import { AddBookmarkButton, NoteEntries } from './Entries.tsx'
 import { NotebookStatus, RemovedEntries } from './NotebookStatus.tsx'
 import { NOTEBOOK_HEADINGS } from './notebook.ts'
@@ -40,6 +40,5 @@ export default function Notes({ lab }: { readonly lab: AnyLab }) {
 
 function open({ link, speed, picture }: Bookmark): void {
   const lab = labIdInLink(link) ?? ''
-  if (picture !== undefined) selectView(lab, picture)
-  resumeRun(lab, { run: link, speed, playing: false })
+  resumeRun(lab, { run: link, speed, playing: false, view: picture })
 }

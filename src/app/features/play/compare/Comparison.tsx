@@ -9,8 +9,9 @@ import { isSystem } from '../../../../contract/system/lab.ts'
 import {
   promoteSecondRun,
   selectEditedRun,
+  selectOverrides,
   stopComparing,
-  useComparison,
+  useEditedRun,
   useSecondRun,
 } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
@@ -22,8 +23,8 @@ const ComparisonResults = lazyComponent('The comparison', () => import('./Compar
 
 /** Shows and selects which of two compared runs the controls edit. */
 export function EditedRunSelector({ label, note }: { readonly label: string; readonly note?: string }) {
-  const { on, editing } = useComparison()
-  if (!on) return null
+  const editing = useEditedRun()
+  if (!editing) return null
   return (
     <div className="edited-run">
       <span aria-hidden>{label}</span>
@@ -54,8 +55,8 @@ interface ComparedRunsProps {
 
 /** Runs A and B side by side, with the same traffic and clock. */
 export function ComparedRuns({ lab, children }: ComparedRunsProps) {
-  const editing = useComparison((state) => state.editing)
-  const overrides = useComparison((state) => state.overrides)
+  const editing = useEditedRun()
+  const overrides = useSession(selectOverrides)
   const design = useSession((state) => state.design)
   const second = useSecondRun((state) => state.lab) ?? lab
   return (
@@ -110,7 +111,7 @@ export function ComparedRuns({ lab, children }: ComparedRunsProps) {
 }
 
 function Differences({ lab }: { readonly lab: AnyLab }) {
-  const other = useComparison((state) => state.overrides)
+  const other = useSession(selectOverrides)
   const first = useSession((state) => state.frame?.params)
   const isShared = (name: string): boolean => !isSystem(lab) || (name !== SPEC && Object.hasOwn(lab.params, name))
   const names = Object.keys(other).filter((name) => isShared(name) && other[name] !== first?.[name])

@@ -11,7 +11,7 @@ import type { JobResult, RunDifference, RunPair } from '../../../../worker/proto
 import { SWEEP_DEBOUNCE, useAutoSweep } from '../../../state/jobs/sweep.ts'
 import { useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { encodeLinkIfShort } from '../../../state/page/history.ts'
-import { openComparison, useComparison } from '../../../state/run/compare.ts'
+import { openComparison, selectOverrides } from '../../../state/run/compare.ts'
 import { seek } from '../../../state/run/playback.ts'
 import { useExperimentConfig } from '../../../state/run/study.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
@@ -27,7 +27,7 @@ interface PairProps {
 /** Shows where two runs first diverge, and their metrics over several seeds. */
 export default function ComparisonResults({ lab }: { readonly lab: AnyLab }) {
   const scenario = useSession((state) => state.frame?.scenario)
-  const versus = useComparison((state) => state.overrides)
+  const versus = useSession(selectOverrides)
   const pair = useMemo(() => scenario && { scenario, versus }, [scenario, versus])
   const [open, setOpen] = useState(true)
   const Chevron = open ? ChevronUp : ChevronDown

@@ -1,5 +1,5 @@
-import { ArrowRight, PinOff } from 'lucide-react'
-import { useEffect } from 'react'
+import { ArrowRight, ChevronRight, PinOff } from 'lucide-react'
+import { useEffect, useState } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
 import type { DecisionEvidence } from '../../../../contract/account.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -11,7 +11,7 @@ import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../..
 import { seekEvent } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
-import { Emphasis, Quantities } from '../../../ui/Emphasis.tsx'
+import { Quantities } from '../../../ui/Emphasis.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { Moments } from './Moments.tsx'
 import { PartList } from './PartList.tsx'
@@ -31,6 +31,7 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
   const isOutdated = useSession(
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
   )
+  const [hasDetails, setHasDetails] = useState(false)
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (
@@ -42,8 +43,10 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
           </>
         )}
         <Moments moments={why?.moments ?? []} />
-        {why?.subject && !isOutdated && <Reasons why={why} />}
-        <PartList lab={lab} />
+        <Details isOpen={hasDetails} onToggle={() => setHasDetails(!hasDetails)}>
+          {why?.subject && !isOutdated && <Reasons why={why} />}
+          <PartList lab={lab} />
+        </Details>
       </>
     )
   return (
@@ -58,6 +61,24 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
       <section className="panel-section">
         <BreakpointSwitch name={pinned} />
       </section>
+    </>
+  )
+}
+
+interface DetailsProps {
+  readonly isOpen: boolean
+  readonly onToggle: () => void
+  readonly children: React.ReactNode
+}
+
+function Details({ isOpen, onToggle, children }: DetailsProps) {
+  return (
+    <>
+      <button type="button" className="disclosure why-details" aria-expanded={isOpen} onClick={onToggle}>
+        <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
+        Details
+      </button>
+      {isOpen && children}
     </>
   )
 }
@@ -84,19 +105,13 @@ interface SentenceProps {
   readonly part: string | undefined
 }
 
-/** Quotes the moment, step or caption that the answer is about. */
-function Sentence({ subject: { caption, moment, step, time }, part }: SentenceProps) {
-  const quote = moment?.text ?? caption?.unqualified ?? caption?.text
+/** Names the step or instant that the answer is about. Its sentence is in the caption bar. */
+function Sentence({ subject: { step, time }, part }: SentenceProps) {
   return (
     <section className="panel-section" data-part={part}>
       <h3 className="panel-title">
         {step ? formatStepTitle(step) : 'Why?'} <span className="head-note">at {formatEventTime(time)}</span>
       </h3>
-      {quote && (
-        <blockquote className="why-description">
-          <Emphasis text={quote} />
-        </blockquote>
-      )}
     </section>
   )
 }

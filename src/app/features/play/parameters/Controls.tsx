@@ -1,10 +1,11 @@
 import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
-import { setSecondRunParam, useComparison } from '../../../state/run/compare.ts'
+import { STACKED_LAYOUT_QUERY } from '../../../state/page/panels.ts'
+import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
@@ -12,6 +13,7 @@ import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { TraceControl } from '../../../ui/controls/TraceControl.tsx'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
+import { useMediaQuery } from '../../../ui/use-media.ts'
 import { isSettingVisible, useSettings } from './use-settings.ts'
 import { WarningNote } from './WarningNote.tsx'
 
@@ -27,7 +29,9 @@ interface ControlsProps {
 /** Controls and warnings for the named parameters. Those without effect in the current mode are omitted. */
 export function Controls({ lab, names, qualified = false }: ControlsProps) {
   const { values, baseline } = useSettings(lab)
-  const tuned = useAfterRelease(useSession((state) => state.study.tuning))
+  // A wide screen has the trade-off in the right column.
+  const isStacked = useMediaQuery(STACKED_LAYOUT_QUERY)
+  const tuned = useAfterRelease(useSession((state) => (isStacked ? getTuning(state)?.setting : undefined)))
   return names
     .filter((name) => isSettingVisible(lab, name, values))
     .map((name) => {
@@ -64,7 +68,7 @@ interface ControlProps {
 function Control({ name, param, values, baseline }: ControlProps) {
   const value = values[name] ?? param.default
   const original = baseline[name] ?? param.default
-  const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
+  const editsRunB = useEditedRun() === 'second'
   const change = (next: ParamValue): void => (editsRunB ? setSecondRunParam : dragParam)(name, next)
   const changeAll = (next: ParamValues): void => {
     if (editsRunB) for (const entry of Object.entries(next)) setSecondRunParam(...entry)

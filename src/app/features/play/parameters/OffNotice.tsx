@@ -3,7 +3,7 @@ import { CODE } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { setSecondRunParam, useComparison } from '../../../state/run/compare.ts'
+import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
 import { play } from '../../../state/run/playback.ts'
 import { restartWithSettings, setParams, triggerAction } from '../../../state/run/run.ts'
 import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
@@ -15,7 +15,7 @@ import { useSettings } from './use-settings.ts'
 export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
   const tab = useSelectedTab(lab)
-  const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
+  const editsRunB = useEditedRun() === 'second'
   const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
   // A user's design takes the place of the mechanism.
   const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)

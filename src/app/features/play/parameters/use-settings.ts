@@ -1,7 +1,7 @@
 import { rememberLast } from '../../../../base/remember.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
-import { useComparison } from '../../../state/run/compare.ts'
+import { useEditedOverrides } from '../../../state/run/compare.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
@@ -22,7 +22,7 @@ export function useSettings(lab: AnyLab): EditedSettings {
   const stepParams = useLesson((state) => state.active?.initial)
   const baseline = stepParams ?? presetParamsOf(lab, preset)
   const values = useShownParams() ?? baseline
-  const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
+  const overrides = useEditedOverrides()
   return overrides ? { values: { ...values, ...overrides }, baseline: values } : { values, baseline }
 }
 

@@ -3,7 +3,7 @@ import type { PlannedAct } from '../../../../contract/preset.ts'
 import { MAX_ACTS } from '../../../../scenario/acts.ts'
 import { isSameAct, sortActs } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
-import { openSession, pushUndoStep } from '../../../state/run/run.ts'
+import { varyRun } from '../../../state/run/run.ts'
 import { showTextNotice, useSession } from '../../../state/session/session.ts'
 
 /** Adds actions to the current run, after any existing actions with the same time. */
@@ -17,8 +17,8 @@ export const removeAct = (act: PlannedAct): void => replan('removing an action',
 
 /** Replays the run to its current position with the changed actions. `change` labels the undo step. */
 function replan(change: string, removed: PlannedAct | undefined, added: readonly PlannedAct[]): void {
-  const { lab, frame, preset, breakpoints, playing, view, zoomed } = useSession.getState()
-  if (!lab || !frame) return
+  const { frame, view, zoomed } = useSession.getState()
+  if (!frame) return
   const { scenario, position } = frame
   const index = removed ? scenario.acts.findIndex((act) => isSameAct(act, removed)) : scenario.acts.length
   if (index < 0) return
@@ -29,14 +29,9 @@ function replan(change: string, removed: PlannedAct | undefined, added: readonly
   }
   // Changing the past renumbers events, so seek by time instead.
   const past = [removed, ...added].some((act) => act && act.at <= position.time)
-  pushUndoStep(change, { separate: true })
-  void openSession({
-    lab,
+  varyRun(change, () => ({
     scenario: { ...scenario, acts },
     position: past ? { time: position.time, event: LAST_EVENT } : position,
-    preset,
-    breakpoints,
-    play: playing,
-  })
+  }))
   useSession.setState({ view, zoomed })
 }

@@ -47,8 +47,12 @@ export function ChartArea({ lab, only }: ChartAreaProps) {
   )
 }
 
+interface FittedChartsProps extends Pick<LiveChartsProps, 'lab' | 'flags'> {
+  readonly charts: readonly Chart[]
+}
+
 /** Charts that share the height of their parent. */
-export function FittedCharts({ lab, charts }: { readonly lab: AnyLab; readonly charts: readonly Chart[] }) {
+export function FittedCharts({ charts, ...rest }: FittedChartsProps) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
   const keys = charts.map(({ key }) => key).join()
@@ -56,7 +60,7 @@ export function FittedCharts({ lab, charts }: { readonly lab: AnyLab; readonly c
   const gauges = useDisplayedRun(({ frame }) => frame?.readings.levels)
   return (
     <section ref={area} className="chart-area chart-fitted" aria-label={charts.length > 1 ? 'Charts' : 'Main chart'}>
-      {width > 0 && <LiveCharts lab={lab} only={only} width={width} height={height} gauges={gauges} />}
+      {width > 0 && <LiveCharts {...rest} only={only} width={width} height={height} gauges={gauges} />}
     </section>
   )
 }

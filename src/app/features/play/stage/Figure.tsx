@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listVisibleCharts } from '../../../charts/column-layout.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
-import { useComparison, usePairing } from '../../../state/run/compare.ts'
+import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -21,7 +21,7 @@ import { TabView } from './Views.tsx'
 export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly children: ReactNode }) {
   const tab = useSelectedTab(lab)
   const chart = useSession((state) => listVisibleCharts(lab, state.frame?.params)[0])
-  const comparing = useComparison((state) => state.on)
+  const comparing = useIsComparing()
   const pairing = usePairing()
   const narrow = useMediaQuery('(max-width: 479px)')
   useViewData(lab, tab)

@@ -1,9 +1,11 @@
 import { ChevronRight } from 'lucide-react'
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { listFirstCharts, listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { PLAY } from '../../../../contract/play.ts'
 import { listVisibleCharts } from '../../../charts/column-layout.ts'
+import { usePanels } from '../../../state/page/panels.ts'
+import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
@@ -28,6 +30,23 @@ export function PlayResults({ lab }: { readonly lab: AnyLab }) {
         <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
         All charts and metrics
       </button>
+    </div>
+  )
+}
+
+/** The lab's main chart, which stays above an answer or a trade-off. It marks the instant that Why explains. */
+export function MainChart({ lab }: { readonly lab: AnyLab }) {
+  const params = useDisplayedParams()
+  const markers = useTimelineMarkers()
+  const isWhyOpen = usePanels((state) => state.isWhyOpen)
+  const explained = useSession(({ why }) => why?.subject?.time ?? why?.taken?.position.time)
+  const flags = useMemo(() => {
+    if (!isWhyOpen || explained === undefined) return markers
+    return [...markers, { at: explained, text: 'Why?', isPausePoint: true as const }].sort((a, b) => a.at - b.at)
+  }, [markers, isWhyOpen, explained])
+  return (
+    <div className="main-chart">
+      {params && <FittedCharts lab={lab} charts={listFirstCharts(lab, params).slice(0, 1)} flags={flags} />}
     </div>
   )
 }

@@ -1,10 +1,9 @@
-import { useEffect, useRef } from 'react'
+import { useRef } from 'react'
 import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
 import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { usePanels } from '../../../state/page/panels.ts'
-import { rememberPlayView } from '../../../state/routing/lab-tabs.ts'
-import { useComparison, usePairing } from '../../../state/run/compare.ts'
+import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
@@ -37,7 +36,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const { explainsSteps, hasGraph, listsAllViews } = workbenchOf(lab)
   const tab = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
-  const comparing = useComparison((state) => state.on)
+  const comparing = useIsComparing()
   const pairing = usePairing()
   const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
   const hasColumn = usePreferences((state) => state.controlsOpen)
@@ -62,7 +61,6 @@ export function Stage({ lab, stacked, children }: StageProps) {
   // In the single-column layout, put the caption right under the graph so that it stays on screen.
   const inlineCaption = stacked && isOverview && hasGraph
   useViewData(lab, tab)
-  useEffect(() => rememberPlayView(lab.id, tab.key), [lab.id, tab.key])
   return (
     <section
       ref={root}

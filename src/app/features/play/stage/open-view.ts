@@ -5,8 +5,8 @@ import type { ParamValues } from '../../../../contract/param.ts'
 import { withSettings } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { play } from '../../../state/run/playback.ts'
-import { openSession, pushUndoStep, setParam, setParams, triggerAction } from '../../../state/run/run.ts'
-import { showNotice, useSession } from '../../../state/session/session.ts'
+import { setParam, setParams, triggerAction, varyRun } from '../../../state/run/run.ts'
+import { dismissNoticesByTitle, showNotice, useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
 
 /** Says what an inactive view needs, as in “Policy to Kubernetes HPA”. Empty for a view that runs. */
@@ -22,16 +22,16 @@ export function describeActivation(lab: AnyLab, key: string, params: ParamValues
  * setting can only apply from the start, so that the run is replayed.
  */
 export function activateView(lab: AnyLab, key: string): boolean {
-  const { breakpoints, frame, playing, preset, system } = useSession.getState()
+  const { frame } = useSession.getState()
   const changes = frame ? listActivatingSettings(lab, key, frame.params) : []
   if (!frame || !changes.some(([name]) => lab.params[name].restarts)) {
     for (const [name, value] of changes) setParam(name, value)
     return false
   }
-  pushUndoStep('settings')
-  const scenario = withSettings(frame.scenario, Object.fromEntries(changes))
-  const position = { time: frame.position.time, event: LAST_EVENT }
-  void openSession({ lab, scenario, position, preset, breakpoints, play: playing, system })
+  varyRun('settings', ({ scenario, position }) => ({
+    scenario: withSettings(scenario, Object.fromEntries(changes)),
+    position: { time: position.time, event: LAST_EVENT },
+  }))
   return true
 }
 
@@ -49,11 +49,16 @@ export function acceptOffer(offer: NonNullable<AnyLab['layout']['offers']>[strin
 /** Shows the view that the user chose, and says so if that changed a setting. */
 export function openView(lab: AnyLab, key: string): void {
   const change = describeActivation(lab, key, useSession.getState().frame?.params)
+  // The undo step is taken first, so that it has the previous view.
+  const isReplayed = activateView(lab, key)
   selectView(lab.id, key)
   if (change === '') return
-  const isReplayed = activateView(lab, key)
-  showNotice(
-    `This view set ${change}.`,
-    isReplayed ? ['Your run was replayed with this setting, up to the same time.'] : [],
-  )
+  const title = `This view set ${change}.`
+  showNotice(title, isReplayed ? ['Your run was replayed with this setting, up to the same time.'] : [])
+  const step = useSession.getState().past.at(-1)
+  const unsubscribe = useSession.subscribe(({ past }) => {
+    if (step && past.includes(step)) return
+    unsubscribe()
+    dismissNoticesByTitle(title)
+  })
 }

@@ -2,14 +2,14 @@ import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../../charts/tones.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { useComparison, usePairing, useSecondRun } from '../../../state/run/compare.ts'
+import { useIsComparing, usePairing, useSecondRun } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
 
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {
-  const on = useComparison((state) => state.on)
+  const on = useIsComparing()
   const name = usePairing()
   const second = name ? useBaselineRun : useSecondRun
   const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession

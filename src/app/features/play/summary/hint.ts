@@ -14,10 +14,10 @@ export type HintStage = (typeof stages)[number]
 
 /** Returns the furthest stage that the screen shows the user to have reached. */
 function readStage(session: Session, troubleAt: Millis): HintStage {
-  const { study, why } = session
-  if (study.tuning) return 'tune'
+  const { comparison, why } = session
+  if (comparison.kind === 'tuning') return 'tune'
   if (canTune(session)) return 'replay'
-  if (study.without) return 'change'
+  if (comparison.kind === 'without') return 'change'
   if (why?.subject && why.subject.time >= troubleAt) return 'without'
   return hasWorked(session, troubleAt) ? 'why' : 'break'
 }

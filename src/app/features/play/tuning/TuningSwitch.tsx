@@ -1,7 +1,7 @@
 import { usePanels } from '../../../state/page/panels.ts'
-import { usePairing } from '../../../state/run/compare.ts'
-import { canTune, discardTuning, keepTuning, startTuning } from '../../../state/run/tuning.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { stopComparing, usePairing } from '../../../state/run/compare.ts'
+import { canTune, keepTuning, startTuning } from '../../../state/run/tuning.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
 
@@ -9,14 +9,14 @@ const HELP =
   'Replays your faults with the current settings from the start, beside the run with the earlier ones. ' +
   'Turn it off to return to your own run.'
 
-/** Keep removes its own button, so the focus moves to the setting that was tuned. */
-function keep(): void {
-  const { tuning } = useSession.getState().study
-  const setting = document.querySelector(`[data-param="${tuning}"]`)
+/** Ends the tuning. If that leaves nothing to replay, the switch goes, so the focus moves to the setting that was tuned. */
+function endTuning(end: () => void): void {
+  const setting = document.querySelector(`[data-param="${getTuning(useSession.getState())?.setting}"]`)
+  end()
+  if (canTune(useSession.getState())) return
   setting
     ?.querySelector<HTMLElement>('[type="range"], [role="switch"], [type="radio"]:checked, [aria-haspopup], select')
     ?.focus({ preventScroll: true })
-  keepTuning()
 }
 
 /** Offers to replay the run once a mechanism's setting has changed after a fault, and to keep the result. */
@@ -31,10 +31,15 @@ export function TuningSwitch() {
         label="Replay with these settings"
         help={HELP}
         on={on}
-        onChange={on ? discardTuning : startTuning}
+        onChange={on ? () => endTuning(stopComparing) : startTuning}
       />
       {on && (
-        <button type="button" className="button small" data-hint="Continue with the After run" onClick={keep}>
+        <button
+          type="button"
+          className="button small"
+          data-hint="Continue with the After run"
+          onClick={() => endTuning(keepTuning)}
+        >
           Keep
         </button>
       )}

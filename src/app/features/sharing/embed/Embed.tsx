@@ -6,6 +6,7 @@ import { type Page, showCurrentRoute } from '../../../state/routing/navigation.t
 import { pause, pauseAndWait, play } from '../../../state/run/playback.ts'
 import { startPresetPlayback } from '../../../state/run/preset-playback.ts'
 import { useFullRunChartRange } from '../../../state/run/use-whole-run.ts'
+import { toLinkFields } from '../../../state/session/comparison.ts'
 import { EMBED_PREFIX } from '../../../state/session/embedded.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
@@ -21,7 +22,7 @@ import './embed.css'
 /** A lab embedded in another page through an iframe. */
 export default function Embed({ page }: { readonly page: Page }) {
   const lab = useSession((state) => state.lab)
-  const compared = useSession((state) => state.study.versus !== undefined)
+  const compared = useSession((state) => toLinkFields(state.comparison).versus !== undefined)
   useEffect(playWhileVisible, [])
   useEffect(startPresetPlayback, [])
   useFullRunChartRange(true)

@@ -2,6 +2,7 @@ import { Code } from 'lucide-react'
 import { useState } from 'react'
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
 import { createRunLink, getDisplayOptions, toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { toLinkFields } from '../../../state/session/comparison.ts'
 import { EMBED_PREFIX } from '../../../state/session/embedded.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
@@ -26,8 +27,9 @@ export function EmbedCode({ paused }: { readonly paused: boolean }) {
 
 function Html({ paused }: { readonly paused: boolean }) {
   const session = useSession()
-  const { goals, versus, without, tuning } = session.study
-  const link = createRunLink({ ...session, study: { goals, versus, without, tuning } }, paused ? 'position' : 'start')
+  const { goals } = session.study
+  const { versus, without, tuning } = toLinkFields(session.comparison)
+  const link = createRunLink({ ...session, study: { goals } }, paused ? 'position' : 'start')
   if (link === undefined) return <p>This run is too long for a link, so it cannot be embedded.</p>
   // Omit the speed for an embed that plays from the start, so that the preset's speed applies.
   const display = { ...getDisplayOptions(session), ...(!paused && { speed: undefined }) }

@@ -8,7 +8,7 @@ import { LIMITATIONS_WARNING, renderExport } from '../../../../scenario/config/e
 import { useImportedNames } from '../../../state/page/imported-names.ts'
 import { finishStep } from '../../../state/page/journey.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
-import { useComparison } from '../../../state/run/compare.ts'
+import { useEditedRun, useIsComparing } from '../../../state/run/compare.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -122,8 +122,8 @@ function ConfigurationExport({ lab, all, target: wanted }: ConfigurationExportPr
 function ExportedFile({ lab, target }: { readonly lab: AnyLab; readonly target: Exporter<never> }) {
   const { values } = useSettings(lab)
   const name = useImportedNames((names) => names[lab.id])
-  const side = useComparison(({ editing }) => (editing === 'first' ? 'A' : 'B'))
-  const run = useComparison(({ on }) => on) ? side : undefined
+  const side = useEditedRun() === 'second' ? 'B' : 'A'
+  const run = useIsComparing() ? side : undefined
   const { text, evidence, limitations } = renderExport(lab, target, values, { name, run })
   return (
     <>

@@ -3,7 +3,7 @@ import { Copy, Download } from 'lucide-react'
 import { useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
-import { useComparison } from '../../../state/run/compare.ts'
+import { useIsComparing } from '../../../state/run/compare.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { copyWhenReady, downloadBlob } from '../../../ui/clipboard.ts'
 import { type ExportFormat, listExportedDiagrams, listExportFormats } from './formats.ts'
@@ -18,7 +18,7 @@ interface FormatListProps {
 export function FormatList({ lab, frame, address }: FormatListProps) {
   const [status, setStatus] = useState('')
   const [chosen, choose] = useState(lab.main)
-  const comparing = useComparison((state) => state.on)
+  const comparing = useIsComparing()
   // A frame has only the series of the scopes on screen, but the CSV has a column for every one.
   useWatchedScope(...lab.charts.map(({ scope }) => scope))
   const candidates = listExportedDiagrams(lab, frame)

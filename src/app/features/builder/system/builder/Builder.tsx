@@ -12,7 +12,7 @@ import { parseSystem } from '../../../../../system/format/parse.ts'
 import type { SystemSpec } from '../../../../../system/format/types.ts'
 import { openDialog } from '../../../../state/page/dialogs.ts'
 import { selectScope, useSelectedScope } from '../../../../state/page/scope.ts'
-import { useComparison } from '../../../../state/run/compare.ts'
+import { useEditedOverrides, useIsComparing } from '../../../../state/run/compare.ts'
 import { SwitchControl } from '../../../../ui/controls/SwitchControl.tsx'
 import { ActButtons } from '../../../play/parameters/ActButtons.tsx'
 import { Controls } from '../../../play/parameters/Controls.tsx'
@@ -48,8 +48,8 @@ interface SystemProps {
 
 /** The left column of the system builder: the selection's faults and settings, and in a comparison the palette. */
 export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
-  const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
-  const comparing = useComparison((state) => state.on)
+  const overrides = useEditedOverrides()
+  const comparing = useIsComparing()
   const lab = labOf(first, overrides ?? {})
   // A derived lab exists only for a valid text.
   const spec = useMemo(() => parseSystem(specOfLab(lab)).spec!, [lab])

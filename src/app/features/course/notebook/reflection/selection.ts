@@ -5,7 +5,6 @@ import { getHistoryEntryId, getSavedRun, saveRunForEntry, toSharedScenario } fro
 import type { RunClip } from '../../../../state/routing/clip.ts'
 import { resumeRun } from '../../../../state/routing/navigation.ts'
 import { showNotice, useSession } from '../../../../state/session/session.ts'
-import { selectView } from '../../../../state/storage/preferences.ts'
 import { useNotes } from '../store.ts'
 import { type ExampleRun, exampleRuns, type ReflectionQuestion, reflectionQuestions } from './questions.ts'
 
@@ -70,6 +69,5 @@ export function openInLab(choice: ReflectionSelection): void {
   if (!shared) return
   const left = { run: serializeScenarioFile(shared), playing: session.playing, speed: session.speed }
   saveRunForEntry(getSavedRunKey(choice), left)
-  if (choice.run.picture !== undefined) selectView(shared.scenario.lab, choice.run.picture)
-  resumeRun(shared.scenario.lab, left)
+  resumeRun(shared.scenario.lab, { ...left, view: choice.run.picture })
 }

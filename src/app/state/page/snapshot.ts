@@ -1,0 +1,16 @@
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { pendingOpen } from '../session/pending-open.ts'
+import { type Snapshot, useSession } from '../session/session.ts'
+import { usePreferences } from '../storage/preferences.ts'
+
+/** Returns what Play shows, or will show once a run has opened or a seek has arrived. `openSession` restores it. */
+export function takeSnapshot(): Snapshot | undefined {
+  const { frame, preset, system, comparison, speed } = useSession.getState()
+  const run = pendingOpen.current?.command ?? frame
+  if (!run) return undefined
+  const target = run === frame ? frame.underway?.to : undefined
+  const { time = 0, event = 0 } = (target && target.time < Infinity ? target : run.position) ?? {}
+  const position = { time, event: Math.min(event, LAST_EVENT) }
+  const view = usePreferences.getState().diagram[run.scenario.lab] ?? ''
+  return { scenario: run.scenario, position, preset, system, comparison, view, speed }
+}

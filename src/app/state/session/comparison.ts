@@ -1,0 +1,28 @@
+import type { ParamValues } from '../../../contract/param.ts'
+import type { ExperimentConfig } from '../../../scenario/scenario.ts'
+import type { Tuning } from '../../../scenario/tuning.ts'
+
+export type EditedRun = 'first' | 'second'
+
+/** The run that Play shows beside the current one. */
+export type Comparison =
+  | { readonly kind: 'none' | 'without' }
+  /** Run B has these overrides from time 0. */
+  | { readonly kind: 'settings'; readonly overrides: ParamValues; readonly editing: EditedRun }
+  /** The current run is the After run. While that shows another incident, `ownRun` has the user's, as a link or file. */
+  | { readonly kind: 'tuning'; readonly tuning: Tuning; readonly ownRun?: string | undefined }
+
+export const NO_COMPARISON: Comparison = { kind: 'none' }
+
+/** Reads the comparison of a link or file. */
+export function readComparison({ versus, without, tuning }: ExperimentConfig): Comparison {
+  if (versus && tuning) return { kind: 'tuning', tuning: { before: versus, setting: tuning } }
+  if (versus) return { kind: 'settings', overrides: versus, editing: 'second' }
+  return without ? { kind: 'without' } : NO_COMPARISON
+}
+
+export function toLinkFields(comparison: Comparison): ExperimentConfig {
+  if (comparison.kind === 'tuning') return { versus: comparison.tuning.before, tuning: comparison.tuning.setting }
+  if (comparison.kind === 'settings') return { versus: comparison.overrides }
+  return comparison.kind === 'without' ? { without: true } : {}
+}

@@ -1,0 +1,244 @@
+// @vitest-environment happy-dom
+import fc from 'fast-check'
+import { expect, test, vi } from 'vitest'
+import { findViewTab } from '../../../src/contract/display/layout.ts'
+import { sampleSize } from '../../sample.ts'
+import { follow, page, unload } from './page.ts'
+
+// Wall-clock time passes only between gestures, so that no two of them merge into one undo step.
+vi.useFakeTimers({ toFake: ['performance'] })
+
+const frameCallbacks: ((wall: number) => void)[] = []
+let wall = 0
+
+async function showFrames(count: number): Promise<void> {
+  for (let frame = 0; frame < count; frame += 1) {
+    wall += 16
+    for (const call of frameCallbacks.splice(0)) call(wall)
+    await new Promise((resolve) => setImmediate(resolve))
+  }
+}
+
+const load = async () => ({
+  ...(await page((call) => void frameCallbacks.push(call))),
+  ...(await import('../../../src/app/features/play/plan/actions.ts')),
+  ...(await import('../../../src/app/features/play/stage/open-view.ts')),
+  ...(await import('../../../src/app/state/page/panels.ts')),
+  ...(await import('../../../src/app/state/routing/choose-preset.ts')),
+  ...(await import('../../../src/app/state/run/compare.ts')),
+  ...(await import('../../../src/app/state/run/run.ts')),
+  ...(await import('../../../src/app/state/run/tuning.ts')),
+  ...(await import('../../../src/app/state/session/session.ts')),
+  ...(await import('../../../src/app/state/storage/preferences.ts')),
+})
+
+history.pushState(null, '', '#/about')
+let app = await load()
+
+const lab = () => app.state().lab!
+const frame = () => app.state().frame!
+
+/** Waits for the run that a navigation opens, and does not let it play on. */
+async function navigate(go: () => unknown): Promise<void> {
+  const { opened } = app.state()
+  await go()
+  await vi.waitUntil(() => app.state().lab && app.state().opened !== opened, { timeout: 50_000, interval: 1 })
+  while (app.getPendingOpenCommand()) await showFrames(1)
+}
+
+/** What Play shows, read without the snapshot that is under test. */
+function readScreen() {
+  const { scenario, position, versus, without } = app.toSharedScenario(app.state())!
+  const { speed, preset } = app.state()
+  const view = findViewTab(lab(), app.usePreferences.getState().diagram[lab().id]).key
+  return { scenario, position, preset, versus, without, tuning: app.getTuning(app.state()), view, speed }
+}
+
+const BREAKER = {
+  link: '#/circuit-breaker/play?acts=3000:kill;12000:heal&at=25000&picture=overview',
+  setting: ['openWait', 2800],
+  load: ['arrivalRate', 7],
+  fault: 'kill',
+  view: 'machine',
+} as const
+const BACKPRESSURE = {
+  link: '#/backpressure/play?acts=3000:slowdown=4&at=15000&picture=overview',
+  setting: ['capacity', 77],
+  load: ['offered', 20],
+  fault: 'stop',
+  view: 'outbound',
+} as const
+type Start = Omit<typeof BREAKER | typeof BACKPRESSURE, 'link'> & { readonly link: string }
+
+const drag = ([name, value]: readonly [string, number]) =>
+  app.setParam(name, frame().params[name] === value ? 2 * value : value)
+const isComparing = () => readScreen().versus !== undefined && !readScreen().tuning
+
+/** Each of these is one undo step if it changes the run or the comparison. */
+const edits = {
+  setting: ({ setting }: Start) => drag(setting),
+  load: (start: Start) => drag(start.load),
+  fault: ({ fault }: Start) => app.triggerAction(fault),
+  'delete an act': () => frame().scenario.acts.slice(-1).map(app.removeAct),
+  Replay: () => (readScreen().tuning ? app.stopComparing() : app.startTuning()),
+  Keep: () => readScreen().tuning && app.keepTuning(),
+  Without: () => app.setWithout(!readScreen().without),
+  Compare: () => (isComparing() ? app.stopComparing() : app.compareSettings()),
+  'setting of B': ({ setting: [name, value] }: Start) => isComparing() && app.setSecondRunParam(name, value),
+  'Keep B': () => isComparing() && app.promoteSecondRun(),
+  'Start over': () => app.startOver(lab()),
+  view: ({ view }: Start) => app.openView(lab(), readScreen().view === view ? '' : view),
+  speed: () => app.setSpeed(app.state().speed === 5 ? 1 : 5),
+  'go to 9 s': () => app.seek(9000),
+  'play or pause': () => app.togglePlayback(),
+}
+
+const visitLesson = () => navigate(() => app.resumeTab(lab(), 'lesson') || follow(`#/${lab().id}?lesson=1`))
+
+/** Each of these must end on the screen that it started from. */
+const detours = {
+  'Lesson and Play': () => visitLesson().then(() => navigate(() => app.resumeTab(lab(), 'play'))),
+  'Lesson and Back': () => visitLesson().then(() => navigate(() => history.back())),
+  reload: () =>
+    navigate(async () => {
+      unload()
+      app = await load()
+    }),
+}
+
+type Gesture = keyof typeof edits | keyof typeof detours | 'Undo' | 'Redo'
+type Screen = ReturnType<typeof readScreen>
+
+const isDetour = (gesture: Gesture): gesture is keyof typeof detours => gesture in detours
+const describeRun = ({ scenario, versus, without, tuning }: Screen) =>
+  JSON.stringify([scenario, versus, without, tuning])
+
+/** Performs gestures, and checks each Undo, Redo and detour against the screens that were seen. Returns those. */
+async function perform(start: Start, gestures: readonly Gesture[]): Promise<Screen[]> {
+  await navigate(() => follow(start.link))
+  app.setSpeed(1)
+  const screens = [readScreen()]
+  let expected: Record<'Undo' | 'Redo', Screen[]> = { Undo: [], Redo: [] }
+  for (const gesture of gestures) {
+    vi.advanceTimersByTime(2000)
+    const before = readScreen()
+    const { past, playing } = app.state()
+    if (gesture === 'Undo' || gesture === 'Redo') {
+      const target = expected[gesture].pop()
+      if (!target) continue
+      expected[gesture === 'Undo' ? 'Redo' : 'Undo'].push(before)
+      app[gesture === 'Undo' ? 'undo' : 'redo']()
+      await showFrames(4)
+      expect(readScreen(), gesture).toEqual(target)
+    } else if (isDetour(gesture)) {
+      await detours[gesture]()
+      expect({ ...readScreen(), playing: app.state().playing }, gesture).toEqual({ ...before, playing })
+      if (gesture === 'reload') expected = { Undo: [], Redo: [] }
+    } else {
+      void edits[gesture](start)
+      await showFrames(4)
+      const isStep = app.state().past !== past || describeRun(readScreen()) !== describeRun(before)
+      if (isStep) expected = { Undo: [...expected.Undo, before], Redo: [] }
+    }
+    screens.push(readScreen())
+  }
+  return screens
+}
+
+const editNames = Object.keys(edits) as Gesture[]
+
+test.each<[string, Gesture[], number]>([
+  ['Undo and Redo restore', ['Undo', 'Undo', 'Redo'], sampleSize(30, 400)],
+  ['a return restores', ['Lesson and Play', 'Lesson and Back', 'Undo'], sampleSize(15, 200)],
+  ['a reload restores', ['reload'], sampleSize(3, 30)],
+])('after any gestures, %s what Play showed', { timeout: 300_000 }, async (_, restoring, numRuns) => {
+  // Tuning needs two gestures in a row, which chance alone would seldom draw.
+  const phrases: Gesture[][] = [...editNames.map((name) => [name]), ['setting', 'Replay'], ['Compare', 'setting of B']]
+  const round = fc.tuple(fc.array(fc.constantFrom(...phrases), { maxLength: 5 }), fc.constantFrom(...restoring))
+  const sequence = fc.array(round, { minLength: 1, maxLength: 2 * restoring.length }).map((rounds) => rounds.flat(3))
+  const property = fc.asyncProperty(
+    fc.constantFrom<Start>(BREAKER, BACKPRESSURE),
+    sequence,
+    async (start, gestures) => {
+      await perform(start, gestures)
+    },
+  )
+  await fc.assert(property, { numRuns, unbiased: true })
+})
+
+test.each<[Gesture[], Start]>([
+  [['setting', 'Replay', 'Without', 'Without', 'Undo', 'Undo'], BREAKER],
+  [['setting', 'Without', 'Replay', 'Undo'], BREAKER],
+  [['setting', 'Lesson and Play', 'Undo'], BREAKER],
+  [['setting', 'view', 'Lesson and Back'], BREAKER],
+  [['setting', 'speed', 'Start over', 'Undo'], BREAKER],
+  [['setting', 'Replay', 'view', 'Undo'], BACKPRESSURE],
+  [['fault', 'Compare', 'setting of B', 'Undo'], BACKPRESSURE],
+  [['fault', 'setting', 'Without', 'Replay', 'Undo'], BACKPRESSURE],
+])('%j restores what Play showed', async (gestures, start) => {
+  expect(await perform(start, gestures)).toHaveLength(gestures.length + 1)
+  expect(app.state().notices).toEqual([])
+})
+
+test.each<[Gesture[], Start]>([
+  [['Lesson and Play', 'Replay'], BREAKER],
+  [['reload', 'Replay'], BREAKER],
+  [['Without', 'Without'], BREAKER],
+  [['Compare', 'Compare'], BREAKER],
+  [['fault', 'delete an act', 'Replay'], BREAKER],
+  [['view', 'Replay'], BACKPRESSURE],
+])('only Keep replaces the user’s run, and %j returns to it', async (gestures, start) => {
+  const [, own] = await perform(start, ['setting', 'Replay', ...gestures])
+  expect(readScreen()).toMatchObject({ scenario: own?.scenario, tuning: undefined })
+})
+
+test.each<[Gesture[]]>([[[]], [['Undo', 'Redo']], [['reload']]])(
+  'after %j, a change in the past keeps the later acts, except those of its own control',
+  async (between) => {
+    const start = { ...BREAKER, link: '#/circuit-breaker/play?at=20000' }
+    await perform(start, ['load', 'setting', 'fault', ...between, 'go to 9 s', 'load'])
+    expect(frame().scenario.acts).toEqual([
+      { at: 9000, set: { arrivalRate: 7 } },
+      { at: 20_000, set: { openWait: 2800 } },
+      { at: 20_000, do: 'kill' },
+    ])
+  },
+)
+
+test('Undo, and turning Replay off after a reload, return from another incident', async () => {
+  const [, own, tuned] = await perform(BREAKER, ['setting', 'Replay'])
+  const incident = { ...frame().scenario, acts: [{ at: 1000, do: 'kill' }] }
+  app.showIncident(incident, 6000)
+  await showFrames(4)
+  expect(readScreen()).toMatchObject({ scenario: incident, position: { time: 6000 }, tuning: tuned?.tuning })
+  await navigate(app.undo)
+  expect(readScreen()).toEqual(tuned)
+  await navigate(app.redo)
+  await detours.reload()
+  app.stopComparing()
+  await showFrames(4)
+  expect(readScreen()).toEqual(own)
+})
+
+test('several timed acts are one undo step', async () => {
+  const [before] = await perform(BREAKER, [])
+  const acts = [
+    { at: 25_000, do: 'kill' },
+    { at: 30_000, do: 'heal' },
+  ]
+  await Promise.all([app.addActs(acts, 'an outage'), showFrames(4)])
+  expect(frame().scenario.acts.slice(2)).toEqual(acts)
+  await navigate(app.undo)
+  expect(readScreen()).toEqual(before)
+})
+
+test.each<[Gesture[], boolean]>([
+  [['Without', 'go to 9 s'], true],
+  [['play or pause'], false],
+  [['Start over'], false],
+  [['setting', 'Replay'], false],
+  [['Lesson and Play'], false],
+])('after %j, a link’s Why is still open: %s', async (gestures, isOpen) => {
+  await perform({ ...BREAKER, link: `${BREAKER.link}&why=caption` }, gestures)
+  expect(app.usePanels.getState().isWhyOpen).toBe(isOpen)
+})
