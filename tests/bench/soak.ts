@@ -24,7 +24,14 @@ async function heapMegabytes(browser: CDPSession, targetId: string): Promise<num
   const { sessionId } = await browser.send('Target.attachToTarget', { targetId, flatten: false })
   const send = (method: string): Promise<Record<string, number>> =>
     new Promise((resolve, reject) => {
-      browser.once('Target.receivedMessageFromTarget', ({ message }) => resolve(JSON.parse(message).result))
+      const receive = ({ message }: { readonly message: string }): void => {
+        const { id, error, result } = JSON.parse(message)
+        if (id === undefined) return
+        browser.off('Target.receivedMessageFromTarget', receive)
+        if (error) reject(new Error(`${method} failed: ${error.message}`))
+        else resolve(result)
+      }
+      browser.on('Target.receivedMessageFromTarget', receive)
       browser
         .send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
         .catch(reject)

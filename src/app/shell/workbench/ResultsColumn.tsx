@@ -5,7 +5,7 @@ import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
 import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
 import { Metrics } from '../../features/play/stage/Metrics.tsx'
-import { MainChart, PlayResults } from '../../features/play/stage/PlayResults.tsx'
+import { MainChart, PlayResults, TuningResults } from '../../features/play/stage/PlayResults.tsx'
 import { selectResultsTab, showResultsTab, usePanels } from '../../state/page/panels.ts'
 import { useSelectedScope } from '../../state/page/scope.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
@@ -52,7 +52,11 @@ export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; 
       <div key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
         {tab === 'charts' && !comparing && !tuned && <Results lab={lab} />}
-        {tuned && <TradeOff lab={lab} setting={tuned} />}
+        {tuned && (
+          <TuningResults lab={lab}>
+            <TradeOff lab={lab} setting={tuned} />
+          </TuningResults>
+        )}
         {tab === 'why' && <WhyPanel lab={lab} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}

@@ -196,9 +196,9 @@ export function toOpening(
 }
 
 function updateUrl(): void {
-  const shared = toSharedScenario(useSession.getState())
-  if (!shared || activeEntry === undefined) return
   const session = useSession.getState()
+  const shared = toSharedScenario(session)
+  if (!shared || activeEntry === undefined) return
   const { active } = useLesson.getState()
   const lesson = active && active.index + 1
   const opening = toOpening(shared, session.playing)

@@ -34,10 +34,6 @@ subscribeToRun(({ playing, opened, comparison }, before) => {
   if ((playing && !before.playing) || opened !== before.opened || isRetuned) usePanels.setState({ isWhyOpen: false })
 })
 
-function scrollToColumn(id: string): void {
-  if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById(id)?.scrollIntoView()
-}
-
 export function showSideTool(tool: SideTool): void {
   usePanels.setState({ tool })
   showSettings()
@@ -59,7 +55,7 @@ export function showCourseItem(course: string | undefined): void {
 export function showResultsTab(tab: ResultsTab): void {
   usePanels.setState({ isWhyOpen: tab === 'why' })
   setPreferences({ resultsTab: tab === 'why' ? 'charts' : tab, guideOpen: true })
-  scrollToColumn('results-column')
+  if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById('results-column')?.scrollIntoView()
 }
 
 export const showSettings = (): void => setPreferences({ controlsOpen: true })

@@ -71,16 +71,10 @@ export const nextTransition = (): void => stepTransition(false)
 export const previousTransition = (): void => stepTransition(true)
 
 /** Seeks to a time and pauses. Events due at exactly that time are processed. */
-export function seek(time: Millis): void {
-  hold()
-  void sendCommand({ kind: 'go', to: { time: Math.max(0, time), event: Infinity }, jump: true, budget: JUMP_BUDGET })
-}
+export const seek = (time: Millis): void => seekPosition({ time: Math.max(0, time), event: Infinity })
 
 /** Seeks to just after an event and pauses. */
-export function seekEvent(event: number): void {
-  hold()
-  void sendCommand({ kind: 'go', to: { time: Infinity, event }, jump: true, budget: JUMP_BUDGET })
-}
+export const seekEvent = (event: number): void => seekPosition({ time: Infinity, event })
 
 /** Seeks to a position and pauses. */
 export function seekPosition(to: Frame['position']): void {

@@ -3,13 +3,14 @@ import type { Millis } from '../../../base/units.ts'
 import type { Params } from '../../../contract/param.ts'
 import type { Preset } from '../../../contract/preset.ts'
 import { serializeActs } from '../../../scenario/act-text.ts'
+import { presetScenario } from '../../../scenario/scenario.ts'
 import type { PresetResult } from '../../../worker/protocol.ts'
 import { useLesson } from '../session/lesson.ts'
-import { findMissingAction, findPreset } from '../session/scenario-edits.ts'
+import { findMissingAction, findPreset, getPresetStart } from '../session/scenario-edits.ts'
 import { type Session, showNotice, subscribeToRun, useSession } from '../session/session.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../storage/progress.ts'
 import { seekEvent, setSpeed } from './playback.ts'
-import { openPreset, openPresetWithoutActions } from './run.ts'
+import { openPreset, openSession, pushUndoStep } from './run.ts'
 import { refreshFrameDetail, runBackgroundJob } from './simulation-connection.ts'
 
 interface PresetPlaybackState {
@@ -166,6 +167,10 @@ export function replayPreset(): void {
 /** Restarts the preset without its scheduled actions, so that the user controls it. */
 export function takeControl(): void {
   const { preset, result } = usePresetPlayback.getState()
-  void openPresetWithoutActions()
+  const { lab, preset: key } = useSession.getState()
+  if (!lab) return
+  pushUndoStep('taking control')
+  const scenario = { ...presetScenario(lab, key), acts: [] }
+  void openSession({ lab, scenario, position: getPresetStart(lab, key), preset: key, speed: 1, play: true })
   usePresetPlayback.setState({ preset, result, over: true })
 }

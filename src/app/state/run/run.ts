@@ -38,7 +38,6 @@ import {
   findPreset,
   getPresetStart,
   pickDifferentSeed,
-  withSeed,
 } from '../session/scenario-edits.ts'
 import { initialRunState, type Session, type Snapshot, type UndoStep, useSession } from '../session/session.ts'
 import { selectView, usePreferences } from '../storage/preferences.ts'
@@ -173,21 +172,6 @@ export function openPreset(lab: AnyLab, key?: string, change?: string): Promise<
   return openSession({ lab, scenario, preset: preset?.key, play: true, guided: true })
 }
 
-/** Opens the current preset without its scheduled actions. */
-export function openPresetWithoutActions(): Promise<unknown> {
-  const { lab, preset } = useSession.getState()
-  if (!lab) return Promise.resolve()
-  pushUndoStep('taking control')
-  return openSession({
-    lab,
-    speed: 1,
-    scenario: { ...presetScenario(lab, preset), acts: [] },
-    position: getPresetStart(lab, preset),
-    preset,
-    play: true,
-  })
-}
-
 /** Pushes the current or pending run onto the undo stack. Rapid repeats are merged unless `separate` is set. */
 export function pushUndoStep(change: string, { lab = useSession.getState().lab, separate = false } = {}): void {
   const { past, lab: present } = useSession.getState()
@@ -308,7 +292,7 @@ export const restartRun = (): void => restartWithSettings({}, 'reset')
 /** Restarts the scenario with another seed. */
 export const restartWithSeed = (seed?: number): void =>
   varyRun('seed', ({ scenario }) => ({
-    scenario: withSeed(scenario, seed ?? pickDifferentSeed(scenario.seed, Math.random())),
+    scenario: { ...scenario, seed: seed ?? pickDifferentSeed(scenario.seed, Math.random()) },
     position: undefined,
     play: true,
   }))

@@ -33,8 +33,6 @@ export function createRestartScenario(scenario: Scenario, planned: readonly Plan
 export const findMissingAction = (preset: Preset<Params>, { acts }: Scenario): string | undefined =>
   preset.acts.find((planned) => planned.do !== undefined && !acts.some((act) => act.do === planned.do))?.do
 
-export const withSeed = (scenario: Scenario, seed: number): Scenario => ({ ...scenario, seed })
-
 /** Picks a small seed that differs from `seed`. `random` must be in [0, 1). */
 export function pickDifferentSeed(seed: number, random: number): number {
   const drawn = 1 + Math.floor(random * MAX_RANDOM_SEED)

@@ -4,6 +4,7 @@ import { formatEventTime } from '../../../../base/units.ts'
 import type { DecisionEvidence } from '../../../../contract/account.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { WhyExplanation as Answer } from '../../../../worker/protocol.ts'
 import { openTrace } from '../../../state/page/traces.ts'
@@ -31,7 +32,8 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
   const isOutdated = useSession(
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
   )
-  const [hasDetails, setHasDetails] = useState(false)
+  // A system has no account and no moments, so its details are the answer.
+  const [hasDetails, setHasDetails] = useState(isSystem(lab))
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (
@@ -95,7 +97,11 @@ function useExplanationRefresh(): void {
   useEffect(() => {
     if (question === undefined) return undefined
     refreshExplanation()
-    const timer = playing ? setInterval(refreshExplanation, REFRESH_INTERVAL) : undefined
+    // A new question restarts an unfinished one, so on a slow device neither the answer nor playback would get on.
+    const askAgain = (): void => {
+      if (!useSession.getState().frame?.underway) refreshExplanation()
+    }
+    const timer = playing ? setInterval(askAgain, REFRESH_INTERVAL) : undefined
     return () => clearInterval(timer)
   }, [playing, question])
 }
@@ -108,7 +114,7 @@ interface SentenceProps {
 /** Names the step or instant that the answer is about. Its sentence is in the caption bar. */
 function Sentence({ subject: { step, time }, part }: SentenceProps) {
   return (
-    <section className="panel-section" data-part={part}>
+    <section className="panel-section why-heading" data-part={part}>
       <h3 className="panel-title">
         {step ? formatStepTitle(step) : 'Why?'} <span className="head-note">at {formatEventTime(time)}</span>
       </h3>

@@ -21,23 +21,27 @@ interface CaptionBarProps {
   readonly tab: ViewTab
   /** Shows the scenario's result when guided playback pauses. Used on pages without a visible lesson. */
   readonly withSummary?: boolean
+  /** A step or a moment takes the caption's place, so that Why has one sentence beside it. */
+  readonly prefersStep?: boolean
   readonly children?: React.ReactNode
 }
 
 /** Explains the current state of the run. */
-export function CaptionBar({ tab, withSummary = false, children }: CaptionBarProps) {
+export function CaptionBar({ tab, withSummary = false, prefersStep = false, children }: CaptionBarProps) {
   const diagram = useSession(({ lab, frame }) => lab && findTabDiagram(lab, tab, frame?.params))
   const tone = useDisplayedRun(({ frame }) => frame?.caption.tone)
   const text = useDisplayedRun(({ frame }) => frame?.caption.unqualified ?? frame?.caption.text)
   const live = tone && text !== undefined ? { tone, text } : undefined
   const first = useContext(DisplayedRunContext) === useSession
+  // Only the caption has the error of the user's code.
+  const hasCodeFailed = useSession(({ stop }) => stop?.isCodeFailure === true)
   const summary = useScenarioSummary()
   const caption = summary && withSummary ? { tone: live?.tone ?? 'fine', text: summary[1] } : live
   return (
     <div className="caption" data-long={(caption?.text.length ?? 0) > LONG || undefined}>
       {caption && <ToneShape tone={caption.tone} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-      <div className="caption-text" tabIndex={0}>
+      <div className="caption-text" tabIndex={0} data-prefers-step={prefersStep && !hasCodeFailed}>
         {first && caption === live && <StepLine diagram={diagram} />}
         <p>{caption && <Emphasis text={caption.text} />}</p>
       </div>

@@ -26,11 +26,36 @@ export function PlayResults({ lab }: { readonly lab: AnyLab }) {
     <div className="play-results">
       <Metrics lab={showsAll ? lab : { ...lab, metrics: listFirstMetrics(lab, params) }} />
       {charts.length > MAX_FITTED ? <ChartArea lab={lab} /> : <FittedCharts lab={lab} charts={charts} />}
-      <button type="button" className="disclosure" aria-expanded={showsAll} onClick={() => setChoice(!showsAll)}>
-        <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
-        All charts and metrics
-      </button>
+      <AllChartsButton isOpen={showsAll} onChange={setChoice} />
     </div>
+  )
+}
+
+/** A tuning's trade-off, with the metrics and the other charts folded below it. */
+export function TuningResults({ lab, children }: { readonly lab: AnyLab; readonly children: React.ReactNode }) {
+  const [showsAll, setShowsAll] = useState(false)
+  return (
+    <div className="play-results">
+      {children}
+      <AllChartsButton isOpen={showsAll} onChange={setShowsAll} />
+      {showsAll && <Metrics lab={lab} />}
+      {showsAll && <ChartArea lab={lab} />}
+    </div>
+  )
+}
+
+function AllChartsButton({
+  isOpen,
+  onChange,
+}: {
+  readonly isOpen: boolean
+  readonly onChange: (isOpen: boolean) => void
+}) {
+  return (
+    <button type="button" className="disclosure" aria-expanded={isOpen} onClick={() => onChange(!isOpen)}>
+      <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
+      All charts and metrics
+    </button>
   )
 }
 

@@ -54,7 +54,7 @@ export function Stage({ lab, stacked, children }: StageProps) {
   const ownTabs = listViewTabs(lab).filter((view) => (isPhone ? view.kind === 'overview' : hasOwnTab(lab, view)))
   const shown = listsAllViews ? tabs : [...ownTabs, ...(ownTabs.some(({ key }) => key === tab.key) ? [] : [tab])]
   const caption = (
-    <CaptionBar tab={tab} withSummary={!hasSummary}>
+    <CaptionBar tab={tab} withSummary={!hasSummary} prefersStep={explainsSteps}>
       {explainsSteps && <WhyButton />}
     </CaptionBar>
   )
