@@ -93,6 +93,26 @@ test('after a drag, Space resumes and pauses, help stays off the picture and axe
   expect(await findViolations(page, '.settings')).toEqual([])
 })
 
+test('a guard shows its value, and its arrow and its setting light each other', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play?connectionErrors=0.4', 2500)
+  const opens = page.locator('.d-label[data-part="opens"]')
+  await expect(page.locator('.d-label.d-next')).toHaveAccessibleName(/^Closed to Open: .*, 3 so far$/)
+  await expect(opens.locator('.d-fill')).toHaveCSS('clip-path', /40%/)
+  await page.locator('[data-param="failuresToOpen"]').getByRole('slider').hover()
+  await expect(page.locator('.d-lit')).toHaveAttribute('data-part', 'opens')
+  await expect(page.locator('.chart-mark-line[data-lit]')).toHaveCount(1)
+  const covered = await page.locator('.hint').evaluate((hint) => {
+    const help = hint.getBoundingClientRect()
+    return [...document.querySelectorAll('input, button, summary')]
+      .map((control) => control.getBoundingClientRect())
+      .filter((box) => box.left < help.right && box.right > help.left && box.top < help.bottom && box.bottom > help.top)
+  })
+  expect(covered).toEqual([])
+  await page.locator('.d-label[data-part="halfOpens"]').hover()
+  await expect(page.locator('[data-param][data-lit]')).toHaveAttribute('data-param', 'openWait')
+  await expect(page.locator('.d-lit')).toHaveCount(0)
+})
+
 test('one call sent while paused is followed to its outcome, and rewinding takes it back', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play', 3000)
   await button(page, 'Send one call').click()

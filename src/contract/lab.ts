@@ -8,6 +8,7 @@ import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
 import type { ProjectSlot } from './design/code-slot.ts'
 import type { DesignSlot } from './design/design-slot.ts'
+import type { Guards } from './guard.ts'
 import type { Interception } from './interception.ts'
 import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
@@ -58,6 +59,8 @@ export interface Highlight {
   readonly unreachable?: readonly string[]
   /** Live annotations by node key. */
   readonly notes?: Readonly<Record<string, string>>
+  /** State machines only: the counts, levels and timers of the transitions that declare `hasProgress`. */
+  readonly guards?: Guards
   /** Designs only: the variables and the values that conditions compare, as text by name. */
   readonly values?: Readonly<Record<string, string>>
   /** For a diagram shared by many nodes or requests: how many are in each state. */
@@ -86,6 +89,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
    * only they connect, until they first occur. `inStep` is true beside the picture of a lesson step or a task.
    */
   readonly omits?: (params: Values<P>, taken: (part: string) => boolean, inStep?: boolean) => readonly string[]
+  /** By setting, the parts that it governs. For any other, they are those whose label, rule or presence depends on it. */
+  readonly governs?: Readonly<Record<string, readonly string[]>>
   /** Omitted parts that some lesson steps show. Every step keeps their place, so that the layout stays the same. */
   readonly reserves?: readonly string[]
   /** Names the actor of a step, and can give its reason. */

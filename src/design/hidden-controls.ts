@@ -1,3 +1,4 @@
+import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 
 /** Lists the mechanism's settings, except for those that still have an effect. */
@@ -11,4 +12,12 @@ export const listMechanismSettings = <P extends Params>(
 export const withoutControls = (params: Params, names: readonly string[]): Params => ({
   ...params,
   ...Object.fromEntries(names.map((name) => [name, { ...params[name]!, shownWhen: () => false }])),
+})
+
+type LabDiagram = AnyLab['diagrams'][number]
+
+/** Hides a diagram's guards, which measure rules that a user's diagram or class may have replaced. */
+export const withoutGuards = (diagram: LabDiagram): LabDiagram => ({
+  ...diagram,
+  highlight: (world, params, now) => ({ ...diagram.highlight(world, params, now), guards: {} }),
 })

@@ -29,7 +29,7 @@ import {
 import type { DesignTimer, HasDesignSlot } from './driver.ts'
 import { runner } from './driver.ts'
 import { designRunner } from './execution.ts'
-import { withoutControls } from './hidden-controls.ts'
+import { withoutControls, withoutGuards } from './hidden-controls.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
 import { createPresenters } from './presenters.ts'
 
@@ -215,7 +215,10 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     ),
     params: withoutControls(lab.params, Object.keys(declared.needs ?? {})),
     main: DESIGN,
-    diagrams: [{ key: DESIGN, tab: diagram.title, highlight: presenters.highlight }, ...lab.diagrams.filter(shown)],
+    diagrams: [
+      { key: DESIGN, tab: diagram.title, highlight: presenters.highlight },
+      ...lab.diagrams.filter(shown).map(withoutGuards),
+    ],
     views: [...(lab.views ?? []).filter(shown), { key: DESIGN, tab: diagram.title, read: presenters.read }],
     layout: { ...lab.layout, sweepTabs: lab.layout.sweepTabs?.filter(shown) ?? [] },
     charts: lab.charts.filter(shown),

@@ -1,5 +1,6 @@
 import { parseGoals } from '../../scenario/sweep/trial.ts'
 import { workbenchOf } from '../state/session/workbench.ts'
+import { useLitSettings } from '../ui/lit-settings.ts'
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis, nodeLetter } from '../../base/units.ts'
@@ -142,13 +143,14 @@ function useMarks(
   charts: readonly Chart[],
   periods?: readonly SettingsPeriod[],
 ): readonly (readonly Threshold[])[] {
+  const { names } = useLitSettings()
   const marks = useMemo(
     () =>
       charts.map((chart) => [
-        ...chartThresholds(chart, lab.params, params, periods),
+        ...chartThresholds(chart, lab.params, params, periods, names),
         ...goalThresholds(lab, parseGoals(lab, goals), plottedGauges(lab, chart)),
       ]),
-    [lab, goals, params, charts, periods],
+    [lab, goals, params, charts, periods, names],
   )
   return useSameValue(marks)
 }

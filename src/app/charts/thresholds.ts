@@ -1,6 +1,7 @@
 import { formatNumber, formatQuantity, type Millis, type Unit } from '../../base/units.ts'
 import type { Chart, Probe } from '../../contract/chart.ts'
 import { describeGoal } from '../../contract/condition.ts'
+import { varySetting } from '../../contract/display/governed.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
@@ -12,6 +13,8 @@ import type { TimeRange } from '../state/session/time-range.ts'
 export interface Threshold {
   readonly value: number
   readonly text: string
+  /** Set while the user points at a setting that moves it. */
+  readonly isLit?: true
   /** Its values over time, if it has changed. Each holds until the next, and one without a value is a gap. */
   readonly steps?: readonly { readonly from: Millis; readonly value: number | undefined }[]
 }
@@ -73,6 +76,7 @@ export function chartThresholds(
   declared: Params,
   values: ParamValues,
   periods: readonly SettingsPeriod[] = [],
+  litSettings: readonly string[] = [],
 ): readonly Threshold[] {
   return (chart.marks ?? []).flatMap((mark) => {
     const read = (settings: ParamValues): number | undefined => {
@@ -84,7 +88,13 @@ export function chartThresholds(
     const steps = periods
       .map((period) => ({ from: period.from, value: read(period.values) }))
       .filter(({ value }, index, all) => index === 0 || value !== all[index - 1]!.value)
-    const threshold = { value: read(labelled)!, text: formatThresholdLabel(mark.label, declared, labelled) }
+    const moves = (other: ParamValues): boolean => (read(other) ?? read(labelled)) !== read(labelled)
+    const isLit = litSettings.some((name) => varySetting(declared, name, labelled).some(moves))
+    const threshold = {
+      value: read(labelled)!,
+      text: formatThresholdLabel(mark.label, declared, labelled),
+      ...(isLit && { isLit }),
+    }
     return [steps.some(({ value }) => value !== threshold.value) ? { ...threshold, steps } : threshold]
   })
 }

@@ -11,6 +11,7 @@ import { formatEdgeLabels, getDiagramDefinition } from './source.ts'
 import { findLastEntryTransition, getEdgeEndpoints, nodeInfo } from './topology.ts'
 import { type LoadedLayout, useDiagramLayout } from './use-layout.ts'
 import { useScrollToActiveState } from './use-scroll-to-state.ts'
+import { useSettingLinks } from './use-setting-links.ts'
 import './diagram.css'
 import './drawing.css'
 
@@ -31,6 +32,7 @@ function DiagramOfLab(props: DiagramProps) {
   const tip = useId()
   const definition = getDiagramDefinition(lab, diagram)
   useScrollToActiveState(mounted, definition, props.subscribe)
+  useSettingLinks(props, mounted, target)
   useEffect(() => {
     target?.element.setAttribute('aria-describedby', tip)
     return () => target?.element.removeAttribute('aria-describedby')

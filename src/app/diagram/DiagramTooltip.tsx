@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatNumber, formatTimestamp } from '../../base/units.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
+import { placeTooltip } from '../ui/tooltip-place.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
 import type { DiagramTarget } from './interaction.ts'
 import { getEdgeEndpoints, type NodeInfo, nodeInfo } from './topology.ts'
@@ -25,7 +26,7 @@ export function DiagramTooltip({ id, target, definition, offset, frame }: Diagra
     return () => clearInterval(timer)
   }, [])
   useLayoutEffect(() => {
-    if (tip.current) positionTooltip(tip.current, target.element)
+    if (tip.current) placeTooltip(tip.current, target.element, '.d-value')
   }, [target])
   const part = target.kind === 'part'
   const route = part ? getEdgeEndpoints(definition, target.key) : undefined
@@ -70,15 +71,4 @@ function TransitionCount({ index, frame }: { readonly index: number; readonly fr
       <span>last {formatTimestamp(frame?.lastTime[index] ?? 0)}</span>
     </p>
   )
-}
-
-/** Positions the tooltip inside the window, below its target if it fits and otherwise above. */
-function positionTooltip(tip: HTMLElement, target: Element): void {
-  const box = target.getBoundingClientRect()
-  const { width, height } = tip.getBoundingClientRect()
-  const gap = 10
-  const below = box.bottom + gap + height <= innerHeight
-  const left = Math.max(8, Math.min(innerWidth - width - 8, box.left + box.width / 2 - width / 2))
-  tip.style.left = `${left}px`
-  tip.style.top = `${Math.max(8, below ? box.bottom + gap : box.top - gap - height)}px`
 }

@@ -180,6 +180,7 @@ function showHeat(edge: LiveEdge, rate: number, justTaken: boolean): void {
 
 function relabel({ lines }: LiveEdge, hasFired: (key: string) => boolean, labelOf: (key: string) => string): void {
   for (const line of lines) {
+    if (line.label?.group.classList.contains('d-guarded')) continue
     const key = chooseArrowLabel(line.labelKey, line.keys, hasFired)
     if (key !== line.labelKey) setEdgeLabel(line, key, labelOf(key))
   }

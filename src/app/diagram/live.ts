@@ -8,6 +8,7 @@ import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
 import { setEdgeLabel } from './edge-graphics.ts'
 import { createLiveEdges } from './live-edges.ts'
+import { createLiveGuards } from './live-guards.ts'
 import { createLiveStates, formatTimeInState } from './live-states.ts'
 import { setSelfTransition } from './self-transition.ts'
 import { getEdgeEndpoints, nodeInfo } from './topology.ts'
@@ -33,6 +34,8 @@ export function createLiveDrawing(
   const states = createLiveStates(graphics, definition)
   const labels = createLiveLabels(graphics, options)
   const edges = createLiveEdges(graphics, options, labels.of)
+  const guards = definition.kind === 'machine' ? createLiveGuards(graphics, labels.of) : undefined
+  const labelWithValue = (key: string): string => [labels.of(key), guards?.textOf(key)].filter(Boolean).join(', ')
   let settings = first
   let frame: DiagramFrame | undefined
   let retryTimer: ReturnType<typeof setTimeout> | undefined
@@ -41,10 +44,12 @@ export function createLiveDrawing(
     frame = next
     const now = readDisplayClock()
     const highlight = next.highlight[settings.diagram] ?? { current: [] }
-    if (labels.show(next.params)) onLabelsChange(labels.of)
-    const waits = [states.show(highlight, next.position.time, now), edges.show(next, settings, now)].filter(
-      (wait) => wait > 0,
-    )
+    if (labels.show(next.params)) onLabelsChange(labelWithValue)
+    const waits = [
+      states.show(highlight, next.position.time, now),
+      edges.show(next, settings, now),
+      guards?.show(highlight, settings.playing, now) ?? 0,
+    ].filter((wait) => wait > 0)
     highlightBranches(graphics.branches, edges.latest())
     for (const { keys, group } of graphics.lines)
       group.classList.toggle('d-lost', highlight.lost?.some((key) => keys.includes(key)) ?? false)
@@ -52,6 +57,7 @@ export function createLiveDrawing(
     if (waits.length > 0) retryTimer = setTimeout(() => frame && show(frame), Math.min(...waits) + 1)
     if (!settings.playing || now - summarizedAt > 1000) {
       summarizedAt = now
+      if (highlight.guards) onLabelsChange(labelWithValue)
       const text = describeState(definition, highlight, next.position.time, edges.latest())
       if (options.summary.textContent !== text) options.summary.textContent = text
     }

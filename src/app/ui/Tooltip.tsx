@@ -1,37 +1,27 @@
-import { useEffect, useState } from 'react'
-
-interface TooltipPosition {
-  readonly text: string
-  readonly left: number
-  readonly top: number
-  readonly maxWidth: number
-  readonly above: boolean
-}
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { placeTooltip } from './tooltip-place.ts'
 
 const DELAY = 350
-/** In pixels: a tooltip's greatest width, the height kept free for it, and its distance from an edge. */
+/** In pixels: a tooltip's greatest width, and its distance from the sides of its column. */
 const WIDTH = 280
-const HEIGHT = 110
 const MARGIN = 8
+/** What shows the effect of a setting or a fault. */
+const FIGURES = '#view, .caption, .chart-row'
 
-function positionTooltip(target: Element): TooltipPosition | undefined {
-  const text = target.getAttribute('data-hint')
-  if (!text) return undefined
-  const box = target.getBoundingClientRect()
-  const above = box.top > HEIGHT && box.bottom + HEIGHT > innerHeight
-  // Help for a setting or fault stays within its column, off the picture that shows the effect.
-  const { left: start, right: end } = target.closest('.settings')?.getBoundingClientRect() ?? {
-    left: 0,
-    right: innerWidth,
-  }
-  const maxWidth = Math.min(WIDTH, end - start - 2 * MARGIN)
-  const left = Math.max(start + MARGIN, Math.min(box.left, end - maxWidth - MARGIN))
-  return { text, left, top: above ? box.top - 6 : box.bottom + 6, maxWidth, above }
+function positionTooltip(tooltip: HTMLElement, target: Element): void {
+  const column = target.closest('.settings')
+  const maxWidth = Math.min(WIDTH, (column?.clientWidth ?? innerWidth) - 2 * MARGIN)
+  tooltip.style.maxWidth = `${maxWidth}px`
+  placeTooltip(tooltip, target, column ? FIGURES : undefined)
 }
 
 /** Shows the `data-hint` text of the hovered or keyboard-focused element. */
 export function Tooltip() {
-  const [shown, setShown] = useState<TooltipPosition>()
+  const [shown, setShown] = useState<Element>()
+  const tooltip = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (shown && tooltip.current) positionTooltip(tooltip.current, shown)
+  }, [shown])
   useEffect(() => {
     let waiting: ReturnType<typeof setTimeout> | undefined
     // A pressed element gets no tooltip, which could cover the result of the press.
@@ -41,7 +31,7 @@ export function Tooltip() {
       const target = event.target instanceof Element ? event.target.closest('[data-hint]') : null
       if (target !== pressedOn) pressedOn = null
       if (target && target === pressedOn) return
-      if (target) waiting = setTimeout(() => setShown(positionTooltip(target)), delay)
+      if (target) waiting = setTimeout(() => setShown(target), delay)
       else setShown(undefined)
     }
     const hide = (): void => {
@@ -77,10 +67,13 @@ export function Tooltip() {
       document.removeEventListener('keydown', pressed)
     }
   }, [])
-  if (!shown) return null
-  const { text, left, top, maxWidth, above } = shown
+  const text = shown?.getAttribute('data-hint')
+  if (!text) return null
+  // The nearest free place can be far from a setting, so its help names it.
+  const label = shown?.closest('.control')?.querySelector('.control-label')?.textContent
   return (
-    <div className="hint" data-above={above || undefined} style={{ left, top, maxWidth }} aria-hidden>
+    <div className="hint" ref={tooltip} aria-hidden>
+      {label && <b>{label}: </b>}
       {text}
     </div>
   )

@@ -4,7 +4,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { PartText } from '../../machine/part.ts'
 import type { SimContext } from '../../sim/model.ts'
-import { withoutControls } from '../hidden-controls.ts'
+import { withoutControls, withoutGuards } from '../hidden-controls.ts'
 import { memoizeByText } from '../memoize.ts'
 import {
   CODE_STREAM,
@@ -132,7 +132,7 @@ function rewordParts({ diagrams, partRegistry }: AnyLab, parts: ProjectOptions<u
   return {
     partRegistry: { ...partRegistry, texts },
     diagrams: diagrams.map((each): typeof each => ({
-      ...each,
+      ...withoutGuards(each),
       labels: (values) => ({ ...each.labels?.(values), ...labelsOf(each.key) }),
       describeMove(move) {
         const details = each.describeMove?.(move) ?? {}

@@ -164,7 +164,7 @@ function rollWithResult(window: ResultWindow, now: Millis): void {
  * Whether the window is a gobreaker-style interval, which restarts on first use after it ends (never, if its length is
  * 0).
  */
-const isInterval = (window: ResultWindow, config: BreakerConfig): boolean =>
+export const isInterval = (window: ResultWindow, config: BreakerConfig): boolean =>
   config.bucketAlignment === 'onClosing' && window.size === 1
 
 /** Whether an interval has ended before `now`, so that the next use begins another. */

@@ -31,6 +31,7 @@ export const checkMachine = defineMachine({
   },
   edges: {
     begins: {
+      hasProgress: true,
       from: 'waiting',
       to: 'running',
       label: 'first run',

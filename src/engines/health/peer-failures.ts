@@ -24,6 +24,10 @@ const second = (now: Millis): Millis => Math.floor(now / 1000) * 1000
 export const isPeerUnavailable = (peer: PeerFailures, config: PeerFailuresConfig, now: Millis): boolean =>
   peer.fails >= config.maxFails && second(now) - peer.checked <= config.failTimeout
 
+/** The first whole second at which `fail_timeout` has passed. */
+export const peerAvailableAt = (peer: PeerFailures, config: PeerFailuresConfig): Millis =>
+  second(peer.checked + config.failTimeout) + 1000
+
 /** Whether a trial was sent since the last failure. */
 export const hasSentTrialRequest = (peer: PeerFailures): boolean => peer.accessed < peer.checked
 

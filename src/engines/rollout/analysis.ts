@@ -32,7 +32,7 @@ export interface Analysis {
 }
 
 /** Argo's default `consecutiveErrorLimit`, and its retry interval after a query error. */
-const ERROR_LIMIT = 4
+export const ERROR_LIMIT = 4
 const ERROR_RETRY: Millis = 10_000
 
 export const createAnalysis = (now: Millis): Analysis => ({

@@ -17,6 +17,10 @@ export const flaggerWeights = ({ maxWeight, stepWeight, weights }: RolloutConfig
 /** Whether Flagger counts a check as failed. Missing data does. */
 export const isFlaggerFailure = (outcome: CheckOutcome): boolean => outcome !== 'good' && outcome !== 'unclear'
 
+/** When Flagger next acts. */
+export const nextFlaggerTick = ({ analysis }: Rollout, { interval }: RolloutConfig): Millis =>
+  analysis.lastCheckAt + Math.max(FLAGGER_MIN_INTERVAL, interval)
+
 /** Runs one reconcile pass during a release. Pausing corresponds to `spec.suspend`, which also stops the checks. */
 export function reconcileFlagger(
   rollout: Rollout,
@@ -25,7 +29,7 @@ export function reconcileFlagger(
   check: () => CheckOutcome,
 ): void {
   const { analysis, canary, progress, stable } = rollout
-  const due = now >= analysis.lastCheckAt + Math.max(FLAGGER_MIN_INTERVAL, config.interval)
+  const due = now >= nextFlaggerTick(rollout, config)
   if (due) analysis.lastCheckAt = now
   if (rollout.state === 'promoting') {
     updatePrimary(rollout, config, now, due)

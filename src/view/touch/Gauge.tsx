@@ -27,7 +27,7 @@ export const Gauge = memo(function Gauge({ label, level, noun, param, zero }: Ga
   const lead = level === undefined && stops.last > 0 ? 0 : 1
   const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + lead) / (stops.last + lead))
   return (
-    <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
+    <div className="picture-gauge" data-gauge={param} data-level={level === undefined ? undefined : true}>
       <span aria-hidden>
         {label ?? `${setting.label}:`} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
       </span>

@@ -1,10 +1,11 @@
+import type { Millis } from '../../../base/units.ts'
 import { formatQuantity, pluralize } from '../../../base/units.ts'
 import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { type LimitPhase, limitsInPhase } from '../../../engines/gateway/limits.ts'
-
 import { type GatewayCounters, type GatewayWorld, pooledBackends, recentRate } from '../model/world.ts'
 import { backendValues, type GatewayParams, type params } from '../params/index.ts'
+import { backendGuards } from './guards.ts'
 import { describeAttempt, describeBackend, describeFilter, describeMessage } from './moves.ts'
 
 const phases: readonly LimitPhase[] = ['before', 'after']
@@ -35,19 +36,20 @@ const attemptRates = (world: GatewayWorld): Highlight => ({
 })
 
 /** Highlights every occupied state and counts its backends. */
-function backendStates(world: GatewayWorld): Highlight {
+function backendStates(world: GatewayWorld, values: GatewayParams, now: Millis): Highlight {
   const backends = pooledBackends(world)
   const current = [...new Set(backends.map(({ state }) => state))]
   const notes = current.map((state) => {
     const { length } = backends.filter((backend) => backend.state === state)
     return [state, `${length} ${pluralize(length, 'backend', 'backends')}`]
   })
-  return { current, notes: Object.fromEntries(notes) }
+  return { current, notes: Object.fromEntries(notes), guards: backendGuards(world, values, now) }
 }
 
 export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
   {
     key: 'gates',
+    governs: { userRate: ['afterPassed', 'afterRefused'] },
     tab: 'Filter chain',
     highlight: filterRates,
     describeMove: describeFilter,
@@ -63,6 +65,7 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
   },
   {
     key: 'tries',
+    governs: { tries: ['retries', 'givesUp'], tryTimeout: ['timesOut'], budget: ['noBudget'] },
     tab: 'Routing and retries',
     highlight: attemptRates,
     describeMove: describeAttempt,
@@ -71,12 +74,24 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
   },
   {
     key: 'breaker',
+    governs: { openWait: ['trial'], openWaitLongest: ['trial'], probesToClose: ['recovers'] },
     tab: 'Circuit breakers',
     describeMove: describeBackend,
-    highlight: (world, { guard }) => (guard === 'breaker' ? backendStates(world) : { current: [], population: {} }),
+    highlight: (world, values, now) =>
+      values.guard === 'breaker' ? backendStates(world, values, now) : { current: [], population: {} },
   },
   {
     key: 'backend',
+    governs: {
+      errorsInRow: ['barred'],
+      maxFails: ['barred'],
+      mostEjected: ['barred'],
+      openWait: ['trial'],
+      failTimeout: ['trial'],
+      probesToClose: ['recovers'],
+      baseEjection: ['returns'],
+      panic: ['panics', 'calms'],
+    },
     tab: 'Backend health',
     highlight: backendStates,
     describeMove: describeBackend,

@@ -10,26 +10,22 @@ import { usesThresholds } from '../params/conditions.ts'
 import type { params, ScalingParams } from '../params/index.ts'
 import { findRecentAction, isFlapping } from '../view/data/system.ts'
 import { decisionHighlight } from './decision-highlight.ts'
+import { scalerGuards } from './guards.ts'
 import { hpaHighlight } from './hpa-highlight.ts'
 import { listOtherBranches } from './policy-flow.ts'
 import { policyHighlight } from './policy-highlight.ts'
 
-/** Highlights the anti-flapping state and shows the remaining cooldown. */
+/** Highlights the anti-flapping state and names the latest action. */
 function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
   const { autoscaler, marks } = world
   const { scaler } = autoscaler
-  const left = scaler.since + scaler.cooldown - now
   const acting = `${marks.from} → ${marks.to}`
   const notes: Record<string, string> = {}
-  if (scaler.state === 'cooldown.waiting') {
-    notes['cooldown.waiting'] = `${formatDuration(Math.max(0, Math.ceil(left / 1000) * 1000))} left`
-    return { current: [scaler.state], notes }
-  }
   if (scaler.state === 'scalingUp' || scaler.state === 'scalingDown') notes[scaler.state] = acting
   if (scaler.state === 'stable' && findRecentAction(world, now)) notes['stable'] = `after ${acting}`
   if (scaler.state === 'stable' && isFlapping(world, now)) notes['stable'] = 'only briefly'
   const unreachable = hasCooldown(params, params.cooldownUp + params.cooldownDown) ? [] : ['cooldown']
-  return { current: [scaler.state], since: scaler.since, notes, unreachable }
+  return { current: [scaler.state], since: scaler.since, notes, unreachable, guards: scalerGuards(world, params, now) }
 }
 
 type Labels = Readonly<Record<string, string>>
@@ -131,6 +127,14 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   },
   {
     key: 'machine',
+    governs: {
+      cooldownUp: ['added', 'addedFreely', 'expires'],
+      cooldownDown: ['removed', 'removedFreely', 'expires'],
+      upper: ['exceeds'],
+      lower: ['underuses'],
+      maxInstances: ['exceeds'],
+      minInstances: ['underuses'],
+    },
     tab: 'Anti-flapping states',
     highlight: machineHighlight,
     labels: machineLabels,
@@ -146,6 +150,16 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   },
   {
     key: 'policy',
+    governs: {
+      heavyCpu: ['matrixAdds'],
+      highAlarm: ['stepsAdds'],
+      lowAlarm: ['stepsRemoves'],
+      target: ['trackingAdds', 'trackingRemoves'],
+      hpaCpu: ['hpaAdds', 'hpaRemoves'],
+      hpaDownWindow: ['hpaWaits'],
+      perInstance: ['predictiveAdds', 'predictiveRemoves'],
+      cooldownUp: ['matrixWaits', 'predictiveWaits', 'scheduledWaits'],
+    },
     tab: 'Selected policy',
     highlight: policyHighlight,
     unselected: listOtherBranches,

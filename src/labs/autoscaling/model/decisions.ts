@@ -61,7 +61,7 @@ const hpaMetrics = ({ config }: ScalingWorld): readonly MetricSpec[] =>
   config.rule.kind === 'hpa' ? config.rule.rule.metrics : []
 
 /** The metrics that the policy observes, after lag, aggregation and injected faults. */
-function observedMetrics({ history }: ScalingWorld, params: ScalingParams, now: Millis): MetricReading {
+export function observedMetrics({ history }: ScalingWorld, params: ScalingParams, now: Millis): MetricReading {
   const { metricFault, metricLag, metricWindow, smoothing } = params
   return metricFault === 'gone' ? unknown : aggregateReadings(history, smoothing, metricWindow, metricLag, now)
 }

@@ -16,10 +16,15 @@ import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { listOtherBranches } from './credit-flow.ts'
+import { depthGuards } from './guards.ts'
 import { describeLimitMove } from './limit-moves.ts'
 import { describeQueueMove } from './moves.ts'
 
-const machineHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.state], since: queue.since })
+const machineHighlight = (world: PressureWorld): Highlight => ({
+  current: [world.queue.state],
+  since: world.queue.since,
+  guards: depthGuards(world),
+})
 
 const codelHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.codel.state] })
 
@@ -179,6 +184,7 @@ export const diagrams: readonly Diagram<typeof params, PressureWorld>[] = [
   { key: 'inbound', tab: 'Receiving-side buffers', highlight: inboundHighlight, omits: rejectionOmits },
   {
     key: 'credit',
+    governs: { prefetch: ['spends', 'runsOut'], refill: ['grants'] },
     tab: 'Credit and concurrency',
     highlight: creditHighlight,
     unselected: listOtherBranches,

@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import { formatNumber } from '../../../base/units.ts'
 import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
@@ -5,6 +6,7 @@ import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import type { ChainWorld } from '../model/world.ts'
 import { type ChainParams, type params, selectedServiceIndex } from '../params/index.ts'
 import { countAbandonedInQueue, countCallsByState } from './call-machine.ts'
+import { callGuards } from './guards.ts'
 import { describeCall, describeMessage, describeRetry } from './moves.ts'
 
 /** Hides the edges of disabled features. */
@@ -14,12 +16,14 @@ function retryOmits(values: ChainParams): readonly string[] {
 }
 
 /** Counts the calls in each state. The picture's queue also holds abandoned calls, so the note says how many. */
-function callHighlight({ requests }: ChainWorld, values: ChainParams): Highlight {
+function callHighlight(world: ChainWorld, values: ChainParams, now: Millis): Highlight {
+  const { requests } = world
   const service = selectedServiceIndex(values)
   const queued = countAbandonedInQueue(requests, service)
   return {
     current: [],
     population: countCallsByState(requests, service),
+    guards: callGuards(world, values, now),
     notes: queued > 0 ? { orphan: `queued: ${formatNumber(queued)}` } : {},
   }
 }
@@ -27,6 +31,15 @@ function callHighlight({ requests }: ChainWorld, values: ChainParams): Highlight
 export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
   {
     key: 'call',
+    governs: {
+      callTimeout: ['forsakenInLine', 'forsakenAtWork'],
+      timeouts: ['forsakenInLine', 'forsakenAtWork'],
+      passesDeadline: ['forsakenInLine', 'forsakenAtWork'],
+      begins: ['refuses'],
+      queueRoom: ['refuses'],
+      workers: ['begins'],
+      retryAttempts: ['retries', 'fails'],
+    },
     tab: 'Call states',
     chooser: 'watched',
     highlight: callHighlight,

@@ -46,6 +46,10 @@ const { call, retry, use } = partRegistry.parts
 
 const UNLIMITED = 10_000
 
+/** Only the last service's queue can be bounded. */
+export const queueCapacityOf = (service: number, params: ChainParams): number =>
+  service === params.depth - 1 && params.queueRoom !== UNLIMITED ? params.queueRoom : Infinity
+
 const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, ChainContext>({
   onRequest: (world, caller, attempt, ctx) => chain.startAttempt(world, caller, attempt, ctx),
   networkDelay: ({ params }) => params.hopTime,
@@ -66,8 +70,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
     // No more calls than this exist at once, so further workers would stay idle.
     return Math.min(Math.round(workers), 2 * MAX_CALLS)
   },
-  queueCapacity: (service, { params }) =>
-    service === params.depth - 1 && params.queueRoom !== UNLIMITED ? params.queueRoom : Infinity,
+  queueCapacity: (service, { params }) => queueCapacityOf(service, params),
   newestFirst: ({ params }) => params.order === 'last',
   onQueue(world, row, ctx) {
     if (isC(world, row) && ctx.params.service === 'stopped') world.stats.struckAt.stopped = ctx.now

@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
@@ -8,9 +9,14 @@ import { topLevelState } from '../../../machine/machine.ts'
 import { breakerConfigOf } from '../model/config.ts'
 import type { BreakerWorld } from '../model/world.ts'
 import type { BreakerParams, params } from '../params/index.ts'
+import { breakerGuards } from './guards.ts'
 import { partRegistry } from './parts.ts'
 
-const machineHighlight = ({ breaker }: BreakerWorld): Highlight => ({ current: [breaker.state], since: breaker.since })
+const machineHighlight = ({ breaker, config }: BreakerWorld, _: BreakerParams, now: Millis): Highlight => ({
+  current: [breaker.state],
+  since: breaker.since,
+  guards: breakerGuards(breaker, config, now),
+})
 
 const flowHighlight = (): Highlight => ({ current: [] })
 
@@ -180,6 +186,7 @@ function explainDecision(move: BreakerMove): string | undefined {
 export const diagrams: readonly Diagram<typeof params, BreakerWorld>[] = [
   {
     key: 'machine',
+    governs: { minimumCalls: ['opens', 'opensSlow'], slowAfter: ['opensSlow'], probes: ['probe', 'again'] },
     tab: 'State machine',
     highlight: machineHighlight,
     labels: machineLabels,
@@ -188,6 +195,11 @@ export const diagrams: readonly Diagram<typeof params, BreakerWorld>[] = [
   },
   {
     key: 'flow',
+    governs: {
+      failuresToOpen: ['limitReached', 'belowLimit'],
+      failureRateToOpen: ['limitReached', 'belowLimit'],
+      probesToClose: ['enoughProbes', 'moreProbes'],
+    },
     tab: 'Request flow',
     highlight: flowHighlight,
     omits: flowOmits,

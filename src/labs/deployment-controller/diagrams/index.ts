@@ -4,6 +4,7 @@ import { isDeployment, isReleasing } from '../../../engines/rollout/rollout.ts'
 import { getRolloutStatus, hasRollingLimits, type ReleaseWorld } from '../model/world.ts'
 import { hasCanaryAnalysis, type params, type ReleaseParams } from '../params/index.ts'
 import { formatStep } from '../view/data.ts'
+import { rolloutGuards } from './guards.ts'
 import { describeCheckMove, describePass, describeRelease } from './moves.ts'
 
 /** Suggests the next action for the current state. A Deployment cannot be aborted, only undone. */
@@ -30,12 +31,20 @@ function unusedEdges(values: ReleaseParams, taken: (edge: string) => boolean, in
 export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
   {
     key: 'machine',
+    governs: {
+      strategy: ['steps', 'passes'],
+      pause: ['steps', 'passes'],
+      limit: ['fails', 'failsLate'],
+      surge: ['ready', 'passes'],
+      unavailable: ['ready', 'passes'],
+    },
     tab: 'State machine',
     highlight(world, { releaseGap }, now) {
       const { since, state } = world.rollout
       return {
         current: [state],
         since,
+        guards: rolloutGuards(world, now),
         ...(releaseGap === 0 && { act: nextAct(world) }),
         notes: state === 'progressing.watching' ? { [state]: formatStep(world, now) } : {},
       }

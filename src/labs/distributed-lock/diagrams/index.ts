@@ -9,6 +9,7 @@ import { hasTokens } from '../model/config.ts'
 import { arrowByKind } from '../model/network.ts'
 import { actorOf, type ClientActor, type LockWorld, tracedClient } from '../model/world.ts'
 import type { LockParams, params } from '../params/index.ts'
+import { electionGuards, lockGuards } from './guards.ts'
 import { partRegistry } from './parts.ts'
 
 /** Highlights the state and holder of the first lock on the first node. */
@@ -169,8 +170,13 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
   },
   {
     key: 'life',
+    governs: {
+      heartbeat: ['checks', 'checksAgain', 'extends', 'prolongs'],
+      leaseDuration: ['expires'],
+      sweepEvery: ['reclaims'],
+    },
     tab: 'Token state machine',
-    highlight: lifeHighlight,
+    highlight: (world, values, now) => ({ ...lifeHighlight(world, values), guards: lockGuards(world, values, now) }),
     labels: machineLabels,
     omits: lifeOmits,
     describeMove: describeLock,
@@ -192,8 +198,9 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
   },
   {
     key: 'election',
+    governs: { leaseDuration: ['claims'], renewDeadline: ['stops'], retryPeriod: ['retries', 'renews'] },
     tab: 'Leader election',
-    highlight: electionHighlight,
+    highlight: (world, _, now) => ({ ...electionHighlight(world), guards: electionGuards(world, now) }),
     omits: electionOmits,
     describeMove: describeClient(({ candidate }) => candidate.state),
   },

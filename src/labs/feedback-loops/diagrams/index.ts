@@ -51,6 +51,14 @@ function describeRequest({
 export const diagrams: readonly Diagram<typeof params, FeedbackWorld>[] = [
   {
     key: 'call',
+    governs: {
+      late: ['again', 'leaves'],
+      tries: ['again', 'leaves'],
+      timeout: ['expires'],
+      room: ['fails'],
+      waiting: ['answers'],
+      strength: ['answers'],
+    },
     tab: 'Request path',
     highlight: requestRates,
     describeMove: describeRequest,

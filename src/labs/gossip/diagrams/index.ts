@@ -1,6 +1,7 @@
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
+import { memberGuards, rumorGuards } from './guards.ts'
 import { describeMemberMove, describeRumorMove } from './moves.ts'
 
 function rumorHighlight({ replicas, rumor, sources }: GossipWorld, { forwards, interest }: GossipParams): Highlight {
@@ -60,11 +61,24 @@ const membersOmits = (params: GossipParams): readonly string[] => {
 export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
   {
     key: 'members',
+    governs: {
+      suspicionMultiplier: ['confirms'],
+      probeTimeout: ['suspects', 'drops'],
+      suspectAfter: ['quiets'],
+      deadAfter: ['expires'],
+    },
     tab: 'Member states',
-    highlight: membersHighlight,
+    highlight: (world, values, now) => ({ ...membersHighlight(world), guards: memberGuards(world, values, now) }),
     omits: membersOmits,
     describeMove: describeMemberMove,
     reserves: ['suspects', 'refutes', 'accuses', 'confirms', 'drops', 'rejoins', 'renews'],
   },
-  { key: 'rumor', tab: 'Rumor states', highlight: rumorHighlight, omits: rumorOmits, describeMove: describeRumorMove },
+  {
+    key: 'rumor',
+    governs: { way: ['hears'], fanout: ['hears', 'knew'], roundPeriod: ['hears'], loss: ['lost'] },
+    tab: 'Rumor states',
+    highlight: (world, values) => ({ ...rumorHighlight(world, values), guards: rumorGuards(world) }),
+    omits: rumorOmits,
+    describeMove: describeRumorMove,
+  },
 ]

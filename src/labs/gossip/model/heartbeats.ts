@@ -176,7 +176,8 @@ function scheduleCheck(
   ctx.at(due > now ? due : now + SOON, { type: 'check', node, member })
 }
 
-function dueOf(
+/** When the observer's next timeout for a member expires, or Infinity if it has none. */
+export function dueOf(
   world: GossipWorld,
   heartbeats: HeartbeatState,
   params: GossipParams,

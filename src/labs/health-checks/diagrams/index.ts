@@ -1,4 +1,6 @@
+import type { Millis } from '../../../base/units.ts'
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { nearestGuards } from '../../../contract/guard.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { type Check, isStale } from '../../../engines/health/check.ts'
@@ -7,6 +9,7 @@ import { selectedReplica } from '../model/checks.ts'
 import { CHECK_COUNT, checkNames, checkLabels as checkTitles, hostName } from '../model/topology.ts'
 import type { HealthWorld, Replica } from '../model/world.ts'
 import type { HealthParams, params } from '../params/index.ts'
+import { checkGuards, containerGuards } from './guards.ts'
 import { partRegistry } from './parts.ts'
 
 /** Annotates the flowchart with the counts of passing checks, available replicas and restarts. */
@@ -32,30 +35,43 @@ function flowHighlight({ replicas, rotations, rules, totals }: HealthWorld, _: H
   return { current: panic ? ['panic'] : [], notes }
 }
 
-function checkHighlight(world: HealthWorld, values: HealthParams): Highlight {
-  const { replicas } = world
+function checkHighlight(world: HealthWorld, values: HealthParams, now: Millis): Highlight {
+  const { replicas, rules } = world
   const source = (checkNames as readonly string[]).indexOf(values.follow)
   if (source >= 0) {
     const host = selectedReplica(values, replicas.length)
     const check = (replicas[host] as Replica).checks[source] as Check
     const text = `${hostName(host)}, last run ${formatDuration(Math.round(check.duration))}`
-    return { current: [check.state], notes: { [topLevelState(check.state)]: text } }
+    return {
+      current: [check.state],
+      notes: { [topLevelState(check.state)]: text },
+      guards: checkGuards(check, rules.checks[source], now),
+    }
   }
   const population: Record<string, number> = { waiting: 0, running: 0, success: 0, failed: 0, timeout: 0 }
   for (const { checks } of replicas) {
     for (const { state } of checks) population[topLevelState(state)] = (population[topLevelState(state)] ?? 0) + 1
   }
-  return { current: [], population, sources: { ...world.sources.check } }
+  const guards = nearestGuards(
+    replicas.flatMap(({ checks }) => checks.map((check, each) => checkGuards(check, rules.checks[each], now))),
+  )
+  return { current: [], population, guards, sources: { ...world.sources.check } }
 }
 
-function containerHighlight({ replicas, sources }: HealthWorld, values: HealthParams): Highlight {
+function containerHighlight({ replicas, rules, sources }: HealthWorld, values: HealthParams, now: Millis): Highlight {
   if (values.follow !== 'all') {
-    const { container } = replicas[selectedReplica(values, replicas.length)] as Replica
-    return { current: [container.state], notes: { [container.state]: hostName(container.id) } }
+    const replica = replicas[selectedReplica(values, replicas.length)] as Replica
+    const { container } = replica
+    return {
+      current: [container.state],
+      notes: { [container.state]: hostName(container.id) },
+      guards: containerGuards(replica, rules.container, now),
+    }
   }
   const population: Record<string, number> = { waiting: 0, starting: 0, unready: 0, ready: 0, stopping: 0 }
   for (const { container } of replicas) population[container.state] = (population[container.state] ?? 0) + 1
-  return { current: [], population, sources: { ...sources.container } }
+  const guards = nearestGuards(replicas.map((replica) => containerGuards(replica, rules.container, now)))
+  return { current: [], population, guards, sources: { ...sources.container } }
 }
 
 /** Edge labels that depend on the current settings. */
@@ -171,6 +187,15 @@ export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   },
   {
     key: 'container',
+    governs: {
+      readyReads: ['readies', 'unreadies'],
+      readyFall: ['unreadies'],
+      readyRise: ['readies'],
+      liveFall: ['livenessKills'],
+      startupFall: ['startupKills'],
+      grace: ['stops'],
+      backOffFirst: ['starts'],
+    },
     tab: 'Pod states',
     highlight: containerHighlight,
     labels: containerLabels,

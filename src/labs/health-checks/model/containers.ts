@@ -91,6 +91,7 @@ function onKilled(
   world.totals.kills += 1
   if (replica.fault === NOT_FAULTY) world.totals.falseRestarts += 1
   if (ctx.now < replica.bootedAt) world.totals.killsDuringStartup += 1
+  replica.grace = { from: ctx.now, until: ctx.now + ctx.params.grace }
   ctx.after(ctx.params.grace, { type: 'exit', host, generation: replica.container.generation })
 }
 

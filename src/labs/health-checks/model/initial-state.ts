@@ -116,6 +116,7 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
     pendingFailures: Array(CHECK_AND_PROBE_COUNT).fill(undefined),
     failures: Array(CHECK_AND_PROBE_COUNT).fill(undefined),
     restartCause: undefined,
+    grace: { from: 0, until: 0 },
     requestFailure: undefined,
   }
   startContainer(replica.container, rules.container, startedAt)

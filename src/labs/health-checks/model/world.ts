@@ -63,6 +63,8 @@ export interface Replica {
   restartCause: Failure | undefined
   /** Why it last failed a request. */
   requestFailure: Failure | undefined
+  /** The grace period of its latest termination. */
+  grace: { readonly from: Millis; readonly until: Millis }
   /** When the process finishes starting. */
   bootedAt: Millis
   /** NOT_FAULTY, HUNG, LEAKING or GRAY_FAILURE. */

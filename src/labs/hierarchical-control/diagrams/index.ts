@@ -35,6 +35,7 @@ function describeRequest(move: BudgetMove): MoveDetails {
 export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
   {
     key: 'report',
+    governs: { lease: ['leasesAll', 'leasesPart'], alone: ['unheard'], loss: ['unheard'] },
     tab: 'Lease renewal',
     describeMove: markCell,
     highlight: (world, values) => ({

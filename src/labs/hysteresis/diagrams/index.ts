@@ -4,6 +4,7 @@ import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { type SwitchingWorld, switchState } from '../model/index.ts'
 import { type params, type SwitchingParams, userSwitchRules } from '../params.ts'
+import { switchGuards } from './guards.ts'
 import { describeReading } from './reading-text.ts'
 
 function labels(values: SwitchingParams): Readonly<Record<string, string>> {
@@ -23,12 +24,9 @@ const inTime = ['asksOn', 'asksOff', 'staysOff', 'staysOn', 'confirmsOn', 'confi
 export const diagrams: readonly Diagram<typeof params, SwitchingWorld>[] = [
   {
     key: 'own',
+    governs: { hold: ['confirmsOn', 'confirmsOff', 'turnsOn', 'turnsOff'] },
     tab: 'Your switch',
-    highlight({ own }, { averaged }) {
-      const state = switchState(own.switch)
-      const reading = `${averaged > 1 ? 'mean' : 'reading'} ${formatQuantity(own.switch.mean, 'share')}`
-      return { current: [state], notes: own.switch.readingCount > 0 ? { [state]: reading } : {} }
-    },
+    highlight: (world, values) => ({ current: [switchState(world.own.switch)], guards: switchGuards(world, values) }),
     labels,
     describeMove: describeSwitch,
     omits: ({ hold, inARow }) => (inARow > 1 ? ['turnsOn', 'turnsOff'] : hold > 0 ? [] : inTime),

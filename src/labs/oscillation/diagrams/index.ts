@@ -84,6 +84,14 @@ export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
   },
   {
     key: 'controller',
+    governs: {
+      gain: ['scales', 'appliesP'],
+      step: ['appliesStep'],
+      band: ['compares'],
+      cure: ['appliesP', 'appliesPi', 'appliesPid', 'appliesStep'],
+      integralTime: ['integrates'],
+      derivativeTime: ['derives'],
+    },
     tab: 'Selected controller',
     highlight: controllerHighlight,
     unselected: ({ rule }) => listOtherControllers(rule === 'hand' ? 'share' : rule),

@@ -6,6 +6,7 @@ import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
 import { ACK, type FleetWorld, PUSH, WATCH } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
+import { watchGuards } from './guards.ts'
 
 const POLL_EDGES = ['polled', 'pollLost', 'pollSame', 'pollDiffers']
 const WATCH_EDGES = ['heard', 'passed', 'same', 'differs']
@@ -78,6 +79,7 @@ function describeWatcher(move: FleetMove): MoveDetails {
 export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
   {
     key: 'push',
+    governs: { commands: ['delivered'], loss: ['lost'] },
     tab: 'Push',
     highlight: (world) => pushOutcomes(world, PUSH),
     omits: unusedPushEdges,
@@ -85,6 +87,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
   },
   {
     key: 'ack',
+    governs: { commands: ['delivered'], loss: ['lost', 'ackLost'] },
     tab: 'Push + ack',
     highlight: (world) => pushOutcomes(world, ACK),
     omits: unusedPushEdges,
@@ -92,6 +95,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
   },
   {
     key: 'reconcile',
+    governs: { pullEvery: ['polled'], resyncEvery: ['passed'] },
     tab: 'Reconcile',
     describeMove: describeAgent,
     highlight: (_, { pullEvery, resyncEvery }) => ({
@@ -107,8 +111,12 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
   },
   {
     key: 'watch',
+    governs: { resyncEvery: ['repairs'], spread: ['resumes', 'refused'], history: ['expired'], loss: ['lost'] },
     tab: 'Watch',
-    highlight: (world) => countByState(states, statesOf(world)),
+    highlight: (world, values, now) => ({
+      ...countByState(states, statesOf(world)),
+      guards: watchGuards(world, values, now),
+    }),
     omits: ({ lifetime, loss }, _, inStep) =>
       inStep && lifetime + loss === 0 ? ['lost', 'workerDies', 'repairs'] : [],
     describeMove: describeWatcher,

@@ -72,6 +72,18 @@ function countRequest(world: FleetWorld, strategy: number, now: Millis): void {
   world.peak[strategy] = Math.max(world.peak[strategy]!, world.requestsThisSecond[strategy]!)
 }
 
+function scheduleRetry(
+  world: FleetWorld,
+  type: 'reconnect' | 'retransmit',
+  agent: number,
+  wait: Millis,
+  ctx: FleetContext,
+): void {
+  world.retryFrom[agent] = ctx.now
+  world.retryAt[agent] = ctx.now + wait
+  ctx.after(wait, { type, agent, streamId: world.streamId[agent]! })
+}
+
 /** Closes an agent's watch stream and schedules a reconnect with jitter. */
 function disconnect(world: FleetWorld, agent: number, part: number, ctx: FleetContext): void {
   world.stream[agent] = DISCONNECTED
@@ -81,7 +93,7 @@ function disconnect(world: FleetWorld, agent: number, part: number, ctx: FleetCo
   if (isTracked(world, WATCH, agent, world.desired.revision, ctx))
     trackAtController(world, [part], 'waited for the agent to reconnect', ctx)
   const wait = MIN_RECONNECT_DELAY + ctx.params.spread * ctx.random.watch.uniform()
-  ctx.after(wait, { type: 'reconnect', agent, streamId: world.streamId[agent]! })
+  scheduleRetry(world, 'reconnect', agent, wait, ctx)
 }
 
 /** Schedules another reconnect after a failed watch request. */
@@ -118,7 +130,7 @@ function streamState(world: FleetWorld, agent: number, ctx: FleetContext): void 
   const timeout = Math.min(MAX_RTO, (2 * ctx.params.latency + MIN_RTO) * (1 << doublings))
   world.lossesInRow[agent] = losses + 1
   world.retransmitsUntil = Math.max(world.retransmitsUntil, ctx.now + timeout)
-  ctx.after(timeout, { type: 'retransmit', agent, streamId: world.streamId[agent]! })
+  scheduleRetry(world, 'retransmit', agent, timeout, ctx)
 }
 
 /** Sends a change to all agents through push, acknowledged push and watch. */
@@ -182,8 +194,11 @@ function restartTimers(world: FleetWorld, type: 'poll' | 'resync', every: Millis
   if (every === 0) return
   const random = ctx.random[type === 'poll' ? 'pull' : 'watch']
   const generation = world.generations[type]
-  for (let agent = 0; agent < world.unacked.length; agent += 1)
-    ctx.after(every * random.uniform(), { type, generation, agent })
+  for (let agent = 0; agent < world.unacked.length; agent += 1) {
+    const phase = every * random.uniform()
+    if (type === 'resync') world.resyncAt[agent] = ctx.now + phase
+    ctx.after(phase, { type, generation, agent })
+  }
 }
 
 function scheduleWorkerFailure({ generations, unacked }: FleetWorld, ctx: FleetContext): void {
@@ -245,6 +260,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       const { agent, generation } = event
       if (generation !== world.generations.resync) return
       ctx.after(ctx.params.resyncEvery, event)
+      world.resyncAt[agent] = ctx.now + ctx.params.resyncEvery
       const desiredWorkers = world.cachedWorkers[agent]!
       if (desiredWorkers < 0) return
       world.resyncs += 1

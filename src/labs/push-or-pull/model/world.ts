@@ -95,6 +95,10 @@ export function createWorld({ agents }: FleetParams) {
     lastDeliveryAt: new Float64Array(agents),
     /** How often in a row each stream has lost its oldest event. Later events wait behind that one. */
     lossesInRow: new Int32Array(agents),
+    /** Each agent's latest reconnect or retransmission timer, and its next resync. Only the diagram reads them. */
+    retryFrom: new Float64Array(agents),
+    retryAt: new Float64Array(agents),
+    resyncAt: new Float64Array(agents),
     /** When the last scheduled retransmission is due. */
     retransmitsUntil: 0,
     /** How often a watching agent has reconciled on its timer. */

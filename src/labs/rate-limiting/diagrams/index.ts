@@ -119,6 +119,7 @@ function listOtherBranches(settings: LimiterParams): readonly string[] {
 export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   {
     key: 'bucket',
+    governs: { refill: ['refills'], capacity: ['caps'] },
     tab: 'Token bucket flow',
     highlight: bucketHighlight,
     omits: bucketOmits,
@@ -127,6 +128,11 @@ export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   },
   {
     key: 'gates',
+    governs: {
+      userRate: ['readsUser', 'userDenies'],
+      addressRate: ['readsAddress', 'addressDenies'],
+      globalRate: ['readsGlobal', 'globalDenies'],
+    },
     tab: 'Multi-user limiter',
     highlight: gatesHighlight,
     omits: gatesOmits,
@@ -135,6 +141,16 @@ export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   },
   {
     key: 'algorithm',
+    governs: {
+      limit: ['fixedWindowRejects', 'slidingLogRejects', 'slidingCounterRejects', 'distributedRejects', 'localRejects'],
+      window: ['fixedWindowChecks', 'slidingLogChecks', 'slidingCounterChecks', 'distributedChecks', 'localChecks'],
+      capacity: ['leakyQueueRejects', 'leakyMeterRejects', 'gcraRejects'],
+      refill: ['leakyQueueChecks', 'leakyMeterChecks', 'gcraChecks'],
+      order: ['distributedChecks'],
+      hybridRate: ['hybridChecks'],
+      hybridBurst: ['hybridRejects'],
+      hybridLimit: ['hybridRejects'],
+    },
     tab: 'Selected limiter',
     highlight: algorithmHighlight,
     unselected: listOtherBranches,

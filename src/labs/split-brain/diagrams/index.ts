@@ -4,6 +4,7 @@ import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
+import { roleGuards } from './guards.ts'
 import { describeEntry, describeNode, markNode } from './moves.ts'
 
 /** Highlights each occupied role and lists the nodes in it. */
@@ -21,7 +22,18 @@ function unusedRoles({ preVote }: ClusterParams, taken: (part: string) => boolea
 }
 
 export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
-  { key: 'roles', tab: 'Node roles', highlight: roles, omits: unusedRoles, describeMove: describeNode },
+  {
+    key: 'roles',
+    governs: {
+      votesNeeded: ['stands', 'wins'],
+      electionTimeout: ['asks', 'timesOut', 'splits', 'stepsDown'],
+      checkQuorum: ['stepsDown'],
+    },
+    tab: 'Node roles',
+    highlight: (world, _, now) => ({ ...roles(world), guards: roleGuards(world, now) }),
+    omits: unusedRoles,
+    describeMove: describeNode,
+  },
   {
     key: 'request',
     tab: 'Request path',
@@ -31,6 +43,7 @@ export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
   },
   {
     key: 'decision',
+    governs: { copiesNeeded: ['decides'] },
     tab: 'Log entry states',
     describeMove: describeEntry,
     highlight: ({ code, ledger, minQuorums }) => ({

@@ -63,6 +63,7 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
   },
   {
     key: 'read',
+    governs: { scope: ['queries', 'waits'], early: ['early'], ttl: ['hits', 'misses'] },
     tab: 'Read flow',
     highlight: ({ queries, reads }) => ({
       current: [],

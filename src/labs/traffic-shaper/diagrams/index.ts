@@ -110,6 +110,11 @@ export const diagrams: readonly Diagram<typeof params, ShaperWorld>[] = [
   { key: 'calls', tab: 'Calls', highlight: ({ calls }) => ({ current: [calls.state], since: calls.since }) },
   {
     key: 'scheduler',
+    governs: {
+      room: ['full'],
+      shapedTo: ['fifoSends', 'prioritySends', 'roundRobinSends', 'drrSends', 'wfqSends'],
+      shaperBurst: ['fifoSends', 'prioritySends', 'roundRobinSends', 'drrSends', 'wfqSends'],
+    },
     tab: 'Selected scheduler',
     highlight: schedulerHighlight,
     unselected: listOtherBranches,

@@ -44,6 +44,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
   },
   {
     key: 'buyer',
+    governs: { writeAnswers: ['answersYes', 'answersNo'], readAnswers: ['answersYes', 'answersOld', 'answersNo'] },
     tab: 'Request path',
     highlight: () => ({ current: [] }),
     omits: unusedRequestEdges,

@@ -14,6 +14,7 @@ export const machine = defineMachine({
       from: 'available',
       to: 'full',
       label: 'limit reached',
+      hasProgress: true,
       description: 'Concurrency reaches the limit.',
       numbers: ['inFlight'],
       rule: '{inFlight} ≥ {limit}',
