@@ -9,7 +9,7 @@ import { lessonGoal } from './src/tooling/lesson-goal.mjs'
 import { licences } from './src/tooling/licences.mjs'
 import { markdown } from './src/tooling/markdown.mjs'
 import { offline } from './src/tooling/offline.mjs'
-import { quickJs, quickJsScript } from './src/tooling/quickjs.mjs'
+import { quickJs } from './src/tooling/quickjs.mjs'
 import { site } from './src/tooling/site.mjs'
 import { unitTestConfig } from './src/tooling/unit-test-config.mjs'
 import { shareWorkerChunks } from './src/tooling/worker-entry.mjs'
@@ -81,7 +81,6 @@ export default defineConfig({
   plugins: [
     markdown(),
     quickJs(),
-    quickJsScript(),
     lessonGoal(),
     react(),
     drawings(),

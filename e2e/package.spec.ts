@@ -78,6 +78,10 @@ function expectSmallInstall(project: string): void {
   const modules = join(project, 'node_modules')
   const bytes = listFiles(modules).reduce((sum, file) => sum + statSync(file).size, 0)
   expect(bytes).toBeLessThan(MAX_INSTALLED_BYTES)
+  expect(
+    listFiles(modules).filter((file) => file.endsWith('sim.cjs.bin')),
+    'the code cache',
+  ).toHaveLength(1)
   expect(listFiles(join(modules, 'setpoint')).filter((file) => file.endsWith('.map'))).toEqual([])
   const { dependencies, devDependencies } = JSON.parse(readFileSync(join(modules, 'setpoint/package.json'), 'utf8'))
   expect(Object.keys(dependencies), 'bundled libraries belong in devDependencies').toEqual(['serve-static'])

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { copyFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { createRequire } from 'node:module'
+import { join, resolve } from 'node:path'
 import { build } from 'vite'
 import { licences } from './licences.mjs'
 import { markdown } from './markdown.mjs'
@@ -23,32 +24,34 @@ const startCached = (folder, chunk) =>
   `import { createRequire } from 'node:module'\ncreateRequire(import.meta.url)('${folder}/${LOADER}').load('./${chunk}.cjs')`
 
 /**
- * Writes `setpoint-sim.js` with the command's chunks, the licence texts of their libraries, and the JSON Schema of
- * scenario files. The chunks are CommonJS, because Node.js 20 has no code cache for ES modules.
+ * Writes the standalone command: `setpoint-sim.js` with its chunks and the licence texts of their libraries.
  *
  * @param {string} outDir
  */
 export async function bundleSimCommand(outDir) {
-  const folder = join(outDir, 'api')
-  await bundleChunks(commandEntries, folder, quickJs(), 'cjs')
-  renameSync(join(folder, 'licences.txt'), join(outDir, 'licences.txt'))
-  copyFileSync(join('src/tooling', LOADER), join(folder, LOADER))
-  writeFileSync(join(folder, 'worker.js'), `${startCached('.', 'worker')}\n`)
-  const warmUp = `const loader = require('./${LOADER}'); process.on('exit', loader.writeCaches); loader.load('./sim.cjs')`
-  for (const options of WARM_UPS)
-    execFileSync(process.execPath, ['--eval', warmUp, 'setpoint-sim', ...options.split(' ')], { cwd: folder })
-  writeSimLauncher(outDir, startCached('./api', 'sim'))
+  await bundleCommand(commandEntries, outDir, quickJs())
+  renameSync(join(outDir, 'api/licences.txt'), join(outDir, 'licences.txt'))
 }
 
 /**
- * Writes `setpoint-sim.js`, which launches the bundled command, and the JSON Schema of scenario files.
+ * Writes `setpoint-sim.js`, the JSON Schema of scenario files, and the chunks with their code caches in `api/`.
  *
- * @param {string} outDir the folder that contains `api/`
- * @param {string} start the statements that start the command
+ * @param {Record<string, string>} entries
+ * @param {string} outDir
+ * @param {import('vite').Plugin} sandbox provides the QuickJS binary
  */
-export function writeSimLauncher(outDir, start = "import './api/sim.js'") {
+async function bundleCommand(entries, outDir, sandbox) {
+  const folder = join(outDir, 'api')
+  await bundleChunks(entries, folder, sandbox)
+  copyFileSync(join('src/tooling', LOADER), join(folder, LOADER))
+  writeFileSync(join(folder, 'worker.js'), `${startCached('.', 'worker')}\n`)
+  const warmUp = `const loader = require('./${LOADER}'); process.on('exit', loader.writeCaches); loader.load('./sim.cjs')`
+  // V8 rejects a cache that was made with other flags.
+  const env = { ...process.env, NODE_OPTIONS: '' }
+  for (const options of WARM_UPS)
+    execFileSync(process.execPath, ['--eval', warmUp, 'setpoint-sim', ...options.split(' ')], { cwd: folder, env })
   const script = 'setpoint-sim.js'
-  writeFileSync(join(outDir, script), `#!/usr/bin/env node\n${start}\n`)
+  writeFileSync(join(outDir, script), `#!/usr/bin/env node\n${startCached('./api', 'sim')}\n`)
   const schema = execFileSync(process.execPath, [script, '--schema'], { cwd: outDir, maxBuffer: Infinity })
   writeFileSync(join(outDir, 'scenario.schema.json'), schema)
 }
@@ -69,30 +72,33 @@ export async function bundleServeCommand(outDir) {
 }
 
 /**
- * Writes the API: `index.js` with its type declarations, its worker, the `setpoint-sim` command, and a chunk for each lab.
+ * Writes the `setpoint-sim` command and the API, `api/index.js` with its type declarations. They share their chunks.
  *
  * @param {string} outDir
  * @param {string} siteDir the built site in the same package, whose QuickJS binary the API shares
  */
 export async function bundleApi(outDir, siteDir) {
-  await bundleChunks({ index: 'src/api/index.ts', ...commandEntries }, outDir, quickJsFromSite(siteDir, outDir))
+  const folder = join(outDir, 'api')
+  await bundleCommand({ index: 'src/api/index.ts', ...commandEntries }, outDir, quickJsFromSite(siteDir, folder))
+  // The host loads the API itself, so that results belong to the realm of a test runner such as Jest.
+  const names = Object.keys(createRequire(import.meta.url)(resolve(folder, 'index.cjs')))
+  writeFileSync(join(folder, 'index.js'), `import api from './index.cjs'\nexport const { ${names.join(', ')} } = api\n`)
   const typeFiles = readdirSync('src/api').filter((name) => name.endsWith('types.ts'))
   const sources = ['index.ts', 'error.ts', ...typeFiles].map((name) => `src/api/${name}`)
   const flags = ['--ignoreConfig', '--noResolve', '--noCheck', '--declaration', '--emitDeclarationOnly']
-  const { code } = await runTool('typescript tsc', [...flags, '--outDir', outDir, ...sources])
+  const { code } = await runTool('typescript tsc', [...flags, '--outDir', folder, ...sources])
   if (code !== 0) throw new Error('The type declarations could not be generated. See the error above.')
 }
 
 /**
  * Bundles entry points with all their libraries. Each lab is a chunk, so that a thread parses only the one that it runs.
+ * The chunks are CommonJS, because Node.js 20 has no code cache for ES modules.
  *
  * @param {Record<string, string>} input
  * @param {string} outDir
  * @param {import('vite').Plugin} sandbox provides the QuickJS binary
- * @param {'es' | 'cjs'} format
  */
-async function bundleChunks(input, outDir, sandbox, format = 'es') {
-  const extension = format === 'es' ? 'js' : 'cjs'
+async function bundleChunks(input, outDir, sandbox) {
   await build({
     configFile: false,
     publicDir: false,
@@ -110,15 +116,19 @@ async function bundleChunks(input, outDir, sandbox, format = 'es') {
       rolldownOptions: {
         input,
         output: {
-          format,
-          entryFileNames: `[name].${extension}`,
-          chunkFileNames: `[name]-[hash].${extension}`,
+          format: 'cjs',
+          strict: true,
+          // V8 folds a constant into optimised code, but not a variable.
+          topLevelVar: false,
+          entryFileNames: '[name].cjs',
+          chunkFileNames: '[name]-[hash].cjs',
+          outro: `module.exports = require('./${LOADER}').withoutGetters(module.exports)`,
           // A script with a code cache cannot use `import()`.
           dynamicImportInCjs: false,
           // Editors read the API's documentation from its type declarations.
-          comments: { jsdoc: false },
-          // Names stay, so that a stack trace can be read.
-          minify: { compress: false, mangle: false, codegen: { removeWhitespace: true } },
+          comments: { jsdoc: false, annotation: false },
+          // Functions and classes keep their names, so that a stack trace can be read.
+          minify: { compress: false, mangle: { keepNames: true }, codegen: { removeWhitespace: true } },
         },
       },
     },

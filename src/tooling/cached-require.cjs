@@ -1,12 +1,29 @@
-// Loads the chunks of the standalone `setpoint-sim` command with V8's code cache, which spares most of their compilation.
-// It is copied beside them. V8 rejects the cache of another version of Node.js, and then compiles the source as usual.
+// Loads the chunks of the `setpoint-sim` command with V8's code cache, which spares most of their compilation. It is
+// copied beside them. A chunk without a valid cache is compiled as usual.
 
-const { existsSync, readFileSync, writeFileSync } = require('node:fs')
+const { mkdirSync, readFileSync, writeFileSync } = require('node:fs')
 const { join } = require('node:path')
 const { Script } = require('node:vm')
+const { deflateSync, inflateSync } = require('node:zlib')
+
+/** V8 checks only its own version and flags, but releases of Node.js with one version of V8 patch it differently. */
+const CACHE_FOLDER = join(__dirname, `cache-${process.version}-${process.platform}-${process.arch}`)
 
 /** @type {Map<string, { readonly script: Script, readonly loaded: { exports: object } }>} */
 const chunks = new Map()
+
+/**
+ * Returns undefined if the cache is missing or damaged. V8 would crash on damaged code, which zlib's checksum detects.
+ *
+ * @param {string} name
+ */
+function readCache(name) {
+  try {
+    return inflateSync(readFileSync(join(CACHE_FOLDER, `${name}.bin`)))
+  } catch {
+    return undefined
+  }
+}
 
 /**
  * @param {string} name a chunk, such as `./sim.cjs`, or any other module
@@ -14,22 +31,21 @@ const chunks = new Map()
  */
 function load(name) {
   if (!name.startsWith('./')) return require(name)
-  const filename = join(__dirname, name)
-  const known = chunks.get(filename)
+  if (name === './cached-require.cjs') return module.exports
+  const known = chunks.get(name)
   if (known) return known.loaded.exports
-  const cache = `${filename}.cache`
+  const filename = join(__dirname, name)
   const source = `(function (exports, require, module, __filename, __dirname) {${readFileSync(filename, 'utf8')}\n})`
-  const script = new Script(source, { filename, ...(existsSync(cache) && { cachedData: readFileSync(cache) }) })
+  const script = new Script(source, { filename, cachedData: readCache(name) })
   const loaded = { exports: {} }
-  chunks.set(filename, { script, loaded })
+  chunks.set(name, { script, loaded })
   script.runInThisContext()(loaded.exports, load, loaded, filename, __dirname)
-  loaded.exports = withoutGetters(loaded.exports)
   return loaded.exports
 }
 
 /**
- * Copies a chunk's exports. The bundler writes them as getters, which slow every call between two chunks and cost more
- * than the cache saves. No module reassigns an export.
+ * Each chunk replaces its exports with this copy. The bundler writes them as getters, which slow every call between two
+ * chunks and cost more than the cache saves. No module reassigns an export.
  *
  * @param {object} exports
  */
@@ -44,7 +60,9 @@ function withoutGetters(exports) {
 
 /** Saves the code of the loaded chunks, including every function that has run. Only the build calls it. */
 function writeCaches() {
-  for (const [filename, { script }] of chunks) writeFileSync(`${filename}.cache`, script.createCachedData())
+  mkdirSync(CACHE_FOLDER, { recursive: true })
+  for (const [name, { script }] of chunks)
+    writeFileSync(join(CACHE_FOLDER, `${name}.bin`), deflateSync(script.createCachedData(), { level: 9 }))
 }
 
-module.exports = { load, writeCaches }
+module.exports = { load, withoutGetters, writeCaches }

@@ -27,8 +27,7 @@ if (process.env['npm_package_resolved']) {
   rmSync(OUT_DIR, { recursive: true, force: true })
   await writeSite(`${OUT_DIR}/site`)
   // Imported here because it needs the packages that were just installed.
-  const { bundleApi, bundleServeCommand, writeSimLauncher } = await import('./bundle-cli.mjs')
+  const { bundleApi, bundleServeCommand } = await import('./bundle-cli.mjs')
   await bundleServeCommand(OUT_DIR)
-  await bundleApi(`${OUT_DIR}/api`, `${OUT_DIR}/site`)
-  writeSimLauncher(OUT_DIR)
+  await bundleApi(OUT_DIR, `${OUT_DIR}/site`)
 }

@@ -6,7 +6,6 @@ import { addMetering } from './metering.mjs'
 
 const SPECIFIER = '@jitl/quickjs-wasmfile-release-sync/wasm'
 const SUFFIX = '.metered.js'
-const SCRIPT_NAME = 'quickjs'
 
 /** SHA-256 of the binary whose memory layout `design/code/engine.ts` was checked against. */
 const REVIEWED_HASH = '105c3bed22d457e43e3d1c3c1c6959fda62a8fe06f0fc8a985303c3a2be72232'
@@ -30,12 +29,19 @@ const IMPORTS = {
 }
 
 /**
- * The source of a module with the metered QuickJS binary and the minified names of its imports and exports. As a
- * script, it loads the same way in the page, in Node.js and in the packaged command.
+ * The source of a module that exports `readBuild`'s result. As a script, it loads the same way in the page, in Node.js
+ * and in the packaged command.
  *
  * @param {string} path of the `.wasm` file
  */
-export function quickJsModule(path) {
+export const quickJsModule = (path) => `export default ${JSON.stringify(readBuild(path))}`
+
+/**
+ * Returns the metered QuickJS binary and the minified names of its imports and exports.
+ *
+ * @param {string} path of the `.wasm` file
+ */
+function readBuild(path) {
   const binary = readReviewedBinary(path)
   const loader = readFileSync(join(dirname(path), 'emscripten-module.browser.mjs'), 'utf8').replaceAll('\n', '')
   /** @param {RegExp} pattern */
@@ -48,12 +54,11 @@ export function quickJsModule(path) {
     name,
     short,
   ])
-  const build = {
+  return {
     base64: Buffer.from(addMetering(binary)).toString('base64'),
     imports: Object.fromEntries(Object.entries(IMPORTS).map(([name, pattern]) => [name, find(pattern)])),
     exports: { ...Object.fromEntries(functions), initialize: find(/=!0;\w+\.(\w+)\(\);\w+\?\.\(/) },
   }
-  return `export default ${JSON.stringify(build)}`
 }
 
 /**
@@ -73,20 +78,8 @@ export const quickJs = () => ({
 })
 
 /**
- * Gives the binary a script of its own in the site, which exports it as `quickJsModule` does.
- *
- * @returns {import('vite').Plugin}
- */
-export const quickJsScript = () => ({
-  name: 'setpoint:quickjs-script',
-  apply: 'build',
-  buildStart() {
-    this.emitFile({ type: 'chunk', id: SPECIFIER, name: SCRIPT_NAME, preserveSignature: 'strict' })
-  },
-})
-
-/**
- * Makes a bundle import the binary from a built site, instead of including a second copy.
+ * Makes a bundle read the binary from a script of a built site, instead of including a second copy. CommonJS cannot
+ * import that script in every supported version of Node.js.
  *
  * @param {string} siteDir
  * @param {string} outDir the folder of all the bundle's chunks
@@ -94,11 +87,14 @@ export const quickJsScript = () => ({
  */
 export function quickJsFromSite(siteDir, outDir) {
   const assets = join(siteDir, 'assets')
-  const script = readdirSync(assets).find((name) => name.startsWith(`${SCRIPT_NAME}-`) && name.endsWith('.js'))
+  const { base64, ...names } = readBuild(createRequire(import.meta.url).resolve(SPECIFIER))
+  const scripts = readdirSync(assets).flatMap((name) => (name.endsWith('.js') ? join(assets, name) : []))
+  const script = scripts.find((path) => readFileSync(path).includes(base64))
   if (script === undefined) throw new Error(`${assets} has no QuickJS script. Build the site first.`)
-  const paths = { [SPECIFIER]: relative(outDir, join(assets, script)).replaceAll('\\', '/') }
-  return {
-    name: 'setpoint:quickjs-from-site',
-    config: () => ({ build: { rolldownOptions: { external: [SPECIFIER], output: { paths } } } }),
-  }
+  const start = readFileSync(script).indexOf(base64)
+  const path = JSON.stringify(relative(outDir, script).replaceAll('\\', '/'))
+  const code = `import { readFileSync } from 'node:fs'
+const base64 = readFileSync(new URL(${path}, import.meta.url)).toString('latin1', ${start}, ${start + base64.length})
+export default { ...${JSON.stringify(names)}, base64 }`
+  return { ...quickJs(), load: (id) => (id.endsWith(SUFFIX) ? code : undefined) }
 }

@@ -11,7 +11,7 @@ import { sections } from './sections.ts'
 
 const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds number] [--page] [--graph] [--sweep] [--ends [lab…]]
        npm run bench -- --against checkout [lab…]
-       npm run bench -- --release checkout [model] [visits] [start] [jobs]
+       npm run bench -- --release checkout [model] [package] [visits] [start] [jobs]
        npm run bench -- --playback checkout [route…]
        npm run bench -- --tuning [lab…]
        npm run bench -- --soak [minutes]

@@ -94,6 +94,7 @@ function listRows(scriptOf: (checkout: string) => string, folder: string): Reado
       ...run('30 s of ten services', treeSpec(1000, policies), '30s'),
       { title: 'CPU µs per visit among ten services, once compiled', prepare: (checkout) => prepareTree(checkout, 10) },
     ],
+    package: ['1s', '1h'].flatMap((until) => run(`${until} of a busy server`, BUSY_SERVER, until).slice(0, 1)),
     visits: [{ title: 'CPU time of a visit among 100 services ÷ among 10', prepare: prepareVisits }],
     start: [start('the circuit breaker', '--lab circuit-breaker'), start('the example system', '--lab system')],
     jobs: [
@@ -103,17 +104,23 @@ function listRows(scriptOf: (checkout: string) => string, folder: string): Reado
   }
 }
 
+/** Builds the CLI of the `setpoint` package. Releases up to 0.8.0 wrote its launcher in a separate step. */
+const BUNDLE = `const { bundleApi, writeSimLauncher } = await import('./src/tooling/bundle-cli.mjs')
+const [outDir, site] = process.argv.slice(1)
+await bundleApi(writeSimLauncher ? outDir + '/api' : outDir, site)
+writeSimLauncher?.(outDir)`
+
 /** Runs all comparisons with another checkout, or those named. */
 export async function reportRelease(other: string, rounds: number, named: readonly string[]): Promise<void> {
-  if (!existsSync(join(other, 'node_modules'))) throw new Error(`${other} must be a checkout in which npm ci has run.`)
+  if (!existsSync(join(other, 'dist'))) throw new Error(`${other} must be a checkout in which npm run build has run.`)
   const folder = mkdtempSync(join(tmpdir(), 'setpoint-bench-'))
   /** Packages a checkout's CLI with its own tooling, once. */
   function scriptOf(checkout: string): string {
     const outDir = join(folder, checkout === other ? 'there' : 'here')
     if (!existsSync(outDir)) {
       mkdirSync(outDir)
-      const code = 'await (await import("./src/tooling/bundle-cli.mjs")).bundleSimCommand(process.argv[1])'
-      execFileSync(process.execPath, ['--input-type=module', '--eval', code, outDir], { cwd: checkout })
+      const args = ['--input-type=module', '--eval', BUNDLE, outDir, resolve(other, 'dist')]
+      execFileSync(process.execPath, args, { cwd: checkout })
     }
     return join(outDir, 'setpoint-sim.js')
   }

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -93,4 +93,15 @@ test('the packaged command prints the same with worker threads, and no progress 
 test('the examples in --help run as written', () => {
   const steps = sim('--help').stdout.match(/(?<=^ {2}setpoint-sim ).*/gm) ?? []
   expect(steps.map((step) => sim(step.replace('outage.json', 'saved.json')).status)).toEqual([0, 0, 0, 0, 0])
+})
+
+test('the command prints the same with other V8 flags, a damaged code cache, or that of another Node.js', () => {
+  const options = '--lab system --until 1s'
+  const expected = { status: 0, stdout: sim(options).stdout, stderr: '' }
+  expect(shell(`node --no-opt node_modules/setpoint-sim/setpoint-sim.js ${options}`)).toMatchObject(expected)
+  const cache = join(installed, `api/cache-${process.version}-${process.platform}-${process.arch}`)
+  writeFileSync(join(cache, 'sim.cjs.bin'), readFileSync(join(cache, 'sim.cjs.bin')).fill(7, 2000, 2100))
+  expect(sim(options)).toMatchObject(expected)
+  renameSync(cache, join(installed, 'api/cache-v18.0.0'))
+  expect(sim(options)).toMatchObject(expected)
 })
