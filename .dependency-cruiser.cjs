@@ -208,7 +208,7 @@ const libraryImporters = {
   '@jitl': '^src/design/code/engine[.]ts$',
   sucrase: '^src/(design/code/transpile[.]ts|tooling/source-hook[.]mjs)$',
   'dot-properties': '^src/formats/syntax/properties[.]ts$',
-  unbash: '^src/system/import/commands[.]ts$',
+  unbash: '^src/formats/syntax/shell(-words)?[.]ts$',
   recharts: '^src/app/charts/',
   zustand: '^src/app/(state/|features/[^/]+/[^/]+/store[.]ts$)',
   'qrcode.react': '^src/app/features/sharing/present/',

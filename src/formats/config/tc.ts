@@ -1,4 +1,5 @@
-import { parseShellCommands } from '../syntax/shell.ts'
+import { isUnresolved } from '../syntax/shell-words.ts'
+import { listScriptCommands } from './tc-script.ts'
 
 // Parses Linux traffic control scripts and the output of `tc qdisc show` and `tc class show`.
 
@@ -112,7 +113,7 @@ function nodeOf(line: number, object: string, words: string[], shown: boolean): 
     if (!Object.hasOwn(unitsOf, option) || (option === 'prio' && object === 'qdisc')) continue
     const written = words.at(-1) === word ? '' : (pull(word) ?? '')
     const value = tcNumber(option, written)
-    hasShellValue ||= value === undefined && written.includes('$')
+    hasShellValue ||= value === undefined && isUnresolved(written)
     if (value === undefined) notices.push(`“${word} ${written}” is not a valid value and was ignored.`)
     else if (/bps$/i.test(written)) notices.push(`${written} is in bytes per second, which is ${value / 1e6} Mbit/s.`)
     else if (bareUnits.has(unitsOf[option]) && value > 0 && /^[\d.]+$/.test(written))
@@ -190,7 +191,7 @@ export class TcConfig {
   readonly #deletions: TcNode[] = []
 
   constructor(text: string) {
-    for (const [line, command] of parseShellCommands(text)) {
+    for (const [line, command] of listScriptCommands(text)) {
       const [, tool, object, rest = ''] = COMMAND.exec(command) ?? []
       const words = rest.split(/\s+/)
       const verb = /^(add|replace|change|del|delete|show|ls|list)$/.test(words[0]!) ? words.shift() : undefined

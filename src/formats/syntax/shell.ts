@@ -1,46 +1,49 @@
-import { cleanPastedText } from './pasted.ts'
+import { type Assignment, type Command, forEachChild, parse, type SyntaxNode, type Word } from 'unbash'
+import { expandWord, MAX_LENGTH, MAX_WORDS, type Variables } from './shell-words.ts'
 
-/** Evaluates shell integer arithmetic with + - * / and parentheses. Returns NaN for anything else. */
-function calculated(expression: string): number {
-  const flat = expression.replace(/\(([^()]*)\)/, (_, inner: string) => String(calculated(inner)))
-  if (flat !== expression) return calculated(flat)
-  if (!/^\d+([-+*/]\d+)*$/.test(flat)) return NaN
-  const times = (value: number, factor: string): number =>
-    factor.startsWith('/') ? Math.trunc(value / Number(factor.slice(1))) : value * Number(factor.replace('*', ''))
-  return flat.split(/(?=[-+])/).reduce((sum, term) => sum + term.split(/(?=[*/])/).reduce(times, 1), 0)
+/** A simple command of a script, before expansion. */
+export interface ShellCommand {
+  readonly words: readonly Word[]
+  readonly assignments: readonly Assignment[]
+  /** Whether its assignments outlast it. Those before a program apply only to that program. */
+  readonly isDeclaration: boolean
+  /** Whether it always runs, and in the script's own shell. */
+  readonly isCertain: boolean
+  readonly isBackground: boolean
+  readonly offset: number
+  readonly hereDocuments: readonly { readonly text: string; readonly pos: number }[]
 }
 
-/** A command substitution that runs `expr`, in either syntax. */
-const EXPR = /`expr ([^`]{1,200})`|\$\(expr ((?:\\.|[^\\()]){1,200})\)/g
+/** Commands in these may not run, or run in another process. */
+const UNCERTAIN = /^(?:If|Case|While|For|ArithmeticFor|Function|Subshell|Pipeline)$/
 
-/** Expands variables, `$((…))`, `$[…]` and `expr`. Unresolved expressions are preserved as one word. */
-function expanded(text: string, variables: ReadonlyMap<string, string>): string {
-  return text
-    .replace(EXPR, (_, quoted?: string, enclosed?: string) => `$[${(quoted ?? enclosed)?.replaceAll('\\', '')}]`)
-    .replace(/\$\{(\w+):?-([^}]{0,80})\}/g, (_, name: string, fallback: string) => variables.get(name) || fallback)
-    .replace(/\$\{?(\w+)\}?/g, (written, name: string) => variables.get(name) || written)
-    .replace(/\$(?:\(\(|\[)(.{1,200}?)(?:\)\)(?!\s*[-+*/)])|\])/g, (written, expression: string) => {
-      const numbers = expression.replace(/[a-z_]\w*/gi, (name) => variables.get(name) || name)
-      const value = calculated(numbers.replaceAll(' ', ''))
-      return Number.isFinite(value) ? String(value) : written.replaceAll(' ', '')
-    })
-}
+const describeCommand = ({ args, name, pos, prefix, redirects }: Command) => ({
+  words: [...(name ? [name] : []), ...args.filter((argument) => argument.type === 'Word')],
+  assignments: [...prefix, ...args].filter((item) => item.type === 'Assignment'),
+  isDeclaration: !name || args.some(({ type }) => type === 'Assignment'),
+  offset: pos,
+  hereDocuments: redirects.flatMap((redirect) => (redirect.type === 'HereDoc' ? redirect.body : [])),
+})
 
-/** Yields a shell script's commands with their line numbers. Control flow is ignored. */
-export function* parseShellCommands(text: string): Iterable<readonly [line: number, command: string]> {
-  const variables = new Map([['TC', 'tc']])
-  let line = 1
-  // Strip prompts first, or paste cleanup would drop the first command.
-  for (const whole of cleanPastedText(text.replace(/^[ \t]*\$ /gm, ''))
-    .replaceAll('\r', '')
-    .split(/(?<!\\)\n/)) {
-    for (const piece of whole.replace(/(^|\s)#.*/s, '').split(/;|&&|\|\|/)) {
-      const bare = piece.replaceAll('\\\n', ' ').replace(/["']|\d?>\s*\S+/g, '')
-      const command = expanded(bare, variables).trim()
-      const [, name, value = ''] = /^(?:export |local |readonly )?(\w+)=(.{0,200})$/.exec(command) ?? []
-      if (name) variables.set(name, /\btc\b/.test(value) ? 'tc' : value)
-      else yield [line, command]
-    }
-    line += whole.split('\n').length
+/** Lists the simple commands of a script in order. After a syntax error, some may be missing. */
+export function parseScript(text: string): { readonly commands: readonly ShellCommand[]; readonly isValid: boolean } {
+  const commands: ShellCommand[] = []
+  function visit(node: SyntaxNode, isCertain: boolean, isBackground: boolean): void {
+    const isConditional = UNCERTAIN.test(node.type) || (node.type === 'AndOr' && node.operators.includes('||'))
+    const detaches = node.type === 'Statement' && node.background === true
+    if (node.type === 'Command') commands.push({ ...describeCommand(node), isCertain, isBackground })
+    else forEachChild(node, (child) => visit(child, isCertain && !isConditional, isBackground || detaches))
   }
+  const script = parse(text)
+  visit(script, true, false)
+  return { commands, isValid: !script.errors?.length }
 }
+
+export const expandCommand = ({ words }: ShellCommand, variables: Variables): readonly string[] =>
+  words
+    .slice(0, MAX_WORDS)
+    .flatMap((word) => expandWord(word, variables))
+    .slice(0, MAX_WORDS)
+
+export const assignedValue = ({ append, name, value }: Assignment, variables: Variables): string =>
+  value.type === 'Word' && !append ? expandWord(value, variables).join(' ').slice(0, MAX_LENGTH) : `$${name}`

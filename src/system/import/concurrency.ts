@@ -1,7 +1,8 @@
 import { formatList } from '../../base/word-list.ts'
 import { MAX_LABEL_LENGTH, UNLIMITED } from '../format/limits.ts'
 import type { Setting } from './brokers.ts'
-import { isUnresolved, listCommands, type SimpleCommand, splitWords } from './commands.ts'
+import { isUnresolved } from '../../formats/syntax/shell-words.ts'
+import { listCommands, type SimpleCommand, splitWords } from './commands.ts'
 import type { GuessedWorkers } from './graph.ts'
 import { afterWrapper, anyWorker, type Option, type Server, servers, type Work } from './servers.ts'
 import { listNames } from './topology.ts'
@@ -12,9 +13,11 @@ export function workOf(isBackground: boolean, takesJobs: boolean): Work | undefi
   return isBackground ? undefined : 'requests'
 }
 
-/** A server, with its own arguments as `words`. */
+/** A server, with its arguments as `words`, including those in variables. */
 interface Invocation extends SimpleCommand {
   readonly server: Server
+  /** The arguments in the command itself. */
+  readonly own: readonly string[]
 }
 
 /** The value of an option, with the flag or variable that gave it. */
@@ -27,7 +30,6 @@ interface Reading {
 interface Workers {
   /** Absent if there is no count and no default. */
   readonly count: number | undefined
-  readonly isStated: boolean
   readonly read: readonly Reading[]
   /** An option that is set to something other than a number. */
   readonly unknown?: string | undefined
@@ -68,11 +70,11 @@ function toCount({ text }: Reading): number | undefined {
 const findFile = (invocation: Invocation): string | undefined =>
   readOption(invocation, invocation.server.file)?.text ?? invocation.words.find((word) => /^[^-].*\.ini$/.test(word))
 
-/** Multiplies a server's factors. The product is a fact only if nothing that the import cannot read may change it. */
+/** Multiplies a server's factors. */
 function countWorkers(invocation: Invocation): Workers {
-  const { server, words } = invocation
+  const { server } = invocation
   if (isSet(invocation, server.serial))
-    return { count: 1, isStated: true, read: [readOption(invocation, server.serial)!] }
+    return { count: 1, read: [readOption(invocation, server.serial)!] }
   const readings = server.factors.map(
     (factor) => readOption(invocation, factor.override) ?? readOption(invocation, factor),
   )
@@ -81,22 +83,44 @@ function countWorkers(invocation: Invocation): Workers {
   const mode = [server.async, server.serial].map((option) => readOption(invocation, option))
   const unknown =
     readings.find((reading) => reading && !read.includes(reading)) ?? mode.find((own) => own && isUnresolved(own.text))
-  const hasUnread =
-    findFile(invocation) !== undefined ||
-    server.factors.some(({ isInFile }, index) => isInFile && !readings[index]) ||
-    words.some((word, index) => /^[$`]/.test(word) && !/^-[^=]*$/.test(words[index - 1] ?? ''))
   const product = server.factors.reduce((all, factor, index) => all * (counts[index] ?? factor.default ?? NaN), 1)
   return {
     count: Number.isNaN(product) ? undefined : Math.min(UNLIMITED, product),
-    isStated: read.length > 0 && !unknown && (read.length === readings.length || !hasUnread),
     read,
     unknown: unknown?.source,
   }
 }
 
-function invoke(server: Server, { variables }: SimpleCommand, own: readonly string[]): Invocation {
-  const more = [...variables].flatMap(([key, text]) => (server.moreArguments?.test(key) ? splitWords(text).flat() : []))
-  return { server, variables, words: [...more, ...own] }
+/**
+ * Whether the command's own flags give the count. A variable is no proof, because a script or a configuration file
+ * decides whether it applies. A factor without a flag must have nothing else that may set it.
+ */
+function isStated(invocation: Invocation): boolean {
+  const { own, server } = invocation
+  const { count, unknown } = countWorkers(invocation)
+  const command = { ...invocation, words: own, variables: new Map() }
+  const flagged = countWorkers(command)
+  if (unknown || flagged.read.length === 0 || flagged.count !== count) return false
+  const hasUnread =
+    findFile(invocation) !== undefined ||
+    server.factors.some((factor) => factor.isInFile && !readOption(command, factor)) ||
+    own.some((word, index) => /^[$`]/.test(word) && !/^-[^=]*$/.test(own[index - 1] ?? ''))
+  return flagged.read.length === server.factors.length || !hasUnread
+}
+
+/** Adds up the servers that run side by side. Of those in a script's branches, the last one counts. */
+function guessSeveral(invocations: readonly Invocation[]): GuessedWorkers {
+  const running = invocations.filter((own) => own.isBackground || own === invocations.at(-1))
+  const sum = running.reduce((all, own) => all + (countWorkers(own).count ?? NaN), 0)
+  return {
+    count: Number.isNaN(sum) ? undefined : Math.min(UNLIMITED, sum),
+    note: running.length > 1 ? `Its command starts ${running.length} servers, which may not share their work.` : 'Its command can start one of several servers.',
+  }
+}
+
+function invoke(server: Server, command: SimpleCommand, own: readonly string[]): Invocation {
+  const more = [...command.variables].flatMap(([key, text]) => (server.moreArguments?.test(key) ? splitWords(text).flat() : []))
+  return { ...command, server, own, words: [...more, ...own] }
 }
 
 /**
@@ -116,7 +140,10 @@ function findInvocations(
   const named = commands.flatMap((command) => servers.flatMap((server) => started(server, command)).slice(0, 1))
   if (named[0]) return named.some(({ server }) => suits(server)) ? named.filter(({ server }) => suits(server)) : named
   const settings = [...last.variables].map(([key, text]) => `${key.slice(-100)}=${text.slice(0, 1000)}`)
-  const marked = servers.find((server) => suits(server) && settings.some((setting) => server.marker?.test(setting)))
+  const isMarked = (server: Server): boolean =>
+    settings.some((setting) => server.marker?.test(setting)) ||
+    countWorkers({ ...invoke(server, last, []), variables: new Map() }).read.length > 0
+  const marked = servers.find((server) => suits(server) && isMarked(server))
   // Without a program, the words are arguments of the image's entry point.
   if (marked) return [invoke(marked, last, last.words[0]?.startsWith('-') ? last.words : [])]
   return commands.flatMap((command) => started(anyWorker, command)).filter((own) => countWorkers(own).read[0])
@@ -188,18 +215,16 @@ export function readWorkers(
     notify(`${main.server.name} serves many requests in each process here, so “workers” is guessed.`)
     return omitted
   }
-  const { count, isStated, read } = counted
-  const isAgreed = invocations.every((own) => !isAsync(own) && countWorkers(own).count === count)
-  if (count !== undefined && isStated && isAgreed) {
+  const { count, read } = counted
+  const isAlone = invocations.length === 1
+  if (count !== undefined && isAlone && isStated(main)) {
     notify(
       `“workers” is ${count}, from ${formatList(read.map(quote))} of ${main.server.name}.` +
         (read.length < main.server.factors.length ? ' Its other settings are assumed to be the defaults.' : ''),
     )
     return { workers: count, ...omitted }
   }
-  const note = isAgreed
-    ? explainGuess(main, counted, script)
-    : 'Its command can start servers with different numbers of workers.'
-  notify(`“workers” is guessed. ${note}`)
-  return { ...omitted, guessedWorkers: { count, note } }
+  const guessedWorkers = isAlone ? { count, note: explainGuess(main, counted, script) } : guessSeveral(invocations)
+  notify(`“workers” is guessed. ${guessedWorkers.note}`)
+  return { ...omitted, guessedWorkers }
 }

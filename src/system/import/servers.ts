@@ -66,6 +66,10 @@ const either =
 const properties = (...names: readonly string[]): readonly string[] =>
   names.flatMap((name) => [`--${name}`, `-D${name}`])
 
+/** The variables in which start scripts conventionally take a server's arguments, such as `GUNICORN_OPTS`. */
+const argumentsOf = (prefix: string): RegExp =>
+  new RegExp(`(?:^|_)${prefix}_(?:(?:CMD|EXTRA|WORKER)_)?(?:ARGS|OPTS|OPTIONS|FLAGS|PARAMS)$`)
+
 export const servers: readonly Server[] = [
   {
     name: 'Gunicorn',
@@ -79,7 +83,7 @@ export const servers: readonly Server[] = [
       },
       { flags: ['--threads'], variable: /GUNICORN_(?:NUM_)?THREADS$/, default: 1 },
     ],
-    moreArguments: /^GUNICORN_CMD_ARGS$/,
+    moreArguments: argumentsOf('GUNICORN'),
     file: { flags: ['--config', '-c'] },
     usualFile: 'gunicorn.conf.py',
     async: { flags: ['--worker-class', '-k'], variable: /WORKER_CLASS$/, value: /^(?!.*\b(?:sync|gthread)\b)./ },
@@ -92,7 +96,8 @@ export const servers: readonly Server[] = [
       { flags: ['--processes', '--workers', '-p'], variable: /^UWSGI_(?:PROCESSES|WORKERS)$/, default: 1 },
       { flags: ['--threads'], variable: /^UWSGI_THREADS$/, default: 1 },
     ],
-    file: { flags: ['--ini', '--yaml', '--xml', '--json'], variable: /^UWSGI_INI$/ },
+    moreArguments: argumentsOf('UWSGI'),
+    file: { flags: ['--ini', '--yaml', '--yml', '-y', '--xml', '-x', '--json', '-j'], variable: /^UWSGI_INI$/ },
     usualFile: 'uwsgi.ini',
     async: { flags: ['--gevent', '--async', '--asyncio'], variable: /^UWSGI_GEVENT$/, value: /./ },
   },
@@ -100,6 +105,7 @@ export const servers: readonly Server[] = [
     name: 'Waitress',
     findArguments: program(/^waitress(?:-serve)?$/),
     factors: [{ flags: ['--threads'], default: 4 }],
+ moreArguments: argumentsOf('WAITRESS'),
   },
   { name: 'The ASGI server', findArguments: program(/^(?:uvicorn|hypercorn|daphne)$/), factors: [] },
   {
@@ -114,14 +120,22 @@ export const servers: readonly Server[] = [
         override: { flags: ['--autoscale'] },
       },
     ],
+    moreArguments: argumentsOf('CELERYD?'),
     usualFile: 'the Celery settings (worker_concurrency)',
     serial: { flags: ['--pool', '-P'], value: /^solo$/ },
   },
   {
     name: 'RQ',
-    findArguments: either(program(/^rq$/, /^worker(?:-pool)?$/), program(/^rqworker(?:-pool)?$/)),
+    findArguments: either(program(/^rq$/, /^worker-pool$/), program(/^rqworker-pool$/)),
     work: 'jobs',
-    factors: [{ flags: ['--num-workers'], default: 1 }],
+    factors: [{ flags: ['--num-workers', '-n'], default: 1 }],
+  },
+  {
+    name: 'RQ',
+    // Here, `-n` is the worker's name.
+    findArguments: either(program(/^rq$/, /^worker$/), program(/^rqworker$/)),
+    work: 'jobs',
+    factors: [{ default: 1 }],
   },
   {
     name: 'Sidekiq',
@@ -129,6 +143,7 @@ export const servers: readonly Server[] = [
     marker: /^SIDEKIQ_CONCURRENCY=/,
     work: 'jobs',
     factors: [{ flags: ['--concurrency', '-c'], variable: /^(?:SIDEKIQ_CONCURRENCY|RAILS_MAX_THREADS)$/, default: 5 }],
+    moreArguments: argumentsOf('SIDEKIQ'),
     usualFile: 'config/sidekiq.yml',
     file: { flags: ['--config', '-C'] },
   },
@@ -145,7 +160,8 @@ export const servers: readonly Server[] = [
         isInFile: true,
       },
     ],
-    file: { flags: ['-C'] },
+    moreArguments: argumentsOf('PUMA'),
+    file: { flags: ['--config', '-C'] },
     usualFile: 'config/puma.rb',
   },
   {

@@ -281,28 +281,21 @@ describe('the workers of a server', () => {
   test.each([
     ['command: gunicorn shop.wsgi --workers 2 --threads 2', 4],
     ['command: [gunicorn, -w4, -b, ":80", shop.wsgi]', 4],
-    ['command: gunicorn shop.wsgi, environment: { WEB_CONCURRENCY: 3 }', 3],
-    ['command: gunicorn shop.wsgi -w 2, environment: { GUNICORN_CMD_ARGS: "--workers=9 --threads=3" }', 6],
     ['command: "sh -c \'migrate && gunicorn -w $$N shop.wsgi\'", environment: { N: 5 }', 5],
-    ['environment: { GUNICORN_WORKERS: 3, GUNICORN_THREADS: 2 }', 6],
-    ['environment: { GUNICORN_CMD_ARGS: "--workers 3 --threads 2 --worker-class gthread" }', 6],
     ['command: uwsgi --http :80 --processes 4 --threads 2', 8],
     ['command: "bundle exec puma -w 2 -t 1:8"', 16],
-    ['environment: { WEB_CONCURRENCY: 2, RAILS_MAX_THREADS: 3 }', 6],
     ['command: celery -A shop worker -c 3, environment: { GUNICORN_WORKERS: 9 }', 3],
     ['command: run taskworker --concurrency=7', 7],
     ['command: bundle exec sidekiq -c 10', 10],
-    ['environment: { SERVER_TOMCAT_THREADS_MAX: 50 }', 50],
-    ['environment: { JAVA_OPTS: -Dserver.tomcat.threads.max=20 }', 20],
-    ['environment: { PHP_FPM_PM_MAX_CHILDREN: 12 }', 12],
     ['command: celery -A shop worker --pool=solo --concurrency=8', 1],
     ['command: "celery -A shop worker --autoscale=10,3 --concurrency=3"', 10],
     ['command: "sh -c \'pg_isready -p 5432 && uwsgi -p 3; sleep -w 9\'"', 3],
     ['command: [bash, -ec, "N=3\\nuntil nc -w 9 db; do sleep 1; done\\nexec gunicorn -w $$N shop # -w 7"]', 3],
     ['command: [sh, -c, "gunicorn $$OPTIONS shop"], environment: { OPTIONS: -w 2 --threads 3 }', 6],
-    ['command: [sh, -c, "WEB_CONCURRENCY=$${N:-7} gunicorn shop"]', 7],
     ['entrypoint: [sh, -c, \'migrate && exec "$$@"\', --], command: gunicorn -w 2 shop', 2],
     ['command: "gunicorn shop\\n  --workers 3"', 3],
+['command: rq worker-pool -n 6', 6],
+['command: [sh, -c, "N=3; gunicorn -w $$((2 * N + 1)) shop"]', 7],
   ])('%s gives %i', async (settings, workers) => {
     const app = (await importApp(settings)).service('app')
     expect([app.workers, app.guessed?.includes('workers')]).toEqual([workers, false])
@@ -320,6 +313,9 @@ describe('the workers of a server', () => {
       'Puma’s default is 5. Look in config/puma.rb.',
     ],
     ['command: "gunicorn shop.wsgi -b :8000"', 1, 'Gunicorn’s default is 1. Look in gunicorn.conf.py.'],
+['command: ./start.sh, environment: { GUNICORN_OPTS: --workers 20 }', 20, 'The files give only --workers 20. Look in ./start.sh.'],
+['command: sidekiq -C config/sidekiq.yml, environment: { RAILS_MAX_THREADS: 3 }', 3, 'The files give only RAILS_MAX_THREADS 3. Look in config/sidekiq.yml.'],
+['command: [sh, -c, "celery -A a worker -c 4 & celery -A a worker -c 4; wait"]', 8, 'Its command starts 2 servers, which may not share their work.'],
     ['command: waitress-serve shop:app', 4, 'Waitress’s default is 4.'],
     ['command: rq worker mail', 1, 'RQ’s default is 1.'],
     ['command: "sh -c \'gunicorn shop.wsgi --workers $$N --threads 4\'"', 4, 'The files give no value for --workers.'],
@@ -333,13 +329,31 @@ describe('the workers of a server', () => {
     [
       'command: [sh, -c, "if true; then gunicorn -w 2; else gunicorn -w 3; fi"]',
       3,
-      'Its command can start servers with different numbers of workers.',
+      'Its command can start one of several servers.',
     ],
     ['command: [sh, -c, "echo gunicorn -w 9; ./start.sh"]', 64, 'Look in ./start.sh.'],
     ['command: "gunicorn shop:app -w 2 -k asgi"', 64, undefined],
   ])('%s guesses %i', async (settings, workers, note) => {
     const app = (await importApp(settings)).service('app')
     expect([app.workers, app.guessed?.includes('workers'), app.workersNote]).toEqual([workers, true, note])
+  })
+
+  test.each([
+    ['command: gunicorn shop.wsgi, environment: { WEB_CONCURRENCY: 3 }', 3],
+    ['command: gunicorn shop.wsgi -w 2, environment: { GUNICORN_CMD_ARGS: "--workers=9 --threads=3" }', 6],
+    ['environment: { GUNICORN_WORKERS: 3, GUNICORN_THREADS: 2 }', 6],
+    ['environment: { GUNICORN_CMD_ARGS: "--workers 3 --threads 2 --worker-class gthread" }', 6],
+    ['environment: { WEB_CONCURRENCY: 2, RAILS_MAX_THREADS: 3 }', 6],
+    ['environment: { SERVER_TOMCAT_THREADS_MAX: 50 }', 50],
+    ['environment: { JAVA_OPTS: -Dserver.tomcat.threads.max=20 }', 20],
+    ['environment: { PHP_FPM_PM_MAX_CHILDREN: 12 }', 12],
+    ['command: [sh, -c, "WEB_CONCURRENCY=$${N:-7} gunicorn shop"]', 7],
+['command: rq worker -n 6', 1],
+['command: puma -t 4 --config deploy.rb', 4],
+['command: ./start.sh, environment: { UWSGI_OPTS: -p 7 }', 7],
+])('%s gives %i as a guess, because no command states it', async (settings, workers) => {
+    const app = (await importApp(settings)).service('app')
+    expect([app.workers, app.guessed?.includes('workers')]).toEqual([workers, true])
   })
 
   test('a default lowers a guessed rate, and gives way to a known one', async () => {
@@ -409,8 +423,8 @@ services:
   beat: { image: shop, command: /start-beat, environment: *env }
   sync: { image: vendor/sync, command: start, environment: *env }`),
     )
-    const stated = spec.services.filter(({ guessed }) => !guessed?.includes('workers'))
-    expect(stated.map(({ name, workers }) => [name, workers])).toEqual([
+    const counted = spec.services.filter(({ workersNote }) => workersNote?.startsWith('The files give'))
+    expect(counted.map(({ name, workers }) => [name, workers])).toEqual([
       ['web', 3],
       ['worker', 4],
     ])
