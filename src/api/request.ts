@@ -32,10 +32,12 @@ import { validateScenario } from '../scenario/validate.ts'
 import { describeGuesses, formatActiveWarnings } from '../scenario/warnings.ts'
 import type { Budget } from '../sim/budget.ts'
 import { SetpointError } from './error.ts'
+import { describeIneffective } from './ineffective-settings.ts'
 import type { LoadedScenario } from './load.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
 import { fitRunLength } from './run-length.ts'
 import { resolveSite } from './site.ts'
+import { readRate } from './typed-rates.ts'
 
 /** The end time of a scenario that has no saved position. */
 const DEFAULT_END_TIME: Millis = 60_000
@@ -123,6 +125,7 @@ export function* resolveRequest(
     fitted.needed,
   )
   const { seeds, until, fromStart } = shared.trial ?? defaultValues
+  const typed = [...overrides.set, ...overrides.versus]
   const trial = {
     seeds: overrides.seeds ?? seeds,
     until: overrides.until ?? until,
@@ -142,6 +145,8 @@ export function* resolveRequest(
       ...notices,
       ...checked.adjustments,
       ...retained.notices,
+      ...typed.flatMap(([name, input]) => readRate(lab.params[name], input)?.notices ?? []),
+      ...describeIneffective(lab, checked.shared, [...new Set(typed.map(([name]) => name))]),
       ...(isFitted ? fitted.notices : []),
       ...describeDesign(lab, designOf(params)),
     ],
@@ -257,10 +262,10 @@ function readSettings(entries: SettingEntries, lab: AnyLab, before: ParamValues,
   return withImpliedSettings(lab, Object.fromEntries(explicit), before)
 }
 
-/** Returns a parameter's value. Throws `SetpointError` if it has the wrong type or would have to be rounded. */
+/** Returns a parameter's value. Throws `SetpointError` if it has the wrong type or, unless it is a rate with a unit, would have to be rounded. */
 export function readParamValue(name: string, param: Setting, input: unknown, notation: Notation): ParamValue {
-  const unit = param.kind === 'number' ? param.unit : undefined
-  const value = toExactParamValue(param, notation.readValue(input, unit))
+  const unit = param.kind === 'number' ? (param.rateUnit ?? param.unit) : undefined
+  const value = readRate(param, input)?.value ?? toExactParamValue(param, notation.readValue(input, unit))
   if (value !== undefined) return value
   const units = unit === undefined ? '' : (notation.describeUnitError?.(input, unit) ?? '')
   throw new SetpointError(`${name} takes ${describeValidValues(param)}, not ${quoteUntrusted(input)}.${units}`)

@@ -61,10 +61,17 @@ interface Dimension {
 
 const BYTE_UNITS = 'B, kB, MB, GB, KiB, MiB or GiB'
 
+const ratePer = (seconds: number): Dimension => ({
+  sizeOf: (suffix) => scale(perSecondIn(suffix), seconds),
+  listed: '/s, /min, /h or /d',
+})
+
 const dimensions = new Map<string, Dimension>(
   Object.entries({
     ms: { sizeOf: millisIn, listed: 'ms, s, min, h or d' },
-    '/s': { sizeOf: perSecondIn, listed: '/s, /min, /h or /d' },
+    '/s': ratePer(1),
+    '/min': ratePer(60),
+    '/h': ratePer(3600),
     share: { sizeOf: (suffix) => (/^(?:%|percent)$/i.test(suffix) ? 0.01 : undefined), listed: '%' },
     x: { sizeOf: (suffix) => (/^(?:x|×|times)$/i.test(suffix) ? 1 : undefined), listed: 'x' },
     bytes: { sizeOf: bytesIn, listed: BYTE_UNITS },
@@ -78,7 +85,7 @@ const dimensions = new Map<string, Dimension>(
         /^(?:m|millicores?)$/.test(suffix) ? 0.001 : /^(?:v?cpu|core)s?$/i.test(suffix) ? 1 : undefined,
       listed: 'CPUs, cores or m (millicores)',
     },
-  } satisfies Partial<Record<Unit, Dimension>>),
+  } satisfies Partial<Record<Unit | '/min' | '/h', Dimension>>),
 )
 
 /** Returns the size of the typed unit `suffix` in `unit`, which may be any plural noun. Undefined if they don't match. */

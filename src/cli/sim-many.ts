@@ -145,6 +145,6 @@ export async function reportSweepMap(
 /** Parses `name=1,2,5`, `name=1..20` or `name=1..20/5`. */
 function parseAxis(text: string): AxisInput {
   const [name, input] = splitAssignment(text)
-  const [, from, to, count = DEFAULT_AXIS_VALUES] = /^(.+)\.\.([^/]+)(?:\/(\d+))?$/.exec(input) ?? []
+  const [, from, to, count = DEFAULT_AXIS_VALUES] = /^(.+)\.\.(.+?)(?:\/(\d+))?$/.exec(input) ?? []
   return from === undefined ? { name, values: input.split(',') } : { name, from, to, count: Number(count) }
 }

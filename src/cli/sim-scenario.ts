@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { fromParsed, fromPreset, fromSystem, type LoadedScenario, requireLab } from '../api/load.ts'
 import type { Notation } from '../api/notation.ts'
 import { type RunRequest, resolveRequest } from '../api/request.ts'
+import { readRate } from '../api/typed-rates.ts'
 import { parseWithUnit } from '../base/unit-text.ts'
 import { SPEC } from '../contract/derive.ts'
 import { loadSandboxFor } from '../contract/design/code-slot.ts'
@@ -67,13 +68,14 @@ export function resolveArguments(
   const given = loadScenario(args, labs)
   const loaded = spec === undefined ? given : withImportedSystem(args, given, String(spec))
   const versusPath = args['versus-system']
+  const notices = [...loaded.notices]
   const overrides = {
     imported: settings,
     design: args.design === undefined ? undefined : readDesignFile(args.design),
     set: args.set.map(splitAssignment),
     versus: args.versus.map(splitAssignment),
     versusSystem: versusPath === undefined ? undefined : readSystemFile(versusPath, loaded.lab),
-    acts: args.act.flatMap((text) => parseActOption(text, loaded.lab)),
+    acts: args.act.flatMap((text) => parseActOption(text, loaded.lab, notices)),
     goals: args.goal,
     seed: args.seed === undefined ? undefined : parseSeed('--seed', args.seed),
     seeds: args.seeds === undefined ? undefined : parseCount('--seeds', args.seeds, MAX_SEEDS),
@@ -81,7 +83,7 @@ export function resolveArguments(
     site: args.site,
     endsAtStart: args.shows === 'export',
   }
-  return resolveRequest(loaded, overrides, notation, budget)
+  return resolveRequest({ ...loaded, notices }, overrides, notation, budget)
 }
 
 function readDesignFile(path: string): string {
@@ -157,17 +159,19 @@ function convertUnit<T>(value: T, unit: string | undefined): T | number {
   return converted === undefined ? value : Number(converted.toPrecision(12))
 }
 
-/** Converts the numeric settings or arguments of an act that were written with a unit. */
-const convertUnits = <Values extends ParamValues>(values: Values, declared: Params = {}): Values =>
+/** Converts the numeric settings or arguments of an act that were written with a unit. Rounding adds to `notices`. */
+const convertUnits = <Values extends ParamValues>(values: Values, notices: string[], declared: Params = {}): Values =>
   Object.fromEntries(
     Object.entries(values).map(([name, value]) => {
       const param = declared[name]
-      return [name, convertUnit(value, param?.kind === 'number' ? param.unit : undefined)]
+      const rate = readRate(param, value)
+      notices.push(...(rate?.notices ?? []))
+      return [name, rate?.value ?? convertUnit(value, param?.kind === 'number' ? param.unit : undefined)]
     }),
   ) as Values
 
 /** Parses one `--act` value. Times and values may have a unit. The acts are validated with the scenario. */
-function parseActOption(text: string, lab: AnyLab): readonly PlannedAct[] {
+function parseActOption(text: string, lab: AnyLab, notices: string[]): readonly PlannedAct[] {
   return parseActs(text).map((parsed) => {
     if (typeof parsed !== 'object' || parsed === null)
       throw new UsageError(`--act takes a time and an action such as 5s:burst, not ${quoteUntrusted(text)}.`)
@@ -175,8 +179,8 @@ function parseActOption(text: string, lab: AnyLab): readonly PlannedAct[] {
     return {
       at: typeof at === 'string' ? parseDuration('--act', at) : (at as number),
       ...act,
-      ...(act.with && { with: convertUnits(act.with, lab.acts[act.do ?? '']?.args) }),
-      ...(act.set && { set: convertUnits(act.set, lab.params as Params) }),
+      ...(act.with && { with: convertUnits(act.with, notices, lab.acts[act.do ?? '']?.args) }),
+      ...(act.set && { set: convertUnits(act.set, notices, lab.params as Params) }),
     }
   })
 }

@@ -35,7 +35,9 @@ interface ParamOptions {
   readonly restarts?: boolean
   /** The value only selects what is observed. Changing it replays the run to the current position. */
   readonly replays?: boolean
+  readonly selectsView?: boolean
   readonly shownWhen?: Shown
+  readonly whyIneffective?: NonNullable<NumberParam['whyIneffective']>
 }
 
 /** `min`, `max` and `step` describe the slider. The valid range follows from the unit and `limits`. */
@@ -45,6 +47,7 @@ interface Range extends ParamOptions {
   /** Defaults to 1. */
   readonly step?: number
   readonly scale?: 'log'
+  readonly rateUnit?: NonNullable<NumberParam['rateUnit']>
   readonly valueNames?: NonNullable<NumberParam['valueNames']>
   readonly limits?: NonNullable<NumberParam['limits']>
   /** Bounds that depend on other parameters. */

@@ -23,8 +23,12 @@ interface Common extends Scoped {
   readonly restarts?: boolean
   /** The value only selects what is observed. Changing it replays the run to the current position. */
   readonly replays?: boolean
+  /** The value selects what is shown, so the parameters that it hides still affect the run. */
+  readonly selectsView?: boolean
   /** Controls visibility. A hidden parameter keeps its value. */
   readonly shownWhen?: (params: ParamValues) => boolean
+  /** Says why a visible parameter has no effect with these values, and what to change instead. */
+  readonly whyIneffective?: (params: ParamValues) => string | undefined
 }
 
 /** `min`, `max` and `step` describe only the slider. See `validRange` for the values that are accepted. */
@@ -33,6 +37,8 @@ export interface NumberParam extends Common, Ranged {
   readonly default: number
   /** Uses a logarithmic slider. A minimum of 0 becomes a separate leftmost position. */
   readonly scale?: 'log'
+  /** The unit of a rate whose label names it, such as “Crashes per hour”. Typed rates are converted to it. */
+  readonly rateUnit?: '/min' | '/h'
   /** Words for the values that switch a limit off, such as `{ 0: 'None' }`. They are displayed and can be typed. */
   readonly valueNames?: Readonly<Record<number, string>>
   /**

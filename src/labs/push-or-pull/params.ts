@@ -19,6 +19,7 @@ const load = group('load', {
     'How often the desired worker count randomly goes up or down by one.',
     {
       min: 0,
+      rateUnit: '/min',
       max: 120,
     },
   ),

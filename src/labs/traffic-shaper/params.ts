@@ -249,6 +249,7 @@ export const params = defineParams({
       'Class',
       'The traffic class whose settings are shown below.',
       Object.fromEntries(classOptions),
+      { selectsView: true },
     ),
     ...typeParams('calls', 0, 1),
     ...typeParams('film', 1, 3),

@@ -85,7 +85,7 @@ export function parseFieldInput(param: NumberParam, text: string, limits = param
     ? { value: Number(named[0]) }
     : parseQuantity(
         isAmbiguous ? text.replace(AMBIGUOUS_RATE, 'bps') : text,
-        param.unit,
+        param.rateUnit ?? param.unit,
         displayUnit(param, current).factor,
       )
   const requested = parsed.value

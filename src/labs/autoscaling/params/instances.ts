@@ -78,6 +78,10 @@ export const instanceParams = group('faults', {
       ...CPU_RANGE,
       advanced: true,
       shownWhen: whenPolicy('hpa'),
+      whyIneffective: ({ hpaCpuBy, hpaOnCpu }) =>
+        hpaOnCpu && hpaCpuBy === 'value'
+          ? undefined
+          : 'Only a CPU target in cores uses it. To simulate a larger request, raise Instance capacity (capacity) by the same factor.',
     },
   ),
   podMemory: numberParam(
@@ -85,7 +89,15 @@ export const instanceParams = group('faults', {
     'MiB',
     'Memory request',
     'Memory per pod that counts as 100% utilization (resources.requests.memory).',
-    { ...MEMORY_RANGE, advanced: true, shownWhen: whenPolicy('hpa') },
+    {
+      ...MEMORY_RANGE,
+      advanced: true,
+      shownWhen: whenPolicy('hpa'),
+      whyIneffective: ({ hpaMemoryBy, hpaOnMemory }) =>
+        hpaOnMemory && hpaMemoryBy === 'value'
+          ? undefined
+          : 'Only a memory target in MiB uses it. To simulate a larger request, lower Idle memory and Memory per request.',
+    },
   ),
   memoryAtRest: ratioParam(0.2, 'Idle memory', 'Memory utilization of an instance with no requests.', {
     advanced: true,
@@ -103,6 +115,7 @@ export const instanceParams = group('faults', {
     'Average number of random crashes per hour. Crashed instances are replaced.',
     {
       min: 0,
+      rateUnit: '/h',
       max: 600,
       step: 10,
     },

@@ -42,6 +42,7 @@ export const loadParams = group('load', {
     'Rumors spread independently, and the picture follows one at a time to its end. At 0, the rumor interval applies.',
     {
       min: 0,
+      rateUnit: '/min',
       max: 60,
       limits: { max: 6000, reason: 'every rumor has a state on all nodes' },
       shownWhen: (params: ParamValues) => params['rumors'] === true,

@@ -112,7 +112,7 @@ export const limitParams = group('mechanism', {
       hybrid: ['Hybrid', 'Every call must pass a per-user burst limit, a per-user sustained limit and a per-IP limit.'],
       gates: ['Multi-tier', 'Every call must pass several limits, per user, per IP address or global.'],
     },
-    { as: 'menu' },
+    { selectsView: true, as: 'menu' },
   ),
   showTokenBucket: shown('Token bucket', true),
   showSlidingLog: shown('Sliding log', true),

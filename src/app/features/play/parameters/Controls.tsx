@@ -39,11 +39,17 @@ export function Controls({ lab, names, qualified = false }: ControlsProps) {
       const param: Param = qualified
         ? { ...lab.params[name], label: qualifiedLabel(lab.params[name]) }
         : lab.params[name]
+      const reason = values[name] === baseline[name] ? undefined : param.whyIneffective?.(values)
       return (
         <div key={name} data-param={name}>
           <Control name={name} param={param} values={values} baseline={baseline} />
           {name === tuned && <TradeOff lab={lab} setting={name} />}
           {warning && <WarningNote lab={lab} warning={warning} values={values} />}
+          {reason && (
+            <p className="control-warning" role="status">
+              This setting has no effect. {reason}
+            </p>
+          )}
         </div>
       )
     })

@@ -1,0 +1,44 @@
+import type { AnyLab } from '../contract/lab.ts'
+import type { Param, Params, ParamValue, ParamValues } from '../contract/param.ts'
+import { toIntervention } from '../scenario/run.ts'
+import type { SharedScenario } from '../scenario/scenario.ts'
+
+/** Lists the parameter values at the start and after each act, in both runs of a comparison. */
+function listStates(lab: AnyLab, { scenario, versus }: SharedScenario): readonly ParamValues[] {
+  const states = [scenario.params]
+  for (const act of scenario.acts) {
+    const { set } = toIntervention(lab, act)
+    if (set) states.push({ ...states.at(-1), ...set } as ParamValues)
+  }
+  return versus ? states.flatMap((state) => [state, { ...state, ...versus }]) : states
+}
+
+function listOptions(param: Param): readonly ParamValue[] {
+  if (param.kind === 'switch') return [true, false]
+  return param.kind === 'choice' ? Object.keys(param.options) : []
+}
+
+/** Names a choice or switch that would make a hidden parameter apply. */
+function suggestMode(params: Params, hidden: Param, values: ParamValues): string | undefined {
+  const modes = Object.entries(params).flatMap(([name, param]) => {
+    const option = listOptions(param).find((value) => hidden.shownWhen?.({ ...values, [name]: value }))
+    return option === undefined ? [] : { setting: `${name}=${option}`, isView: param.selectsView || param.replays }
+  })
+  const setsOthers = 'shorthand' in hidden || 'impliedParams' in hidden || 'impliedWhenOff' in hidden
+  if (setsOthers || modes.some(({ isView }) => isView)) return undefined
+  return modes[0] && `It applies with ${modes[0].setting}.`
+}
+
+/** Returns a notice for each of the named settings that the scenario never uses. */
+export function describeIneffective(lab: AnyLab, shared: SharedScenario, names: readonly string[]): readonly string[] {
+  const params: Params = lab.params
+  const values = shared.scenario.params
+  const states = names.length > 0 ? listStates(lab, shared) : []
+  return names.flatMap((name) => {
+    const param = params[name]
+    if (!param || states.some((state) => param.shownWhen?.(state) !== false && !param.whyIneffective?.(state)))
+      return []
+    const advice = param.whyIneffective?.(values) ?? suggestMode(params, param, values)
+    return advice ? `${name} has no effect with these settings. ${advice}` : []
+  })
+}
