@@ -71,6 +71,7 @@ const layers = {
     'view',
     'scenario',
     'course/(model|answers)',
+    'formats/syntax/project.ts',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     systemSearches,
@@ -84,6 +85,7 @@ const layers = {
   ],
   api: [
     'base',
+    'formats/syntax/project.ts',
     'sim',
     'contract',
     'scenario',

@@ -32,6 +32,19 @@ test('probes are imported from a file, and unsupported fields are reported', asy
   await openAt(page, '/health-checks', 1000)
   await openImporter(page, 'Import Kubernetes probes')
   const dialog = page.getByRole('dialog')
+  const files = {
+    'service.yaml': 'kind: Service\nmetadata: { name: web }',
+    'pod.yaml': 'kind: Pod\nspec: { containers: [{ name: web, livenessProbe: { periodSeconds: 9 } }] }',
+    'notes.txt': 'Ask about the probes.',
+  }
+  await dialog
+    .getByLabel('File to import')
+    .setInputFiles(
+      Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })),
+    )
+  await expect(dialog.getByLabel('Text to import')).toHaveValue(/pod\.yaml.*service\.yaml/s)
+  await expect(dialog.getByText('9 s', { exact: true })).toBeVisible()
+  await expect(dialog.getByText('not imported: notes.txt')).toBeVisible()
   const text = 'livenessProbe:\n  httpGet: { path: /live, port: 80 }\n  periodSeconds: 7\n'
   await dialog.getByLabel('File to import').setInputFiles({
     name: 'pod.yaml',

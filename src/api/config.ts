@@ -2,6 +2,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
 import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import type { SpecFile, SpecImportOptions } from '../contract/system/spec-import.ts'
+import { groupFiles, joinFiles, locateInFiles, type ProjectFile } from '../formats/syntax/project.ts'
 import { type RenderedExport, renderExport } from '../scenario/config/export.ts'
 import { findImporters, importText, loadImporters, mayBelongElsewhere } from '../scenario/config/import.ts'
 import { applyDependentLimits } from '../scenario/dependent-limits.ts'
@@ -36,15 +37,56 @@ export async function readConfig(
       throw invalidConfig(`${label} contains ${other.what}: import it with ${notation.options.lab} ${other.lab.id}.`)
     if (importers.length === 0) throw invalidConfig(`${label}: ${lab.id} does not support imports.`)
     const [, line] = /\bline (\d+)/i.exec(read.failed) ?? []
-    throw invalidConfig(`${label}: ${read.failed}`, line === undefined ? undefined : Number(line))
+    throw invalidConfig(`${label}: ${locateInFiles(read.failed, text)}`, line === undefined ? undefined : Number(line))
   }
   if (wanted !== undefined && !read.some(({ names }) => names))
     throw invalidConfig(`Cannot select “${wanted}” because ${label} has no named entries.`)
   return {
     set: Object.assign({}, ...read.map(({ set }) => set)) as ParamValues,
-    notices: read.flatMap(({ notices }) => notices),
+    notices: read.flatMap(({ notices }) => notices).map((notice) => locateInFiles(notice, text)),
     name: wanted ?? read.findLast(({ names }) => names?.[0] !== undefined)?.names?.[0],
   }
+}
+
+type ConfigFile = ProjectFile & Pick<ConfigText, 'wanted'>
+type ConfigResult = Awaited<ReturnType<typeof readConfig>>
+
+/** Reads files in order, and those of one format together. Each notice starts with the names of its files. */
+export async function readConfigFiles(
+  request: RunRequest,
+  files: readonly ConfigFile[],
+  loadAllLabs: () => Promise<readonly AnyLab[]>,
+) {
+  async function readGroup(group: readonly ConfigFile[]) {
+    const selecting = group.filter(({ wanted }) => wanted !== undefined)
+    const results: ConfigResult[] = []
+    for (const { name, wanted } of selecting.length > 0 ? selecting : group.slice(-1)) {
+      const distinct = [...new Map(group.map((file) => [file.name, file])).values()]
+      const label = distinct.map((file) => file.name).join(', ')
+      // Among entries of one name, that of the selecting file takes precedence.
+      const text = joinFiles(distinct.toSorted((a, b) => Number(a.name === name) - Number(b.name === name)))
+      const read = await readConfig(request, { text, label, wanted }, loadAllLabs)
+      const source = wanted === undefined ? label : `${label}#${wanted}`
+      results.push({ ...read, notices: read.notices.map((notice) => `${source}: ${notice}`) })
+    }
+    return results
+  }
+  const results: ConfigResult[] = []
+  for (const group of groupFiles(files)) {
+    try {
+      results.push(...(await readGroup(group)))
+    } catch (error) {
+      if (group.length === 1 || !(error instanceof SetpointError)) throw error
+      // Files that are each complete remain valid, even if they contradict each other.
+      const alone = await Promise.all(group.map((file) => readGroup([file]))).catch(() => undefined)
+      if (!alone) throw error
+      results.push(
+        { set: {}, name: undefined, notices: [`${error.message} Each file was read alone instead.`] },
+        ...alone.flat(),
+      )
+    }
+  }
+  return results
 }
 
 /** Builds a system's YAML from files. Throws `SetpointError` if they give no valid system. */

@@ -262,7 +262,7 @@ function readSettings(entries: SettingEntries, lab: AnyLab, before: ParamValues,
   return withImpliedSettings(lab, Object.fromEntries(explicit), before)
 }
 
-/** Returns a parameter's value. Throws `SetpointError` if it has the wrong type or, unless it is a rate with a unit, would have to be rounded. */
+/** Returns a parameter's value. Throws `SetpointError` if it is not valid. Only a rate with a unit is rounded. */
 export function readParamValue(name: string, param: Setting, input: unknown, notation: Notation): ParamValue {
   const unit = param.kind === 'number' ? (param.rateUnit ?? param.unit) : undefined
   const value = readRate(param, input)?.value ?? toExactParamValue(param, notation.readValue(input, unit))

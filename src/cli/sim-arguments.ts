@@ -26,7 +26,8 @@ Single run:
   --preset key      Run another preset of the lab.
   --system file     Run a system described in YAML; - reads standard input. With a link or
                     scenario file, it replaces that scenario's system.
-  --import file     Import settings from a configuration file or load trace. Repeatable.
+  --import file     Import settings from a configuration file or load trace. Repeatable:
+                    a project's files, such as a Spring profile and its base, are read together.
                     Use file#name to select one breaker, limit, route or autoscaler.
                     With --lab system: build a system from traces, Kubernetes manifests, Compose
                     files, Mermaid diagrams or folders: --import a.json k8s/. With --system or

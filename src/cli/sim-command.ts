@@ -1,5 +1,5 @@
 import manifest from '../../package.json' with { type: 'json' }
-import { fitImportedSettings, readConfig, writeConfig } from '../api/config.ts'
+import { fitImportedSettings, readConfigFiles, writeConfig } from '../api/config.ts'
 import { linkTo } from '../api/link.ts'
 import { listActiveWarnings, type RunRequest } from '../api/request.ts'
 import { specOfLab } from '../contract/derive.ts'
@@ -113,17 +113,13 @@ async function importAll(args: CliArguments, labs: readonly AnyLab[], given?: re
   if (idle) throw new UsageError(`--${idle} needs --import with a system, such as --lab system --import traces.json.`)
   const request = requestOf(unset, labs)
   const loadOthers = async (): Promise<readonly AnyLab[]> => given ?? (await loadAllLabs())
-  const imported = {}
-  const messages: string[] = []
-  let resourceName: string | undefined
-  for (const input of inputs) {
-    const { path, wanted } = splitImport(input)
-    const text = readTextFile(path, maxImportLength(await loadImporters(request.lab)))
-    const { set, notices, name } = await readConfig(request, { text, label: path, wanted }, loadOthers)
-    Object.assign(imported, set)
-    resourceName = name ?? resourceName
-    messages.push(...notices.map((notice) => `${input}: ${notice}`))
-  }
-  const { settings, adjustments } = fitImportedSettings(request, imported)
+  const maxLength = inputs.length > 0 ? maxImportLength(await loadImporters(request.lab)) : 0
+  const files = inputs
+    .map(splitImport)
+    .map(({ path, wanted }) => ({ name: path, text: readTextFile(path, maxLength), wanted }))
+  const results = await readConfigFiles(request, files, loadOthers)
+  const resourceName = results.findLast(({ name }) => name !== undefined)?.name
+  const messages = results.flatMap(({ notices }) => notices)
+  const { settings, adjustments } = fitImportedSettings(request, Object.assign({}, ...results.map(({ set }) => set)))
   return { settings, resourceName, importNotices: [...messages, ...adjustments] }
 }

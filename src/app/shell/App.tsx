@@ -159,6 +159,7 @@ function CurrentDialog() {
           lab={lab}
           source={dialog.source}
           initialText={dialog.text}
+          skipped={dialog.skipped}
           onClose={closeDialog}
         />
       )}

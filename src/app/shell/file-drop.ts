@@ -26,7 +26,7 @@ export function handleDroppedFiles(): void {
 const looksLikeSystem = (text: string): boolean =>
   /^(services| *"services"):/m.test(text) && /^(traffic|queues| *"(traffic|queues)"):/m.test(text)
 
-/** Opens a file of any supported kind, and reports a failure as a notice. Only the system builder reads `all` files. */
+/** Opens a file of any supported kind, and reports a failure as a notice. Only imports read `all` files. */
 export async function openDroppedFile(file: File, all: readonly File[] = [file]): Promise<void> {
   const error = await openFile(file)
   if (error === undefined) return
@@ -42,7 +42,7 @@ export async function openDroppedFile(file: File, all: readonly File[] = [file])
     if (isBuilding && !text.includes('"lab":'))
       return (await loadModule(() => import('../features/builder/system/files.ts'))).importFiles(all)
     const { importFile } = await loadModule(() => import('../features/sharing/import/find-importers.ts'))
-    const importError = await importFile(file, error)
+    const importError = await importFile(all, error)
     if (importError) showNotice(importError)
   } catch (failure) {
     if (isAssetLoadError(failure))

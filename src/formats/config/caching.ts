@@ -101,11 +101,11 @@ function cachingBlocks(blocks: readonly NginxBlock[]): readonly NginxBlock[] {
 /** Reads a Cache-Control header, or one caching location of an NGINX configuration. Never throws. */
 export function readCaching(input: string, wanted?: string): Read {
   const { text, notices } = withShellDefaults(input)
-  const { blocks, routes } = findNginxRoutes({ text, documents: [] })
+  const { blocks, routes, selection } = findNginxRoutes({ text, documents: [] })
   const caching = new Set(cachingBlocks(blocks))
   const isCached = (block: NginxBlock) =>
     caching.has(block) && findDirectiveOwner(block, 'proxy_cache')?.set.get('proxy_cache')?.[0] !== 'off'
-  const locations = routes.filter(({ block }) => isCached(block))
+  const locations = selection.sortByReach(routes).filter(({ block }) => isCached(block))
   // `proxy_cache` turns caching on. The other directives may be inherited by locations that cache nothing.
   const enabled = locations.filter(({ block }) => findDirectiveOwner(block, 'proxy_cache'))
   const fragment = blocks

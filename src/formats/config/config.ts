@@ -5,11 +5,13 @@ import type { Construction } from '../syntax/javascript.ts'
 import { describeFailures, isUnreadableValue, type Notice } from '../syntax/notice.ts'
 import { cleanPastedText } from '../syntax/pasted.ts'
 import { withShellDefaults } from '../syntax/placeholders.ts'
+import { baseNameOf, formatOf, type ProjectFile, splitFiles, springProfileOf } from '../syntax/project.ts'
 import { isProperties, readProperties } from '../syntax/properties.ts'
 import { collectNested } from '../syntax/source.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH, readYaml } from '../syntax/yaml.ts'
 import { type Named, selectEntry } from './choose.ts'
 import { parseConstructions } from './constructions.ts'
+import { layerSpringFiles } from './spring.ts'
 
 /** A parsed configuration file. Each format reader searches it for its own settings. */
 export interface Config {
@@ -43,6 +45,8 @@ export const noticeIf = (reason: unknown, sentence: string): readonly string[] =
 /** Whether the notices report a value that is set but could not be read. */
 export const hasUnreadableValue = (notices: readonly Notice[]): boolean => notices.some(isUnreadableValue)
 
+/** Bounds the time to parse a project. */
+const MAX_SPRING_FILES = 50
 const YAML_KEY = /^[ \t{[-]*"?[\w.-]+"?:(\s|$)/
 /** A Maven placeholder such as `@project.version@`. It needs a prefix to be valid YAML. */
 const MAVEN_VALUE = /(: +)(@[\w.-]+@[\w.@-]*)/g
@@ -59,6 +63,29 @@ async function parse(text: string): Promise<Config> {
   return 'failed' in read ? { text, documents: [], errors: isYaml ? [read] : [] } : { text, ...read }
 }
 
+/** Parses each file of a Spring Boot project in its own syntax. A syntax error in any of them fails the import. */
+async function parseSpringFiles(
+  text: string,
+  files: readonly (ProjectFile & { readonly linesBefore: number })[],
+): Promise<Config | ReadFailure> {
+  if (files.length > MAX_SPRING_FILES)
+    return { failed: `Import at most ${MAX_SPRING_FILES} Spring Boot files together.` }
+  // The blank lines keep the line numbers of the joined text.
+  const parsed = await Promise.all(files.map((file) => parse('\n'.repeat(file.linesBefore) + file.text)))
+  const [error] = parsed.flatMap(({ errors }) => errors)
+  if (error) return { failed: error.failed }
+  const profiles = files.flatMap((file) => springProfileOf(file) ?? [])
+  return {
+    text,
+    documents: layerSpringFiles(
+      parsed.map(({ documents }) => documents),
+      profiles,
+    ),
+    errors: [],
+    notices: [`Each file overrides those before it: ${files.map(baseNameOf).join(', ')}.`],
+  }
+}
+
 /** Parses YAML, JSON, HCL or properties, including files embedded in ConfigMaps. Never throws. */
 export async function parseConfig(input: string): Promise<Config | ReadFailure> {
   const text = cleanPastedText(input).replace(/\r\n?/g, '\n')
@@ -66,6 +93,8 @@ export async function parseConfig(input: string): Promise<Config | ReadFailure> 
     const read = await readYaml(text)
     return 'failed' in read ? read : { text: '', ...read }
   }
+  const project = splitFiles(text)
+  if (project.some((file) => formatOf(file) === 'spring')) return parseSpringFiles(text, project)
   const filled = withShellDefaults(text)
   const outer = await parse(filled.text)
   const files = collectNested(outer.documents, ({ kind, data }) =>

@@ -3,6 +3,8 @@ import { findDirectiveOwner, type NginxBlock } from '../syntax/nginx.ts'
 /** Which requests a block of a server gets. `root` gets those that match no other path. */
 export type Reach = 'root' | 'some' | 'none'
 
+const REACHES: readonly Reach[] = ['root', 'some', 'none']
+
 interface Location {
   readonly block: NginxBlock
   /** `=`, `~`, `~*`, `^~`, or empty for a prefix and a name. */
@@ -105,6 +107,11 @@ export class NginxLocations {
     if (!location) return 'some'
     if (this.#roots.has(location) && (location === block || !this.#passes(location))) return 'root'
     return this.#reachable.has(location) ? 'some' : 'none'
+  }
+
+  /** Puts the entries that get ordinary requests first, and those that clients cannot reach last. */
+  sortByReach<Entry extends { readonly block: NginxBlock }>(entries: readonly Entry[]): readonly Entry[] {
+    return REACHES.flatMap((reach) => entries.filter(({ block }) => this.reachOf(block) === reach))
   }
 
   /** Follows a request for which there is no file, to the location that handles it. */

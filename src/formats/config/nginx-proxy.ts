@@ -2,14 +2,10 @@ import type { Millis } from '../../base/units.ts'
 import { describeIgnored } from '../syntax/accounting.ts'
 import { findDirectiveOwner, NginxScope, parseDirectiveOptions } from '../syntax/nginx.ts'
 import type { Notice } from '../syntax/notice.ts'
-import { NginxLocations, type Reach } from './nginx-locations.ts'
+import type { ProjectFile } from '../syntax/project.ts'
+import { inlineIncludes } from './nginx-includes.ts'
+import type { Reach } from './nginx-locations.ts'
 import { findNginxRoutes, isInStream, type NginxRoute, readNextUpstream } from './nginx-routes.ts'
-
-export interface NginxFile {
-  /** Without its folder. */
-  readonly name: string
-  readonly text: string
-}
 
 export interface UpstreamServer {
   readonly host: string
@@ -34,49 +30,7 @@ export interface ProxiedLocation {
   readonly guard: ProxiedLocation | undefined
 }
 
-/** Files of NGINX's own distribution, which set only headers and types. */
-const STOCK_FILE = /^(?:mime\.types|\w+_params|fastcgi\.conf)$/
-const INCLUDE = /(?<=^|[;{}])([ \t]*)include\s+["']?([^\s;"']{1,300})["']?\s*;/gm
-const MAX_FILES = 200
-/** Bounds a text in which many blocks include a large file. */
-const MAX_LENGTH = 2_000_000
-
-/** Whether a text has a directive that ends as those of NGINX do. */
-export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.test(text)
-
-/** Joins the files into one text, with each `include` replaced by the files whose names match it. */
-function inlineIncludes(files: readonly NginxFile[]): string {
-  const nameOf = ({ name }: NginxFile): string => name.replace(/\.template$/, '')
-  const patternsIn = ({ text }: NginxFile) => [...text.matchAll(INCLUDE)].map(([, , path]) => path!.split('/').at(-1)!)
-  const named = new Set(files.flatMap(patternsIn))
-  const isMain = ({ text }: NginxFile): boolean => /^\s*(?:http|events)\s*\{/m.test(text)
-  const select = (pattern: string): readonly NginxFile[] =>
-    files.filter((file) =>
-      pattern.startsWith('*')
-        ? nameOf(file).endsWith(pattern.slice(1)) && !named.has(nameOf(file)) && !isMain(file)
-        : nameOf(file) === pattern,
-    )
-  const inlined = new Set<NginxFile>()
-  let length = 0
-  function expand(file: NginxFile, parents: readonly NginxFile[]): string {
-    inlined.add(file)
-    length += file.text.length + 1000
-    return file.text.replace(INCLUDE, (directive, indent: string, path: string) => {
-      const pattern = path.split('/').at(-1)!
-      const isWildcard = pattern.startsWith('*')
-      if (STOCK_FILE.test(pattern) || (isWildcard && /modules/.test(path))) return ''
-      // A wildcard takes only the files that nothing has included yet.
-      const found = select(pattern).filter((other) => !(isWildcard ? inlined.has(other) : parents.includes(other)))
-      if (found.length === 0 || length > MAX_LENGTH) return isWildcard ? '' : directive
-      return `${indent}${found.map((other) => expand(other, [...parents, other])).join('\n')}\n`
-    })
-  }
-  const rank = (file: NginxFile): number => (isMain(file) ? 0 : named.has(nameOf(file)) ? 2 : 1)
-  return files
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((file) => (inlined.has(file) ? '' : expand(file, [file])))
-    .join('\n')
-}
+const MAX_ROUTES = 200
 
 function readServers({ host, upstream }: NginxRoute) {
   return (upstream?.set.get('server') ?? [host]).map((line) => {
@@ -121,13 +75,12 @@ const USED_OPTION = /^(?:weight|backup|down|)$/
  * Reads where an NGINX server sends requests. `notices` name every directive and server option that the locations do
  * not represent.
  */
-export function readNginxProxy(files: readonly NginxFile[]): {
+export function readNginxProxy(files: readonly ProjectFile[]): {
   readonly locations: readonly ProxiedLocation[]
   readonly notices: readonly Notice[]
 } {
-  const { blocks, routes: all } = findNginxRoutes({ text: inlineIncludes(files.slice(0, MAX_FILES)), documents: [] })
-  const routes = all.slice(0, MAX_FILES)
-  const selection = new NginxLocations(blocks, (block) => routes.some((route) => route.block === block))
+  const { blocks, routes: all, selection } = findNginxRoutes({ text: inlineIncludes(files), documents: [] })
+  const routes = all.slice(0, MAX_ROUTES)
   const guards = routes.map(({ block }) => {
     const uri = findDirectiveOwner(block, 'auth_request')?.set.get('auth_request')?.[0]
     const target = uri === undefined ? undefined : selection.match(block, uri)

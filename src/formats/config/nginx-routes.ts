@@ -1,8 +1,11 @@
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { findDirectiveOwner, type NginxBlock, type NginxScope, parseNginxBlocks } from '../syntax/nginx.ts'
+import { formatOf, splitFiles } from '../syntax/project.ts'
 import { collectNested, fieldOf, findObjectsWith, itemsOf, scalarText } from '../syntax/source.ts'
 import type { Named } from './choose.ts'
 import type { Config } from './config.ts'
+import { inlineIncludes } from './nginx-includes.ts'
+import { NginxLocations } from './nginx-locations.ts'
 
 /** A block that passes requests to a backend, or an Ingress that ingress-nginx turns into one. */
 export interface NginxRoute extends Named {
@@ -96,8 +99,10 @@ function ingressRoutes(documents: readonly unknown[]): readonly NginxRoute[] {
 export function findNginxRoutes({ text, documents }: Pick<Config, 'text' | 'documents'>): {
   readonly blocks: readonly NginxBlock[]
   readonly routes: readonly NginxRoute[]
+  readonly selection: NginxLocations
 } {
-  const blocks = parseNginxBlocks(text)
+  const files = splitFiles(text)
+  const blocks = parseNginxBlocks(files.some((file) => formatOf(file) === 'nginx') ? inlineIncludes(files) : text)
   const upstreams = new Map(blocks.filter(({ set }) => set.has('server')).map((block) => [block.name, block]))
   const routes = blocks.flatMap((block): NginxRoute[] => {
     const module = MODULES.find((prefix) => block.set.has(`${prefix}_pass`))
@@ -116,7 +121,9 @@ export function findNginxRoutes({ text, documents }: Pick<Config, 'text' | 'docu
       },
     ]
   })
-  return { blocks, routes: [...routes, ...ingressRoutes(documents)] }
+  const passing = new Set(routes.map(({ block }) => block))
+  const selection = new NginxLocations(blocks, (block) => passing.has(block))
+  return { blocks, routes: [...routes, ...ingressRoutes(documents)], selection }
 }
 
 const CONDITION = /^(off|error|timeout|invalid_header|denied|non_idempotent|http_\d+)$/

@@ -12,13 +12,17 @@ function put(tree: Tree, path: readonly string[], value: unknown): void {
     return
   }
   let node = tree
-  for (const key of path.slice(0, -1)) {
+  for (const [depth, written] of path.slice(0, -1).entries()) {
+    // `circuit-breaker` and `circuitBreaker` are one module. The names of its instances keep their spelling.
+    const key = depth === 1 && path[0] === 'resilience4j' ? written.replace('-', '').toLowerCase() : written
     if (!isFields(node[key])) node[key] = Object.create(null)
     node = node[key] as Tree
   }
   const [key = '', index] = (path.at(-1) ?? '').split('[')
   const leaf = isFields(value) ? null : value
   const before = node[key]
+  // A key without a value sets no property, so it removes none.
+  if (leaf === null && isFields(before)) return
   // Spring treats `wait-duration` and `waitDuration` as one key, so the latest must come last.
   delete node[key]
   node[key] = index === undefined ? leaf : [index === '0]' ? [] : (before ?? []), leaf].flat()
@@ -33,6 +37,17 @@ function treeOf(documents: readonly unknown[]): Fields {
 function profileOf(document: unknown): string | undefined {
   const spring = fieldOf(treeOf([document]), 'spring')
   return scalarText(fieldOf(spring, 'config', 'activate', 'onProfile') ?? fieldOf(spring, 'profiles'))
+}
+
+/** Lists the documents of several files, of which later ones win. The `profiles` of their names become the active ones. */
+export function layerSpringFiles(
+  files: readonly (readonly unknown[])[],
+  profiles: readonly string[],
+): readonly unknown[] {
+  // Entries keep the order of their first mention. This copy, which changes no value, makes one of the last file the default.
+  const leading = structuredClone(files.at(-1) ?? []).filter((document) => profileOf(document) === undefined)
+  const activation = profiles.length > 0 ? [{ 'spring.profiles.active': profiles.join() }] : []
+  return [...leading, ...files.flat(), ...activation]
 }
 
 const documentsWith = (documents: readonly unknown[], root: string): readonly Fields[] =>
@@ -127,8 +142,7 @@ export interface Resilience4jModule {
  * config of its own name, else `configs.default`. An unresolved `baseConfig` remains as a field so that it is reported.
  */
 export function readResilience4jModule({ settings: all }: SpringSettings, module: string): Resilience4jModule {
-  const [, settings] =
-    Object.entries(isFields(all) ? all : {}).find(([key]) => key.replace('-', '').toLowerCase() === module) ?? []
+  const settings = isFields(all) ? all[module] : undefined
   const section = (key: string) =>
     new Map(Object.entries(isFields(settings) && isFields(settings[key]) ? settings[key] : {}))
   const configs = section('configs')

@@ -4,6 +4,7 @@ import { outOfRange, roundToValid } from '../../contract/range.ts'
 import type { Importer, ImportFailure, ImportResult, LabTools } from '../../contract/tools.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
+import { formatOf, splitFiles } from '../../formats/syntax/project.ts'
 import { sizeLimitNotice } from '../notice.ts'
 import { findValueOffset } from './import-line.ts'
 
@@ -16,6 +17,8 @@ const NOTICE_LIMIT: NoticeLimit = {
   last: 10,
   describeOmitted: (count) => `${count} more notices are not shown. Import a smaller part of the file to see them.`,
 }
+/** Bounds the time to check the syntax of a project's files. */
+const MAX_CHECKED_FILES = 50
 const MAX_NOTICE_LENGTH = 1000
 
 type AnyImporter = Importer<Params>
@@ -81,6 +84,8 @@ export async function importText(
   text: string,
   wanted?: string,
 ): Promise<readonly ImportSuccess[] | ImportError> {
+  const damage = await findDamagedFile(text)
+  if (damage) return { failed: damage, cause: 'content' }
   const exceeded = importers.map(limitOf).filter((limit) => text.length > limit)
   const results = await Promise.all(
     importers
@@ -103,6 +108,17 @@ export async function importText(
   if (only && only.code !== 'invalidYaml') return { failed: shortened(only.failed), cause: 'format' }
   const expected = importers.map(contentOf).join(' or ')
   return { failed: `The format was not recognised. Expected ${expected}.`, cause: 'format' }
+}
+
+/** Readers skip an invalid YAML document with a notice. A whole file of a project is too much to skip. */
+async function findDamagedFile(text: string): Promise<string | undefined> {
+  const files = text.length > DEFAULT_MAX_LENGTH ? [] : splitFiles(text).slice(0, MAX_CHECKED_FILES)
+  for (const file of files.filter((own) => ['kubernetes', 'envoy'].includes(formatOf(own) ?? ''))) {
+    const { readYaml } = await import('../../formats/syntax/yaml.ts')
+    const read = await readYaml('\n'.repeat(file.linesBefore) + file.text)
+    if ('failed' in read) return read.failed
+  }
+  return undefined
 }
 
 /** Runs an importer. If a value is out of range, the error names the line that it came from. */

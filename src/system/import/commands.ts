@@ -27,11 +27,11 @@ export function splitWords(text: string): readonly (readonly string[])[] {
 
 function readScript(script: string, outer: Variables): readonly SimpleCommand[] {
   let variables = outer
-  return parseScript(script.slice(0, MAX_LENGTH)).commands
-    .slice(0, MAX_COMMANDS)
+  return parseScript(script.slice(0, MAX_LENGTH))
+    .commands.slice(0, MAX_COMMANDS)
     .map((command) => {
- const { assignments, isBackground, isCertain, isDeclaration } = command
- const words = expandCommand(command, variables)
+      const { assignments, isBackground, isCertain, isDeclaration } = command
+      const words = expandCommand(command, variables)
       const own = new Map(variables)
       for (const assignment of assignments) own.set(assignment.name, assignedValue(assignment, own))
       if (isDeclaration)
@@ -42,7 +42,7 @@ function readScript(script: string, outer: Variables): readonly SimpleCommand[] 
 
 /** Applies the assignments of `env NAME=value program`. */
 function applyEnv(command: SimpleCommand): SimpleCommand {
- const { variables, words } = command
+  const { variables, words } = command
   const assignments = (words.includes('env') ? words : []).flatMap((word) => {
     const [, name, value = ''] = /^(\w+)=(.*)$/s.exec(word) ?? []
     return name ? [[name, value] as const] : []

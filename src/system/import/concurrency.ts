@@ -1,7 +1,7 @@
 import { formatList } from '../../base/word-list.ts'
+import { isUnresolved } from '../../formats/syntax/shell-words.ts'
 import { MAX_LABEL_LENGTH, UNLIMITED } from '../format/limits.ts'
 import type { Setting } from './brokers.ts'
-import { isUnresolved } from '../../formats/syntax/shell-words.ts'
 import { listCommands, type SimpleCommand, splitWords } from './commands.ts'
 import type { GuessedWorkers } from './graph.ts'
 import { afterWrapper, anyWorker, type Option, type Server, servers, type Work } from './servers.ts'
@@ -73,8 +73,7 @@ const findFile = (invocation: Invocation): string | undefined =>
 /** Multiplies a server's factors. */
 function countWorkers(invocation: Invocation): Workers {
   const { server } = invocation
-  if (isSet(invocation, server.serial))
-    return { count: 1, read: [readOption(invocation, server.serial)!] }
+  if (isSet(invocation, server.serial)) return { count: 1, read: [readOption(invocation, server.serial)!] }
   const readings = server.factors.map(
     (factor) => readOption(invocation, factor.override) ?? readOption(invocation, factor),
   )
@@ -114,12 +113,17 @@ function guessSeveral(invocations: readonly Invocation[]): GuessedWorkers {
   const sum = running.reduce((all, own) => all + (countWorkers(own).count ?? NaN), 0)
   return {
     count: Number.isNaN(sum) ? undefined : Math.min(UNLIMITED, sum),
-    note: running.length > 1 ? `Its command starts ${running.length} servers, which may not share their work.` : 'Its command can start one of several servers.',
+    note:
+      running.length > 1
+        ? `Its command starts ${running.length} servers, which may not share their work.`
+        : 'Its command can start one of several servers.',
   }
 }
 
 function invoke(server: Server, command: SimpleCommand, own: readonly string[]): Invocation {
-  const more = [...command.variables].flatMap(([key, text]) => (server.moreArguments?.test(key) ? splitWords(text).flat() : []))
+  const more = [...command.variables].flatMap(([key, text]) =>
+    server.moreArguments?.test(key) ? splitWords(text).flat() : [],
+  )
   return { ...command, server, own, words: [...more, ...own] }
 }
 

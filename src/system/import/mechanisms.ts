@@ -2,8 +2,8 @@ import { formatDuration } from '../../base/units.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { findBreakers } from '../../formats/config/breakers.ts'
 import { selectByName } from '../../formats/config/choose.ts'
-import { mapClusters } from '../../formats/config/cluster.ts'
-import { noticeIf, type ReadFailure, readFirst } from '../../formats/config/config.ts'
+import { type Cluster, mapClusters } from '../../formats/config/cluster.ts'
+import { type Config, type ConfigEntry, noticeIf, type ReadFailure, readFirst } from '../../formats/config/config.ts'
 import { readObjects } from '../../formats/config/kubernetes.ts'
 import { type RateLimit, sustainedRate } from '../../formats/config/limits/limit.ts'
 import { readRateLimits } from '../../formats/config/limits/read.ts'
@@ -13,6 +13,7 @@ import type { CallPolicy } from '../../formats/config/timeouts/policy.ts'
 import { readCallPolicy } from '../../formats/config/timeouts/read.ts'
 import { describeFailures, type Notice, noticeTexts } from '../../formats/syntax/notice.ts'
 import { callSection, serviceSection } from '../format/fields.ts'
+import { readBalancer } from '../mechanisms/balancer/importer.ts'
 import { mapBreaker } from '../mechanisms/breaker/importer.ts'
 import { readOutlierDetection } from '../mechanisms/outlier-detection/importer.ts'
 import { readAutoscaler } from './autoscaler.ts'
@@ -118,11 +119,30 @@ type Part = Mechanisms | ReadFailure
 const NO_CALL_MECHANISM =
   'No timeout, retry policy, circuit breaker or outlier detection was found. For a rate limit or HPA, select a service.'
 
+function readCluster(cluster: Cluster): readonly ((ConfigEntry & Mechanisms) | ReadFailure)[] {
+  const [outliers] = readOutlierDetection(cluster)
+  if (outliers && 'failed' in outliers) return [outliers]
+  const parts = [outliers, readBalancer(cluster)].filter((part) => part !== undefined)
+  return parts.length > 0 ? [{ name: cluster.name, ...mergeParts(parts) }] : []
+}
+
+/** Lists the clusters with outlier detection, or else those that only select a load balancer. */
+function findClusterMechanisms(config: Config): ReturnType<typeof readCluster> {
+  const all = mapClusters(config, readCluster)
+  const ejecting = all.filter((entry) => 'failed' in entry || 'outlierDetection' in entry.settings)
+  return ejecting.length > 0 ? ejecting : all
+}
+
+const mergeParts = (parts: readonly Mechanisms[]): Mechanisms => ({
+  settings: Object.fromEntries(parts.flatMap(({ settings }) => Object.entries(settings))),
+  notices: parts.flatMap(({ notices }) => notices),
+})
+
 /** Reads each kind of mechanism from the entry `name`, or from the first entry that has it. */
 async function readCallParts(text: string, name?: string): Promise<Record<'policy' | 'breaker' | 'outliers', Part>> {
   const policy = await readCallPolicy(text, name)
   const breaker = await readFirst(text, findBreakers, NO_CALL_MECHANISM, name)
-  const outliers = await readFirst(text, (config) => mapClusters(config, readOutlierDetection), NO_CALL_MECHANISM, name)
+  const outliers = await readFirst(text, findClusterMechanisms, NO_CALL_MECHANISM, name)
   return {
     policy: 'failed' in policy ? policy : { ...mapPolicy(policy), names: policy.names },
     breaker: 'failed' in breaker ? breaker : { ...mapBreaker(breaker), names: breaker.names },
@@ -144,14 +164,16 @@ export async function readCallMechanisms(text: string, wanted?: string): Promise
   const parts = Object.values(chosen).filter(isRead)
   if (parts.length === 0) return chosen[found[0]]
   // Routes and clusters have different names, so a file's only cluster is taken to belong to the chosen route.
-  if (isRead(outliers) && !isRead(chosen.outliers) && (outliers.names?.length ?? 1) === 1)
-    parts.push({
-      ...outliers,
-      notices: ['The file’s only outlier detection is assumed to apply to this call.', ...outliers.notices],
-    })
-  return {
-    settings: Object.fromEntries(parts.flatMap(({ settings }) => Object.entries(settings))),
-    notices: parts.flatMap(({ notices }) => notices),
-    names,
-  }
+  if (isRead(outliers) && !isRead(chosen.outliers)) parts.push(assumeCluster(outliers))
+  return { ...mergeParts(parts), names }
+}
+
+function assumeCluster({ names = [], notices, settings }: Mechanisms): Mechanisms {
+  const what = 'outlierDetection' in settings ? 'outlier detection' : 'load balancer'
+  if (names.length > 1)
+    return {
+      settings: {},
+      notices: [`No ${what} was imported, because several clusters have one. Select one by its name.`],
+    }
+  return { settings, notices: [`The file’s only ${what} is assumed to apply to this call.`, ...notices] }
 }

@@ -1,6 +1,7 @@
 import { formatDuration } from '../../base/units.ts'
-import { isNginxText, type ProxiedLocation, readNginxProxy } from '../../formats/config/nginx-proxy.ts'
+import { type ProxiedLocation, readNginxProxy } from '../../formats/config/nginx-proxy.ts'
 import { noticeTexts } from '../../formats/syntax/notice.ts'
+import { isNginxText } from '../../formats/syntax/project.ts'
 import { callSection } from '../format/fields.ts'
 import { MAX_DURATION } from '../format/limits.ts'
 import type { Setting } from './brokers.ts'

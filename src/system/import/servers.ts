@@ -105,7 +105,7 @@ export const servers: readonly Server[] = [
     name: 'Waitress',
     findArguments: program(/^waitress(?:-serve)?$/),
     factors: [{ flags: ['--threads'], default: 4 }],
- moreArguments: argumentsOf('WAITRESS'),
+    moreArguments: argumentsOf('WAITRESS'),
   },
   { name: 'The ASGI server', findArguments: program(/^(?:uvicorn|hypercorn|daphne)$/), factors: [] },
   {

@@ -294,8 +294,8 @@ describe('the workers of a server', () => {
     ['command: [sh, -c, "gunicorn $$OPTIONS shop"], environment: { OPTIONS: -w 2 --threads 3 }', 6],
     ['entrypoint: [sh, -c, \'migrate && exec "$$@"\', --], command: gunicorn -w 2 shop', 2],
     ['command: "gunicorn shop\\n  --workers 3"', 3],
-['command: rq worker-pool -n 6', 6],
-['command: [sh, -c, "N=3; gunicorn -w $$((2 * N + 1)) shop"]', 7],
+    ['command: rq worker-pool -n 6', 6],
+    ['command: [sh, -c, "N=3; gunicorn -w $$((2 * N + 1)) shop"]', 7],
   ])('%s gives %i', async (settings, workers) => {
     const app = (await importApp(settings)).service('app')
     expect([app.workers, app.guessed?.includes('workers')]).toEqual([workers, false])
@@ -313,9 +313,21 @@ describe('the workers of a server', () => {
       'Puma’s default is 5. Look in config/puma.rb.',
     ],
     ['command: "gunicorn shop.wsgi -b :8000"', 1, 'Gunicorn’s default is 1. Look in gunicorn.conf.py.'],
-['command: ./start.sh, environment: { GUNICORN_OPTS: --workers 20 }', 20, 'The files give only --workers 20. Look in ./start.sh.'],
-['command: sidekiq -C config/sidekiq.yml, environment: { RAILS_MAX_THREADS: 3 }', 3, 'The files give only RAILS_MAX_THREADS 3. Look in config/sidekiq.yml.'],
-['command: [sh, -c, "celery -A a worker -c 4 & celery -A a worker -c 4; wait"]', 8, 'Its command starts 2 servers, which may not share their work.'],
+    [
+      'command: ./start.sh, environment: { GUNICORN_OPTS: --workers 20 }',
+      20,
+      'The files give only --workers 20. Look in ./start.sh.',
+    ],
+    [
+      'command: sidekiq -C config/sidekiq.yml, environment: { RAILS_MAX_THREADS: 3 }',
+      3,
+      'The files give only RAILS_MAX_THREADS 3. Look in config/sidekiq.yml.',
+    ],
+    [
+      'command: [sh, -c, "celery -A a worker -c 4 & celery -A a worker -c 4; wait"]',
+      8,
+      'Its command starts 2 servers, which may not share their work.',
+    ],
     ['command: waitress-serve shop:app', 4, 'Waitress’s default is 4.'],
     ['command: rq worker mail', 1, 'RQ’s default is 1.'],
     ['command: "sh -c \'gunicorn shop.wsgi --workers $$N --threads 4\'"', 4, 'The files give no value for --workers.'],
@@ -348,10 +360,10 @@ describe('the workers of a server', () => {
     ['environment: { JAVA_OPTS: -Dserver.tomcat.threads.max=20 }', 20],
     ['environment: { PHP_FPM_PM_MAX_CHILDREN: 12 }', 12],
     ['command: [sh, -c, "WEB_CONCURRENCY=$${N:-7} gunicorn shop"]', 7],
-['command: rq worker -n 6', 1],
-['command: puma -t 4 --config deploy.rb', 4],
-['command: ./start.sh, environment: { UWSGI_OPTS: -p 7 }', 7],
-])('%s gives %i as a guess, because no command states it', async (settings, workers) => {
+    ['command: rq worker -n 6', 1],
+    ['command: puma -t 4 --config deploy.rb', 4],
+    ['command: ./start.sh, environment: { UWSGI_OPTS: -p 7 }', 7],
+  ])('%s gives %i as a guess, because no command states it', async (settings, workers) => {
     const app = (await importApp(settings)).service('app')
     expect([app.workers, app.guessed?.includes('workers')]).toEqual([workers, true])
   })

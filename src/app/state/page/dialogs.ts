@@ -9,7 +9,7 @@ export type DialogState =
   | { readonly shown: 'plan'; readonly act?: PlannedAct | string }
   | { readonly shown: 'theory'; readonly law: string }
   | { readonly shown: 'system-import'; readonly text?: string; readonly files?: readonly File[] }
-  | { readonly shown: 'import'; readonly source: string; readonly text?: string }
+  | { readonly shown: 'import'; readonly source: string; readonly text?: string; readonly skipped?: readonly string[] }
 
 export const useDialogs = create<DialogState>()((): DialogState => ({ shown: 'none' }))
 

@@ -131,14 +131,15 @@ function namesByOwner(
 
 /** Reads every NGINX `limit_req` directive and ingress-nginx rate limit annotation. A block's limits form a set. */
 export function readNginxLimits(config: Config): readonly LimitEntry[] {
-  const { blocks, routes } = findNginxRoutes(config)
+  const { blocks, routes, selection } = findNginxRoutes(config)
   const zones = findZones(blocks)
   const owners = namesByOwner(blocks, routes)
   if (zones.size > 0 && owners.size === 0) return [UNUSED_ZONE]
   const ingresses = routes
     .filter(({ annotations }) => annotations)
     .map(({ block, aliases = [] }) => [block, aliases] as const)
-  return [...owners, ...ingresses].flatMap(([block, names]) => {
+  const entries = [...owners, ...ingresses].map(([block, names]) => ({ block, names }))
+  return selection.sortByReach(entries).flatMap(({ block, names }) => {
     const scope = new NginxScope(block)
     const limits = readScopeLimits(scope, zones)
     const ignored = scope.finish()

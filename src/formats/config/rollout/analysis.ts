@@ -64,7 +64,7 @@ function resolveTemplates(references: readonly unknown[], objects: readonly unkn
       const scope = `the AnalysisTemplate ${name ?? '(unnamed)'}`
       if (specs.has(scope)) continue
       const spec = fieldOf(findObject(objects, /AnalysisTemplate$/, name), 'spec')
-      if (!spec) notices.push(`The AnalysisTemplate ${name ?? '(unnamed)'} is missing. Append it after a --- line.`)
+      if (!spec) notices.push(`The AnalysisTemplate ${name ?? '(unnamed)'} is missing. Import its file too.`)
       specs.set(scope, withArguments(spec, new Map([...literalArguments(spec), ...literalArguments(reference)])))
     }
   }

@@ -81,8 +81,8 @@ function readRoute(route: NginxRoute, upstream: ReturnType<typeof readUpstream> 
  * `proxy_next_upstream_tries` and `proxy_next_upstream_timeout` (`ngx_http_upstream_next`).
  */
 export function readNginxPolicies(config: Config): readonly CallPolicy[] {
-  const { routes } = findNginxRoutes(config)
+  const { routes, selection } = findNginxRoutes(config)
   const used = new Set(routes.map(({ upstream }) => upstream))
   const upstreams = new Map([...used].map((block) => [block, block && readUpstream(block)]))
-  return routes.map((route) => readRoute(route, upstreams.get(route.upstream)))
+  return selection.sortByReach(routes).map((route) => readRoute(route, upstreams.get(route.upstream)))
 }

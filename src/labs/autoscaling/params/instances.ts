@@ -81,7 +81,7 @@ export const instanceParams = group('faults', {
       whyIneffective: ({ hpaCpuBy, hpaOnCpu }) =>
         hpaOnCpu && hpaCpuBy === 'value'
           ? undefined
-          : 'Only a CPU target in cores uses it. To simulate a larger request, raise Instance capacity (capacity) by the same factor.',
+          : 'Only a CPU target in cores uses it. For a larger request, raise Instance capacity (capacity) by the same factor.',
     },
   ),
   podMemory: numberParam(

@@ -1,6 +1,6 @@
 import { noticeIf } from '../../../formats/config/config.ts'
-import { isNginxText } from '../../../formats/config/nginx-proxy.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
+import { isNginxText } from '../../../formats/syntax/project.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import { MAX_PORT } from '../../format/limits.ts'
 import type { Setting } from '../brokers.ts'

@@ -1,5 +1,6 @@
 import { FileUp } from 'lucide-react'
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
+import { formatList } from '../../../../base/word-list.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import {
@@ -10,6 +11,7 @@ import {
   type ParamValues,
 } from '../../../../contract/param.ts'
 import type { Importer } from '../../../../contract/tools.ts'
+import { locateInFiles } from '../../../../formats/syntax/project.ts'
 import {
   type ImportError,
   type ImportSuccess,
@@ -28,10 +30,10 @@ import { restartWithSettings } from '../../../state/run/run.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
-import { readFileText } from '../../../ui/file-text.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { loadModule } from '../../../ui/module-loading.ts'
 import { OtherImporters } from './OtherImporters.tsx'
+import { type Project, readProject } from './read-project.ts'
 import { TypedTextButton } from './TypedTextButton.tsx'
 import { listTypedTexts, saveTypedText } from './typed-texts.ts'
 
@@ -41,17 +43,20 @@ interface ImportDialogProps {
   readonly source: string
   /** Initial contents of the text area. */
   readonly initialText?: string | undefined
+  /** Files that were dropped with that text, but are not part of it. */
+  readonly skipped?: readonly string[] | undefined
   readonly onClose: () => void
 }
 
-/** Imports a pasted or uploaded file, with a preview of the resulting settings. */
-export default function ImportDialog({ lab, source, initialText = '', onClose }: ImportDialogProps) {
+/** Imports pasted text or a project's files, with a preview of the resulting settings. */
+export default function ImportDialog({ lab, source, initialText = '', skipped = [], onClose }: ImportDialogProps) {
   const tools = useLabTools(lab)
   const found = useMemo(() => tools && importersOf(lab, tools).find(({ key }) => key === source), [lab, tools, source])
   const dialog = `${lab.id} ${source}`
   const [text, setText] = useState(() => initialText || (listTypedTexts(dialog)[0] ?? ''))
   useEffect(() => saveTypedText(dialog, initialText), [dialog, initialText])
   const [fileError, setFileError] = useState('')
+  const [project, setProject] = useState<Project>({ text: initialText, skipped })
   const [attempt, setAttempt] = useState(0)
   const [choice, setChoice] = useState<{ readonly text: string; readonly name: string }>()
   const wanted = choice?.text === text ? choice.name : undefined
@@ -68,14 +73,20 @@ export default function ImportDialog({ lab, source, initialText = '', onClose }:
     setText(next.length > limit ? '' : next)
     return next.length <= limit
   }
-  const take = (file: File): void => {
+  const take = (files: readonly File[]): void => {
     setFileError('')
-    readFileText(file).then(edit, () => setFileError('This file could not be read.'))
+    readProject(files, [found]).then(
+      (next) => {
+        setProject(next)
+        edit(next.text)
+      },
+      () => setFileError('This file could not be read.'),
+    )
   }
   const set: ParamValues | undefined = read && 'set' in read ? settingsOf(read.set) : undefined
   const names = Object.keys(set ?? {})
   return (
-    <Dialog onClose={onClose} title={found.label} shape="wide" onFile={take}>
+    <Dialog onClose={onClose} title={found.label} shape="wide" onFile={(_, all) => take(all)}>
       <p>{found.help}</p>
       <label className="unseen" htmlFor={id}>
         Text to import
@@ -91,9 +102,12 @@ export default function ImportDialog({ lab, source, initialText = '', onClose }:
           if (edit(target.value)) saveTypedText(dialog, target.value, text)
         }}
       />
-      <Sources accept={found.accept} onFile={take} onText={edit} example={found.example}>
+      <Sources accept={found.accept} onFiles={take} onText={edit} example={found.example}>
         <TypedTextButton dialog={dialog} text={text} onText={edit} />
       </Sources>
+      {project.text === text && project.skipped.length > 0 && (
+        <p>Not part of this configuration, and not imported: {formatList(project.skipped, 5)}.</p>
+      )}
       <Choice read={first} wanted={wanted} onChoose={(name) => setChoice({ text, name })} />
       <p role="alert" className="failed-text">
         {fileError && `${fileError} Nothing was changed.`}
@@ -204,18 +218,18 @@ function Choice({ read, wanted, onChoose }: ChoiceProps) {
 interface SourcesProps {
   readonly accept: string
   readonly example: string
-  readonly onFile: (file: File) => void
+  readonly onFiles: (files: readonly File[]) => void
   readonly onText: (text: string) => void
   readonly children: React.ReactNode
 }
 
-function Sources({ accept, example, onFile, onText, children }: SourcesProps) {
+function Sources({ accept, example, onFiles, onText, children }: SourcesProps) {
   const file = useRef<HTMLInputElement>(null)
   return (
     <div className="dialog-buttons">
       <button type="button" className="button" onClick={() => file.current?.click()}>
         <FileUp size={16} strokeWidth={1.75} aria-hidden />
-        Choose a file
+        Choose files
       </button>
       <button type="button" className="button" onClick={() => onText(example)}>
         Try the example
@@ -225,13 +239,14 @@ function Sources({ accept, example, onFile, onText, children }: SourcesProps) {
         ref={file}
         type="file"
         accept={accept}
+        multiple
         hidden
         aria-label="File to import"
         onChange={(event) => {
-          const [chosen] = event.target.files ?? []
+          const chosen = [...(event.target.files ?? [])]
           // Reset the input so that the same file can be chosen again after editing it.
           event.target.value = ''
-          if (chosen) onFile(chosen)
+          if (chosen.length > 0) onFiles(chosen)
         }}
       />
     </div>
@@ -267,7 +282,9 @@ function Preview({ lab, read, set, text }: PreviewProps) {
   const notices = read && 'notices' in read ? [...conflicts(lab, set ?? {}), ...read.notices] : []
   return (
     <div className="import-preview" role="status">
-      {read && 'failed' in read && <p className="failed-text">{read.failed} Nothing was changed.</p>}
+      {read && 'failed' in read && (
+        <p className="failed-text">{locateInFiles(read.failed, text)} Nothing was changed.</p>
+      )}
       {read && 'failed' in read && mayBelongElsewhere(read) && <OtherImporters key={text} text={text} />}
       {notices.length > 0 && (
         <ul className="sentences">

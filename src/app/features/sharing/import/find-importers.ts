@@ -1,3 +1,4 @@
+import { locateInFiles } from '../../../../formats/syntax/project.ts'
 import { findImporters, type ImporterMatch, importText, loadImporters } from '../../../../scenario/config/import.ts'
 import { presetLink } from '../../../../scenario/sharing/codec.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
@@ -6,7 +7,7 @@ import { usePage } from '../../../state/routing/navigation.ts'
 import { fetchLabs } from '../../../state/session/loaded-labs.ts'
 import { getOpeningPreset } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { readFileText } from '../../../ui/file-text.ts'
+import { readProject } from './read-project.ts'
 
 /** Finds importers that accept the text. Tries the current lab first, then loads all labs. */
 export async function findMatchingImporters(text: string): Promise<readonly ImporterMatch[]> {
@@ -16,27 +17,30 @@ export async function findMatchingImporters(text: string): Promise<readonly Impo
 }
 
 /** Navigates to an importer's lab and opens its dialog with the text. */
-export function openImport({ lab, source }: ImporterMatch, text: string): void {
+export function openImport({ lab, source }: ImporterMatch, text: string, skipped: readonly string[] = []): void {
   if (usePage.getState().page.kind !== 'lab' || useSession.getState().lab?.id !== lab.id)
     location.hash = presetLink(lab.id, getOpeningPreset(lab))
-  openDialog({ shown: 'import', source, text })
+  openDialog({ shown: 'import', source, text, skipped })
 }
 
 /**
- * Opens a file with the first importer that accepts it, unless one of the current lab rejects its content. Returns an
+ * Opens a project with the first importer that accepts it, unless one of the current lab rejects its content. Returns an
  * error on failure: `scenarioError` if the file is not recognised as anything else.
  */
-export async function importFile(file: Blob, scenarioError: string): Promise<string | undefined> {
-  const text = await readFileText(file)
-  if (text.length > MAX_FILE_LENGTH || text.trim() === '') return scenarioError
+export async function importFile(files: readonly File[], scenarioError: string): Promise<string | undefined> {
   const { lab } = useSession.getState()
-  const here = await importText(lab ? await loadImporters(lab) : [], text)
-  if ('failed' in here && here.cause === 'content') return `${here.failed} Nothing was changed.`
+  const importers = lab ? await loadImporters(lab) : []
+  const { skipped, text } = await readProject(files, importers)
+  if (text.length > MAX_FILE_LENGTH || text.trim() === '') return scenarioError
+  const here = await importText(importers, text)
+  if ('failed' in here && here.cause === 'content') return `${locateInFiles(here.failed, text)} Nothing was changed.`
   const [importer] = await findMatchingImporters(text)
   if (importer) {
-    openImport(importer, text)
+    openImport(importer, text, skipped)
     return undefined
   }
   const read = await importText((await Promise.all((await fetchLabs()).map(loadImporters))).flat(), text)
-  return 'failed' in read && read.cause !== 'format' ? `${read.failed} Nothing was changed.` : scenarioError
+  return 'failed' in read && read.cause !== 'format'
+    ? `${locateInFiles(read.failed, text)} Nothing was changed.`
+    : scenarioError
 }

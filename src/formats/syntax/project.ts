@@ -1,0 +1,100 @@
+// A project splits one configuration over several files. They are joined into one text, which can be shown and edited,
+// and in which a comment names each file.
+
+export interface ProjectFile {
+  /** Its name or path. */
+  readonly name: string
+  readonly text: string
+}
+
+type Format = 'kubernetes' | 'spring' | 'terraform' | 'envoy' | 'nginx'
+
+const HEADER = /^(?:--- )?# ==> (.{1,1000}) <==\n/m
+const SPRING_FILE = /^(?:application|bootstrap)(?:-(.+))?\.(?:ya?ml|properties)$/
+/** A format shows itself within this many characters. */
+const SAMPLE_LENGTH = 100_000
+
+export const baseNameOf = ({ name }: ProjectFile): string => name.split(/[\\/]/).at(-1) ?? name
+
+/** The profile of a file such as `application-prod.yml`. */
+export const springProfileOf = (file: ProjectFile): string | undefined => SPRING_FILE.exec(baseNameOf(file))?.[1]
+
+/** Whether a text has a directive that ends as those of NGINX do. */
+export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.test(text)
+
+/** Returns a file's format, if it is one whose files refer to each other. */
+export function formatOf(file: ProjectFile): Format | undefined {
+  const name = baseNameOf(file)
+  const text = file.text.slice(0, SAMPLE_LENGTH)
+  if (/\.(?:java|[cm]?[jt]s|go|cs|py|scala|sh|csv|log)$/i.test(name)) return undefined
+  if (/\bkind["']?: *["']?[A-Z]/.test(text)) return 'kubernetes'
+  if (SPRING_FILE.test(name) || /^(?:resilience4j|management|spring|bucket4j)[.:]/m.test(text)) return 'spring'
+  if (name.endsWith('.tf')) return 'terraform'
+  if (/\.(?:ya?ml|json)$/i.test(name)) return text.includes('type.googleapis.com/envoy.') ? 'envoy' : undefined
+  return isNginxText(text) ? 'nginx' : undefined
+}
+
+/** What a project defines only once. Two files with the same definition are alternatives. */
+const definitions: Partial<Record<Format, RegExp>> = {
+  nginx: /^[ \t]*(?:(http|upstream +[\w.-]+)\s*\{|limit_req_zone\s[^;]{0,200}(zone=[\w.-]+))/gm,
+  terraform: /^(resource +"\w+" +"[\w-]+")/gm,
+  envoy: /\b(static_resources)"?:/g,
+}
+
+function hasAlternatives(files: readonly ProjectFile[], format: Format): boolean {
+  const pattern = definitions[format]
+  if (!pattern) return false
+  const names = files.flatMap(({ text }) => [...new Set([...text.matchAll(pattern)].map(([, a, b]) => a ?? b))])
+  return new Set(names).size < names.length
+}
+
+/** Groups the files that form one configuration. A group has the position of its last file. */
+export function groupFiles<File extends ProjectFile>(files: readonly File[]): readonly (readonly File[])[] {
+  const formats = files.map(formatOf)
+  const grouped = new Map<File, readonly File[]>()
+  for (const format of new Set(formats)) {
+    const group = files.filter((_, index) => formats[index] === format)
+    if (format && !hasAlternatives(group, format)) for (const file of group) grouped.set(file, group)
+  }
+  return files.map((file) => grouped.get(file) ?? [file]).filter((group, index) => group.at(-1) === files[index])
+}
+
+/** In Spring Boot, a profile overrides the base files, among which properties override YAML. */
+function springRank(file: ProjectFile): number {
+  if (springProfileOf(file) || !SPRING_FILE.test(baseNameOf(file))) return 2
+  return file.name.endsWith('.properties') ? 1 : 0
+}
+
+/** Joins one group. A later file takes precedence, so it comes first where readers select the first entry. */
+export function joinFiles(group: readonly ProjectFile[]): string {
+  const [first, second] = group
+  if (!first || !second) return first?.text ?? ''
+  const format = formatOf(first)
+  const ordered = format === 'spring' ? group.toSorted((a, b) => springRank(a) - springRank(b)) : group.toReversed()
+  const separator = format === 'nginx' || format === 'terraform' ? '' : '--- '
+  return ordered
+    .map(({ name, text }) => `${separator}# ==> ${name} <==\n${text.replace(/\r\n?/g, '\n').trimEnd()}\n`)
+    .join('')
+}
+
+/** Returns the files of a joined text, each with the number of lines before it. Any other text has none. */
+export function splitFiles(joined: string): readonly (ProjectFile & { readonly linesBefore: number })[] {
+  const [lead = '', ...parts] = joined.split(HEADER)
+  if (parts.length === 0) return []
+  const files = lead.trim() === '' ? [] : [{ name: 'the first lines', text: lead, linesBefore: 0 }]
+  let linesBefore = lead.split('\n').length
+  for (let at = 0; at < parts.length; at += 2) {
+    const [name = '', text = ''] = parts.slice(at, at + 2)
+    files.push({ name, text, linesBefore })
+    linesBefore += text.split('\n').length
+  }
+  return files
+}
+
+/** Rewrites each line number of a joined text in a message as the line of its file. */
+export function locateInFiles(message: string, joined: string): string {
+  return message.replace(/\b(line) (\d+)/gi, (written, word: string, line: string) => {
+    const file = splitFiles(joined).findLast(({ linesBefore }) => linesBefore < Number(line))
+    return file ? `${word} ${Number(line) - file.linesBefore} of ${file.name}` : written
+  })
+}
