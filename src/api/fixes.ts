@@ -36,6 +36,8 @@ export const toFixesJson = ({ id, semantics }: AnyLab, report: FixReport) => ({
   seeds: report.seeds,
   tried: report.tried,
   incident: report.incident,
+  settled: report.incident !== undefined && report.unsettled === undefined,
+  withheld: report.withheld,
   causes: report.causes,
   unobserved: report.unobserved,
   unservable: report.unservable,

@@ -38,6 +38,7 @@ import {
   executeRun,
   listRunLengthWarnings,
   summarizeRun,
+  withSettledLength,
 } from './single-run.ts'
 import { checkGoals, compareRuns, countPlannedRuns } from './trials.ts'
 import type {
@@ -75,15 +76,21 @@ export type * from './weakness-types.ts'
 export async function run(input: Input, options: RunOptions = {}): Promise<RunResult> {
   const checked = validate(optionSchemas.run, options, 'options') as RunOptions
   const execution = new Execution(checked)
-  const request = await prepare(input, checked, execution)
+  const { until, ...rest } = checked
+  const request = await prepare(
+    input,
+    until === 'settled' ? { ...rest, untilSettled: true } : { ...rest, until },
+    execution,
+  )
   if (checked.seeds !== undefined && !request.shared.goals && !request.shared.versus)
     throw new SetpointError('options.seeds has no effect without goals or versus.')
   execution.plan(countPlannedRuns(request))
   const finished = await executeRun(request, execution)
   const exceeded = describeExceededLimit(request, finished)
   if (exceeded) throw new SetpointError(exceeded, 'LIMIT_EXCEEDED')
-  const goals = await checkGoals(request, execution)
-  const comparison = await compareRuns(request, execution).catch((error: unknown) => {
+  const repeated = withSettledLength(request, finished)
+  const goals = await checkGoals(repeated, execution)
+  const comparison = await compareRuns(repeated, execution).catch((error: unknown) => {
     throw error instanceof ResourceLimitError ? new SetpointError(error.message, 'LIMIT_EXCEEDED') : error
   })
   const skipped = listRunLengthWarnings(request, finished, goals?.sweep.until)
@@ -274,7 +281,7 @@ const notation: Notation = {
 
 async function prepare(
   input: Input,
-  options: LinkOptions,
+  options: LinkOptions & { readonly untilSettled?: boolean },
   execution = new Execution({}),
   endsAtStart = false,
 ): Promise<RunRequest> {

@@ -59,6 +59,7 @@ interface Overrides {
   readonly seed?: number | undefined
   readonly seeds?: number | undefined
   readonly until?: Millis | undefined
+  readonly untilSettled?: boolean | undefined
   readonly site?: string | undefined
   /** Makes the default position time 0, for requests that do not run the scenario. */
   readonly endsAtStart: boolean
@@ -73,6 +74,8 @@ export interface RunRequest {
   }
   /** Whether `position` is only the default end, which a system's story may exceed. */
   readonly isOpenEnded: boolean
+  /** Whether a system's run continues beyond `position` until it has settled. */
+  readonly untilSettled: boolean
   readonly notices: readonly string[]
   /** The playground's address. */
   readonly site: string
@@ -96,6 +99,10 @@ export function* resolveRequest(
   const settings = { ...imported, ...readSettings(overrides.set, named, { ...scenario.params, ...imported }, notation) }
   const params = { ...scenario.params, ...design, ...settings }
   const lab = resolveLab(named, params, settings)
+  if (overrides.untilSettled && !asSystem(lab))
+    throw new SetpointError(
+      `Only a system can run until it has settled. For ${lab.id}, give ${notation.options.until} a time.`,
+    )
   const position = overrides.until === undefined ? shared.position : { time: overrides.until, event: LAST_EVENT }
   const retained = withoutTuning(lab, shared, settings)
   const checked = validateScenario(
@@ -140,6 +147,7 @@ export function* resolveRequest(
       ...(shared.without && lab.play?.without && { without: true }),
       ...(shared.tuning && { tuning: shared.tuning }),
     },
+    untilSettled: overrides.untilSettled ?? false,
     isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
     notices: [
       ...notices,

@@ -1,9 +1,11 @@
-import { formatDuration, type Millis } from '../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { requireSystem } from '../contract/system/lab.ts'
+import { timeToReact } from '../contract/system/settling.ts'
 import { affordableDuration } from '../experiment/affordable.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
+import type { SettlingMonitor } from '../experiment/settling.ts'
 import { longestWideDuration, neededRunLength } from '../scenario/run-length.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../scenario/valid-values.ts'
@@ -42,33 +44,52 @@ export function* fitRunLength(
 }
 
 const STEP: Millis = 10_000
-/** After its last act, an unhealthy system gets its reaction time, within these bounds, to start recovering. */
-const MIN_WATCH: Millis = 30_000
-const MAX_WATCH: Millis = 300_000
+/** A backlog counts as draining for this long after its last low. */
+const DRAIN_PAUSE: Millis = 30_000
 /** Fewer unfinished requests and messages are no backlog. */
 const MIN_BACKLOG = 10
 /** A run with more unfinished requests and messages is near the limits of the simulation, so it is not extended. */
 const MAX_UNFINISHED = 20_000
 
+/** A system that never settles is followed for this long after its last act. */
+const MAX_SETTLING: Millis = 6 * 3_600_000
+
+export const SETTLING_LIMITS =
+  `${formatDuration(MAX_SETTLING)} after the last fault, at ${formatCount(MAX_EVENTS, 'events')}, ` +
+  `or at a growing backlog of ${formatNumber(MAX_UNFINISHED)}`
+
+const countUnfinished = (lab: AnyLab, run: AnyRun): number =>
+  readProbe(lab, run, 'inFlight') + (readProbe(lab, run, 'messagesStored') || 0)
+
+/** Yields later end times until a system's run has settled, within `SETTLING_LIMITS`. Reach each before requesting the next. */
+export function* extendUntilSettled(
+  lab: AnyLab,
+  { acts }: Scenario,
+  run: AnyRun,
+  monitor: SettlingMonitor,
+): Iterable<Millis> {
+  const limit = Math.min(MAX_RUN_DURATION, (acts.at(-1)?.at ?? 0) + MAX_SETTLING)
+  while (run.number < MAX_EVENTS && run.now < limit && !monitor.staysSettled()) {
+    if (countUnfinished(lab, run) > MAX_UNFINISHED && monitor.findUnsettled()?.kind === 'growing') return
+    yield Math.min(limit, run.now + STEP)
+  }
+}
+
 /**
- * Yields later end times for a system's run, until its acts are over and it is healthy or no longer recovering. Reach
- * each time before requesting the next.
+ * Likewise for the default length: until the acts are over and the system is healthy or no longer recovering. Scripts
+ * rely on this length, so it must not change. It says nothing about whether the run has settled.
  */
-export function* extendUntilSettled(lab: AnyLab, { acts }: Scenario, run: AnyRun): Iterable<Millis> {
+export function* extendToDefaultEnd(lab: AnyLab, { acts }: Scenario, run: AnyRun): Iterable<Millis> {
   const lastAct = acts.at(-1)?.at
   if (lastAct === undefined) return
-  const watch = Math.min(
-    MAX_WATCH,
-    Math.max(MIN_WATCH, requireSystem(lab).faultResponse(run.params as never).reactionTime),
-  )
-  const read = (probe: string): number => (probe in lab.probes ? readProbe(lab, run, probe) : 0)
+  const watch = timeToReact(requireSystem(lab).faultResponse(run.params as never).reactionTime)
   let lowest = { unfinished: Infinity, at: run.now }
   while (run.number < MAX_EVENTS && run.now + STEP <= MAX_RUN_DURATION) {
-    const unfinished = read('inFlight') + read('messagesStored')
+    const unfinished = countUnfinished(lab, run)
     // A backlog is still draining while it keeps reaching new lows.
     if (unfinished < lowest.unfinished || run.now <= lastAct) lowest = { unfinished, at: run.now }
     const isUnwell = ['degraded', 'failing'].includes(requireSystem(lab).status(run.world).key)
-    const isDraining = unfinished >= MIN_BACKLOG && run.now < lowest.at + MIN_WATCH
+    const isDraining = unfinished >= MIN_BACKLOG && run.now < lowest.at + DRAIN_PAUSE
     const isOver = run.now >= lastAct + STEP && !(isUnwell && (run.now < lastAct + watch || isDraining))
     if (isOver || unfinished > MAX_UNFINISHED) return
     yield run.now + STEP

@@ -86,6 +86,11 @@ export const scenarioSchema = fields(scenarioFields)
 
 export const systemSchema = fields({ system: v.union([v.string(), plainObject], 'YAML text or an object') })
 
+const runEnd = v.custom<number | 'settled'>(
+  (value) => value === 'settled' || v.is(time, value),
+  `a number of milliseconds from 0 to ${MAX_RUN_DURATION}, or 'settled'`,
+)
+
 const scenarioOptions = { set: settings, acts, until: time, onWarning: callback<string>() }
 const trialOptions = { ...scenarioOptions, seed, goals: list(text), seeds }
 const linkOptions = { ...trialOptions, versus: settings, site: text }
@@ -116,7 +121,7 @@ export const optionSchemas = {
       ...executionOptions,
     }),
   ),
-  run: fields(optional({ ...linkOptions, ...executionOptions })),
+  run: fields(optional({ ...linkOptions, until: runEnd, ...executionOptions })),
   sweep: fields({
     vary: record(list(number)),
     ...optional({ ...trialOptions, ...executionOptions, probe: text, best: text }),

@@ -26,7 +26,7 @@ import type { Observer, Position } from '../sim/model.ts'
 import type { Execution } from './execution.ts'
 import { MomentRecorder } from './moments.ts'
 import type { RunRequest } from './request.ts'
-import { extendUntilSettled } from './run-length.ts'
+import { extendToDefaultEnd, extendUntilSettled, SETTLING_LIMITS } from './run-length.ts'
 import { StoryRecorder } from './story.ts'
 import type { Story } from './story-types.ts'
 import type { RunResult } from './types.ts'
@@ -63,10 +63,10 @@ export async function executeRun(
   execution: Execution,
   recording?: Recording,
 ): Promise<FinishedRun> {
-  const { isOpenEnded, lab, shared } = request
+  const { isOpenEnded, lab, shared, untilSettled } = request
   const { position, scenario } = shared
   const simulation = startRun(lab, scenario)
-  const recorder = isSystem(lab) && !recording ? new StoryRecorder(request) : undefined
+  const recorder = isSystem(lab) && !recording ? new StoryRecorder(request, simulation) : undefined
   const moments = recorder || recording ? undefined : new MomentRecorder(lab, scenario, simulation)
   const invariants: readonly Invariant<Params, unknown>[] = lab.invariants
   const broken = new Map<string, InvariantViolation>()
@@ -105,8 +105,11 @@ export async function executeRun(
   const budget = { events: Infinity, expired: () => isFull() || execution.budget.expired() }
   function* listTargets(): Iterable<Position> {
     yield* stepsToPosition(position, simulation)
-    if (recorder && isOpenEnded)
-      for (const time of extendUntilSettled(lab, scenario, simulation)) yield { time, event: LAST_EVENT }
+    if (recorder && untilSettled)
+      for (const time of extendUntilSettled(lab, scenario, simulation, recorder.settling))
+        yield { time, event: LAST_EVENT }
+    else if (recorder && isOpenEnded)
+      for (const time of extendToDefaultEnd(lab, scenario, simulation)) yield { time, event: LAST_EVENT }
   }
   function* advance(): Resumable<AdvanceResult> {
     for (const target of listTargets()) {
@@ -201,18 +204,39 @@ function listSkippedActWarnings(
   ]
 }
 
+/** Says why a system's run has no outcome yet, and how to get one. */
+export function describeUnsettled(
+  { notation, untilSettled }: RunRequest,
+  story: Story | undefined,
+): string | undefined {
+  if (!story || story.settled) return undefined
+  const { until } = notation.options
+  const advice = untilSettled
+    ? `It may never settle: ${until} settled stops ${SETTLING_LIMITS}.`
+    : `Use ${until} settled to see the outcome.`
+  return `The run ended before the system had settled: ${story.unsettled}. ${advice}`
+}
+
+/** Gives goals and comparisons the length that a run needed to settle. */
+export function withSettledLength(request: RunRequest, { simulation }: FinishedRun): RunRequest {
+  if (!request.untilSettled) return request
+  const { shared } = request
+  const position = { time: simulation.now, event: LAST_EVENT }
+  return { ...request, shared: { ...shared, position, trial: { ...shared.trial, until: simulation.now } } }
+}
+
 /** Says that a run was extended beyond its default end, or that it skips acts. */
 export function listRunLengthWarnings(
   request: RunRequest,
-  { simulation }: FinishedRun,
+  { simulation, story }: FinishedRun,
   trialEnd?: Millis,
 ): readonly string[] {
   const { time } = request.shared.position
   const extension =
-    `The run was extended to ${formatDuration(simulation.now)} to follow its faults and the recovery. ` +
+    `The run was extended to ${formatDuration(simulation.now)} to follow its faults${story?.settled ? ' and the recovery' : ''}. ` +
     `Use ${request.notation.options.until} to change it.`
   return [
-    ...(simulation.now > time ? [extension] : []),
+    ...(simulation.now > time && !request.untilSettled ? [extension] : []),
     ...listSkippedActWarnings(request, Math.max(time, simulation.now), trialEnd),
   ]
 }

@@ -8,7 +8,7 @@ export interface Peak {
   readonly noun: string
 }
 
-/** What became of the work in `lost` and `stuck`. `destroyed`, `late`, `waiting` and `repeated` add up to those two. */
+/** What became of the work in `lost` and `stuck`. `destroyed`, `late`, `waiting`, `repeated` and `unsent` add up to those two. */
 export interface Losses {
   /** Requests that failed, and messages that were rejected or dead-lettered. */
   readonly destroyed: number
@@ -20,6 +20,8 @@ export interface Losses {
   readonly waiting: number
   /** Deliveries that were killed, or that processed a message again. */
   readonly repeated: number
+  /** Requests that closed-loop clients never sent, because they were waiting for a slow one. */
+  readonly unsent: number
 }
 
 /** A cause whose removal in a replay removed most of the harm. Liveness restarts count from a quarter of it. */
@@ -28,8 +30,18 @@ export interface ConfirmedCause {
   readonly kind: 'action' | 'retries' | 'setting'
   /** Completes "without …". */
   readonly label: string
+  /** The keys of the settings that the replay changed. */
+  readonly settings: readonly string[]
   /** The share of the harm that the replay removed. */
   readonly removed: number
+}
+
+/** A setting, or a missing mechanism, without which the trigger does at most half of its harm. */
+export interface ConfirmedWeakness extends Pick<ConfirmedCause, 'settings' | 'removed'> {
+  /** What the run recorded: "the pool of 5 connections from api to db ran out". */
+  readonly text: string
+  /** Completes "a replay with …": "a pool of 50". */
+  readonly replay: string
 }
 
 /** A time during which a system was degraded or failing. */
@@ -45,6 +57,8 @@ export interface UnhealthyPeriod extends Losses {
   readonly actions: readonly { readonly at: number; readonly text: string }[]
   /** Null if no replay was made: there was nothing to leave out, too little harm, or the run was too long. */
   readonly confirmed: readonly ConfirmedCause[] | null
+  /** Up to three, the largest first. Only the four worst periods are tested for them. */
+  readonly weaknesses: readonly ConfirmedWeakness[]
   /**
    * The diagnosed causes in time order, without those that a replay refuted. `part` is the key of a service, queue or
    * call, and `text` is from the worst moment.
@@ -62,6 +76,9 @@ export interface UnhealthyPeriod extends Losses {
 
 /** What happened in a system's run. Amounts of work are in requests and messages. */
 export interface Story extends Losses {
+  /** False if the outcome was still open at the end. `unsettled` then says why: "the rollout of api is under way". */
+  readonly settled: boolean
+  readonly unsettled?: string
   readonly useful: number
   readonly lost: number
   /** Requests that are overdue at the end, and not yet in `lost` because their clients still wait. */

@@ -7,14 +7,17 @@ import { addDiagnosis, type Phase, type Removal } from '../contract/system/diagn
 import type { WorkSource } from '../contract/system/fault-response.ts'
 import { type Losses, mapLosses, readAccruedHarm, readPendingHarm } from '../contract/system/harm.ts'
 import { requireSystem } from '../contract/system/lab.ts'
+import type { PeriodRecord } from '../contract/system/remedies.ts'
 import type { AnyRun } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
+import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { isTrigger, testCauses } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
 import { createReplays } from './story-replays.ts'
 import type { Peak, Story, UnhealthyPeriod } from './story-types.ts'
+import { findWeaknesses } from './story-weaknesses.ts'
 
 /** The totals of a run at one sample. */
 interface Totals {
@@ -34,6 +37,8 @@ interface Period {
   /** The harm that was still under way at its end. */
   pending: number
   restarts: readonly Removal[]
+  /** The settings at its end, and how often each part had occurred by then. */
+  record: Pick<PeriodRecord, 'params' | 'counts'>
   readonly phases: Phase[]
   /** By the index of the level. */
   readonly peaks: Map<number, Peak>
@@ -60,6 +65,7 @@ const listQuoted = (phases: readonly Phase[]): readonly Phase[] =>
 
 /** Collects the story of a system's run from its samples. */
 export class StoryRecorder {
+  readonly settling: SettlingMonitor
   readonly #periods: Period[] = []
   readonly #request: RunRequest
   /** The peak of each backlog that has not drained yet. It often precedes the period, as after a burst. */
@@ -68,7 +74,8 @@ export class StoryRecorder {
   #totals: Totals = { at: 0, lost: 0, losses: mapLosses(() => 0), harm: 0 }
   #diagnosedAt: Millis = 0
 
-  constructor(request: RunRequest) {
+  constructor(request: RunRequest, run: AnyRun) {
+    this.settling = new SettlingMonitor(request.lab, request.shared.scenario.acts, run)
     this.#request = request
     this.#workloads = requireSystem(request.lab).faultResponse(request.shared.scenario.params).workloads
   }
@@ -80,6 +87,7 @@ export class StoryRecorder {
     const second = Math.max(0, (Math.floor(run.now / SECOND) - 1) * SECOND)
     const last = this.#periods.at(-1)
     this.#measureBacklogs(run)
+    this.settling.sample(time)
     if (key === 'degraded' || key === 'failing') {
       const period = last && this.#continues(last, second) ? last : this.#begin(second)
       period.to = undefined
@@ -110,7 +118,10 @@ export class StoryRecorder {
     const last = this.#periods.at(-1)
     if (last && last.to === undefined) this.#readEnd(last, run)
     const periods = await this.#tellPeriods(run, sum(stuck), execution)
+    const unsettled = this.settling.findUnsettled()
     return {
+      settled: !unsettled,
+      ...(unsettled && { unsettled: unsettled.reason }),
       useful: read('usefulWork'),
       lost: this.#totals.lost,
       stuck: sum(stuck),
@@ -125,7 +136,7 @@ export class StoryRecorder {
     const { scenario } = shared
     const windows = this.#periods.map(({ after, before }) => ({ from: before.at, to: after.at }))
     const replayOf = createReplays(this.#request, execution, windows, run.number)
-    const told: UnhealthyPeriod[] = []
+    const told: Omit<UnhealthyPeriod, 'weaknesses'>[] = []
     for (const [
       index,
       { after, before, from, peaks, pending, phases, restarts, status, to },
@@ -153,11 +164,21 @@ export class StoryRecorder {
         peaks: [...peaks.values()].sort((a, b) => a.at - b.at),
       })
     }
-    return told
+    const troubles = this.#periods.map(({ after, before, pending, phases, record, to }) => ({
+      ...record,
+      from: before.at,
+      to: after.at,
+      hasEnded: to !== undefined,
+      harm: after.harm - before.harm + pending,
+      diagnosed: phases.map(({ service }) => service),
+    }))
+    const weaknesses = await findWeaknesses(this.#request, execution, troubles, run.number)
+    return told.map((period, index) => ({ ...period, weaknesses: weaknesses.get(index) ?? [] }))
   }
 
   #readEnd(period: Period, run: AnyRun): void {
     const { lab } = this.#request
+    period.record = { params: { ...run.params }, counts: [...run.tally.counts] }
     period.pending = readPendingHarm(this.#readerOf(run))
     // The restarts that begin a period precede its first unhealthy second.
     period.restarts = requireSystem(lab).diagnostics.listRestarts(createRunState(lab, run), period.from - MIN_RECOVERY)
@@ -202,7 +223,13 @@ export class StoryRecorder {
 
   #begin(from: Millis): Period {
     this.#diagnosedAt = from
-    const totals = { before: this.#totals, after: this.#totals, pending: 0, restarts: [] }
+    const totals = {
+      before: this.#totals,
+      after: this.#totals,
+      pending: 0,
+      restarts: [],
+      record: { params: {}, counts: [] },
+    }
     this.#periods.push({ from, to: undefined, status: 'degraded', ...totals, phases: [], peaks: new Map() })
     return this.#periods.at(-1)!
   }

@@ -95,7 +95,10 @@ export interface ExecutionOptions {
   readonly onProgress?: ((progress: Progress) => void) | undefined
 }
 
-export interface RunOptions extends LinkOptions, ExecutionOptions {}
+export interface RunOptions extends Omit<LinkOptions, 'until'>, ExecutionOptions {
+  /** The simulated end time in milliseconds. With `'settled'`, a system runs until its outcome is known. */
+  readonly until?: number | 'settled' | undefined
+}
 
 export interface SweepOptions extends TrialOptions, ExecutionOptions {
   /** One or two parameters or act arguments (`burst.calls`), each with 2 to 20 values. */
@@ -361,6 +364,8 @@ export interface Fix {
   readonly needs: readonly string[]
   /** The traffic sources and queues that it keeps working while others still suffer. */
   readonly protects: readonly string[]
+  /** Present if more harm may follow the end of its run: "the queue of api is still growing". */
+  readonly unsettled?: string
   /** What it makes worse, as sentences. */
   readonly worse: readonly string[]
   /** What each changed mechanism trades for what, as sentences. */
@@ -386,6 +391,10 @@ export interface FixResult {
   readonly tried: number
   /** The unchanged system. */
   readonly incident?: IncidentOutcome
+  /** Whether the unchanged system had settled when its run ended. */
+  readonly settled: boolean
+  /** A sentence for each change that is not offered because it costs more than it gains. */
+  readonly withheld: readonly string[]
   /** What replays confirmed as the causes of the incident. */
   readonly causes: readonly ConfirmedCause[]
   /** The traffic sources and queues of which the runs saw too little to judge them. */

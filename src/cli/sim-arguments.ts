@@ -45,6 +45,8 @@ Single run:
                     slider. A system other than a preset runs on until its faults are over and
                     it has stopped recovering, except with --series or --log. Multiple runs
                     default to the saved trial's duration, or to the one that the web app uses.
+                    "settled" follows a system until its outcome is known, for at most 6h after
+                    its last fault or 5 million events.
   --within time     Wall-clock time limit. Default: 1m.
 
 Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
@@ -142,6 +144,7 @@ export interface CliArguments {
   readonly act: readonly string[]
   readonly seed?: string
   readonly until?: Millis
+  readonly untilSettled?: boolean
   readonly 'fault-duration'?: Millis
   readonly screen?: boolean
   readonly counters?: boolean
@@ -265,12 +268,22 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     ...(importsAll && { import: [...values.import!, ...parsed.positionals] }),
     ...(input.has('--check') && { checks: parsed.positionals }),
     ...(source !== undefined && { source }),
-    ...(until !== undefined && { until: parseDuration('--until', until) }),
+    ...(until !== undefined && parseEnd(until, input)),
     ...(faultDuration !== undefined && { 'fault-duration': parseDuration('--fault-duration', faultDuration) }),
     ...(jobs !== undefined && { jobs: parseCount('--jobs', jobs, MAX_JOBS) }),
     within: within === undefined ? timeLimit : parseDuration('--within', within),
     ...outputOf(input),
   }
+}
+
+function parseEnd(text: string, input: ReadonlySet<string>): Pick<CliArguments, 'until' | 'untilSettled'> {
+  if (text !== 'settled') return { until: parseDuration('--until', text) }
+  const { prints, shows } = outputOf(input)
+  const mode = prints ?? shows
+  // A search for fixes follows its runs by default.
+  if (mode !== undefined && mode !== 'suggest-fixes')
+    throw new UsageError(`--until settled applies to a single run. With --${mode}, give --until a time.`)
+  return { untilSettled: true }
 }
 
 const drillOptions = ['--drill', '--level', '--system', '--json', '--site', '--within', '--jobs', '--help']

@@ -1,5 +1,5 @@
 import type { RunRequest } from '../api/request.ts'
-import { type FinishedRun, summarizeRun } from '../api/single-run.ts'
+import { describeUnsettled, type FinishedRun, summarizeRun } from '../api/single-run.ts'
 import type { Losses, Story, UnhealthyPeriod } from '../api/story-types.ts'
 import type { RunResult } from '../api/types.ts'
 import { sum } from '../base/math.ts'
@@ -16,39 +16,55 @@ import {
 import { formatList } from '../base/word-list.ts'
 import { lostShare, mapLosses } from '../contract/system/harm.ts'
 import { asSystem } from '../contract/system/lab.ts'
+import { overlaps } from '../contract/system/remedies.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
-import { describeCauses } from '../system/analysis/judge/causes.ts'
+import { describeCauses, formatRemoved } from '../system/analysis/judge/causes.ts'
 import { formatHeadlineMetrics, formatTimeline } from './lab-story.ts'
 import { formatTable, keepWorst } from './sim-report.ts'
 
 /** These limits keep the short form within one screen. */
 const MAX_SHOWN = { periods: 4, triggers: 3, peaks: 3, sources: 3, services: 5 }
 
+/** Names the weaknesses that let the trigger do harm, each with its replay. */
+const listWeaknesses = ({ weaknesses }: UnhealthyPeriod): readonly string[] =>
+  weaknesses.map(
+    (weakness) =>
+      `Weakness: ${weakness.text}. A replay with ${weakness.replay} removes ${formatRemoved(weakness)} of the harm.`,
+  )
+
+/** Says what the replays confirmed, apart from the weaknesses. */
+function describeReplays({ actions, causes, confirmed, weaknesses }: UnhealthyPeriod): string | undefined {
+  const named = weaknesses.flatMap(({ settings }) => settings)
+  const isNamed = (key: string): boolean => named.some((other) => overlaps(key, other))
+  const text = describeCauses((confirmed ?? []).filter(({ settings }) => !settings.some(isNamed)))
+  if (text || weaknesses.length > 0) return text
+  if (confirmed) return 'No replay without a suspect removed most of the harm.'
+  return actions.length > 0 && causes.length > 0 ? 'No replay has tested this.' : undefined
+}
+
 /** Says how a period began, what kept it going if another cause held for longer, and what the replays confirmed. */
-function explainPeriod({ actions, causes, confirmed }: UnhealthyPeriod): readonly string[] {
+function explainPeriod(period: UnhealthyPeriod): readonly string[] {
+  const { causes } = period
   const [first] = causes
   const [longest] = causes.toSorted((a, b) => b.duration - a.duration)
   const diagnosed =
     first === longest ? [first?.text ?? []].flat() : [`At first: ${first!.text}`, `Later: ${longest!.text}`]
-  const untested = actions.length > 0 && diagnosed.length > 0 ? 'No replay has tested this.' : undefined
-  const tested = confirmed
-    ? (describeCauses(confirmed) ?? 'No replay without a suspect removed most of the harm.')
-    : untested
-  const lines = tested === undefined ? diagnosed : [...diagnosed, tested]
+  const lines = [diagnosed, describeReplays(period) ?? [], listWeaknesses(period)].flat()
   return lines.length > 0 ? lines : ['The diagnosis found no cause.']
 }
 
 /** Counts requests and messages. A repeated delivery is wasted work, but no further message. */
 const countHarmed = ({ destroyed, late, waiting }: Losses): number => destroyed + late + waiting
-const countLost = (losses: Losses): number => countHarmed(losses) + losses.repeated
+const countLost = (losses: Losses): number => countHarmed(losses) + losses.repeated + losses.unsent
 
 /** Lists what became of the work that was not done in time: "643 dead-lettered and 120 late". */
-function listLosses({ deadLettered, destroyed, late, repeated, waiting }: Losses): string {
+function listLosses({ deadLettered, destroyed, late, repeated, unsent, waiting }: Losses): string {
   const counts = {
     failed: destroyed - deadLettered,
     'dead-lettered': deadLettered,
     'completed late': late,
     'still waiting': waiting,
+    'never sent': Math.round(unsent),
     [pluralize(repeated, 'delivery repeated or killed', 'deliveries repeated or killed')]: repeated,
   }
   return formatList(
@@ -73,7 +89,7 @@ function describePeriod(period: UnhealthyPeriod): readonly string[] {
 }
 
 function describeStory({ lab }: RunRequest, story: Story, limit: number): string {
-  const { destroyed, periods, repeated, sources, useful } = story
+  const { destroyed, periods, repeated, settled, sources, unsent, useful } = story
   const harmed = countHarmed(story)
   const noun = [...new Set(sources.map(({ key }) => lab.probes[`${key}.lostWork`]!.unit))].join(' and ')
   const shown = keepWorst(periods, limit, countLost)
@@ -83,13 +99,17 @@ function describeStory({ lab }: RunRequest, story: Story, limit: number): string
   const outcome =
     harmed > 0
       ? `Of ${formatRounded(useful + harmed)} ${noun}, ${formatRounded(harmed)} (${share}) were harmed: ` +
-        `${listLosses({ ...story, repeated: 0 })}.` +
+        `${listLosses({ ...story, repeated: 0, unsent: 0 })}.` +
         (destroyed > 0 ? '' : ' No work was destroyed.')
-      : `None of ${formatRounded(useful)} ${noun} was lost or late.`
+      : `None of ${formatRounded(useful)} ${noun} was lost or late${settled ? '' : ' so far'}.`
   const wasted = repeated > 0 ? ` It also had ${listLosses({ ...mapLosses(() => 0), repeated })}.` : ''
+  const forgone =
+    unsent >= 1
+      ? ` Another ${formatRounded(unsent)} were never sent, because their clients were waiting for a response.`
+      : ''
   const rest = listLosses(mapLosses((kind) => sum(hidden.map((period) => period[kind]))))
   return [
-    `  The run had ${count}. ${outcome}${wasted}`,
+    `  The run had ${count}. ${outcome}${forgone}${wasted}`,
     ...shown.flatMap(describePeriod),
     ...(hidden[0] ? [`  ${formatCount(hidden.length, 'other periods')} had ${rest || 'no work lost'}.`] : []),
   ].join('\n')
@@ -154,7 +174,8 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
   const blocks = isShort
     ? [history, ending.join('\n'), ...tables, '  Add --counters for every counter.']
     : [...ending, history, probeTable, partTable, invariantTable]
-  return [`${title}, digest ${digest}`, ...blocks]
+  const unsettled = describeUnsettled(request, story)
+  return [`${title}, digest ${digest}`, unsettled ? `  ${unsettled}` : '', ...blocks]
     .filter((text) => text !== '')
     .map((text) => `${text}\n`)
     .join('\n')

@@ -8,6 +8,7 @@ import {
   executeRun,
   type FinishedRun,
   listRunLengthWarnings,
+  withSettledLength,
 } from '../api/single-run.ts'
 import { countPlannedRuns } from '../api/trials.ts'
 import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
@@ -101,9 +102,10 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   execution.plan(countPlannedRuns(request))
   const isShort = !args.counters
   const outcome = await executeRun(request, execution)
+  const repeated = withSettledLength(request, outcome)
   const sections = [
-    ...(await reportGoals(request, execution, isShort)),
-    ...(await reportComparison(request, execution)),
+    ...(await reportGoals(repeated, execution, isShort)),
+    ...(await reportComparison(repeated, execution)),
   ]
   const more = Object.assign({}, ...sections.map(({ json }) => json))
   return {

@@ -80,6 +80,7 @@ export function resolveArguments(
     seed: args.seed === undefined ? undefined : parseSeed('--seed', args.seed),
     seeds: args.seeds === undefined ? undefined : parseCount('--seeds', args.seeds, MAX_SEEDS),
     until: args.until,
+    untilSettled: args.untilSettled,
     site: args.site,
     endsAtStart: args.shows === 'export',
   }

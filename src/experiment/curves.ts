@@ -4,11 +4,12 @@ import { addDiagnosis, type Phase } from '../contract/system/diagnosis.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Settling, Sweep } from '../scenario/sweep/sweep.ts'
+import type { EarlyEnd, Sweep } from '../scenario/sweep/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { type AnyRun, startRun } from './condition.ts'
 import { advanceResumably, type Resumable } from './resumable.ts'
 import { createRunState } from './run-state.ts'
+import { SettlingMonitor } from './settling.ts'
 
 /** Default number of points per curve, excluding time 0. */
 const POINTS = 60
@@ -48,8 +49,8 @@ export function releaseSweepRun(run: AnyRun, scenario: Scenario, sweep: Sweep): 
 }
 
 /** Returns a test of whether a run has been calm for long enough since its last act. A sample has one value per probe. */
-function watchSettling(
-  { counters, levels, quiet }: Settling,
+function watchNormal(
+  { counters, levels, quiet }: EarlyEnd,
   probes: readonly string[],
   { acts }: Scenario,
   step: Millis,
@@ -78,7 +79,7 @@ function watchSettling(
  * there. `lab` is the result of `labOf` for the scenario.
  */
 export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, sweep: Sweep, budget?: Budget) {
-  const { drawn = 0, points = POINTS, sampled: probes = [sweep.probes[0] ?? ''], settling, sharedUntil } = sweep
+  const { drawn = 0, points = POINTS, sampled: probes = [sweep.probes[0] ?? ''], earlyEnd, sharedUntil } = sweep
   const samples: (readonly number[])[] = []
   const phases: Phase[] = []
   const nextTime = (): Millis => (samples.length * drawn) / points
@@ -101,12 +102,19 @@ export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, swee
       if (hasArrived) checkpoints.set(sweep, { key, snapshot: run.snapshot(), samples: [...samples] })
     }
   }
-  const hasSettled = settling && watchSettling(settling, probes, scenario, drawn / points)
-  while (samples.length <= points && !(run.excess === undefined && hasSettled?.(samples))) {
+  const monitor = sweep.sampled && asSystem(lab) && new SettlingMonitor(lab, scenario.acts, run)
+  const isNormal = earlyEnd && watchNormal(earlyEnd, probes, scenario, drawn / points)
+  function mayEnd(): boolean {
+    if (!monitor || run.excess !== undefined) return false
+    if (isNormal) return isNormal(samples) && !monitor.findUnsettled()
+    return run.now >= (sweep.endsSettledAfter ?? Infinity) && monitor.staysSettled()
+  }
+  while (samples.length <= points && !mayEnd()) {
     yield* sample()
+    monitor?.sample(run.now)
     const diagnosis = sweep.isDiagnosed && asSystem(lab)?.diagnostics.diagnose(createRunState(lab, run))
     if (diagnosis) addDiagnosis(phases, diagnosis, run.now, drawn / points)
   }
   const curves = probes.map((_, column) => new Float64Array(samples.map((values) => values[column]!)))
-  return { curves, phases, isSettled: samples.length <= points }
+  return { curves, phases, unsettled: monitor?.findUnsettled(), hasEndedEarly: samples.length <= points }
 }

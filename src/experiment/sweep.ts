@@ -12,7 +12,7 @@ import { recordCurves, releaseSweepRun, startSweepRun } from './curves.ts'
 import { explainExceededLimitSync } from './limit-diagnosis.ts'
 import { advanceResumably, type Resumable, runWithinBudget } from './resumable.ts'
 
-const NO_CURVES = { curves: undefined, phases: [], isSettled: false }
+const NO_CURVES = { curves: undefined, phases: [], unsettled: undefined, hasEndedEarly: false }
 const OUT_OF_TIME = 'The time limit was reached.'
 
 /**
@@ -53,8 +53,10 @@ export function* measureRunResumably(
     )
   const measured = watchGoals(lab, run, goals)
   const hasCurve = drawn !== undefined && (points !== undefined || number < cells.length)
-  const { curves, isSettled, phases } = hasCurve ? yield* recordCurves(lab, run, scenario, sweep, budget) : NO_CURVES
-  if (!isSettled && !(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
+  const { curves, hasEndedEarly, phases, unsettled } = hasCurve
+    ? yield* recordCurves(lab, run, scenario, sweep, budget)
+    : NO_CURVES
+  if (!hasEndedEarly && !(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
   if (run.halted) return { ...failure(run.halted.message), isCodeFailure: true }
   if (run.excess !== undefined) return failure(explainExceededLimitSync(lab, scenario, run, run.excess))
   const values = probes.map((probe) =>
@@ -74,6 +76,7 @@ export function* measureRunResumably(
     goals: measurements,
     ...(figures && { figures }),
     ...(phases.length > 0 && { phases }),
+    ...(unsettled && { unsettled }),
     ...(curves && (sweep.sampled ? { curves } : { curve: curves[0]! })),
   }
 }

@@ -154,7 +154,7 @@ const reviewShop = async (...answers: readonly string[]): Promise<string> => {
 
 test('a review names the limits that it omits, the guesses behind its figures, and the parts that it means', async () => {
   const text = await reviewShop('app.calls.redis.timeout=0', 'app.serviceTime=1s')
-  expect(text).toMatch(/### 1\. app → redis has no timeout[^#]*omits limits that were read for app \(--timeout 20\)\./)
+  expect(text).toMatch(/### \d\. app → redis has no timeout[^#]*omits limits that were read for app \(--timeout 20\)\./)
   expect(text).toContain('- Read from your files, but not simulated: app (--timeout 20).')
   expect(text).toContain(
     'The figures below assume that the call app → redis is required and that the call app → redis is made on every request.',

@@ -11,7 +11,7 @@ import { sections } from './sections.ts'
 
 const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds number] [--page] [--graph] [--sweep] [--ends [lab…]]
        npm run bench -- --against checkout [lab…]
-       npm run bench -- --release checkout [model] [package] [visits] [start] [jobs]
+       npm run bench -- --release checkout [model] [package] [visits] [start] [fixes] [jobs]
        npm run bench -- --playback checkout [route…]
        npm run bench -- --tuning [lab…]
        npm run bench -- --soak [minutes]
@@ -26,7 +26,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --system
        npm run bench -- --jobs
        npm run bench -- --fixes [incident…]
-       npm run bench -- --planted seeds [diagnosis] [current-cause] [weak-points] [fix] [--keep folder]
+       npm run bench -- --planted seeds [diagnosis] [current-cause] [weak-points] [story] [lasting-gain] [fix] [--keep folder]
        npm run bench -- --drills seeds [--keep folder]
        npm run bench -- --weak-points checkout
        npm run bench -- --traces
@@ -57,7 +57,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
   --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts;
             "new" checks the first suggestion for ten other incidents
-  --planted the diagnosis, weak points and first fix of a planted incident for each seed: 1..40 or 3,7
+  --planted the diagnosis, story, weak points and first fix of a planted incident for each seed: 1..40 or 3,7
   --drills  the verdicts on a drill's solution and on fixes that need no diagnosis, for each seed: 5001..5100
   --keep    stores each planted incident, drill and score in a folder, and continues with those that are missing
   --weak-points a screened search and a review on 10 and 25 services, against the full search of another checkout

@@ -5,7 +5,8 @@ import { formatPercent } from '../../src/base/units.ts'
 import { createDrill, type DrillResult } from '../../src/system/drills/index.ts'
 import { parseSystem } from '../../src/system/format/parse.ts'
 import { system } from '../../src/system/lab.ts'
-import { type Score, scorers } from '../system/drills/scores.ts'
+import { scorers } from '../system/drills/scores.ts'
+import type { Score } from '../system/drills/story-scores.ts'
 import { plain, printTable } from './table.ts'
 
 type Scored = keyof typeof scorers

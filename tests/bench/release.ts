@@ -7,6 +7,7 @@ import type * as Catalog from '../../src/labs/catalog.ts'
 import type * as Run from '../../src/scenario/run.ts'
 import type * as Scenarios from '../../src/scenario/scenario.ts'
 import type * as Simulations from '../../src/sim/simulation.ts'
+import { system as builder } from '../../src/system/lab.ts'
 import { policies, treeSpec } from './system.ts'
 import { median, printTable } from './table.ts'
 
@@ -97,6 +98,11 @@ function listRows(scriptOf: (checkout: string) => string, folder: string): Reado
     package: ['1s', '1h'].flatMap((until) => run(`${until} of a busy server`, BUSY_SERVER, until).slice(0, 1)),
     visits: [{ title: 'CPU time of a visit among 100 services ÷ among 10', prepare: prepareVisits }],
     start: [start('the circuit breaker', '--lab circuit-breaker'), start('the example system', '--lab system')],
+    fixes: builder.challenges.map(({ key }) => ({
+      title: `CPU seconds of --suggest-fixes for ${key}`,
+      prepare: (checkout) => () =>
+        runCommand(scriptOf(checkout), `--lab system --preset ${key} --suggest-fixes --jobs 1`).cpu,
+    })),
     jobs: [
       jobs('a sweep of the circuit breaker', '--lab circuit-breaker --sweep openWait=1s..20s/20 --seeds 10 --until 1h'),
       jobs('a sweep of the example system', '--lab system --sweep database.workers=4..23/20 --seeds 4 --until 2m'),

@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { ParamValues } from '../param.ts'
 import type { Losses } from './harm.ts'
+import type { FaultSchedule, SettlingWatch, WatchedRun } from './settling.ts'
 
 /** Settings that take a suspected cause out of a replay. */
 export interface Removal {
@@ -101,5 +102,6 @@ export interface Diagnostics<Run, World> {
   countStuck(run: Run): readonly number[]
   /** Says what each workload's lost work consists of. The values change once per second. */
   listLosses(world: World): readonly Readonly<Losses>[]
+  watchSettling(schedule: FaultSchedule): SettlingWatch<WatchedRun<World>>
   readonly levels: readonly Level<World>[]
 }

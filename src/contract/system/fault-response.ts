@@ -42,6 +42,8 @@ export interface FaultResponse {
   readonly riskyReleases: readonly string[]
   /** Mean visits to a service per second without a fault, from which the cost of a run is estimated. */
   readonly visitRate: number
+  /** The mean number of requests and messages in progress in a healthy system. */
+  readonly usualInFlight: number
   /** The probes that count queued requests. */
   readonly queues: readonly string[]
   /** In a system with message queues: for a probe that counts requests, the probe that counts messages in the same way. */

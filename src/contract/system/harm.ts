@@ -21,7 +21,7 @@ export const sumWork = (all: readonly Work[]): Work => ({
   lost: all.reduce((sum, { lost }) => sum + lost, 0),
 })
 
-/** What became of lost work. `destroyed`, `late`, `waiting` and `repeated` add up to it. */
+/** What became of lost work. `destroyed`, `late`, `waiting`, `repeated` and `unsent` add up to it. */
 export interface Losses {
   /** Requests that failed, and messages that were rejected or dead-lettered. */
   destroyed: number
@@ -33,6 +33,8 @@ export interface Losses {
   waiting: number
   /** Deliveries that were killed, or that processed a message again. */
   repeated: number
+  /** Requests that closed-loop clients never sent, because they were waiting for a slow one. */
+  unsent: number
 }
 
 /** Computes each kind of loss. */
@@ -42,6 +44,7 @@ export const mapLosses = (count: (kind: keyof Losses) => number): Losses => ({
   late: count('late'),
   waiting: count('waiting'),
   repeated: count('repeated'),
+  unsent: count('unsent'),
 })
 
 /**

@@ -134,6 +134,25 @@ export interface Inspection {
   readonly listExternal: (observations: Observations) => readonly string[]
 }
 
+/** A setting, or a missing mechanism, at a place where work was lost. Only a replay can tell whether it is the weakness. */
+export interface SuspectedWeakness {
+  /** What the run recorded: "the pool of 5 connections from api to db ran out". */
+  readonly text: string
+  /** Completes "a replay with …". */
+  readonly replay: string
+  /** The values that take it out of a replay. They are no advice. */
+  readonly set: Remedy['set']
+}
+
+/** What a run had recorded by the end of an unhealthy period. */
+export interface PeriodRecord {
+  readonly params: ParamValues
+  /** How often each part of the lab's diagrams occurred. */
+  readonly counts: readonly number[]
+  /** The names of the services at which the diagnosis found a cause. */
+  readonly diagnosed: readonly string[]
+}
+
 /** The rules by which a derived lab proposes fixes. Every text must be a valid specification. */
 export interface RemedyRules {
   /** Writes settings and acts into a text. `notices` names what the format cannot express. */
@@ -143,6 +162,13 @@ export interface RemedyRules {
     isUsed: (key: string) => boolean,
     acts: readonly PlannedAct[],
   ) => { readonly spec: string; readonly notices: readonly string[] }
+  /** Lists suspects in groups that may act together, the most specific first. `lastResort` is for when all of them fail. */
+  readonly listSuspects: (
+    text: string,
+    record: PeriodRecord,
+  ) => Readonly<Record<'likely' | 'lastResort', readonly (readonly SuspectedWeakness[])[]>>
+  /** Writes values into a text without checking them. */
+  readonly edit: (text: string, set: Remedy['set']) => string
   readonly inspect: (text: string) => Inspection
   /** Describes how `changed` differs from `text`. Both must have the same services, calls and queues. */
   readonly compare: (text: string, changed: string) => Change

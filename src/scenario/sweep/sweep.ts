@@ -3,6 +3,7 @@ import type { Measurement } from '../../contract/condition.ts'
 import { SPEC } from '../../contract/derive.ts'
 import type { Goal, PlannedAct } from '../../contract/preset.ts'
 import type { Phase } from '../../contract/system/diagnosis.ts'
+import type { Unsettled } from '../../contract/system/settling.ts'
 import { type Scenario, withSettings } from '../scenario.ts'
 import { omitPositions } from '../spec-positions.ts'
 
@@ -35,14 +36,16 @@ export interface Sweep {
   readonly isDiagnosed?: boolean
   /** No scenario acts by this time, so those with equal seeds and parameters resume from one checkpoint. Needs `drawn`. */
   readonly sharedUntil?: Millis
-  /** Ends a run, and its curves, once it has settled. Its `values` and `goals` are then those of that moment. */
-  readonly settling?: Settling
+  /** Ends a run, and its curves, once it has settled and is back to normal. Its `values` and `goals` are then those of that moment. */
+  readonly earlyEnd?: EarlyEnd
+  /** After this time, ends a run once it has settled, even if it keeps failing. */
+  readonly endsSettledAfter?: Millis
   /** A run that is estimated to need more events than this fails without being simulated. */
   readonly maxEvents?: number
 }
 
-/** When a run has settled: for `quiet` after its last act, these sampled probes have been back to normal. */
-export interface Settling {
+/** The baseline can stand in for the rest of a settled run once these sampled probes have been normal for `quiet`. */
+export interface EarlyEnd {
   readonly quiet: Millis
   readonly counters: readonly string[]
   readonly levels: readonly string[]
@@ -64,6 +67,8 @@ export interface SweepRunResult {
   readonly curve?: Float64Array
   readonly curves?: readonly Float64Array[]
   readonly phases?: readonly Phase[]
+  /** Present if a system's `curves` end before it has settled. */
+  readonly unsettled?: Unsettled
   /** Why the run did not finish. A failed run has no values and meets no goals. */
   readonly failed?: string
   /** Set if the user's code caused that failure. */

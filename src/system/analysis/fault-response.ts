@@ -9,7 +9,7 @@ import { retryEffect } from '../mechanisms/retry/weak-points.ts'
 import { DEFAULT_GRACE_PERIOD } from '../mechanisms/termination/settings.ts'
 import { expectedLatencies, operationLatency } from '../model/expected.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../model/plan.ts'
-import { listWorkloads, observationTime, ratesOf } from '../model/run-length.ts'
+import { countUsualInFlight, listWorkloads, observationTime, ratesOf } from '../model/run-length.ts'
 import { edgeSpec } from '../model/topology.ts'
 
 const serviceReactions = (plan: Plan, service: ServicePlan): readonly Reaction[] =>
@@ -136,6 +136,7 @@ export function describeFaultResponse(plan: Plan): FaultResponse {
     ),
     riskyReleases: services.filter((service) => hasRiskyRelease(plan, service)).map(({ name }) => name),
     visitRate: ratesOf(plan).visits,
+    usualInFlight: countUsualInFlight(plan),
     queues: services.map(({ name }) => `${name}.queue`),
     ...(plan.queues.length > 0 && { addends: messageAddends }),
     sideEffects: [

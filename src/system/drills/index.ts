@@ -22,6 +22,7 @@ import { drillLevels, type OutageKind, outageKinds } from './exercise.ts'
 import { type GeneratedSystem, generateSystem } from './generate.ts'
 import { choosePatterns, NO_AGREEMENT, plantBlueprints } from './outages/plant.ts'
 import { type QueueOrQuotaKind, queueAndQuotaBlueprints, queueAndQuotaKinds } from './outages/queues-and-quotas.ts'
+import { type SlowKind, slowBlueprints } from './outages/slow.ts'
 import { STUB } from './slice.ts'
 import { MAX_SERVICES, MIN_SERVICES, type Shape, shapes } from './topology.ts'
 import { listTriggers, suitsShape, type Timing, type Trigger, type TriggerSeries, withTrigger } from './triggers.ts'
@@ -33,7 +34,7 @@ export interface Drill {
   /** Absent if the user's system is the base. */
   readonly shape?: Shape
   /** Present if the incident is of a well-known kind. */
-  readonly outage?: OutageKind | QueueOrQuotaKind
+  readonly outage?: OutageKind | QueueOrQuotaKind | SlowKind
   /** The YAML with the weakness and the trigger, and the same with the weakness undone. */
   readonly spec: string
   readonly solution: string
@@ -234,8 +235,13 @@ async function plantInGenerated(search: Search, { slice, text }: GeneratedSystem
   return undefined
 }
 
+/** The share of the well-known outages whose harm comes minutes after the trigger. */
+const SLOW_SHARE = 0.25
+
 /** Chooses the blueprints of one well-known kind of outage, and others to fall back on. Each kind is about as likely. */
 function chooseKnown(dice: Dice, seed: number) {
+  if (new Dice(seed, 'slow incident').chance(SLOW_SHARE))
+    return { level: 1 as const, known: dice.shuffle(slowBlueprints) }
   const kind = new Dice(seed, 'kind of outage').pick([...outageKinds, ...queueAndQuotaKinds])
   const own = queueAndQuotaBlueprints.filter(({ outage }) => outage === kind)
   // These have no second flaw, which level 3 needs.

@@ -94,25 +94,29 @@ export function countRequest(world: SystemWorld, plan: Plan, source: number, isS
   if (isSlow) ledger.stalled += rateStall(world, plan, source, took)
   // A response that arrives at the moment of the timeout can seem later by a rounding error.
   if (!isSuccess || (isSlow && took > latencyBound(plan, source) + MIN_CYCLE)) {
-    const weight = weigh(world, plan, source, took)
-    ended.lost += weight
-    if (!isSuccess) ledger.failed += weight
+    ended.lost += weigh(world, plan, source, took)
+    if (isSuccess) ledger.late += 1
+    else ledger.failed += 1
     return
   }
   ended.useful += 1
   if (isSlow && took > 2 * world.health.expected[source]!.slow) ended.lost += weigh(world, plan, source, took) - 1
 }
 
-/** Returns, for each traffic source, the work lost to in-flight requests that have exceeded `latencyBound`. */
+/** Returns, for each traffic source, the work lost to in-flight requests that have exceeded `latencyBound`, and counts them as waiting. */
 function weighHanging(world: SystemWorld, plan: Plan, now: Millis): Float64Array {
   const { caller, held, sentAt, source } = world.requests.calls
   const bounds = new Float64Array(plan.spec.traffic.length)
   for (let index = 0; index < bounds.length; index += 1) bounds[index] = latencyBound(plan, index) + MIN_CYCLE
   const lost = new Float64Array(bounds.length)
+  for (const { losses } of world.ledgers) losses.waiting = 0
   for (let row = 0; row < held.length; row += 1) {
     if (caller[row] !== USER || (held[row]! & HELD_BY_CALLER) === 0) continue
     const age = now - sentAt[row]!
-    if (age > bounds[source[row]!]!) lost[source[row]!]! += weigh(world, plan, source[row]!, age)
+    const index = source[row]!
+    if (age <= bounds[index]!) continue
+    lost[index]! += weigh(world, plan, index, age)
+    world.ledgers[index]!.losses.waiting += 1
   }
   return lost
 }
@@ -143,10 +147,10 @@ function splitMessages({ losses }: Ledger, queue: QueueState): void {
   losses.repeated = queue.duplicates + queue.killed
 }
 
-function splitRequests({ ended, failed, losses }: Ledger, hanging: number): void {
+function splitRequests({ failed, late, losses, lost }: Ledger): void {
   losses.destroyed = failed
-  losses.late = Math.max(0, ended.lost - failed)
-  losses.waiting = hanging
+  losses.late = late
+  losses.unsent = Math.max(0, lost - failed - late - losses.waiting)
 }
 
 function closeSecond(ledger: Ledger, { lost, useful }: Work, arrivals: number, now: Millis): void {
@@ -175,7 +179,7 @@ export function measureHarm(world: SystemWorld, plan: Plan, now: Millis): void {
       splitMessages(ledger, queue)
     } else {
       closeSecond(ledger, { useful, lost: lost + hanging[index]! }, useful + lost + hanging[index]!, now)
-      splitRequests(ledger, hanging[index]!)
+      splitRequests(ledger)
       extendSeries(ledger)
     }
   }

@@ -9,8 +9,9 @@ import type { Plan } from './plan.ts'
 export interface Ledger extends Work {
   /** Totals for completed requests, updated as each request ends. Unused for a queue, which keeps its own counts. */
   readonly ended: Work
-  /** The part of `ended.lost` that failed. */
+  /** The requests that failed or succeeded late. Unlike in `ended.lost`, each counts once. */
   failed: number
+  late: number
   /** What `lost` consists of. */
   readonly losses: Losses
   /** The completed requests or messages, each weighted by `rateWait`. */
@@ -34,6 +35,7 @@ export const createLedgers = ({ queues, spec }: Plan): readonly Ledger[] =>
     ...noWork(),
     ended: noWork(),
     failed: 0,
+    late: 0,
     losses: mapLosses(() => 0),
     stalled: 0,
     lastSecond: noWork(),

@@ -75,6 +75,10 @@ const listLatencies = (plan: Plan): readonly Millis[] => [
   ...plan.queues.map(({ operation }) => operationLatency(plan, operation).usual),
 ]
 
+/** The mean number of requests and messages in progress, by Little's law. */
+export const countUsualInFlight = (plan: Plan): number =>
+  listLatencies(plan).reduce((sum, usual, index) => sum + (ratesOf(plan).workloads[index]! * usual) / 1000, 0)
+
 /** Whether too few requests and messages are expected to complete in `FIRST_SECONDS` to assess the system's health. */
 export function isSlowToJudge(plan: Plan): boolean {
   const rates = ratesOf(plan).workloads

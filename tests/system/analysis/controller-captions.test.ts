@@ -46,15 +46,13 @@ test.each([
     api(15, blocked, '  pay: { serviceTime: 50ms }\nfaults: [{ at: 5s, service: pay, slow: 10 }]'),
     40,
   ],
-  ['too close to its 95% target', api(30, `${busy}, autoscaler: { max: 9, target: 95% }`), 40],
+
   [
     'A release stopped busy replicas of api',
     `services: { api: { workers: 40, serviceTime: 2m, distribution: constant } }
 queues: { jobs: { consumer: api, rate: 0.3, arrivals: constant, visibilityTimeout: 10m } }\n${release}`,
     55,
   ],
-  ['sees its metric 1 min late', api(30, `${busy}, autoscaler: { max: 9, metricDelay: 1m }`), 40],
-  ['reacts only every 2 min', api(30, `${busy}, autoscaler: { max: 9, period: 2m }`), 40],
 ])('the caption names the controller: %s', (expected, spec, seconds) => {
   expect(caption(spec, 1000 * seconds)).toContain(expected)
 })

@@ -87,14 +87,23 @@ test('runs that resume from a checkpoint equal those that start at 0', () => {
   expect(runSweep({ ...sweep, sharedUntil: sharedUntil! })).toEqual(runSweep(sweep))
 })
 
-test('a fix names the other faults that it makes worse', async () => {
-  const { fixes } = await search(
+const searchSpike = (duration: string) =>
+  search(
     `traffic: { to: api, rate: 5 }
 services:
   api: { workers: 1, serviceTime: 50ms, startupTime: 10s, memory: { limit: 200Mi, perRequest: 1Mi } }
-faults: [{ at: 5s, for: 10s, spike: 10 }]`,
+faults: [{ at: 5s, for: ${duration}, spike: 10 }]`,
     { fixed: ['api.replicas', 'api.workers', 'api.memory', 'api.queue', 'api.rateLimit'] },
   )
+
+test('a change that loses more under another fault than it saves is withheld', async () => {
+  const report = await searchSpike('10s')
+  expect(report.fixes).toEqual([])
+  expect(summarizeFixes(report)).toMatch(/“Shed .*” is not offered: it helps \d+ requests here, but loses \d+ more/)
+})
+
+test('a fix names the other faults that it makes worse', async () => {
+  const { fixes } = await searchSpike('40s')
   expect(fixes[0]).toMatchObject({ set: { 'api.loadShedding': { policy: 'max-wait' } }, checkedFaults: 6 })
   expect(fixes[0]?.worse).toContainEqual(
     expect.stringMatching(/^Under “3× traffic”, \d+ requests to api fail instead of 0\.$/),

@@ -212,5 +212,5 @@ faults: [{ at: 30s, for: 10s, spike: 4 }]`
   }
   await searchFixes(lab, specScenario(derive(spec)), record, { seeds: 1 })
   expect(sweeps.map(({ sweep }) => sweep.sharedUntil)).toContain(29_999)
-  expect(sweeps.some(({ hasEndedEarly, sweep }) => sweep.settling && hasEndedEarly)).toBe(true)
+  expect(sweeps.some(({ hasEndedEarly, sweep }) => sweep.earlyEnd && hasEndedEarly)).toBe(true)
 })

@@ -11,6 +11,7 @@ import { judgeFix } from '../../../src/system/drills/judge-fix.ts'
 import { decodeDrill } from '../../../src/system/drills/link.ts'
 import { choosePatterns, patterns, plantBlueprints, plantOutages } from '../../../src/system/drills/outages/plant.ts'
 import { queueAndQuotaBlueprints } from '../../../src/system/drills/outages/queues-and-quotas.ts'
+import { slowBlueprints } from '../../../src/system/drills/outages/slow.ts'
 import { listOrigins } from '../../../src/system/drills/places.ts'
 import { createTrigger } from '../../../src/system/drills/triggers.ts'
 import { readFaults } from '../../../src/system/format/edit.ts'
@@ -78,11 +79,14 @@ test.each([...names.filter((name) => amplifiers[name]), ...sampleOf(withoutAmpli
   },
 )
 
-test.each(queueAndQuotaBlueprints)('$outage by $name is an outage only with its weakness', async (blueprint) => {
-  const search = { lab: system, controls: new Controls(Infinity), dice: new Dice(1, blueprint.name) }
-  const { controls } = (await plantBlueprints(search, [blueprint], 1).next()).value!
-  expect(controls.both).toBeGreaterThan(10 * Math.max(controls.triggerAlone, controls.weaknessAlone))
-})
+test.each([...queueAndQuotaBlueprints, ...slowBlueprints])(
+  '$outage by $name is an outage only with its weakness',
+  async (blueprint) => {
+    const search = { lab: system, controls: new Controls(Infinity), dice: new Dice(1, blueprint.name) }
+    const { controls } = (await plantBlueprints(search, [blueprint], 1).next()).value!
+    expect(controls.both).toBeGreaterThan(10 * Math.max(controls.triggerAlone, controls.weaknessAlone))
+  },
+)
 
 test('a decoy has the same odd setting as the weakness', async () => {
   expect((await plant('deepProbe', 2)).incident.spec.match(/checkDependencies/g)!.length).toBeGreaterThan(1)

@@ -17,14 +17,10 @@ import type { SystemWorld } from '../../../src/system/model/world.ts'
 import type { GraphData } from '../../../src/system/view-data.ts'
 import { findFixes } from '../analysis/first-fix.ts'
 import { compile, start } from '../run.ts'
+import type { Score } from './story-scores.ts'
+import { scoreLastingGain, scoreStory } from './story-scores.ts'
 
 // Compares the builder's verdicts with the known answer of a planted incident.
-
-export interface Score {
-  readonly isRight: boolean
-  /** What the builder said. */
-  readonly note: string
-}
 
 export async function plantIncident(seed: number, base?: string): Promise<Drill> {
   const result = await createDrill(system, seed, { base })
@@ -172,6 +168,8 @@ export const scorers = {
   diagnosis: (drill: Drill) => scoreDiagnosis(drill),
   'current-cause': (drill: Drill) => scoreDiagnosis(drill, true),
   'weak-points': scoreWeakPoints,
+  story: scoreStory,
+  'lasting-gain': scoreLastingGain,
   fix: (drill: Drill) => scoreFix(drill),
   'fix-or-fallback': (drill: Drill) => scoreFix(drill, true),
 }

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatPercent } from '../../../base/units.ts'
+import { formatCount } from '../../../base/units.ts'
 import type { Claim } from '../../../contract/system/diagnosis.ts'
 import { serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
@@ -55,14 +55,11 @@ function describeChange({ plan, world }: Observed, cause: Cause): Claim | undefi
   }
 }
 
-/** The HPA ignores a metric within 10% of its target, so a saturated service never exceeds a target above this. */
-const HIGHEST_TARGET = 1 / 1.1
-
-/** Says why the autoscaler of a service that is short of capacity has not relieved it. */
-function explainInaction({ plan, world }: Observed, service: number, isOutOfCpu: boolean): string | undefined {
-  const { autoscaler, cpuRequest } = plan.services[service]!.spec
+/** States what the autoscaler of a service that is short of capacity has recorded. A story tests its delays by replays. */
+function describeAutoscaler({ plan, world }: Observed, service: number, isOutOfCpu: boolean): string | undefined {
+  const { autoscaler } = plan.services[service]!.spec
   if (!autoscaler) return undefined
-  const { max, metric, metricDelay = 0, period, target } = autoscaler
+  const { max, metric, target } = autoscaler
   const { cpu, pool, workload } = world.services[service]!
   const subject = `The autoscaler of ${serviceName(plan, service)}`
   const isStarting = countReplicas(pool, (replica) => isActive(replica) && replica.phase === 'starting') > 0
@@ -71,10 +68,7 @@ function explainInaction({ plan, world }: Observed, service: number, isOutOfCpu:
   if (workload.desired >= max) return `${subject} is at its maximum of ${formatCount(max, 'replicas')}.`
   if (metric === 'cpu' && !isOutOfCpu && cpu < target && !(workload.utilisation >= target))
     return `${subject} does not react, because it watches the CPU.`
-  if (metric !== 'backlog' && cpuRequest === undefined && target > HIGHEST_TARGET)
-    return `${subject} does not react, because full load is too close to its ${formatPercent(target)} target.`
-  if (metricDelay >= period) return `${subject} sees its metric ${formatDuration(metricDelay)} late.`
-  return `${subject} reacts only every ${formatDuration(period)}.`
+  return undefined
 }
 
 export function describeScaling(run: Observed, cause: Cause): Claim | undefined {
@@ -83,6 +77,6 @@ export function describeScaling(run: Observed, cause: Cause): Claim | undefined 
   // If a slow service keeps up, the shortage is in a caller whose workers wait for it.
   const short =
     kind === 'slow' ? [node, ...listCallers(cause).toReversed()].find((it) => run.world.services[it]!.queued > 0) : node
-  const inaction = short === undefined ? undefined : explainInaction(run, short, kind === 'outOfCpu')
+  const inaction = short === undefined ? undefined : describeAutoscaler(run, short, kind === 'outOfCpu')
   return describeChange(run, cause) ?? (inaction === undefined ? undefined : { text: inaction })
 }

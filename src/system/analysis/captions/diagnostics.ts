@@ -12,6 +12,7 @@ import type { System } from '../../model/system.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { causeWordings } from '../diagnosis/kinds.ts'
+import { watchSettling } from '../settling.ts'
 import { blameCause, listRestarts } from './blame.ts'
 import { describeDiagnosis, findBlockedStep, findLoaded, listShownCauses } from './diagnosis.ts'
 import { OVER_LIMIT } from './failures.ts'
@@ -69,10 +70,9 @@ function diagnose(run: Observed): Diagnosis | undefined {
 }
 
 /** Gives stories and searches the diagnosis that the caption shows. */
-export function createDiagnostics({
-  planOf,
-  topology: { queues, services },
-}: System): Diagnostics<RunState<Params, SystemWorld>, SystemWorld> {
+export function createDiagnostics(system: System): Diagnostics<RunState<Params, SystemWorld>, SystemWorld> {
+  const { planOf } = system
+  const { queues, services } = system.topology
   const levels: readonly Level<SystemWorld>[] = [
     ...services.map((service) => ({
       part: service.name,
@@ -91,6 +91,7 @@ export function createDiagnostics({
       listRestarts({ last, now, plan: planOf(params), world }, since),
     countStuck: ({ now, params, world }) => countStuck(world, planOf(params), now),
     listLosses: ({ ledgers }) => ledgers.map(({ losses }) => losses),
+    watchSettling: (schedule) => watchSettling(system, schedule),
     levels,
   }
 }

@@ -2,6 +2,7 @@ import { capitalize, formatNumber } from '../../../base/units.ts'
 import type { Edit } from '../../../contract/system/remedies.ts'
 import { listTradeOffs, type SystemJudge } from '../judge/judge.ts'
 import { MIN_LOSS, toOutcome } from '../judge/measure.ts'
+import { onlyPostpones } from '../judge/outlook.ts'
 import { planIncident, planNormalDay, planVaried } from '../judge/test-cases.ts'
 import { costOf } from '../judge/toll.ts'
 import {
@@ -30,7 +31,7 @@ const MAX_TO_CONFIRM = 4
 
 /** The most runs that confirming the finalists and the changes to the application needs. */
 export const countConfirmations = (seeds: number): number =>
-  2 * (seeds + 1) + (MAX_FINALISTS + MAX_TO_CONFIRM) * (seeds + 3)
+  2 * (seeds + 1) + (MAX_FINALISTS + MAX_TO_CONFIRM) * (seeds + 4) + 1
 
 /** What decides whether a change deserves a place in the list. */
 interface Standing {
@@ -81,7 +82,7 @@ async function removesNeededTimeout(judge: SystemJudge, { mechanisms, spec }: Ed
 
 /**
  * Judges a change in the incident, under a hang, on a normal day and in the varied incident. Returns undefined if it
- * does not help, or does so by giving up a timeout.
+ * does not help, only postpones the harm, or gives up a timeout.
  */
 export async function confirm(
   judge: SystemJudge,
@@ -92,6 +93,14 @@ export async function confirm(
   const comparison = await judge.compare(spec, planIncident(incident), seeds)
   const verdict = verdictOf(comparison)
   if (!verdict || (await removesNeededTimeout(judge, proposed))) return undefined
+  const outlook = await judge.follow(spec)
+  const mayRelapse = outlook.until > incident.until || comparison.run.harmedAtEnd
+  if (mayRelapse && onlyPostpones(incident, outlook, await judge.follow(incident.spec))) return undefined
+  const { unsettled } = outlook.run
+  const isPilingUp = unsettled?.kind === 'growing'
+  // Added capacity that is still filling up will be exhausted too.
+  if (isPilingUp && proposed.growth.length > 0 && !incident.isLengthFixed) return undefined
+  const isOpen = isPilingUp || unsettled?.kind === 'pending'
   const normalDay = planNormalDay(incident)
   const normal = await judge.compare(spec, normalDay)
   const losesNormally = findRegression('normal', normal.run, normal.before, isNoticeablyWorse) !== undefined
@@ -103,11 +112,12 @@ export async function confirm(
     ...(remedy.assumes && { assumes: remedy.assumes }),
     spec,
     set: remedy.set,
-    verdict: losesNormally || relapse ? 'improves' : verdict,
+    verdict: losesNormally || relapse || isPilingUp ? 'improves' : verdict,
     outcome: toOutcome(comparison.run),
     addedReplicas: Math.round(10 * (comparison.run.replicas - comparison.before.replicas)) / 10 || 0,
     needs: edit.growth.map(({ factor, resource }) => `${formatNumber(Number(factor.toPrecision(2)))}× the ${resource}`),
-    protects: listProtected(comparison),
+    protects: isOpen ? [] : listProtected(comparison),
+    ...(isOpen && { unsettled: unsettled.reason }),
     worse: [relapse ?? [], describeCost(normalDay, normal), describeSacrifices(comparison), edit.risks].flat(),
     tradeOffs: listTradeOffs(edit),
     checkedFaults: 0,

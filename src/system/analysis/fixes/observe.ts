@@ -4,8 +4,8 @@ import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Observations } from '../../../contract/system/remedies.ts'
 import type { Incident } from '../judge/incident.ts'
 import { countStuck, type Measured, MIN_LOSS, measure, readHarmBetween } from '../judge/measure.ts'
-import { POINTS, type Simulate } from '../judge/runs.ts'
-import { STRETCH, wholeSeconds } from '../judge/test-cases.ts'
+import { chooseLength, followRun } from '../judge/outlook.ts'
+import { POINTS, type SampledRun, type Simulate } from '../judge/runs.ts'
 import { hasRecovered, NEGLIGIBLE } from '../judge/verdict.ts'
 
 /**
@@ -35,9 +35,11 @@ export interface Observation {
   readonly incident: Incident
   readonly seed: number
   readonly healthy: Curves
-  readonly observed: Curves
+  readonly observed: SampledRun
   readonly before: Measured
   readonly diagnosis: Diagnosis | undefined
+  /** Why the run with the faults had not settled, as far as it was followed. */
+  readonly unsettled: string | undefined
 }
 
 export const toObservations = ({ healthy, incident, observed }: Observation): Observations => ({
@@ -47,28 +49,14 @@ export const toObservations = ({ healthy, incident, observed }: Observation): Ob
 })
 
 /**
- * Returns a run length that shows the recovery from a backlog, from how fast it fell in the second half of the time after
- * the fault. One that would take several times as long as the run is counted as it stands.
- */
-function estimateDrain({ faultEnd, until }: Incident, run: Curves): Millis | undefined {
-  const stored = run('messagesStored')
-  const from = Math.floor((POINTS * (faultEnd + until)) / 2 / until)
-  const pace = (stored[from]! - stored[POINTS]!) / (until * (1 - from / POINTS))
-  const left = stored[POINTS]! / pace
-  if (!(left > 0 && left <= STRETCH * until)) return undefined
-  const drainedAt = until + left
-  return wholeSeconds(drainedAt + (drainedAt - faultEnd) / 2)
-}
-
-/**
- * Simulates the unchanged system with and without its faults. If the result is inconclusive and `mayExtend` is set, the
- * runs are repeated up to `longerUntil`, or until a backlog has drained.
+ * Simulates the unchanged system with and without its faults. Unless their length is fixed, the runs are repeated up
+ * to `longerUntil` if they saw too little, and for longer if the outcome is still to come.
  */
 export async function observe(
   incident: Incident,
   seed: number,
   simulateFor: (incident: Incident) => Simulate,
-  mayExtend: boolean,
+  mayExtend = !incident.isLengthFixed,
 ): Promise<Observation> {
   const { acts, inspection, longerUntil, spec } = incident
   const plans = (acts.length > 0 ? [[], acts] : [acts]).map((own) => ({ spec, seed, acts: own }))
@@ -85,11 +73,21 @@ export async function observe(
   const { lost, unobserved, useful } = before.harm
   const isConclusive = isProblem(before) && unobserved.length === 0 && lost + useful >= MIN_WORK
   if (mayExtend && longerUntil !== undefined && !isConclusive)
-    return observe({ ...incident, until: longerUntil, longerUntil: undefined }, seed, simulateFor, false)
-  const drainedAt = mayExtend && before.waitingMessages > 0 && estimateDrain(incident, observed)
-  if (drainedAt) return observe({ ...incident, until: drainedAt, longerUntil: undefined }, seed, simulateFor, false)
+    return observe({ ...incident, until: longerUntil, longerUntil: undefined }, seed, simulateFor)
+  const outlook = mayExtend && (await followRun(incident, { spec, seed }, observed, simulateFor(incident)))
+  const until = outlook ? chooseLength(incident, outlook) : incident.until
+  if (until > incident.until) return observe({ ...incident, until, longerUntil: undefined }, seed, simulateFor, false)
+  const { unsettled } = outlook ? outlook.run : observed
   const stuckReplicas = countStuck(incident, observed)
-  return { incident: { ...incident, stuckReplicas }, seed, healthy, observed, before, diagnosis }
+  return {
+    incident: { ...incident, stuckReplicas },
+    seed,
+    healthy,
+    observed,
+    before,
+    diagnosis,
+    unsettled: unsettled?.reason,
+  }
 }
 
 /** Returns the number of samples after which a run shows whether a change helps. Screening stops there. */

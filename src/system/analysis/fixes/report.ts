@@ -22,6 +22,8 @@ export interface Fix {
   readonly needs: readonly string[]
   /** The traffic sources and queues that the fix protects while others still lose work: "requests to checkout". */
   readonly protects: readonly string[]
+  /** Present if more harm may follow the end of its run: "the queue of api is still growing". */
+  readonly unsettled?: string
   /** What it makes worse in the incident, without a fault and under other faults, as sentences. */
   readonly worse: readonly string[]
   /** What each changed mechanism trades for what, as sentences. */
@@ -32,7 +34,7 @@ export interface Fix {
   readonly checkedFaults: number
 }
 
-/** The state of a search. The fixes and their order are final from the stage `checking`, which adds only to `worse`. */
+/** The state of a search. The stage `checking` adds to `worse`, and replaces fixes that cost more than they gain. */
 export interface FixReport {
   readonly stage: 'observing' | 'trying' | 'confirming' | 'checking' | 'done'
   /** Counts of runs. `total` is an upper bound, which falls as the search proceeds. */
@@ -48,6 +50,10 @@ export interface FixReport {
   readonly incident: IncidentOutcome | undefined
   /** Whether the incident loses enough work to look for a fix. Undefined until it has run. */
   readonly hasProblem: boolean | undefined
+  /** Why the unchanged system had not settled when its run ended. */
+  readonly unsettled?: string | undefined
+  /** A sentence for each change that helps in the incident, but loses more work under another fault. */
+  readonly withheld: readonly string[]
   /** What replays confirmed as the incident's causes, and those sentences of its diagnosis that they support. */
   readonly causes: readonly ConfirmedCause[]
   readonly diagnosis?: Diagnosis | undefined

@@ -10,16 +10,19 @@ import { createSimulate, type SweepRunner } from '../judge/runs.ts'
 import { planIncident, type TestCase } from '../judge/test-cases.ts'
 import { onlyFailsSooner, verdictOf } from '../judge/verdict.ts'
 import { findCache, findFallback } from './application-changes.ts'
-import { MAX_CANDIDATES, screenBriefly, screenRemedies } from './candidates.ts'
+import { MAX_CANDIDATES, nameOf, screenBriefly, screenRemedies } from './candidates.ts'
 import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
 import { explainIncident } from './explain.ts'
 import { isProblem, listUnservable, observe, toObservations } from './observe.ts'
 import { type Fix, type FixReport, listOffered, withCause } from './report.ts'
-import { addSideEffects, joinTestCases, planSingleFaults } from './side-effects.ts'
+import { checkSideEffects, joinTestCases, planSingleFaults } from './side-effects.ts'
 
 const DEFAULT_SEEDS = 3
 /** The estimated number of opposite faults per fix. It is used only for the progress total. */
 const OPPOSITE_FAULTS = 4
+
+/** The list is drawn up at most this often, each time without the remedies that proved too costly. */
+const MAX_ROUNDS = 3
 
 export interface FixOptions {
   /** The number of seeds used to validate fixes. They follow the scenario's seed, which is used to select the fixes. */
@@ -45,6 +48,7 @@ function createReport({ notices, spec, until, workloads }: Incident, seed: numbe
     incident: undefined,
     hasProblem: undefined,
     causes: [],
+    withheld: [],
     unobserved: [],
     unservable: [],
     external: [],
@@ -81,11 +85,16 @@ export async function searchFixes(
   const countChecks = (fixes: number, opposite: number): number => 1 + (fixes + 1) * singles.length + 3 * opposite
   const judging = countConfirmations(count) + countChecks(MAX_FIXES + 2, MAX_FIXES * OPPOSITE_FAULTS)
 
-  update({}, 4 + MAX_REPLAYS + MAX_CANDIDATES + judging)
-  const observation = await observe(described, seed, simulateFor, until === undefined)
+  update({}, 7 + MAX_REPLAYS + MAX_CANDIDATES + judging)
+  const observation = await observe(described, seed, simulateFor)
   const { before, incident } = observation
   const simulate = simulateFor(incident)
-  const seen = { until: incident.until, incident: toOutcome(before), unobserved: before.harm.unobserved }
+  const seen = {
+    until: incident.until,
+    incident: toOutcome(before),
+    unobserved: before.harm.unobserved,
+    unsettled: observation.unsettled,
+  }
   if (!isProblem(before))
     return update({ stage: 'done', ...seen, hasProblem: false, neededUntil: incident.longerUntil }, 0)
   const external = incident.inspection.listExternal(toObservations(observation))
@@ -98,21 +107,47 @@ export async function searchFixes(
   const judge = new SystemJudge(incident, seeds, simulate)
   const measureUnchanged = async () => toOutcome(await judge.measure(incident.spec, planIncident(incident), seeds))
   const explain = (fix: Fix): Fix => withCause(fix, explanation.diagnosis)
-  for await (const fixes of confirmFixes(judge, candidates))
-    update({ incident: await measureUnchanged(), fixes: fixes.map(explain) })
-  const fallback = await findFallback(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
-  const cache = await findCache(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
-  if (fallback || cache) update({ incident: await measureUnchanged(), fallback, cache })
 
-  const offered = listOffered(report)
-  const opposites: (readonly TestCase[])[] = []
-  for (const { spec } of offered)
-    opposites.push(await judge.planOpposites(incident.rules.compare(incident.spec, spec).mechanisms, until))
-  if (offered.length > 0) update({ stage: 'checking' }, countChecks(offered.length, opposites.flat().length))
-  for (const [i, fix] of offered.entries()) {
-    const checked = await addSideEffects(judge, fix, joinTestCases(incident, opposites[i]!, singles))
-    if (fix === fallback) update({ fallback: checked })
-    else update(fix === cache ? { cache: checked } : { fixes: report.fixes.with(i, checked) })
+  async function offer(remaining: typeof candidates): Promise<void> {
+    for await (const fixes of confirmFixes(judge, remaining))
+      update({ incident: await measureUnchanged(), fixes: fixes.map(explain) })
+    const fallback = await findFallback(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
+    const cache = await findCache(judge, observation, report.fixes, fixed).then((fix) => fix && explain(fix))
+    if (fallback || cache) update({ incident: await measureUnchanged(), fallback, cache })
+  }
+
+  /** Tests what is offered under other faults, and returns the fixes that it had to withdraw. */
+  async function check(): Promise<readonly Fix[]> {
+    const { cache, fallback, fixes } = report
+    const offered = listOffered(report)
+    const opposites: (readonly TestCase[])[] = []
+    for (const { spec } of offered)
+      opposites.push(await judge.planOpposites(incident.rules.compare(incident.spec, spec).mechanisms, until))
+    if (offered.length > 0) update({ stage: 'checking' }, countChecks(offered.length, opposites.flat().length))
+    for (const [i, fix] of offered.entries()) {
+      const { fix: checked, objection } = await checkSideEffects(
+        judge,
+        fix,
+        joinTestCases(incident, opposites[i]!, singles),
+      )
+      const kept = objection ? undefined : checked
+      const withheld = objection ? [...new Set([...report.withheld, objection])] : report.withheld
+      if (fix === fallback) update({ withheld, fallback: kept })
+      else if (fix === cache) update({ withheld, cache: kept })
+      else update({ withheld, fixes: report.fixes.flatMap((other) => (other === fix ? (kept ?? []) : other)) })
+    }
+    return fixes.filter(({ spec }) => report.fixes.every((kept) => kept.spec !== spec))
+  }
+
+  let remaining = candidates
+  for (let round = 1; round <= MAX_ROUNDS; round += 1) {
+    await offer(remaining)
+    const [first] = report.fixes
+    const withdrawn = await check()
+    // The first fix keeps weaker and dearer ones off the list, so those get a turn if it is withdrawn.
+    if (!first || !withdrawn.includes(first)) break
+    remaining = remaining.filter(({ remedy }) => withdrawn.every((fix) => nameOf(fix) !== nameOf(remedy)))
+    update({}, judging)
   }
   return update({ stage: 'done' }, 0)
 }
@@ -131,12 +166,7 @@ export async function findOneFix(
   { findings, kind, pause, remedy, settings }: Pick<FixOptions, 'pause'> & Partial<Weakness<Finding>>,
 ): Promise<FixReport> {
   const simulateFor = (incident: Incident) => createSimulate(incident, runSweep, () => undefined)
-  const observation = await observe(
-    await describeIncident(named, scenario, undefined),
-    scenario.seed,
-    simulateFor,
-    true,
-  )
+  const observation = await observe(await describeIncident(named, scenario, undefined), scenario.seed, simulateFor)
   const { before, incident } = observation
   const simulate = simulateFor(incident)
   const report = {
@@ -146,11 +176,18 @@ export async function findOneFix(
     hasProblem: isProblem(before),
   } as const
   const judge = new SystemJudge(incident, report.seeds, simulate)
+  const withheld: string[] = []
   /** Adding a missing timeout is worth it for shorter waits alone. Any other change must get more work done. */
   async function test(candidate: Parameters<typeof confirm>[1]) {
     const confirmed = await confirm(judge, candidate)
-    if (!confirmed || confirmed.isResolved || kind === 'no-timeout') return confirmed
-    return onlyFailsSooner(await judge.compare(candidate.edit.spec, planIncident(incident))) ? undefined : confirmed
+    if (!confirmed) return undefined
+    const mustSaveWork = !confirmed.isResolved && kind !== 'no-timeout'
+    if (mustSaveWork && onlyFailsSooner(await judge.compare(candidate.edit.spec, planIncident(incident))))
+      return undefined
+    const opposites = await judge.planOpposites(confirmed.edit.mechanisms)
+    const { fix, objection } = await checkSideEffects(judge, confirmed.fix, opposites)
+    if (objection) withheld.push(objection)
+    return objection ? undefined : { ...confirmed, fix }
   }
   async function choose() {
     // Another change might help too, but would not address the weakness.
@@ -168,9 +205,7 @@ export async function findOneFix(
     return partial
   }
   const chosen = report.hasProblem && (await choose())
-  const fixes = chosen
-    ? [await addSideEffects(judge, chosen.fix, await judge.planOpposites(chosen.edit.mechanisms))]
-    : []
+  const fixes = chosen ? [chosen.fix] : []
   const explanation = await explainIncident(observation, findings?.[0]?.diagnosis ?? observation.diagnosis, simulate)
-  return { ...report, ...explanation, incident: toOutcome(before), fixes }
+  return { ...report, ...explanation, incident: toOutcome(before), unsettled: observation.unsettled, fixes, withheld }
 }

@@ -1,10 +1,12 @@
-import type { Millis } from '../../../base/units.ts'
+import { sum } from '../../../base/math.ts'
+import { formatRounded, type Millis } from '../../../base/units.ts'
 import { specScenario } from '../../../scenario/scenario.ts'
 import type { Incident } from '../judge/incident.ts'
 import type { SystemJudge } from '../judge/judge.ts'
-import type { TestCase } from '../judge/test-cases.ts'
-import { burdenOf } from '../judge/toll.ts'
-import { describeCost } from '../judge/verdict.ts'
+import { MIN_LOSS } from '../judge/measure.ts'
+import { planIncident, type TestCase } from '../judge/test-cases.ts'
+import { burdenOf, costOf } from '../judge/toll.ts'
+import { type ChangeEffect, describeCost, hasRecovered, isNoticeablyWorse } from '../judge/verdict.ts'
 import { createWeakPointSearch } from '../weak-points/search.ts'
 import type { Fix } from './report.ts'
 
@@ -25,12 +27,36 @@ export function planSingleFaults({ lab }: Incident, limit: Millis = Infinity): r
   }))
 }
 
-/** Adds the test cases in which a fix does worse than the unchanged system, worst first. */
-export async function addSideEffects(judge: SystemJudge, fix: Fix, planned: readonly TestCase[]): Promise<Fix> {
+/** The work that a change saves in the incident. One that only shortens waits is credited with their cost. */
+function measureGain({ before, run }: ChangeEffect): number {
+  // The harm of an outage that would not have ended is limited only by the length of the run.
+  if (!hasRecovered(before) && hasRecovered(run)) return Infinity
+  const saved = Math.max(before.lostWork - run.lostWork, before.undoneWork - run.undoneWork)
+  return saved >= MIN_LOSS ? saved : Math.max(0, sum(before.tolls.map(costOf)) - sum(run.tolls.map(costOf)))
+}
+
+/** The further work that is never done under another fault, unless chance explains it. */
+function measureCost({ before, run }: ChangeEffect): number {
+  const isWorse = !before.isStopped && run.tolls.some((toll, i) => isNoticeablyWorse(toll, before.tolls[i]!))
+  return isWorse ? run.undoneWork - before.undoneWork : 0
+}
+
+/** A fix with its side effects. `objection` is present if it must not be offered, and says why. */
+interface CheckedFix {
+  readonly fix: Fix
+  readonly objection?: string
+}
+
+/** Adds the test cases in which a fix does worse than the unchanged system, worst first, and weighs them against its gain. */
+export async function checkSideEffects(
+  judge: SystemJudge,
+  fix: Fix,
+  planned: readonly TestCase[],
+): Promise<CheckedFix> {
   // A hang is judged by probes that the healthy run lacks, so its run cannot be continued with that one.
   const testCases = planned.map((testCase) => (testCase.hang ? testCase : { ...testCase, maySettle: true }))
   const unchanged = await judge.measureAll(judge.incident.spec, testCases)
-  const harms = (await judge.measureAll(fix.spec, testCases))
+  const effects = (await judge.measureAll(fix.spec, testCases))
     .map((run, i) => ({
       run,
       before: unchanged[i]!,
@@ -38,10 +64,18 @@ export async function addSideEffects(judge: SystemJudge, fix: Fix, planned: read
       extra: burdenOf(run) - burdenOf(unchanged[i]!),
     }))
     .toSorted((a, b) => b.extra - a.extra)
-    .flatMap((comparison) => describeCost(comparison.testCase, comparison))
+  const harms = effects.flatMap((comparison) => describeCost(comparison.testCase, comparison))
   const others = harms.length - MAX_NAMED
   const named = others > 1 ? [...harms.slice(0, MAX_NAMED), `It also makes ${others} other faults worse.`] : harms
-  return { ...fix, worse: [...fix.worse, ...named], checkedFaults: testCases.length }
+  const checked = { ...fix, worse: [...fix.worse, ...named], checkedFaults: testCases.length }
+  const gain = measureGain(await judge.compare(fix.spec, planIncident(judge.incident), judge.seeds))
+  const costly = effects.find((effect) => measureCost(effect) > gain)
+  if (!costly) return { fix: checked }
+  const noun = costly.run.tolls.some(({ isQueue }) => isQueue) ? 'requests or messages' : 'requests'
+  const objection =
+    `“${fix.label}” is not offered: it helps ${formatRounded(gain)} ${noun} here, ` +
+    `but loses ${formatRounded(measureCost(costly))} more ${costly.testCase.condition}.`
+  return { fix: checked, objection }
 }
 
 /** Joins opposite and single faults. An opposite fault at its act's default strength is one of the single faults. */

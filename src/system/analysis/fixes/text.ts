@@ -72,12 +72,17 @@ function describeSaving(label: string, now: number, then: number): string | fals
   return `${percentage} fewer ${label}: ${formatRounded(now)} instead of ${formatRounded(then)}.`
 }
 
+export const describeOpenEnd = ({ unsettled }: Fix): string | undefined =>
+  unsettled && `More harm may follow: when the run ends, ${unsettled}.`
+
 /** States what a fix achieves: "Recovers in 4 s. 71% fewer lost requests: 290 instead of 1,000." */
-export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, { incident, work }: FixReport): string {
+export function describeGain(fix: Fix, { incident, work }: FixReport): string {
+  const { addedReplicas, needs, outcome, protects } = fix
   const before = incident!
   const isSooner = !outcome.harmedAtEnd && !before.harmedAtEnd && outcome.recoveryTime + 1000 < before.recoveryTime
   const replicas = Math.abs(addedReplicas)
   return [
+    describeOpenEnd(fix),
     before.stalledReplicas > 0 && outcome.stalledReplicas === 0 && 'The rollout no longer stalls.',
     `${capitalize(describeRecovery(outcome))}${isSooner ? ` instead of in ${seconds(before.recoveryTime)}` : ''}.`,
     before.restarts >= 1 && outcome.restarts === 0 && `Avoids ${formatCount(Math.round(before.restarts), 'restarts')}.`,
@@ -155,17 +160,23 @@ export function summarizeFixes(report: FixReport): string {
       `${stall} That is within the clients’ timeout, ` +
       'so the search does not count them as lost. Lower that timeout to what users accept.'
     )
+  if (!hasProblem && report.unsettled)
+    return `The run ended before the system had settled: ${report.unsettled}. So far, ${loss}. Use a longer run.`
   if (!hasProblem) return `There is nothing to fix: ${loss}. Inject a fault, or look for weak points.`
   const ending = incident.stalledReplicas > 0 ? 'a rollout cannot finish' : `the system ${describeRecovery(incident)}`
   const attempt =
     tried > 0 ? `None of the ${formatCount(tried, 'changes')} tried helps.` : 'No standard remedy applies.'
   return [
     `Without a change, ${incident.undoneWork + incident.lateMessages >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
+    report.unsettled && `It has not settled: ${report.unsettled}.`,
     describeCauses(report.causes),
     tooLittle,
     unservable.length > 0 && `Nothing can serve ${formatList(unservable)}.`,
     external.length > 0 && `No fix changes ${formatList(external)}, which someone else runs.`,
-    fixes.length === 0 && `${attempt} The search never removes a fault or reduces the traffic.`,
+    ...report.withheld,
+    fixes.length === 0 &&
+      report.withheld.length === 0 &&
+      `${attempt} The search never removes a fault or reduces the traffic.`,
     fixes.length > 0 &&
       fixes.every(({ verdict }) => verdict === 'improves') &&
       'No setting that was tried resolves this, but some limit the harm.',

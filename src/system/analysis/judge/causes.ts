@@ -10,13 +10,13 @@ import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 // A diagnosis names what is present. It is a cause only if a replay without it removes most of the harm.
 
 /** The share of the harm that a replay must remove. */
-const MIN_REMOVED = 0.5
+export const MIN_REMOVED = 0.5
 /** If no suspect removes this share on its own, several are removed together. */
 const NEARLY_ALL = 0.75
 /** A suspect is one of several causes, or restarts amplify one, from this share of the harm. */
 const MIN_PART = 0.25
 /** Less harm than one lost request cannot be compared. */
-const MIN_HARM = 1
+export const MIN_HARM = 1
 const MAX_TRIGGERS = 4
 /** An upper bound on the replays for one diagnosis, for progress totals. */
 export const MAX_REPLAYS = 22
@@ -47,6 +47,8 @@ export interface ConfirmedCause {
   readonly kind: 'action' | 'retries' | 'setting'
   /** Completes "without …". */
   readonly label: string
+  /** The keys of the settings that the replay changed. */
+  readonly settings: readonly string[]
   /** The share of the harm that the replay without it removed. */
   readonly removed: number
 }
@@ -100,15 +102,18 @@ function toVariant({ lab, scenario }: Trouble, suspects: readonly Suspect[]): Va
 }
 
 /** Suspects that were removed at once, and the share of the harm that went with them. */
-interface Result {
-  readonly suspects: readonly Suspect[]
+export interface Result<Removed = Suspect> {
+  readonly suspects: readonly Removed[]
   readonly removed: number
 }
 
-type Remove = (groups: readonly (readonly Suspect[])[]) => Promise<readonly Result[]>
+export type Remove<Removed = Suspect> = (groups: readonly (readonly Removed[])[]) => Promise<readonly Result<Removed>[]>
 
 /** Tests suspects of one kind. Those that each suffice, or that share the harm, are confirmed together. */
-async function testTogether(suspects: readonly Suspect[], remove: Remove): Promise<readonly Result[]> {
+export async function testTogether<Removed>(
+  suspects: readonly Removed[],
+  remove: Remove<Removed>,
+): Promise<readonly Result<Removed>[]> {
   const alone = await remove(suspects.map((suspect) => [suspect]))
   if (suspects.length < 2 || alone.some(({ removed }) => removed >= NEARLY_ALL)) return alone
   const [all] = await remove([suspects])
@@ -160,7 +165,12 @@ const listConfirmed = (
 ): readonly ConfirmedCause[] =>
   results
     .filter(({ removed }) => removed >= minRemoved)
-    .map(({ removed, suspects }) => ({ kind, label: formatList(suspects.map(({ label }) => label)), removed }))
+    .map(({ removed, suspects }) => ({
+      kind,
+      label: formatList(suspects.map(({ label }) => label)),
+      settings: suspects.flatMap(({ set }) => Object.keys(set)),
+      removed,
+    }))
     .sort((a, b) => b.removed - a.removed)
 
 /** Replays a period without each fault and change that preceded it, and without what `diagnoses` blame. */
@@ -191,12 +201,14 @@ export async function testCauses(trouble: Trouble, diagnoses: readonly Diagnosis
   }
 }
 
+/** Rounding must not claim that no harm remains. */
+export const formatRemoved = ({ removed }: Pick<ConfirmedCause, 'removed'>): string =>
+  removed === 1 ? 'all' : formatPercent(Math.min(0.99, removed))
+
 /** States confirmed causes as a sentence. */
 export function describeCauses([first, ...others]: readonly ConfirmedCause[]): string | undefined {
   if (!first) return undefined
-  // Rounding must not claim that no harm remains.
-  const share = ({ removed }: ConfirmedCause): string =>
-    removed === 1 ? 'all' : formatPercent(Math.min(0.99, removed))
-  const rest = others.map((cause) => `one without ${cause.label} removes ${share(cause)} of it`)
-  return `${[`A replay without ${first.label} removes ${share(first)} of the harm`, ...rest].join('; ')}.`
+
+  const rest = others.map((cause) => `one without ${cause.label} removes ${formatRemoved(cause)} of it`)
+  return `${[`A replay without ${first.label} removes ${formatRemoved(first)} of the harm`, ...rest].join('; ')}.`
 }

@@ -6,14 +6,14 @@ import { defaults, type Params, type ParamValues } from '../../../contract/param
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { requireSystem } from '../../../contract/system/lab.ts'
 import type { RemedyRules } from '../../../contract/system/remedies.ts'
+import { timeToReact } from '../../../contract/system/settling.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
 import { describeGuesses } from '../../../scenario/warnings.ts'
 import type { Yardstick } from './measure.ts'
 
-/** After the last fault event, a system is watched for as long as its mechanisms need to react, within these bounds. */
+/** The first runs last at least this long after the last fault event. Those that have not settled are then followed. */
 const MIN_WATCH: Millis = 90_000
-const MAX_WATCH: Millis = 300_000
 
 /** A scenario whose parameter overrides and faults have all been written into the system's YAML text. */
 export interface Incident extends Yardstick {
@@ -29,6 +29,10 @@ export interface Incident extends Yardstick {
   readonly observationTime: Millis
   /** The run length needed to observe infrequent or long-running work, if that exceeds `until`. */
   readonly longerUntil: Millis | undefined
+  /** Whether `until` is the user's choice, which no run may exceed. */
+  readonly isLengthFixed: boolean
+  /** Mean visits to a service per second, from which the cost of a run is estimated. */
+  readonly visitRate: number
   readonly notices: readonly string[]
 }
 
@@ -57,7 +61,7 @@ export async function describeIncident(
   const values = defaults(lab.params)
   const response = lab.faultResponse(values as never)
   const inspection = rules.inspect(spec)
-  const watch = Math.min(MAX_WATCH, Math.max(MIN_WATCH, response.reactionTime))
+  const watch = Math.max(MIN_WATCH, timeToReact(response.reactionTime))
   const lastAct = inspection.acts.at(-1)?.at ?? 0
   const endAfter = (time: Millis): Millis => Math.min(MAX_RUN_DURATION, Math.ceil((lastAct + time) / 1000) * 1000)
   const until = wanted ?? endAfter(watch)
@@ -74,6 +78,9 @@ export async function describeIncident(
     workloads: response.workloads,
     observationTime: response.observationTime,
     longerUntil: needed > until ? needed : undefined,
+    isLengthFixed: wanted !== undefined,
+    visitRate: response.visitRate,
+    usualInFlight: response.usualInFlight,
     queues: response.queues,
     ...(response.addends && { addends: response.addends }),
     faultEnd: Math.min(lastAct, until),

@@ -1,10 +1,11 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Change, ChangedMechanism, Growth } from '../../../contract/system/remedies.ts'
+import { planEarlyEnd } from '../weak-points/recovery.ts'
+import { completeCurves } from './early-end.ts'
 import type { Incident } from './incident.ts'
 import { average, countStuck, listHangProbes, listNormalProbes, type Measured, measure } from './measure.ts'
-import type { Simulate } from './runs.ts'
-import { completeCurves, planSettling } from './settling.ts'
+import { followRun, type Outlook } from './outlook.ts'
+import type { SampledRun, Simulate } from './runs.ts'
 import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type TestCase } from './test-cases.ts'
 import { type ChangeEffect, findRegression, isClearlyWorse } from './verdict.ts'
 
@@ -14,7 +15,7 @@ interface Run extends Pick<TestCase, 'acts' | 'until' | 'hang' | 'maySettle'> {
 }
 
 /** Finished runs, by the text of their system and then by `keyOf`. */
-export type RunCache = Map<string, Map<string, Curves>>
+export type RunCache = Map<string, Map<string, SampledRun>>
 
 const keyOf = ({ acts, hang, maySettle, seed, until }: Run): string =>
   JSON.stringify([seed, until, acts, hang, maySettle])
@@ -29,6 +30,7 @@ export class SystemJudge {
   readonly seeds: readonly number[]
   readonly #simulate: Simulate
   readonly #cache: RunCache
+  readonly #outlooks = new Map<string, Outlook>()
 
   constructor(incident: Incident, seeds: readonly number[], simulate: Simulate, cache: RunCache = new Map()) {
     this.incident = incident
@@ -37,7 +39,7 @@ export class SystemJudge {
     this.#cache = cache
   }
 
-  #curves(run: Run): Curves | undefined {
+  #curves(run: Run): SampledRun | undefined {
     return this.#cache.get(run.spec)?.get(keyOf(run))
   }
 
@@ -61,7 +63,7 @@ export class SystemJudge {
       const results = await this.#simulate(batch, {
         until,
         probes,
-        settling: maySettle ? planSettling(this.incident) : undefined,
+        earlyEnd: maySettle ? planEarlyEnd(this.incident) : undefined,
       })
       for (const [i, run] of batch.entries())
         this.#cache.set(run.spec, (this.#cache.get(run.spec) ?? new Map()).set(keyOf(run), results[i]!))
@@ -110,6 +112,16 @@ export class SystemJudge {
       run: await this.measure(spec, testCase, seeds),
       before: await this.measure(this.incident.spec, testCase, seeds),
     }
+  }
+
+  /** Follows a version through the incident on the first seed, until it has settled. */
+  async follow(spec: string): Promise<Outlook> {
+    const run = { ...planIncident(this.incident), spec, seed: this.seeds[0]! }
+    await this.#complete([run])
+    const outlook =
+      this.#outlooks.get(spec) ?? (await followRun(this.incident, run, this.#curves(run)!, this.#simulate))
+    this.#outlooks.set(spec, outlook)
+    return outlook
   }
 
   /** Says how a version stops working in the varied incident. Harm that only grows in step with the fault is no relapse. */

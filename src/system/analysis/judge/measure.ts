@@ -22,7 +22,7 @@ export interface Hang {
 }
 
 /** The probe keys, workloads and times needed to measure the runs of one system and its variants. */
-export interface Yardstick extends Pick<FaultResponse, 'workloads' | 'queues' | 'addends'> {
+export interface Yardstick extends Pick<FaultResponse, 'workloads' | 'queues' | 'addends' | 'usualInFlight'> {
   readonly inspection: Inspection
   readonly faultEnd: Millis
   readonly until: Millis
@@ -80,13 +80,18 @@ const mean = (values: readonly number[]): number => sum(values) / values.length
  * Builds the baseline for recovery: the run's own arrivals at the success rate of the fault-free run. Using the
  * fault-free run's counts directly would mistake a random difference in arrivals for an outage.
  */
-function createTarget(run: Curves, healthy: Curves): Curves {
+function createTarget({ until, usualInFlight }: Yardstick, run: Curves, healthy: Curves): Curves {
   const usual = (probe: string): number => healthy(probe).at(-1)!
-  const unserved = usual('failed') + Math.max(usual('overdue'), usual('inFlight') - 2 * healthy('inFlight')[1]!)
+  // Long requests have not reached their usual number by the first sample.
+  const inProgress = Math.max(usualInFlight, healthy('inFlight')[1]!)
+  const unserved = usual('failed') + Math.max(usual('overdue'), usual('inFlight') - 2 * inProgress)
   const isHealthy = unserved < HARMED_FROM * usual('requests')
   const successRate = isHealthy ? 1 - usual('failed') / usual('requests') : 1
+  // A request that takes more than a second is not due in the interval in which it arrives.
+  const isLong = usualInFlight > (1000 * usual('requests')) / until
+  const countUndue = (at: number): number => (isLong ? Math.min(run('inFlight')[at]!, 2 * usualInFlight) : 0)
   return (probe) => {
-    if (probe === 'succeeded') return run('requests').map((requests) => requests * successRate)
+    if (probe === 'succeeded') return run('requests').map((requests, at) => (requests - countUndue(at)) * successRate)
     return probe === 'inFlight' && !isHealthy ? healthy(probe).map(() => 0) : healthy(probe)
   }
 }
@@ -161,7 +166,7 @@ function countHeldCalls({ hang, until, workloads }: Yardstick, run: Curves): num
 export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Measured {
   const { inspection, queues, until, workloads } = yardstick
   const { calls, openSources, services } = inspection
-  const baseline = createTarget(run, healthy)
+  const baseline = createTarget(yardstick, run, healthy)
   const final = (probe: string): number => run(probe).at(-1)!
   const usual = (probe: string): number => baseline(probe).at(-1)!
   const excess = (more: number, fewer: number): number => (exceedsNoise(more, fewer) ? more - fewer : 0)

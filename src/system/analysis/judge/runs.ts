@@ -4,7 +4,8 @@ import type { ParamValues } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Phase } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
-import type { Settling, Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
+import type { Unsettled } from '../../../contract/system/settling.ts'
+import type { EarlyEnd, Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import { readCurves, withAddends } from '../weak-points/recovery.ts'
 import type { Incident } from './incident.ts'
 import { listMeasuredProbes } from './measure.ts'
@@ -28,14 +29,18 @@ interface RunOptions {
   readonly probes?: readonly string[]
   readonly until?: Millis
   readonly points?: number
-  /** Ends each run, and its curves, once it has settled after its faults. */
-  readonly settling?: Settling | undefined
+  /** These two end each run, and its curves, as in a `Sweep`. */
+  readonly earlyEnd?: EarlyEnd | undefined
+  readonly endsSettledAfter?: Millis
   /** Receives the phases of the last run's diagnosis. */
   readonly onDiagnosis?: (phases: readonly Phase[]) => void
 }
 
+/** The curves of a run, and why it had not settled at their end. */
+export type SampledRun = Curves & { readonly unsettled?: Unsettled | undefined }
+
 /** Simulates variants of an incident's system, and returns their curves in the same order. */
-export type Simulate = (plans: readonly RunPlan[], options?: RunOptions) => Promise<readonly Curves[]>
+export type Simulate = (plans: readonly RunPlan[], options?: RunOptions) => Promise<readonly SampledRun[]>
 
 /** Lets neighbouring runs of one system and seed resume from the time before the first fault. */
 function findSharedStart(plans: readonly RunPlan[]): Pick<Sweep, 'sharedUntil'> {
@@ -45,7 +50,10 @@ function findSharedStart(plans: readonly RunPlan[]): Pick<Sweep, 'sharedUntil'> 
 
 export const createSimulate =
   (incident: Incident, runSweep: SweepRunner, onRun: () => void): Simulate =>
-  async (plans, { onDiagnosis, probes = [], points = POINTS, settling, until = incident.until } = {}) => {
+  async (
+    plans,
+    { onDiagnosis, probes = [], points = POINTS, earlyEnd, endsSettledAfter, until = incident.until } = {},
+  ) => {
     const { id: lab, semantics } = incident.lab
     const sweep: Sweep = {
       // Only the thread that runs a variant compiles it.
@@ -63,10 +71,13 @@ export const createSimulate =
       sampled: [...new Set([...listMeasuredProbes(incident), ...probes])],
       drawn: until,
       points,
-      ...(settling && { settling }),
+      ...(earlyEnd && { earlyEnd }),
+      ...(endsSettledAfter !== undefined && { endsSettledAfter }),
       ...(onDiagnosis ? { isDiagnosed: true } : findSharedStart(plans)),
     }
     const results = plans.length > 0 ? await runSweep(sweep, onRun) : []
     onDiagnosis?.(results.find(({ run }) => run === plans.length - 1)?.phases ?? [])
-    return results.toSorted((a, b) => a.run - b.run).map((result) => withAddends(readCurves(sweep, result), incident))
+    return results
+      .toSorted((a, b) => a.run - b.run)
+      .map((result) => Object.assign(withAddends(readCurves(sweep, result), incident), { unsettled: result.unsettled }))
   }

@@ -1,6 +1,6 @@
 import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/system/remedies.ts'
 import { planFaults } from '../../declarations/acts.ts'
-import { writeParams } from '../../format/write.ts'
+import { writeParams, writeValues } from '../../format/write.ts'
 import { writeChanges } from '../../format/write-changes.ts'
 import { proposeCache } from '../../mechanisms/cache/remedies.ts'
 import { linkName } from '../../mechanisms/names.ts'
@@ -8,6 +8,7 @@ import { listCapacityRemedies, listProtections } from '../../mechanisms/remedies
 import type { Plan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { CLIENTS } from '../../model/topology.ts'
+import { listSuspects } from '../suspects/index.ts'
 import { applyRemedy } from './apply.ts'
 import { compareSystems, planOf } from './change.ts'
 import { listOutages, proposeFallback } from './outages.ts'
@@ -68,6 +69,8 @@ export const remedyRules: RemedyRules = {
     const { notices, spec } = writeChanges(injected.spec, acts)
     return { spec, notices: [...injected.notices, ...notices] }
   },
+  listSuspects,
+  edit: writeValues,
   inspect,
   compare: compareSystems,
   apply: applyRemedy,

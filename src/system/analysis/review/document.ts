@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatRounded, pluralize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Outline, Question, ReviewField } from '../../../contract/system/weakness.ts'
-import { describeCosts, listChanges } from '../fixes/text.ts'
+import { describeCosts, describeOpenEnd, listChanges } from '../fixes/text.ts'
 import type { IncidentOutcome } from '../judge/outcome.ts'
 import { describeBounds, describeBreakingPoint, describeParts, workNoun } from '../weak-points/conclusion-text.ts'
 import { describeLoss, isBaselineUnhealthy, listTimingWarnings } from '../weak-points/text.ts'
@@ -56,7 +56,7 @@ function describeNoFix({ remedy }: Risk['weakness']): string {
 
 function describeFix({ report, weakness }: Risk): Block {
   const [fix] = report.fixes
-  if (!fix) return { kind: 'paragraph', lead: 'No fix found.', text: describeNoFix(weakness) }
+  if (!fix) return { kind: 'paragraph', lead: 'No fix found.', text: report.withheld[0] ?? describeNoFix(weakness) }
   const changes = listChanges(fix)
   const rest = `# ${changes.length - MAX_CHANGES + 1} more settings are in the replay.`
   const needs = fix.needs.length > 0 ? [`It needs ${formatList(fix.needs)}.`] : []
@@ -64,7 +64,7 @@ function describeFix({ report, weakness }: Risk): Block {
   return {
     kind: 'paragraph',
     lead: fix.verdict === 'resolves' ? 'Tested fix:' : 'Tested fix, helps only in part:',
-    text: [`${fix.label}.`, fix.reason, ...needs, ...costs].filter(Boolean).join(' '),
+    text: [`${fix.label}.`, fix.reason, ...needs, describeOpenEnd(fix), ...costs].filter(Boolean).join(' '),
     code: changes.length > MAX_CHANGES ? [...changes.slice(0, MAX_CHANGES - 1), rest] : changes,
   }
 }

@@ -95,6 +95,8 @@ function isMoot({ point, report: { fixes, incident }, weakness }: Risk): boolean
   return fixes.length === 0 && (weakness.kind === 'long-timeout' || delaysOnlyMessages)
 }
 
+const hasCompleteFix = ({ report }: Risk): boolean => report.fixes[0]?.verdict === 'resolves'
+
 function linkTo(site: string, named: AnyLab, spec: string, seed: number, time: Millis): string | undefined {
   const lab = requireSystem(named).derive(spec).lab!
   const shared = { scenario: { ...specScenario(lab), seed }, position: { time, event: LAST_EVENT }, breakpoints: [] }
@@ -168,6 +170,7 @@ async function examine(subject: Subject, job: Job, repaired?: Risk): Promise<Rev
     if (isMoot(risk)) others.push(risk)
     else risks.push(risk)
   }
+  risks.sort((a, b) => Number(hasCompleteFix(b)) - Number(hasCompleteFix(a)))
   // A missing or long timeout that the files state is worth a line, even if no harm from it is certain.
   const checklist = [
     ...others.map(({ weakness }) => weakness),

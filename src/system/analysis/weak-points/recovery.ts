@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Curves, FaultResponse } from '../../../contract/system/fault-response.ts'
-import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
+import type { EarlyEnd, Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 
 /** The probes that `measureRecovery` reads, apart from the queues. */
 export const recoveryProbes = ['requests', 'succeeded', 'inFlight']
@@ -40,6 +40,20 @@ export function withAddends(sampled: Curves, { addends }: Pick<FaultResponse, 'a
     return sums.get(probe)!
   }
 }
+
+/** A run may end early once it has been normal for this share of its slowest mechanism's time, within these bounds. */
+const QUIET = { share: 1 / 3, min: 30_000, max: 900_000 }
+
+export const planEarlyEnd = ({
+  addends,
+  observationTime,
+  reactionTime,
+  workloads,
+}: Pick<FaultResponse, 'addends' | 'observationTime' | 'reactionTime' | 'workloads'>): EarlyEnd => ({
+  quiet: QUIET.share * Math.max(QUIET.min, Math.min(QUIET.max, reactionTime), observationTime),
+  counters: workloads.map(({ key }) => `${key}.lostWork`),
+  levels: ['inFlight', 'stalledReplicas', addends?.['inFlight'] ?? []].flat(),
+})
 
 /** Extrapolates the curves of a run that was stopped early, assuming that it follows the baseline from then on. */
 export const continueCurves =

@@ -138,6 +138,7 @@ function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRu
     run,
     stopped,
     recovery,
+    unsettled: result.unsettled,
     diagnosis: keepRecorded(findMainCause(result.phases, baseline.phases)),
     harm: addedHarm(search, run, baseline),
     failed: run.failed - baseline.failed,
@@ -166,6 +167,7 @@ function summarizeRuns(
   )[0]!
   const stopped = runs.find((run) => run.stopped !== undefined)?.stopped
   const effects = worst.stopped === undefined ? worst.listEffects() : []
+  const isOpen = typeof worst.recovery === 'number' && worst.unsettled !== undefined && worst.unsettled.kind !== 'early'
   const seedsOf = (some: typeof runs): readonly number[] => some.map(({ scenario }) => scenario.seed)
   return {
     ...fault,
@@ -179,7 +181,10 @@ function summarizeRuns(
     notRecovered: seedsOf(runs.filter(({ recovery }) => typeof recovery !== 'number')),
     recovering: seedsOf(runs.filter(({ recovery }) => recovery === 'underway')),
     recoveryTime: Math.max(...runs.map(({ recovery }) => Number(recovery))),
-    effects: effects.map(({ text }) => text),
+    effects: [
+      ...effects.map(({ text }) => text),
+      ...(isOpen ? [`When the run ends, ${worst.unsettled?.reason}.`] : []),
+    ],
     amplifiers: effects.flatMap(({ amplifier }) => amplifier ?? []),
     diagnosis: worst.diagnosis,
     worstTime: worst.findWorstTime(),

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Sweep } from '../../../scenario/sweep/sweep.ts'
 import { createTrialSweep, trialScenario } from '../../../scenario/sweep/trial.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
-import { recoveryProbes } from './recovery.ts'
+import { planEarlyEnd, recoveryProbes } from './recovery.ts'
 
 /** How many seeds each fault runs on, and for how long. Times that are absent are derived from the system. */
 export interface WeakPointTrial {
@@ -38,10 +38,6 @@ const ROUNDING: Millis = 10_000
 /** The kubelet's longest restart backoff. No restart that a fault caused is delayed for longer. */
 const MAX_BACKOFF: Millis = 300_000
 const MIN_WATCH: Millis = 90_000
-/**
- * A screened run ends once it has been stable for this fraction of the longer of its reaction and observation times.
- */
-const QUIET = 1 / 3
 /** The number of samples of each probe after time 0. */
 const POINTS = 60
 
@@ -109,7 +105,6 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
   const all = Object.entries(lab.acts).filter(([name, { group, scope = '' }]) =>
     group === 'mechanism' ? name === `${scope}.deploy` && releases.includes(scope) : !excluded.has(name),
   )
-  const rollouts = releases.map((service) => `${service}.outdated`)
   const injected = all.filter(([, { scope = '' }]) => !(trial.screen && response.redundantScopes.includes(scope)))
   const schedules = injected.map(([name, { endedBy }]): readonly PlannedAct[] => [
     { at, do: name },
@@ -126,24 +121,19 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
   const watched = [
     ...harmProbes(response.workloads),
     ...response.queues,
-    ...rollouts,
     ...Object.values(response.addends ?? {}),
     ...response.sideEffects.flatMap(({ probes }) => probes),
   ]
   const sampled = [...new Set([...recoveryProbes, 'failed', 'late', 'overdue', 'meanLatency', ...watched])]
   const lost = response.workloads.map(({ key }) => `${key}.lostWork`)
-  const settling = {
-    quiet: QUIET * Math.max(defaultDuration(response.reactionTime), response.observationTime),
-    counters: lost,
-    levels: ['inFlight', 'stalledReplicas', rollouts, response.addends?.['inFlight'] ?? []].flat(),
-  }
+
   const sweep = { ...seeded, scenarios, sampled, drawn: until, points: POINTS, sharedUntil: at - 1, isDiagnosed: true }
   return {
     faults,
     at,
     duration,
     response,
-    sweep: trial.screen ? { ...sweep, settling } : sweep,
+    sweep: trial.screen ? { ...sweep, earlyEnd: planEarlyEnd(response) } : sweep,
     laterSeeds: seeded.scenarios.slice(first.length).map(({ seed }) => seed),
     skipped: all.length - injected.length,
     cumulative: [...lost, ...sampled.filter((probe) => lab.probes[probe]?.kind === 'count')],
@@ -157,6 +147,6 @@ const SERVICE_COST: Millis = 0.02
 /** Roughly estimates the CPU time of a search, assuming that the system recovers promptly from every fault. */
 export function estimateCpuTime({ duration, faults, laterSeeds, response, sweep }: WeakPointSearch): Millis {
   const runs = sweep.scenarios.length + (laterSeeds.length * faults.length) / 4
-  const simulated = sweep.settling ? duration + 2 * sweep.settling.quiet : sweep.until
+  const simulated = sweep.earlyEnd ? duration + 2 * sweep.earlyEnd.quiet : sweep.until
   return ((runs * simulated) / 1000) * (VISIT_COST * response.visitRate + SERVICE_COST * response.queues.length)
 }

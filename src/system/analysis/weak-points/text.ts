@@ -23,7 +23,7 @@ export function describeWeakPointSearch(search: WeakPointSearch): string {
     duration >= response.reactionTime && response.reactionTime > duration / 4
       ? `, which is long enough for ${response.slowest}`
       : ''
-  const length = `${formatDuration(sweep.until)}${sweep.settling ? ', or until it has recovered,' : ''}`
+  const length = `${formatDuration(sweep.until)}${sweep.earlyEnd ? ', or until it has recovered,' : ''}`
   return [
     `Each of ${formatCount(faults.length, 'faults')} is injected alone at ${formatDuration(at)} and held for ` +
       `${formatDuration(duration)}${reason}.`,

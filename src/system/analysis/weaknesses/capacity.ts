@@ -1,15 +1,16 @@
 import { sum } from '../../../base/math.ts'
-import { capitalize, formatDuration, formatNumber } from '../../../base/units.ts'
+import { capitalize, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import type { Capacity, Question, ReviewField } from '../../../contract/system/weakness.ts'
 import { describeSettings, type Guess } from '../../format/guesses.ts'
 import { inferStores, isProxy } from '../../format/kinds.ts'
 import { edgesTo, hasWorkerLimit, isCall, tidy } from '../../mechanisms/remedy.ts'
 import { operationLatency } from '../../model/expected.ts'
-import type { Plan, ServicePlan } from '../../model/plan.ts'
-import { ratesOf } from '../../model/run-length.ts'
+import type { EdgePlan, Plan, ServicePlan } from '../../model/plan.ts'
+import { listWorkloads, ratesOf } from '../../model/run-length.ts'
 import { listUpstreamEdges } from '../../model/symptoms.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { edgeSpec } from '../../model/topology.ts'
 import { ask, describePerReplica, MAX_NAMED, MAX_WORKERS, select, type Unknowns } from './asking.ts'
 import { countStatedWorkers, findGuess, listSources } from './limits.ts'
 
@@ -41,7 +42,25 @@ export function findApplication(plan: Plan): ServicePlan | undefined {
   return ranked[0]?.service
 }
 
-/** Lists the guesses that decide a service's load: the rates that reach it, and the time that a request holds a worker. */
+/** Lists the guesses that decide which share of the traffic reaches a service. Every weight of a route does. */
+function findShareGuesses(unknowns: Unknowns, service: number): readonly Guess[] {
+  const { plan } = unknowns
+  const upstream = listUpstreamEdges(plan, service).filter(isCall)
+  const isRouteEntry = (edge: EdgePlan): boolean => 'weight' in edgeSpec(plan.spec, edge)
+  const weights = upstream.filter(isRouteEntry).flatMap((own) => {
+    const others = plan.edges.filter(
+      (edge) => edge !== own && edge.fromOperation === own.fromOperation && isRouteEntry(edge),
+    )
+    return others.length > 0 ? [own, ...others].map(({ key }) => `${key}.weight`) : []
+  })
+  const probabilities = select(
+    unknowns,
+    upstream.map(({ key }) => `${key}.probability`),
+  )
+  return [...select(unknowns, weights), ...probabilities.filter(({ value }) => value !== 1)]
+}
+
+/** Lists the guesses that decide a service's load: the rates and shares that reach it, and the time that a request holds a worker. */
 function findLoadGuesses(unknowns: Unknowns, { edges, index, name, operations }: ServicePlan) {
   const { plan } = unknowns
   const called = edges.map((edge) => plan.edges[edge]!.operation)
@@ -51,7 +70,18 @@ function findLoadGuesses(unknowns: Unknowns, { edges, index, name, operations }:
       unknowns,
       owners.map((key) => `${key}.${setting}`),
     ).slice(0, MAX_NAMED)
-  return { rates: guessed(listSources(plan, index), 'rate'), times: guessed(keys, 'serviceTime') }
+  const shares = findShareGuesses(unknowns, index)
+  return { rates: [...guessed(listSources(plan, index), 'rate'), ...shares], times: guessed(keys, 'serviceTime') }
+}
+
+/** Asks for a guessed share, because the rate that the user enters is that of all traffic. */
+function askShare(unknowns: Unknowns, service: ServicePlan): string {
+  if (findShareGuesses(unknowns, service.index).length === 0) return ''
+  const { plan } = unknowns
+  const sources = listSources(plan, service.index)
+  const total = sum(listWorkloads(plan).flatMap(({ key, rate }) => (sources.includes(key) ? rate : [])))
+  const share = `${formatPercent(rateOf(plan, service) / total)} of ${formatNumber(total)}/s`
+  return ` What share of the traffic reaches ${plainTitle(service)}? The model guesses ${share}.`
 }
 
 /** Names a liveness probe that busy workers can fail. */
@@ -82,7 +112,11 @@ export function askLoad(unknowns: Unknowns, service: ServicePlan): Question | un
   const waiting = Number.isFinite(wait) ? `, and callers wait for up to ${formatDuration(wait)}` : ''
   const busy =
     workers > 1 ? `all its ${workers} workers${describePerReplica(service, workers)} are` : 'its only worker is'
-  return ask('capacity', `${question} If so, ${busy} busy${waiting}.${describeProbe(service)}`, [...rates, ...times])
+  return ask(
+    'capacity',
+    `${question} If so, ${busy} busy${waiting}.${describeProbe(service)}${askShare(unknowns, service)}`,
+    [...rates, ...times],
+  )
 }
 
 /** Asks for those of the three numbers that are guessed. */
@@ -102,7 +136,7 @@ function askNumbers(unknowns: Unknowns, service: ServicePlan): Question | undefi
   const note = workers
     ? ` ${service.spec.workersNote ?? 'Its server’s configuration gives the number of workers.'}`
     : ''
-  const text = `${capitalize(formatList(clauses))}?${note}${describeProbe(service)}`
+  const text = `${capitalize(formatList(clauses))}?${note}${describeProbe(service)}${askShare(unknowns, service)}`
   return ask('capacity', text, [...[workers ?? [], time ?? []].flat(), ...rates])
 }
 

@@ -138,6 +138,25 @@ function proposeTimeout(evidence: RemedyEvidence, edge: EdgePlan): Remedy | fals
   })
 }
 
+/** NGINX's default `proxy_read_timeout`. */
+const PROXY_TIMEOUT: Millis = 60_000
+
+/** A timeout alone frees only the caller. Calls that take so long that they pile up must free the called service too. */
+function proposeCancellation(evidence: RemedyEvidence, edge: EdgePlan): Remedy | false {
+  const { incident, plan } = evidence
+  const { key } = edge
+  const callee = plan.services[edge.to]!
+  const held = incident.total(`${plan.operations[edge.operation]!.key}.busy`)
+  const pilesUp = evidence.isSaturated(callee) && held > incident.total(`${key}.succeeded`)
+  if (!isCall(edge) || edge.timeout < Infinity || !pilesUp) return false
+  const timeout = Math.min(PROXY_TIMEOUT, safeTimeout(evidence, edge))
+  return {
+    label: `Cancel calls ${linkName(plan, edge)} after ${formatDuration(timeout)}`,
+    reason: 'These calls pile up and hold workers. They then fail, which leaves the workers to other requests.',
+    set: { [`${key}.timeout`]: duration(timeout), [`${key}.cancelOnTimeout`]: true },
+  }
+}
+
 /** One remedy on every call to a faulty service, for incidents in which no single call decides. */
 function proposeForAll(evidence: RemedyEvidence, propose: typeof proposeTimeout): Remedy | false {
   const { edges, faultsOf, plan } = evidence
@@ -167,5 +186,9 @@ export const retryRemedies: Remedies = {
     proposeForAll(evidence, proposeTimeout),
     proposeForAll(evidence, proposeAttempts),
   ],
-  edge: (evidence, edge) => [...proposeRetries(evidence, edge), proposeTimeout(evidence, edge)],
+  edge: (evidence, edge) => [
+    ...proposeRetries(evidence, edge),
+    proposeTimeout(evidence, edge),
+    proposeCancellation(evidence, edge),
+  ],
 }

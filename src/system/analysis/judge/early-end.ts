@@ -1,32 +1,9 @@
-import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
-import type { Settling } from '../../../scenario/sweep/sweep.ts'
 import { continueCurves } from '../weak-points/recovery.ts'
 import type { Incident } from './incident.ts'
 import { listMeasuredProbes } from './measure.ts'
 
 // A run that looks only for side effects ends once the system is calm again, as in a screened search for weak points.
-
-/** The calm must last for this share of the time that the slowest mechanism needs, within these bounds. */
-const QUIET = 1 / 3
-const MIN_REACTION: Millis = 30_000
-const MAX_REACTION: Millis = 900_000
-
-export function planSettling({
-  addends,
-  inspection,
-  lab,
-  observationTime,
-  reactionTime,
-  workloads,
-}: Incident): Settling {
-  const rollouts = inspection.services.map((name) => `${name}.outdated`).filter((probe) => probe in lab.probes)
-  return {
-    quiet: QUIET * Math.max(MIN_REACTION, Math.min(MAX_REACTION, reactionTime), observationTime),
-    counters: workloads.map(({ key }) => `${key}.lostWork`),
-    levels: ['inFlight', 'stalledReplicas', rollouts, addends?.['inFlight'] ?? []].flat(),
-  }
-}
 
 /** Lets a run that has settled follow the healthy one to the end. */
 export function completeCurves(incident: Incident, run: Curves, healthy: Curves): Curves {

@@ -1,0 +1,120 @@
+import type { Millis } from '../base/units.ts'
+import { formatList } from '../base/word-list.ts'
+import { specOfLab } from '../contract/derive.ts'
+import { defaults, type ParamValues } from '../contract/param.ts'
+import { requireSystem } from '../contract/system/lab.ts'
+import { overlaps, type PeriodRecord, type RemedyRules, type SuspectedWeakness } from '../contract/system/remedies.ts'
+import {
+  MIN_HARM,
+  MIN_REMOVED,
+  type Remove,
+  type Replay,
+  type Result,
+  testTogether,
+  type Variant,
+} from '../system/analysis/judge/causes.ts'
+import type { Execution } from './execution.ts'
+import type { RunRequest } from './request.ts'
+import { createReplays, type Window } from './story-replays.ts'
+import type { ConfirmedWeakness } from './story-types.ts'
+
+/** These replays come on top of those for the causes, and have at most this many events. */
+const MAX_EVENTS = 5_000_000
+const MAX_PERIODS = 4
+const MAX_WEAKNESSES = 3
+/** A replay goes on for half of a period's length, and at least this long, so that postponed harm still counts. */
+const MIN_AFTERMATH: Millis = 30_000
+
+/** An unhealthy period. */
+interface Trouble extends Window, PeriodRecord {
+  readonly harm: number
+  readonly hasEnded: boolean
+}
+
+/** Of a period that never ends, a replay covers about this many events, and at least this time. */
+const LASTING = { events: 150_000, time: 180_000 }
+
+function toWindow({ from, hasEnded, to }: Trouble, next: Trouble | undefined, events: number): Window {
+  if (!hasEnded) return { from, to: Math.min(to, from + Math.max(LASTING.time, (to * LASTING.events) / events)) }
+  const aftermath = Math.max(MIN_AFTERMATH, (to - from) / 2)
+  return { from, to: Math.min(to + aftermath, next?.from ?? Infinity) }
+}
+
+/** Returns the run without some suspects, unless the system would be invalid or an act changes the same settings. */
+function toVariant(
+  { lab, shared: { scenario } }: RunRequest,
+  rules: RemedyRules,
+  suspects: readonly SuspectedWeakness[],
+): Variant | undefined {
+  const { acts, params } = scenario
+  const set: SuspectedWeakness['set'] = Object.assign({}, ...suspects.map((suspect) => suspect.set))
+  const isChanged = (key: string): boolean => Object.keys(set).some((own) => overlaps(own, key))
+  if (acts.some((act) => Object.keys(act.set ?? {}).some(isChanged))) return undefined
+  const edited = requireSystem(lab).derive(rules.edit(specOfLab(lab), set)).lab
+  if (!edited || acts.some((act) => act.do !== undefined && !(act.do in edited.acts))) return undefined
+  const declared: ParamValues = defaults(lab.params)
+  const overrides = Object.entries(params).filter(([key, value]) => value !== declared[key] && !isChanged(key))
+  return { acts, set: { ...defaults(edited.params), ...Object.fromEntries(overrides) } }
+}
+
+async function confirmGroups(
+  groups: readonly (readonly SuspectedWeakness[])[],
+  remove: Remove<SuspectedWeakness>,
+): Promise<readonly ConfirmedWeakness[]> {
+  const confirmed: ConfirmedWeakness[] = []
+  for (const group of groups) {
+    if (confirmed.length === MAX_WEAKNESSES) break
+    const results = (await testTogether(group, remove)).filter(({ removed }) => removed >= MIN_REMOVED)
+    const [best] = results.sort((a, b) => b.removed - a.removed)
+    if (!best) continue
+    confirmed.push({
+      text: best.suspects.map(({ text }) => text).join(', and '),
+      replay: formatList([...new Set(best.suspects.map(({ replay }) => replay))]),
+      settings: best.suspects.flatMap(({ set }) => Object.keys(set)),
+      removed: best.removed,
+    })
+  }
+  return confirmed.sort((a, b) => b.removed - a.removed)
+}
+
+async function testPeriod(
+  request: RunRequest,
+  record: PeriodRecord,
+  replay: Replay,
+): Promise<readonly ConfirmedWeakness[]> {
+  const [harm = NaN] = await replay([{ acts: request.shared.scenario.acts, set: {} }])
+  if (!(harm >= MIN_HARM)) return []
+  const rules = await requireSystem(request.lab).loadRemedies()
+  async function measure(suspects: readonly SuspectedWeakness[]): Promise<number> {
+    const variant = toVariant(request, rules, suspects)
+    const [left = NaN] = variant ? await replay([variant]) : []
+    return Math.min(1, 1 - left / harm)
+  }
+  const remove: Remove<SuspectedWeakness> = async (groups) => {
+    const results: Result<SuspectedWeakness>[] = []
+    for (const suspects of groups) results.push({ suspects, removed: await measure(suspects) })
+    return results
+  }
+  const { lastResort, likely } = rules.listSuspects(specOfLab(request.lab), record)
+  const confirmed = await confirmGroups(likely, remove)
+  return confirmed.length > 0 ? confirmed : await confirmGroups(lastResort, remove)
+}
+
+/** Replays the worst periods of a run that had `events` events without each suspect. The result is by period index. */
+export async function findWeaknesses(
+  request: RunRequest,
+  execution: Execution,
+  periods: readonly Trouble[],
+  events: number,
+): Promise<ReadonlyMap<number, readonly ConfirmedWeakness[]>> {
+  const worst = [...periods.entries()]
+    .filter(([, { harm }]) => harm >= MIN_HARM)
+    .sort(([, a], [, b]) => b.harm - a.harm)
+    .slice(0, MAX_PERIODS)
+  const windows = periods.map((period, index) => toWindow(period, periods[index + 1], events))
+  // The windows can end long before the run does, so a long run is no reason to skip them.
+  const replayOf = createReplays(request, execution, windows, Math.min(events, MAX_EVENTS / 5), MAX_EVENTS)
+  const found = new Map<number, readonly ConfirmedWeakness[]>()
+  for (const [index, period] of worst) found.set(index, await testPeriod(request, period, replayOf(index)))
+  return found
+}

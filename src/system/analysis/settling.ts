@@ -1,0 +1,214 @@
+import { sum } from '../../base/math.ts'
+import type { Millis } from '../../base/units.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import {
+  type FaultSchedule,
+  type SettlingWatch,
+  timeToReact,
+  type Unsettled,
+  type WatchedRun,
+} from '../../contract/system/settling.ts'
+import { linkName } from '../mechanisms/names.ts'
+import { storedIn } from '../mechanisms/queue/state.ts'
+import { isRolling } from '../model/controllers/deployment.ts'
+import { operationLatency } from '../model/expected.ts'
+import { countStalled } from '../model/harm.ts'
+import type { Plan, ServicePlan } from '../model/plan.ts'
+import { ratesOf } from '../model/run-length.ts'
+import type { System } from '../model/system.ts'
+import { operationTitle, plainTitle } from '../model/titles.ts'
+import type { SystemWorld } from '../model/world.ts'
+import { describeFaultResponse } from './fault-response.ts'
+
+// The rule that says when a run has settled. Stories, searches and reviews all use it.
+
+/** Even a healthy system is watched for this long after its last act. */
+const MIN_WATCH: Millis = 10_000
+/** Trends are read from this last share of the time since the last act, in four equal parts. */
+const WINDOW = 2 / 3
+const PARTS = 4
+/** With more samples, every second one is dropped. */
+const MAX_SAMPLES = 240
+/** Differences within this many Poisson standard deviations are noise. */
+const NOISE = 3
+/** A healthy system has queues of fewer requests or messages. */
+const MIN_BACKLOG = 10
+/** A load rises if it grows by this factor in half of the window. */
+const MIN_RISE = 1.1
+
+/** Work that can pile up. */
+interface Level {
+  /** The subject of "is still growing". */
+  readonly name: string
+  readonly read: (world: SystemWorld) => number
+  /** The most that a healthy system holds at a time. */
+  readonly usual: (now: Millis) => number
+}
+
+interface Sample {
+  readonly at: Millis
+  readonly levels: readonly number[]
+  /** The requests that each service has received. */
+  readonly received: readonly number[]
+}
+
+/** The work in progress by Little's law, with its noise. Work that takes longer than the run so far only piles up. */
+function countUsualWork(plan: Plan, operations: readonly number[], now: Millis): number {
+  const mean = sum(
+    operations.map((operation) => {
+      const { usual } = operationLatency(plan, operation)
+      return usual < now ? (ratesOf(plan).operations[operation]! * usual) / 1000 : 0
+    }),
+  )
+  return mean + NOISE * Math.sqrt(mean)
+}
+
+const listLevels = (plan: Plan): readonly Level[] => [
+  ...plan.queues.map(
+    (queue): Level => ({
+      name: `the backlog of ${plainTitle(queue)}`,
+      read: ({ messaging }) => storedIn(messaging.queues[queue.index]!),
+      usual: (now) => MIN_BACKLOG + countUsualWork(plan, [queue.operation], now),
+    }),
+  ),
+  ...plan.services.flatMap((service): readonly Level[] => [
+    {
+      name: `the queue of ${plainTitle(service)}`,
+      read: ({ services }) => services[service.index]!.queued,
+      usual: () => MIN_BACKLOG,
+    },
+    // The first operation stands for the whole service, whose other work would hide a slow leak in a named one.
+    ...service.operations.map(
+      (operation): Level => ({
+        name: `the number of busy workers of ${operationTitle(plan.operations[operation]!)}`,
+        read({ operations, services }) {
+          const { calling, processing } = services[service.index]!
+          return operations[operation]?.busy ?? calling + processing
+        },
+        usual: (now) =>
+          Math.max(1, countUsualWork(plan, operation === service.index ? service.operations : [operation], now)),
+      }),
+    ),
+  ]),
+]
+
+function describeReplacement(world: SystemWorld, plan: Plan, service: ServicePlan, now: Millis): string | undefined {
+  const { pool, workload } = world.services[service.index]!
+  if (countStalled(world, plan, service.index, now) > 0) return undefined
+  if (isRolling(workload.rollout)) return `the rollout of ${plainTitle(service)} is under way`
+  const isChanging = pool.replicas.some(
+    ({ phase, slot }) => ['starting', 'terminating'].includes(phase) && workload.pods[slot]?.container.restarts === 0,
+  )
+  return isChanging ? `replicas of ${plainTitle(service)} are still starting or stopping` : undefined
+}
+
+/** Names a process whose effect is yet to come, even if no figure moves. */
+function describePending(world: SystemWorld, plan: Plan, now: Millis): string | undefined {
+  const [replacement] = plan.services.flatMap((service) => describeReplacement(world, plan, service, now) ?? [])
+  if (replacement) return replacement
+  const outdated = plan.edges.find(
+    ({ cache, index }) => cache && world.edges[index]?.cache?.expiresAt.some((at) => at > now + cache.ttl),
+  )
+  return outdated && `the cache ${linkName(plan, outdated)} still holds entries with the earlier TTL`
+}
+
+/** Names a traffic source or queue whose work takes so long that it has had no outcome yet. */
+function describeAwaited(world: SystemWorld, plan: Plan, now: Millis): string | undefined {
+  const awaited = [...plan.edges.slice(0, plan.spec.traffic.length), ...plan.queues].find(({ operation }, index) => {
+    const { lost, useful } = world.ledgers[index]!
+    const isLong = operationLatency(plan, operation).usual > now / 2
+    return isLong && lost + useful === 0 && ratesOf(plan).workloads[index]! > 0
+  })
+  return awaited && `no work of ${operationTitle(plan.operations[awaited.operation]!)} has had time to complete`
+}
+
+/** A level moves if it stays above the usual in the last part, and wholly above or below its values in an earlier one. */
+function findTrend(parts: readonly (readonly number[])[], usual: number): 'growing' | 'draining' | undefined {
+  const [last = [], ...earlier] = parts.toReversed()
+  const lowest = Math.min(...last)
+  if (lowest <= usual) return undefined
+  for (const part of earlier) {
+    if (lowest > Math.max(...part)) return 'growing'
+    if (Math.max(...last) < Math.min(...part)) return 'draining'
+  }
+  return undefined
+}
+
+/** Both later parts must exceed an earlier one, and the last its neighbour, so that a single step is no trend. */
+function isLoadRising(plan: Plan, { index, operations }: ServicePlan, parts: readonly (readonly Sample[])[]): boolean {
+  const rates = ratesOf(plan)
+  // The calls of one request arrive together, so they count as one arrival.
+  const fanOut = Math.max(1, sum(operations.map((operation) => rates.operations[operation]!)) / sum(rates.workloads))
+  const [first = 0, second = 0, third = 0, last = 0] = parts.map(
+    (part) => (part.at(-1)!.received[index]! - part[0]!.received[index]!) / fanOut,
+  )
+  const exceeds = (more: number, fewer: number): boolean =>
+    more > MIN_RISE * fewer && more - fewer > NOISE * Math.sqrt(more + fewer)
+  return exceeds(third, first) && exceeds(last, second) && last > third
+}
+
+/** Neighbouring parts share a sample. Returns no parts if there are too few samples. */
+function splitWindow(samples: readonly Sample[]): readonly (readonly Sample[])[] {
+  const length = Math.floor((WINDOW * (samples.length - 1)) / PARTS)
+  const start = samples.length - 1 - PARTS * length
+  if (length < 1) return []
+  return Array.from({ length: PARTS }, (_, i) => samples.slice(start + i * length, start + (i + 1) * length + 1))
+}
+
+function listTrends(
+  plan: Plan,
+  levels: readonly Level[],
+  samples: readonly Sample[],
+  now: Millis,
+): readonly Unsettled[] {
+  const parts = splitWindow(samples)
+  if (parts.length === 0) return []
+  const moving = levels.flatMap(({ name, usual }, i): readonly Unsettled[] => {
+    const values = parts.map((part) => part.map((sample) => sample.levels[i]!))
+    const kind = findTrend(values, usual(now))
+    return kind ? [{ kind, reason: `${name} is still ${kind === 'growing' ? 'growing' : 'falling'}` }] : []
+  })
+  const rising = plan.services
+    .filter((service) => isLoadRising(plan, service, parts))
+    .map((service): Unsettled => ({ kind: 'growing', reason: `the load of ${plainTitle(service)} is still rising` }))
+  return [...moving, ...rising]
+}
+
+export function watchSettling(
+  { planOf }: System,
+  { isLasting, lastAct }: FaultSchedule,
+): SettlingWatch<WatchedRun<SystemWorld>> {
+  let levels: readonly Level[] | undefined
+  let reaction: Millis | undefined
+  let samples: Sample[] = []
+  let spacing: Millis = 1000
+
+  function isEarly({ status }: SystemWorld, plan: Plan, now: Millis): boolean {
+    if (status === 'healthy' && !isLasting) return lastAct > 0 && now < lastAct + MIN_WATCH
+    reaction ??= timeToReact(describeFaultResponse(plan).reactionTime)
+    return now < lastAct + reaction
+  }
+
+  return {
+    sample({ params, world }, at) {
+      if (at <= lastAct || at < (samples.at(-1)?.at ?? -Infinity) + spacing) return
+      levels ??= listLevels(planOf(params as ParamValues))
+      const received = world.services.map(({ total }) => total.requests)
+      samples.push({ at, levels: levels.map(({ read }) => read(world)), received })
+      if (samples.length <= MAX_SAMPLES) return
+      samples = samples.filter((_, i) => i % 2 === 0)
+      spacing = Math.floor(at - samples.at(-2)!.at)
+    },
+    findUnsettled({ now, params, world }) {
+      if (now < lastAct) return { kind: 'early', reason: 'its faults are not over' }
+      const plan = planOf(params as ParamValues)
+      const pending = describePending(world, plan, now)
+      if (pending) return { kind: 'pending', reason: pending }
+      const [trend] = listTrends(plan, levels ?? [], samples, now)
+      if (trend) return trend
+      const awaited = describeAwaited(world, plan, now)
+      if (awaited) return { kind: 'pending', reason: awaited }
+      return isEarly(world, plan, now) ? { kind: 'early', reason: 'its mechanisms may still react' } : undefined
+    },
+  }
+}

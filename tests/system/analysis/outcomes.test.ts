@@ -1,0 +1,173 @@
+import { describe, expect, test } from 'vitest'
+import { importSystem, reviewSystem, run, toLink } from '../../../src/api/index.ts'
+import { runSimCommand } from '../../../src/cli/sim-command.ts'
+import { requireSystem } from '../../../src/contract/system/lab.ts'
+import { specScenario } from '../../../src/scenario/scenario.ts'
+import { summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
+import { writeValues } from '../../../src/system/format/write.ts'
+import { start } from '../run.ts'
+import { derive, system as lab } from '../shop.ts'
+import { findFixes } from './first-fix.ts'
+import * as incidents from './slow-incidents.ts'
+
+const command = async (system: string, ...options: readonly string[]) =>
+  runSimCommand([await toLink({ system }), '--jobs=1', ...options], [lab])
+
+const settle = async (system: string) => (await run({ system }, { until: 'settled', jobs: 1 })).story!
+
+// The same incidents with less traffic, which lowers the cost of long runs.
+const smallBurst = writeValues(incidents.burst.replace('5000', '500'), {
+  'jobs.rate': 1.5,
+  'worker.serviceTime': '270ms',
+  'worker.calls.redis.latency': '70ms',
+})
+const smallCache = writeValues(incidents.shortTtl, {
+  'traffic.rate': 2,
+  'db.serviceTime': '1s',
+  'db.queue': 5,
+  'api.readinessProbe': null,
+  'api.calls.db.cache.keys': 40,
+})
+
+describe('a run that ends before the outcome', () => {
+  test.each([
+    ['badRelease', 70, 'the rollout of api is under way'],
+    ['longRequests', 190, 'the rollout of api is under way'],
+    ['burst', 70, 'the backlog of jobs is still falling'],
+    ['shortTtl', 70, 'the cache from api to db still holds entries with the earlier TTL'],
+    ['pileUp', 70, 'the number of busy workers of web is still growing'],
+    ['autoRefresh', 60, 'no work of web (chart) has had time to complete'],
+  ] as const)('keeps its default length in %s, and says why it is unsettled', async (name, seconds, unsettled) => {
+    const { position, story } = await run({ system: incidents[name] }, { jobs: 1 })
+    expect([position.time, story]).toMatchObject([1000 * seconds, { settled: false, unsettled }])
+  })
+
+  test('says so first, claims no recovery and keeps its exit status', async () => {
+    const { status, stderr, stdout } = await command(incidents.longRequests)
+    expect(stdout.split('\n')[2]).toMatch(/before the system had settled.*--until settled/)
+    expect([status, stderr]).toEqual([0, expect.not.stringContaining('recovery')])
+  })
+
+  test('does not make a search say that there is nothing to fix', async () => {
+    expect(summarizeFixes(await findFixes(smallCache, { until: 100_000 }))).toMatch(/^The run ended before/)
+  })
+})
+
+describe('a run until settled', () => {
+  test.each([
+    ['a bad release', incidents.badRelease, 'destroyed'],
+    ['a burst', smallBurst, 'late'],
+    ['a shorter TTL', smallCache, 'destroyed'],
+  ] as const)('shows the harm of %s', async (_, system, kind) => {
+    const story = await settle(system)
+    expect(story.settled).toBe(true)
+    expect(story[kind]).toBeGreaterThan(100)
+  })
+
+  test('gives its length to the goals', async () => {
+    const options = ['--until=settled', '--goal=failed:atMost:0', '--seeds=1', '--json']
+    const { status, stdout } = await command(incidents.longRequests, ...options)
+    const { position, trial } = JSON.parse(stdout)
+    expect([status, trial.until]).toEqual([5, position.time])
+  })
+
+  test('states its limit if the system never settles', async () => {
+    const system = 'services: { job: { workers: 1, serviceTime: 1s } }\nqueues: { q: { consumer: job, rate: 350 } }'
+    expect((await command(system, '--until=settled')).stdout).toMatch(/q is still growing. It may never settle.*20,000/)
+  })
+
+  test('is rejected for a lab and for a series', async () => {
+    await expect(run({ lab: 'circuit-breaker' }, { until: 'settled' })).rejects.toThrow('Only a system')
+    expect(await command(incidents.burst, '--until=settled', '--series')).toMatchObject({ status: 2 })
+  })
+})
+
+describe('a story', () => {
+  test.each([
+    ['smallPool', 881, 'api.pools.db.size', 'the pool of 5 connections from api to db ran out'],
+    ['tightTimeout', 1822, 'api.calls.auth.timeout', 'timeout of 200 ms'],
+    ['longRequests', 44, 'api.terminationGracePeriod', 'grace period of 30 s'],
+    ['scaledDown', 4608, 'web.startupTime', 'startup time of 1 min'],
+  ] as const)('names the trigger and the weakness of %s', async (name, destroyed, setting, text) => {
+    const story = await settle(incidents[name])
+    const { causes, confirmed, weaknesses } = story.periods[0]!
+    expect([story.destroyed, confirmed![0]!.kind]).toEqual([destroyed, 'action'])
+    expect(weaknesses[0]).toMatchObject({ settings: [setting], text: expect.stringContaining(text) })
+    expect(JSON.stringify([causes, weaknesses])).not.toContain('only every')
+  })
+
+  test.each([
+    ['target', '95%'],
+    ['metricDelay', '2m'],
+    ['period', '2m'],
+  ])('blames the %s of an autoscaler after a replay', async (key, value) => {
+    const system = `traffic: { to: api, rate: 8, timeout: 3s }
+services: { api: { cores: 1, workers: 5, queue: 5, serviceTime: 200ms, autoscaler: { max: 9, ${key}: ${value} } } }`
+    const { weaknesses } = (await run({ system }, { until: 100_000, jobs: 1 })).story!.periods[0]!
+    expect(weaknesses.map(({ settings }) => settings)).toContainEqual([`api.autoscaler.${key}`])
+  })
+
+  test('tells requests that were never sent from those that failed', async () => {
+    expect((await command(incidents.hungHost, '--until=80s')).stdout).toMatch(
+      /Of 16,173 requests.* 75 failed, 35 completed late and 71 still waiting. Another 41,366 were never sent/,
+    )
+  })
+})
+
+describe('a search for fixes', () => {
+  test('waits for harm that comes late', async () => {
+    const { fixes, incident } = await findFixes(smallCache, { seeds: 1, fixed: ['api', 'traffic'] })
+    expect(fixes[0]!.outcome.lostWork).toBeLessThan(incident!.lostWork / 5)
+  })
+
+  const cancellation = ['web.operations.chart.calls.backend.cancelOnTimeout']
+  const fixed = ['traffic', 'web.operations.page']
+
+  test('offers no workers that only fill up later', async () => {
+    const { fixes } = await findFixes(incidents.pileUp, { seeds: 1, fixed })
+    expect(fixes[0]!.set).toHaveProperty(cancellation, true)
+    for (const { label, spec } of fixes) expect(start(spec).until(3_600_000).read('traffic.lostWork'), label).toBe(0)
+  })
+
+  test('cancels calls that always take too long, and marks capacity that is still filling up', async () => {
+    const spec = writeValues(incidents.autoRefresh, { 'traffic.rate': 0.2, 'backend.workers': 4 })
+    const { fixes } = await findFixes(spec, { seeds: 1, fixed, until: 1_200_000 })
+    const settled = fixes.filter(({ unsettled }) => unsettled === undefined)
+    expect(settled[0]!.set).toHaveProperty(cancellation, true)
+    for (const fix of settled) expect(start(fix.spec).until(3_600_000).read('traffic.lostWork'), fix.label).toBe(0)
+  })
+
+  test('sees the recovery of a system with long requests', async () => {
+    const { fixes, incident } = await findFixes(incidents.longRequests)
+    expect(incident!.recoveryTime).toBeLessThan(60_000)
+    expect(fixes[0]).toMatchObject({ verdict: 'resolves', outcome: { recoveryTime: 0 } })
+  })
+})
+
+describe('a review', () => {
+  async function importProxied(workers: number, locations: string): Promise<string> {
+    const compose = `services:
+  front: { image: nginx, ports: ["80:80"], volumes: ["./site.conf:/etc/nginx/conf.d/default.conf"] }
+  app: { image: example/app, command: gunicorn -w ${workers} a:app, depends_on: [db] }
+  db: { image: postgres }
+  ${locations.includes('//ui') ? 'ui: { image: example/ui }' : ''}`
+    const site = { name: 'site.conf', text: `server { ${locations} }` }
+    return (await importSystem([{ name: 'compose.yml', text: compose }, site])).system
+  }
+
+  test('marks a rate that a guessed share has scaled, and asks for the share', async () => {
+    const routes = 'location / { proxy_pass http://ui:3000; } location /api/ { proxy_pass http://app:8000; }'
+    const own = requireSystem(derive(writeValues(await importProxied(4, routes), { 'traffic.rate': 60 })))
+    const { figures, question } = (await own.loadWeaknessRules(specScenario(own).params as never)).capacity!
+    expect(figures).toContain('Peak rate: 12/s (guess)')
+    expect(question!.text).toContain('What share of the traffic reaches app? The model guesses 20% of 60/s.')
+    expect(question!.settings.map(({ key }) => key)).toContain('front.route.app.weight')
+  })
+
+  test('offers no timeout that loses more than it saves, and starts with a complete fix', async () => {
+    const system = await importProxied(1, 'location / { proxy_pass http://app:8000; }')
+    const { risks } = await reviewSystem({ system }, { set: { 'app.serviceTime': 80, 'traffic.rate': 6 }, jobs: 1 })
+    expect(risks[0]!.fix).toMatchObject({ verdict: 'resolves', set: { 'app.workers': 5 } })
+    expect(risks.flatMap(({ fix }) => Object.keys(fix?.set ?? {}))).not.toContain('front.calls.app.timeout')
+  })
+})
