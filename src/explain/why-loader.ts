@@ -1,7 +1,11 @@
 import { LateBinding } from '../base/lazy.ts'
+import type * as Recipes from './recipe/search.ts'
 import type * as Why from './why.ts'
 
-export const explainer = new LateBinding<typeof Why>('The script that explains a run')
+export const explainer = new LateBinding<typeof Why & typeof Recipes>('The script that explains a run')
 
-/** Loads the code behind Why. It must have finished before a session gets a `why` command. */
-export const loadExplainer = async (): Promise<void> => explainer.provide(await import('./why.ts'))
+/** Loads the code behind the Why panel. It must have finished before a session gets a `why` or `recipe` command. */
+export async function loadExplainer(): Promise<void> {
+  const [{ explain }, { findRecipe }] = await Promise.all([import('./why.ts'), import('./recipe/search.ts')])
+  explainer.provide({ explain, findRecipe })
+}

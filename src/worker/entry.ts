@@ -44,7 +44,7 @@ async function respond(request: Request): Promise<void> {
   try {
     if (request.kind === 'open') await fetchLab(request.scenario.lab)
     if (request.kind === 'open' || request.kind === 'act') await fetchRunners(request)
-    if (request.kind === 'why') await loadExplainer().catch(failToLoad)
+    if (request.kind === 'why' || request.kind === 'recipe') await loadExplainer().catch(failToLoad)
     if (request.kind === 'open') post({ id: request.id, begun: true })
     const frame = session.handle(request)
     post(omitUnchangedSettings(frame, newest))

@@ -32,7 +32,7 @@ export interface ActiveRun {
 }
 
 /** The command-specific fields of a response frame. */
-export interface CommandOutcome extends Pick<Frame, 'requests' | 'trace' | 'step' | 'moment' | 'moments'> {
+export interface CommandOutcome extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'moment' | 'moments'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -85,6 +85,7 @@ export function buildFrame(
     ...(done.moment ? { moment: done.moment } : {}),
     ...(done.moments ? { moments: done.moments } : {}),
     ...(done.why ? { why: done.why } : {}),
+    ...(done.recipe ? { recipe: done.recipe } : {}),
     ...(done.requests ? { requests: done.requests } : {}),
     ...(done.trace ? { trace: done.trace } : {}),
     ...(run.abandoned ? { abandoned: run.abandoned.end } : {}),

@@ -17,6 +17,7 @@ import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
+import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
 import type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -35,6 +36,7 @@ import type {
 export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
+export type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
 export type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
 
@@ -91,6 +93,11 @@ export type Command =
       readonly event?: number
       readonly scheduled?: readonly PlannedAct[]
     }
+  /**
+   * Searches for a way to reach an arrow or a state, for one time slice. Repeat it with the same `search` number until
+   * the frame has a recipe. Other commands may come in between.
+   */
+  | ({ readonly kind: 'recipe'; readonly search: number; readonly budget: Millis } & RecipeQuestion)
   /** Lists the requests that completed shortly before the current position, if the lab has a tracer. */
   | { readonly kind: 'requests' }
   /** Traces one request up to the furthest position played, if the lab has a tracer. */
@@ -265,6 +272,7 @@ export interface Frame {
   readonly underway?: CommandProgress
   readonly stop?: StopReason
   readonly why?: WhyExplanation
+  readonly recipe?: Recipe & { readonly search: number }
   readonly requests?: RecentRequests
   readonly trace?: TraceResult & { readonly query: TraceQuery }
   /** The end of an abandoned branch that can be restored. */

@@ -22,7 +22,7 @@ import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
-import type { Command, CommandProgress, Frame, Moment, Request, StopReason } from './protocol.ts'
+import type { Command, CommandProgress, Frame, Moment, Recipe, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
 
@@ -77,6 +77,7 @@ export class Session {
   #breakpoints: readonly string[] = []
   #step: Step | undefined
   #moment: Moment | undefined
+  #recipeSearch: { readonly search: number; readonly work: Generator<void, Recipe> } | undefined
   /** A stack of unfinished commands, so that a Why query can interrupt a long seek. */
   #unfinished: { readonly work: Work; readonly underway: CommandProgress }[] = []
 
@@ -129,6 +130,8 @@ export class Session {
         // An earlier question would finish after this one, and its answer would replace the newer one.
         this.#unfinished = this.#unfinished.filter(({ underway }) => !underway.isExplaining)
         return this.#resume(this.#why(command))
+      case 'recipe':
+        return this.#findRecipe(command)
       case 'requests':
         return this.#resume(this.#listRequests())
       case 'trace':
@@ -382,6 +385,15 @@ export class Session {
     const history = createRunHistory(this.#current, this.#acts, this.#budget)
     const traced = yield* mapProgress(lab.tracer.explain(history, why.part!, why.taken.position.event), tracingCauses)
     return { digest: false, why: traced ? { ...why, taken: { ...why.taken, traced } } : why }
+  }
+
+  #findRecipe({ search, ...question }: Extract<Command, { kind: 'recipe' }>): CommandOutcome {
+    if (this.#recipeSearch?.search !== search)
+      this.#recipeSearch = { search, work: explainer.value.findRecipe(this.#recorded, question) }
+    const step = this.#recipeSearch.work.next()
+    if (!step.done) return { digest: false }
+    this.#recipeSearch = undefined
+    return { digest: false, recipe: { ...step.value, search } }
   }
 
   *#listRequests(): Work {

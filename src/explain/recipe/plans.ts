@@ -1,0 +1,141 @@
+import type { Millis } from '../../base/units.ts'
+import { needsOf, runsDesign } from '../../contract/derive.ts'
+import { DESIGN, designOf } from '../../contract/design/design-slot.ts'
+import { listMainSettings } from '../../contract/display/layout.ts'
+import { listButtonActs } from '../../contract/display/text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import {
+  type Param,
+  type ParamValue,
+  type ParamValues,
+  paramsImpliedBy,
+  withDependentBounds,
+  withImpliedChanges,
+} from '../../contract/param.ts'
+import { PLAY } from '../../contract/play.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import { endOf, type Gesture, listPlayFaults, pressButton } from '../../scenario/play-faults.ts'
+import { presetScenario } from '../../scenario/scenario.ts'
+
+/** Acts to try. Their times are playback time from now, at Play's speed. */
+export type Plan = readonly PlannedAct[]
+
+/** The instant from which plans start. */
+export interface Present {
+  readonly lab: AnyLab
+  readonly params: ParamValues
+  /** The acts that have happened. */
+  readonly past: readonly PlannedAct[]
+}
+
+/** Playback time between two steps, in which the first one can take effect. */
+const SHORT_GAP: Millis = 3000
+const LONG_GAP: Millis = 10_000
+
+const atOnce = (...gestures: readonly Gesture[]): Plan => gestures.map((gesture) => ({ ...gesture, at: 0 }))
+
+const inTurn = (first: Gesture, gap: Millis, second: Gesture): Plan => [...atOnce(first), { ...second, at: gap }]
+
+/** A gesture's control is its button, or else the first of its settings. The others are implied. */
+const controlOf = (gesture: Gesture): string | undefined => gesture.do ?? Object.keys(gesture.set ?? {})[0]
+
+/** Points a button at the node that runs the user's design, as the page does. */
+export function aim<Act extends Gesture>(lab: AnyLab, act: Act): Act {
+  const target = lab.main === DESIGN ? lab.designSlot?.actTargets[act.do ?? ''] : undefined
+  return target && !act.with ? { ...act, with: target } : act
+}
+
+/** Sets a control to each of the values, if it is on screen and can change during a run. */
+function listChanges({ lab, params }: Present, name: string, values: readonly ParamValue[]): readonly Gesture[] {
+  const param: Param = lab.params[name]
+  if (param.shownWhen?.(params) === false) return []
+  const fixed = runsDesign(lab) ? needsOf(lab, designOf(params)) : {}
+  const isLive = (key: string): boolean => !lab.params[key].restarts && !lab.params[key].replays && !(key in fixed)
+  return values.flatMap((value) => {
+    const implied = param.kind === 'choice' ? paramsImpliedBy(param, String(value), params) : {}
+    const set = { ...withImpliedChanges(lab.params, name, value, params), ...implied }
+    return value !== params[name] && Object.keys(set).every(isLive) ? { set } : []
+  })
+}
+
+/** Moves a slider to each end, or selects each other option. */
+function listExtremes(present: Present, name: string): readonly Gesture[] {
+  const param: Param = present.lab.params[name]
+  if (param.kind === 'switch') return listChanges(present, name, [true, false])
+  if (param.kind === 'choice') return listChanges(present, name, Object.keys(param.options))
+  if (param.kind !== 'number') return []
+  const { min, max } = withDependentBounds(param, present.params)
+  return listChanges(present, name, [min, max])
+}
+
+/** Returns settings to their values at Play's opening. */
+function listResets(present: Present, names: readonly string[]): readonly Gesture[] {
+  const opening = presetScenario(present.lab, PLAY).params
+  return names.flatMap((name) => listChanges(present, name, [opening[name] ?? present.lab.params[name].default]))
+}
+
+/** Ends each fault that is present, the latest first, and returns the load to normal. */
+function listEndings(present: Present): readonly Gesture[] {
+  const { lab, past } = present
+  const buttons = past.flatMap((act, index) => {
+    const end = act.do === undefined ? undefined : endOf(lab, act, {})
+    return end && !past.slice(index).some((later) => later.do === end.do) ? end : []
+  })
+  const faultSettings = Object.keys(lab.params).filter((name) => lab.params[name].group === 'faults')
+  const endings = [...buttons.toReversed(), ...listResets(present, [...lab.dials.toReversed(), ...faultSettings])]
+  return [...new Map(endings.map((ending) => [JSON.stringify(ending), ending])).values()]
+}
+
+function* pairUp(firsts: readonly Gesture[], gap: Millis, seconds: readonly Gesture[]): Generator<Plan> {
+  for (const second of seconds)
+    for (const first of firsts) if (controlOf(first) !== controlOf(second)) yield inTurn(first, gap, second)
+}
+
+/** Starts each of Play's faults, and ends it a little later. */
+const listIncidents = ({ lab, params }: Present, gap: Millis): readonly Plan[] =>
+  listPlayFaults(lab, params).flatMap(({ start, end }) => (end ? [inTurn(start, gap, end)] : []))
+
+/** Ends a fault that is present, or starts one of Play's. */
+const listMoves = (present: Present): readonly Gesture[] => [
+  ...listEndings(present),
+  ...listPlayFaults(present.lab, present.params).map(({ start }) => start),
+]
+
+/** Lists the plans that use only Play's load and faults, the simplest first. */
+export function* listFaultPlans(present: Present): Generator<Plan> {
+  const moves = listMoves(present)
+  const extremes = present.lab.dials.toReversed().flatMap((dial) => listExtremes(present, dial))
+  yield []
+  for (const gesture of [...moves, ...extremes]) yield atOnce(gesture)
+  yield* listIncidents(present, SHORT_GAP)
+  yield* listIncidents(present, LONG_GAP)
+  yield* pairUp(moves, SHORT_GAP, moves)
+  const endings = listEndings(present)
+  yield atOnce(...endings)
+  // To enter the present state again, the run has to recover and then fail.
+  const restarts = listPlayFaults(present.lab, presetScenario(present.lab, PLAY).params)
+  if (endings.length > 0) for (const { start } of restarts) yield [...atOnce(...endings), { ...start, at: LONG_GAP }]
+}
+
+/** Lists the plans that need another button or a setting: each alone, and then with one of Play's faults. */
+export function* listFurtherPlans(present: Present): Generator<Plan> {
+  const { lab, params } = present
+  const moves = listMoves(present)
+  const main = listMainSettings(lab, params)
+  const others = Object.keys(lab.params).filter((name) => !main.includes(name) && !lab.dials.includes(name))
+  const changesOf = (names: readonly string[]): readonly Gesture[] => [
+    ...listResets(present, names),
+    ...names.flatMap((name) => listExtremes(present, name)),
+  ]
+  const buttons = listButtonActs(lab).map(([act]) => pressButton(lab, act, params))
+  const mainChanges = changesOf(main)
+  const otherChanges = changesOf(others)
+  for (const gesture of [...buttons, ...mainChanges]) yield atOnce(gesture)
+  yield* pairUp(mainChanges, 0, moves)
+  for (const gesture of otherChanges) yield atOnce(gesture)
+  yield* pairUp(moves, SHORT_GAP, buttons)
+  for (const incident of listIncidents(present, LONG_GAP))
+    for (const change of mainChanges) yield [...atOnce(change), ...incident]
+  yield* pairUp(buttons, SHORT_GAP, [...moves, ...buttons])
+  yield* pairUp(otherChanges, 0, moves)
+}

@@ -1,0 +1,165 @@
+import type { Millis } from '../../base/units.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import { MAX_ACTS } from '../../scenario/acts.ts'
+import { simulationSetup, toIntervention, toInterventions } from '../../scenario/run.ts'
+import { presetScenario, withDesign } from '../../scenario/scenario.ts'
+import { isTunable } from '../../scenario/tuning.ts'
+import type { Budget } from '../../sim/budget.ts'
+import { Simulation } from '../../sim/simulation.ts'
+import type { RecordedRun } from '../moment-search.ts'
+import { aim, listFaultPlans, listFurtherPlans, type Plan, type Present } from './plans.ts'
+import { type AnySimulation, type Arrivals, staysVisible, watchTarget } from './target.ts'
+import { describeRecipe } from './text.ts'
+import type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from './types.ts'
+
+/** Playback time for which a plan is watched, at Play's speed. */
+const HORIZON: Millis = 30_000
+/** Waiting alone is also tried for this long, because a timer can be set to many minutes. */
+const LONG_HORIZON: Millis = 900_000
+/** Keeps one plan with an extreme load from using up the search. */
+const MAX_TRIAL_EVENTS = 40_000
+/** The first act waits at most this much playback for a round time, which is short in a link. */
+const ACT_DELAY: Millis = 20
+
+/** Work that yields whenever its time slice ends. */
+type Search<Result> = Generator<void, Result>
+
+/** What a stage of the search may still spend. Time slices limit it where events are slow, as in the user's code. */
+interface Allowance {
+  events: number
+  slices: number
+}
+
+const PLAN_ALLOWANCE: Readonly<Allowance> = { events: 600_000, slices: 14 }
+const SCENARIO_ALLOWANCE: Readonly<Allowance> = { events: 300_000, slices: 6 }
+
+const isSpent = ({ events, slices }: Allowance): boolean => events <= 0 || slices <= 0
+
+/** Advances a simulation until its observer stops it, or at most until a time. */
+function* runTrial(simulation: AnySimulation, time: Millis, budget: Budget, allowance: Allowance): Search<void> {
+  const first = simulation.number
+  let isRunning = true
+  while (isRunning && !isSpent(allowance)) {
+    isRunning = simulation.advance({ time, event: first + MAX_TRIAL_EVENTS }, budget) === 'behind'
+    if (!budget.expired?.()) continue
+    allowance.slices -= 1
+    yield
+  }
+  allowance.events -= simulation.number - first
+}
+
+/** Tries plans on a copy of the run, each from the position that the run had when this was created. */
+class PlanTrials {
+  readonly present: Present
+  /** The first recipe for another transition of the target's arrow. */
+  shared: Recipe | undefined
+  readonly #question: RecipeQuestion
+  readonly #budget: Budget
+  readonly #copy: AnySimulation
+  readonly #start: ReturnType<AnySimulation['snapshot']>
+  readonly #scheduled: RecordedRun['run']['acts']
+  readonly #tried = new Set<string>()
+  readonly #allowance = { ...PLAN_ALLOWANCE }
+
+  constructor({ lab, run, history, budget }: RecordedRun, question: RecipeQuestion) {
+    const { simulation } = run
+    this.present = { lab, params: simulation.params as ParamValues, past: history.acts.slice(0, simulation.acted) }
+    this.#question = question
+    this.#budget = budget
+    this.#start = simulation.snapshot()
+    this.#copy = run.replay(0)
+    this.#scheduled = run.acts
+  }
+
+  /** Returns the recipe of the first plan that reaches the target. */
+  *findFirst(plans: Iterable<Plan>, horizon: Millis): Search<Recipe | undefined> {
+    for (const plan of plans) {
+      if (isSpent(this.#allowance)) break
+      const key = JSON.stringify([plan, horizon])
+      if (this.#tried.has(key) || !this.#allows(plan)) continue
+      this.#tried.add(key)
+      const acts = this.#schedule(plan)
+      const { exact, shared } = yield* this.#simulate(acts, horizon)
+      if (exact) return this.#toRecipe(acts, exact)
+      if (shared) this.shared ??= this.#toRecipe(acts, shared)
+    }
+    return undefined
+  }
+
+  #allows(plan: Plan): boolean {
+    const { lab, params } = this.present
+    const { target, keepsSettings } = this.#question
+    const changed: ParamValues = Object.assign({}, ...plan.map((act) => toIntervention(lab, act).set))
+    if (keepsSettings && Object.keys(changed).some((name) => isTunable(lab, name))) return false
+    const fitsLink = this.#scheduled.length + plan.length <= MAX_ACTS
+    return fitsLink && staysVisible(lab, target, params, { ...params, ...changed })
+  }
+
+  #schedule(plan: Plan): readonly PlannedAct[] {
+    const { lab } = this.present
+    const speed = playSpeedOf(lab)
+    const grid = 10 ** Math.floor(Math.log10(ACT_DELAY * speed))
+    const first = (Math.floor(this.#start.position.time / grid) + 1) * grid
+    return plan.map((act) => ({ ...aim(lab, act), at: first + act.at * speed }))
+  }
+
+  *#simulate(acts: readonly PlannedAct[], horizon: Millis): Search<Arrivals> {
+    const { lab } = this.present
+    const copy = this.#copy
+    const added = acts.map((act) => ({ ...toIntervention(lab, act), at: act.at }))
+    copy.restore(this.#start)
+    copy.plan([...this.#scheduled, ...added].sort((a, b) => a.at - b.at))
+    const arrivals = watchTarget(lab, this.#question.target, copy)
+    yield* runTrial(copy, copy.now + horizon * playSpeedOf(lab), this.#budget, this.#allowance)
+    return copy.excess === undefined ? arrivals : {}
+  }
+
+  #toRecipe(planned: readonly PlannedAct[], arrival: Arrival): Recipe {
+    const { time } = arrival.position
+    const acts = planned.filter(({ at }) => at <= time)
+    const text = describeRecipe(this.present.lab, acts, this.#start.position.time, time)
+    return { kind: 'acts', acts, arrival, text }
+  }
+}
+
+/** Finds one of the lab's scenarios that reaches the target, with the user's design if there is one. */
+function* findScenario({ lab, params }: Present, target: RecipeTarget, budget: Budget): Search<Recipe | undefined> {
+  const allowance = { ...SCENARIO_ALLOWANCE }
+  const promises = ({ shows }: AnyLab['presets'][number]): number =>
+    Number(`${target.diagram.key}.${target.key}` in shows.parts)
+  for (const preset of lab.presets.toSorted((a, b) => promises(b) - promises(a))) {
+    const scenario = withDesign(lab, presetScenario(lab, preset.key), designOf(params))
+    if (isSpent(allowance) || !staysVisible(lab, target, params, scenario.params)) continue
+    const simulation = new Simulation<unknown, unknown, unknown>(simulationSetup(lab, scenario))
+    simulation.plan(toInterventions(lab, scenario))
+    const arrivals = watchTarget(lab, target, simulation)
+    yield* runTrial(simulation, preset.shows.by + HORIZON * (preset.speed ?? 1), budget, allowance)
+    const arrival = arrivals.exact ?? arrivals.shared
+    const text = `No way was found from here. It happens in the scenario **${preset.title}**.`
+    if (arrival && !simulation.excess) return { kind: 'scenario', preset: preset.key, scenario, arrival, text }
+  }
+  return undefined
+}
+
+const NO_WAY: Recipe = {
+  kind: 'none',
+  text: 'No way to make this happen was found among the faults, settings and scenarios that were tried.',
+}
+
+/** Finds the simplest way to reach an arrow or a state from the run's position. It never moves the run. */
+export function* findRecipe(recorded: RecordedRun, question: RecipeQuestion): Search<Recipe> {
+  const trials = new PlanTrials(recorded, question)
+  const { present } = trials
+  return (
+    (yield* trials.findFirst(listFaultPlans(present), HORIZON)) ??
+    (yield* trials.findFirst([[]], LONG_HORIZON)) ??
+    (yield* trials.findFirst(listFurtherPlans(present), HORIZON)) ??
+    trials.shared ??
+    (yield* findScenario(present, question.target, recorded.budget)) ??
+    NO_WAY
+  )
+}

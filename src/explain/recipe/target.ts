@@ -1,0 +1,96 @@
+import { findDefaultDiagram } from '../../contract/display/visible-parts.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import type { Flow } from '../../machine/flow.ts'
+import { type Machine, topLevelState } from '../../machine/machine.ts'
+import type { Simulation } from '../../sim/simulation.ts'
+import type { Arrival, RecipeTarget } from './types.ts'
+
+export type AnySimulation = Simulation<unknown, unknown, unknown>
+
+/** A transition from one of its source states. */
+interface Arrow {
+  readonly key: string
+  readonly from: string
+  readonly to: string
+}
+
+/** What a trial has reached. `shared` is another transition that is drawn as the same arrow. */
+export interface Arrivals {
+  exact?: Arrival
+  shared?: Arrival
+}
+
+const isWithin = (state: string, outer: string): boolean => state === outer || state.startsWith(`${outer}.`)
+
+const listArrows = ({ edges }: Machine | Flow): readonly Arrow[] =>
+  Object.entries(edges).flatMap(([key, edge]) => [edge.from].flat().map((from) => ({ key, from, to: edge.to })))
+
+/** Returns the arrows that reach a target. A flowchart's start has no incoming arrow, so leaving it counts. */
+function listExactArrows(definition: Machine | Flow, { kind, key, from }: RecipeTarget): readonly Arrow[] {
+  const arrows = listArrows(definition)
+  if (kind === 'part') return arrows.filter((arrow) => arrow.key === key && isWithin(arrow.from, from ?? arrow.from))
+  const enter = (state: string): string => (definition.kind === 'machine' ? definition.enter(state) : state)
+  const entries = arrows.filter((arrow) => isWithin(enter(arrow.to), key) && !isWithin(arrow.from, key))
+  return entries.length === 0 && definition.kind === 'flow' ? arrows.filter((arrow) => arrow.from === key) : entries
+}
+
+/** A compact state machine draws all transitions between two top-level states as one arrow. */
+function listSharedArrows(definition: Machine | Flow, target: RecipeTarget): readonly Arrow[] {
+  if (definition.kind !== 'machine' || !target.diagram.compact) return []
+  const endsOf = ({ from, to }: Arrow): string => `${topLevelState(from)} ${topLevelState(to)}`
+  const drawn = listExactArrows(definition, target).map(endsOf)
+  return listArrows(definition).filter((arrow) => drawn.includes(endsOf(arrow)))
+}
+
+/** Whether the target's diagram stays on screen when the settings change from `before` to `after`. */
+export function staysVisible(lab: AnyLab, { diagram }: RecipeTarget, before: ParamValues, after: ParamValues): boolean {
+  const isOverview = (params: ParamValues): boolean => findDefaultDiagram(lab, params)?.key === diagram.key
+  if (diagram.compact && isOverview(before)) return isOverview(after)
+  return lab.layout.inactive?.[diagram.key]?.when(after as never) !== true
+}
+
+/** Makes a simulation stop after the event that reaches the target. The result is filled in as it advances. */
+export function watchTarget(lab: AnyLab, target: RecipeTarget, simulation: AnySimulation): Arrivals {
+  const name = target.diagram.key
+  const definition: Machine | Flow = lab.partRegistry.diagrams[name]
+  const diagram = lab.diagrams.find(({ key }) => key === name)
+  const exact = listExactArrows(definition, target)
+  const shared = listSharedArrows(definition, target)
+  const watched = new Set([...exact, ...shared].map(({ key }) => key))
+  const offset = lab.partRegistry.names.indexOf(`${name}.${definition.partKeys[0]}`)
+  const readHighlight = () => diagram?.highlight(simulation.world, simulation.params as never, simulation.now)
+  const arrivals: Arrivals = {}
+  let state = readHighlight()?.current[0]
+  const taken: { readonly key: string; readonly left: string | undefined }[] = []
+
+  /** Returns undefined if the transition has one source state, or if a population does not record it. */
+  function findSource(key: string, left: string | undefined): string | undefined {
+    if (typeof definition.edges[key]?.from === 'string') return undefined
+    const highlight = readHighlight()
+    return highlight?.population ? highlight.sources?.[key]?.at(-1) : left
+  }
+
+  function noteArrival(key: string, source: string | undefined): void {
+    if (diagram?.unselected?.(simulation.params as never).includes(key)) return
+    const matches = (arrow: Arrow): boolean => arrow.key === key && isWithin(source ?? arrow.from, arrow.from)
+    const arrival = { position: simulation.position, part: `${name}.${key}` }
+    if (exact.some(matches)) arrivals.exact ??= arrival
+    else if (shared.some(matches)) arrivals.shared ??= arrival
+  }
+
+  simulation.observer = {
+    onPart(part) {
+      const key = part < offset ? undefined : definition.partKeys[part - offset]
+      if (key === undefined) return
+      if (watched.has(key)) taken.push({ key, left: state })
+      if (definition.kind === 'machine') state = definition.enter(definition.edges[key]?.to ?? '')
+    },
+    handled() {
+      if (taken.length === 0) return
+      for (const { key, left } of taken.splice(0)) noteArrival(key, findSource(key, left))
+      if (arrivals.exact) simulation.stop()
+    },
+  }
+  return arrivals
+}

@@ -1,0 +1,29 @@
+import { formatDuration, type Millis } from '../../base/units.ts'
+import { formatParamValue } from '../../contract/display/text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Param } from '../../contract/param.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+
+/** Names the control that an act uses. Any further settings are implied by the first. */
+function describeGesture(lab: AnyLab, act: PlannedAct): string {
+  const [setting] = Object.entries(act.set ?? {})
+  if (!setting) return `press **${lab.acts[act.do ?? '']?.label}**`
+  const [name, value] = setting
+  const param: Param = lab.params[name]
+  if (param.kind === 'switch') return `turn ${value ? 'on' : 'off'} **${param.label}**`
+  return `set **${param.label}** to ${formatParamValue(param, value)}`
+}
+
+const describeWait = (time: Millis): readonly string[] =>
+  time > 0 ? [`wait ${formatDuration(Number(time.toPrecision(2)))}`] : []
+
+/** Words a recipe as an instruction: "Press **Take backend down** and wait 9 s." */
+export function describeRecipe(lab: AnyLab, acts: readonly PlannedAct[], now: Millis, arrival: Millis): string {
+  const actions = acts.flatMap((act, index) => [
+    describeGesture(lab, act),
+    ...describeWait((acts[index + 1]?.at ?? arrival) - act.at),
+  ])
+  const steps = acts.length > 0 ? actions : describeWait(arrival - now)
+  const sentence = new Intl.ListFormat('en-GB').format(steps) || 'play on'
+  return `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`
+}

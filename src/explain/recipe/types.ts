@@ -1,0 +1,35 @@
+import type { VisibleDiagram } from '../../contract/display/visible-parts.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import type { Position } from '../../sim/model.ts'
+
+/** An arrow or a state of a diagram, which the user wants to reach. */
+export interface RecipeTarget {
+  readonly diagram: VisibleDiagram
+  readonly kind: 'part' | 'state'
+  /** The key within the diagram. */
+  readonly key: string
+  /** Selects one arrow of a transition that has several source states. */
+  readonly from?: string | undefined
+}
+
+export interface RecipeQuestion {
+  readonly target: RecipeTarget
+  /** Set while the mechanism's settings are being compared, so that a recipe must not change them. */
+  readonly keepsSettings?: boolean
+}
+
+/** The event that reaches a target. */
+export interface Arrival {
+  readonly position: Position
+  /** The transition that it takes, as `diagram.key`. */
+  readonly part: string
+}
+
+/** A simulated way to reach a target. `text` is the instruction for the user. */
+export type Recipe = { readonly text: string } & (
+  | /** Acts to add to the run. There are none if waiting suffices. */
+  { readonly kind: 'acts'; readonly acts: readonly PlannedAct[]; readonly arrival: Arrival }
+  | { readonly kind: 'scenario'; readonly preset: string; readonly scenario: Scenario; readonly arrival: Arrival }
+  | { readonly kind: 'none' }
+)
