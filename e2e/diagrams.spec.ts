@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { openAt, openLab } from './page.ts'
+import { runUntil } from './lockstep.ts'
+import { button, clockOf, findViolations, openAt, openLab } from './page.ts'
 import { declared, diagrams, keysIn, kinds, show } from './pictures.ts'
 
 for (const [kind, { lab, diagram }] of kinds) {
@@ -47,6 +48,25 @@ test('a diagram is one tab stop with arrow-key navigation, B for breakpoints and
   await expect(root.locator(`g.d-edge[data-part="${part}"]`)).toHaveClass(/d-breaks/)
   await page.keyboard.press('Enter')
   await expect(root.locator(`g.d-edge[data-part="${part}"]`)).toHaveClass(/d-pinned/)
+})
+
+test('Make it happen plays to the selected state, and its link and Undo work as for any run', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 2000)
+  await button(page, 'Play').click()
+  const state = page.locator('.diagram [data-state="halfOpen"]')
+  await state.press('Enter')
+  await expect(page.getByTestId('recipe')).toContainText(/To reach “Half-open”: Press Take backend down and wait \d/)
+  expect(await findViolations(page)).toEqual([])
+  const start = await clockOf(page)
+  await button(page, 'Make it happen').press('Enter')
+  await runUntil(page, page.getByText(/Occurred once, at/))
+  await expect(page.getByTestId('guard')).toContainText('Open → Half-open')
+  await expect(state).toBeFocused()
+  await expect(page.getByLabel('Speed')).toHaveValue('1')
+  await expect(page).toHaveURL(/acts=\d+:kill&.*why=machine.halfOpens/)
+  await page.keyboard.press('Control+z')
+  await expect.poll(() => clockOf(page)).toBe(start)
+  await expect(button(page, 'Take backend down')).toBeVisible()
 })
 
 test('the accessible name of an arrow contains the current parameter value', async ({ page }) => {

@@ -60,6 +60,8 @@ export interface MermaidSource {
    * transitions within a state are absent.
    */
   readonly parts: Readonly<Record<string, readonly string[]>>
+  /** State machines only: the state at which each edge starts, by edge id. */
+  readonly starts?: Readonly<Record<string, string>>
   /** By state (`open.rejecting`), node or participant key. */
   readonly nodes: Readonly<Record<string, MermaidNode>>
   /** Flowchart subgraphs by group key. */
@@ -146,6 +148,7 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
   const allocateId = createIdAllocator()
   const nodeIds: Record<string, MermaidNode> = {}
   const parts: Record<string, string[]> = {}
+  const starts: Record<string, string> = {}
   const lines = listEdgeLines(machine, options)
   const touched = new Set([
     topLevelState(machine.initial),
@@ -161,6 +164,7 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
   }
   const writeLine = (indent: string, { keys, from, to }: Line) => {
     const id = write(indent, nodeIds[from]?.id ?? '', nodeIds[to]?.id ?? '', edgeLabel(machine, keys, options))
+    starts[id] = from
     for (const key of keys) parts[key] = [...(parts[key] ?? []), id]
   }
   for (const [key, state] of Object.entries(machine.states)) {
@@ -184,7 +188,7 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
   }
   write('  ', '[*]', nodeIds[topLevelState(machine.initial)]?.id ?? '')
   for (const line of lines) if (compact || !enclosingComposite(line)) writeLine('  ', outerLine(line, options))
-  return { text: `${text.join('\n')}\n`, parts, nodes: nodeIds, groups: {}, frames: [] }
+  return { text: `${text.join('\n')}\n`, parts, starts, nodes: nodeIds, groups: {}, frames: [] }
 }
 
 /** A text symbol for each tone. On the page, it reserves the space for the tone mark. */

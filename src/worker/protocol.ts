@@ -95,7 +95,7 @@ export type Command =
     }
   /**
    * Searches for a way to reach an arrow or a state, for one time slice. Repeat it with the same `search` number until
-   * the frame has a recipe. Other commands may come in between.
+   * the frame has its result. Other commands may come in between.
    */
   | ({ readonly kind: 'recipe'; readonly search: number; readonly budget: Millis } & RecipeQuestion)
   /** Lists the requests that completed shortly before the current position, if the lab has a tracer. */
@@ -272,7 +272,7 @@ export interface Frame {
   readonly underway?: CommandProgress
   readonly stop?: StopReason
   readonly why?: WhyExplanation
-  readonly recipe?: Recipe & { readonly search: number }
+  readonly recipe?: { readonly search: number; readonly result?: Recipe }
   readonly requests?: RecentRequests
   readonly trace?: TraceResult & { readonly query: TraceQuery }
   /** The end of an abandoned branch that can be restored. */

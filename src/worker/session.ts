@@ -391,9 +391,9 @@ export class Session {
     if (this.#recipeSearch?.search !== search)
       this.#recipeSearch = { search, work: explainer.value.findRecipe(this.#recorded, question) }
     const step = this.#recipeSearch.work.next()
-    if (!step.done) return { digest: false }
+    if (!step.done) return { digest: false, recipe: { search } }
     this.#recipeSearch = undefined
-    return { digest: false, recipe: { ...step.value, search } }
+    return { digest: false, recipe: { search, result: step.value } }
   }
 
   *#listRequests(): Work {

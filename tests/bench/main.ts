@@ -14,6 +14,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --release checkout [model] [package] [visits] [start] [fixes] [jobs]
        npm run bench -- --playback checkout [route…]
        npm run bench -- --tuning [lab…]
+       npm run bench -- --recipes [lab…]
        npm run bench -- --soak [minutes]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --loading [route…]
@@ -42,6 +43,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --tuning  the time to a trade-off curve and to a slider's replay, and the frame rate with both runs
+  --recipes the time from selecting each Overview arrow to its recipe
   --soak    the heaps of the page and its workers after a collection, over ten minutes at top speed with both runs and Why
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs
@@ -103,6 +105,7 @@ const { values, positionals } = parseArgs({
     page: { type: 'boolean', default: false },
     loading: { type: 'boolean', default: false },
     tuning: { type: 'boolean', default: false },
+    recipes: { type: 'boolean', default: false },
     soak: { type: 'boolean', default: false },
     graph: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
@@ -147,6 +150,7 @@ if (values.measure !== undefined) {
 } else if (values.playback !== undefined) {
   await (await import('./playback.ts')).reportPlayback(values.playback, Number(values.rounds ?? 3), positionals)
 } else if (values.tuning) await (await import('./tuning.ts')).reportTuning(positionals)
+else if (values.recipes) await (await import('./recipes.ts')).reportRecipes(positionals)
 else if (values.soak) await (await import('./soak.ts')).reportSoak(positionals)
 else if (values.symptoms) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)

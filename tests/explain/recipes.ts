@@ -30,6 +30,6 @@ export function listArrowTargets(
 export function askRecipe(session: Session, question: RecipeQuestion): Recipe {
   for (;;) {
     const { recipe } = session.handle({ id: 0, kind: 'recipe', search: 1, budget: 100, ...question })
-    if (recipe) return recipe
+    if (recipe?.result) return recipe.result
   }
 }

@@ -8,7 +8,7 @@ import { moveToFreeCorner } from './free-corner.ts'
 import type { DiagramTarget } from './interaction.ts'
 import { type MountedDiagram, mountDiagram } from './mount.ts'
 import { formatEdgeLabels, getDiagramDefinition } from './source.ts'
-import { findLastEntryTransition, getEdgeEndpoints, nodeInfo } from './topology.ts'
+import { findAdjacentTransition, findLastEntryTransition, getEdgeEndpoints, nodeInfo } from './topology.ts'
 import { type LoadedLayout, useDiagramLayout } from './use-layout.ts'
 import { useScrollToActiveState } from './use-scroll-to-state.ts'
 import { useSettingLinks } from './use-setting-links.ts'
@@ -202,32 +202,35 @@ function interactionOf(
     },
     toggleBreakpoint: (part: string) => latest.current?.onToggleBreakpoint?.(name(part)),
     pick(target: DiagramTarget) {
-      const { kind, key } = target
+      const { kind, key, from, element } = target
       const props = latest.current
       if (props?.editor) {
         props.editor.pick(target)
         return
       }
       const part = kind === 'part' ? key : props && entryOf(props, mountedRef.current, key)
-      if (part) props?.onPick?.(name(part))
+      const visible = { key: diagram.key, compact: props?.compact ?? false }
+      if (part) props?.onPick?.({ part: name(part), target: { diagram: visible, kind, key, from }, element })
     },
-    nameOf({ kind, key }: DiagramTarget, labelOf: (part: string) => string) {
+    nameOf({ kind, key, from = '' }: DiagramTarget, labelOf: (part: string) => string) {
       const definition = getDiagramDefinition(lab, diagram)
       const label = (node: string) => nodeInfo(definition, node).label.replace(/<br\s*\/?>/g, ' ')
       if (kind === 'state') return label(key)
-      const { from, to } = getEdgeEndpoints(definition, key)
+      const { to } = getEdgeEndpoints(definition, key)
       const edgeLabel = labelOf(key).replace(/<br\s*\/?>/g, ' ')
-      return `${from.map(label).join(' or ')} to ${label(to)}${edgeLabel && `: ${edgeLabel}`}`
+      return `${label(from)} to ${label(to)}${edgeLabel && `: ${edgeLabel}`}`
     },
   }
 }
 
-/** Returns the transition that last entered a state. Clicking the state explains this transition. */
+/** Returns the transition that last entered a state, or else one that could. Clicking the state explains this transition. */
 function entryOf(
-  { lab, diagram }: DiagramProps,
+  { lab, diagram, omitted = none }: DiagramProps,
   mounted: MountedDiagram | undefined,
   state: string,
 ): string | undefined {
   const frame = mounted?.live.frame()
-  return frame && findLastEntryTransition(getDiagramDefinition(lab, diagram), state, frame, offsetOf({ lab, diagram }))
+  const definition = getDiagramDefinition(lab, diagram)
+  const last = frame && findLastEntryTransition(definition, state, frame, offsetOf({ lab, diagram }))
+  return last ?? findAdjacentTransition(definition, state, omitted)
 }

@@ -16,6 +16,7 @@ import { lazyComponent } from '../ui/lazy.tsx'
 import type { DiagramProps } from './diagram-props.ts'
 import type { DiagramHeights } from './fit.ts'
 import { listHiddenEdgesAt } from './hidden-edges.ts'
+import { type DiagramSelection, useDiagramSelection } from './selection.ts'
 
 const waiting = <div className="diagram-wait" />
 const load = () => import('./Diagram.tsx')
@@ -44,9 +45,10 @@ interface LiveDiagramProps {
   readonly subscribe?: DiagramProps['subscribe']
 }
 
-const inspect = (part: string): void => {
+const inspect = (selection: DiagramSelection): void => {
   showResultsTab('why')
-  explainTransition(part)
+  explainTransition(selection.part)
+  useDiagramSelection.setState({ selection })
 }
 
 const NONE = new Float64Array()

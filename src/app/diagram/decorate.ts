@@ -93,7 +93,7 @@ function decorateLine(
 ): EdgeGraphics {
   const [key = ''] = edge.keys
   const { from } = getEdgeEndpoints(definition, key)
-  const source = from[edge.index] ?? from[0] ?? ''
+  const source = drawing.starts?.[edge.id] ?? from[0] ?? ''
   const graphics = decorateEdge(
     edge,
     drawing.nodes[source] ? source : topLevelState(source),

@@ -3,6 +3,7 @@ import type { DiagramFrame } from './diagram-frame.ts'
 import type { DiagramHeights } from './fit.ts'
 import type { DiagramTarget } from './interaction.ts'
 import type { DiagramLayout } from './layouts.ts'
+import type { DiagramSelection } from './selection.ts'
 
 /** An editor that draws on a diagram. Its diagram has no tooltips, which would cover what is being drawn. */
 export interface DiagramEditor {
@@ -50,8 +51,8 @@ export interface DiagramProps {
   readonly tracked?: readonly string[]
   /** Keys of the states that handled that request. */
   readonly trackedStates?: readonly string[]
-  /** Called with `diagram.part` on click or Enter. Without it, the diagram is read-only. */
-  readonly onPick?: (part: string) => void
+  /** Called on click or Enter. Without it, the diagram is read-only. */
+  readonly onPick?: (selection: DiagramSelection) => void
   readonly editor?: DiagramEditor | undefined
   readonly onToggleBreakpoint?: (part: string) => void
 }

@@ -4,6 +4,8 @@ import type { DiagramGraphics } from './decorate.ts'
 export interface DiagramTarget {
   readonly kind: 'part' | 'state'
   readonly key: string
+  /** The state or node at which an arrow starts. */
+  readonly from?: string
   readonly element: SVGElement
 }
 
@@ -45,8 +47,9 @@ export function attachInteraction(
   const targetOf = (event: Event): DiagramTarget | undefined => {
     const element =
       event.target instanceof Element ? event.target.closest<SVGElement>('[data-part], [data-state]') : null
-    const { part, state } = element?.dataset ?? {}
-    return targets.find(({ kind, key }) => (kind === 'part' ? key === part : key === state))
+    const line = graphics.lines.find(({ group, label }) => group === element || label?.group === element)
+    if (line) return targets.find((target) => target.element === (line.label?.group ?? line.group))
+    return targets.find(({ kind, key }) => kind === 'state' && key === element?.dataset['state'])
   }
   listen('click', (event) => {
     const target = targetOf(event)
@@ -83,16 +86,16 @@ export function attachInteraction(
 
 const steps: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
 
-/** Lists the focusable nodes and transitions. Transitions that share an arrow share a target. */
-function targetsOf({ edges, nodes }: DiagramGraphics): DiagramTarget[] {
+/** Lists the focusable nodes and arrows. Transitions that share an arrow share a target. */
+function targetsOf({ lines, nodes }: DiagramGraphics): DiagramTarget[] {
   const states = [...nodes.values()].map(({ key, group }): DiagramTarget => ({ kind: 'state', key, element: group }))
-  const lines = new Set([...edges.values()].flatMap(([edge]) => edge ?? []))
-  const parts = [...lines].map((edge): DiagramTarget => {
+  const parts = lines.map((edge): DiagramTarget => {
     return {
       kind: 'part',
       get key() {
         return edge.labelKey
       },
+      from: edge.from,
       element: edge.label?.group ?? edge.group,
     }
   })

@@ -4,8 +4,8 @@ import type { MermaidNode, MermaidSource } from '../../machine/mermaid.ts'
 export interface SvgEdge {
   /** Keys of the transitions drawn as this arrow. Transitions between the same two nodes may share one arrow. */
   readonly keys: readonly string[]
-  /** Which source state of the transition this arrow starts from. A transition has one arrow per source state. */
-  readonly index: number
+  /** The id in the Mermaid source. A transition has one arrow per source state. */
+  readonly id: string
   readonly line: SVGElement
   readonly label?: SVGGElement
   readonly texts: readonly SVGTextElement[]
@@ -42,8 +42,8 @@ export function findSvgParts(svg: SVGElement, drawing: MermaidSource): SvgParts 
   }
   const edges = new Map<string, SvgEdge>()
   for (const [key, ids] of Object.entries(drawing.parts)) {
-    for (const [index, id] of ids.entries()) {
-      const cached = edges.get(id) ?? edgeOf(svg, id, index)
+    for (const id of ids) {
+      const cached = edges.get(id) ?? edgeOf(svg, id)
       if (cached) edges.set(id, { ...cached, keys: [...cached.keys, key] })
       else missing.push(key)
     }
@@ -61,12 +61,12 @@ export function findSvgParts(svg: SVGElement, drawing: MermaidSource): SvgParts 
   }
 }
 
-function edgeOf(svg: SVGElement, id: string, index: number): SvgEdge | undefined {
+function edgeOf(svg: SVGElement, id: string): SvgEdge | undefined {
   const line = svg.querySelector<SVGElement>(`[data-et="edge"][data-id="${id}"], [data-et="message"][data-id="${id}"]`)
   if (!line) return undefined
   const label = svg.querySelector<SVGGElement>(`g.label[data-id="${id}"]`)
   const worded = label?.querySelector('rect.background[width]') ? { label } : {}
-  return { keys: [], index, line, ...worded, texts: messageTexts(line) }
+  return { keys: [], id, line, ...worded, texts: messageTexts(line) }
 }
 
 /** Finds the arrow from a state machine's start dot, which is the only arrow that is not a transition. */

@@ -80,6 +80,21 @@ export function findLastEntryTransition(
   return entries.sort((a, b) => Number(b.enters) - Number(a.enters) || b.event - a.event)[0]?.key
 }
 
+/** Returns the first drawn transition that enters a state, or else the first that leaves it. */
+export function findAdjacentTransition(
+  definition: DiagramDefinition,
+  state: string,
+  omitted: readonly string[],
+): string | undefined {
+  const within = (end: string): boolean => end === state || end.startsWith(`${state}.`)
+  const enter = (end: string): string => (definition.kind === 'machine' ? definition.enter(end) : end)
+  const drawn = definition.partKeys
+    .filter((key) => !omitted.includes(key))
+    .map((key) => ({ key, ...getEdgeEndpoints(definition, key) }))
+  const entry = drawn.find(({ from, to }) => within(enter(to)) && !from.every(within))
+  return (entry ?? drawn.find(({ from }) => from.some(within)))?.key
+}
+
 /** The state that a single machine last left by a transition with several sources: the source that was entered last. */
 export function findLastSource(
   definition: DiagramDefinition,

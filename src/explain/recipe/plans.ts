@@ -101,36 +101,50 @@ const listMoves = (present: Present): readonly Gesture[] => [
   ...listPlayFaults(present.lab, present.params).map(({ start }) => start),
 ]
 
-/** Lists the plans that use only Play's load and faults, the simplest first. */
+/** Presses each button, including those under All settings. */
+const listPresses = ({ lab, params }: Present): readonly Gesture[] =>
+  listButtonActs(lab).map(([act]) => pressButton(lab, act, params))
+
+/** Lists the plans that use only buttons, load and faults, the simplest first. */
 export function* listFaultPlans(present: Present): Generator<Plan> {
   const moves = listMoves(present)
   const extremes = present.lab.dials.toReversed().flatMap((dial) => listExtremes(present, dial))
-  yield []
-  for (const gesture of [...moves, ...extremes]) yield atOnce(gesture)
-  yield* listIncidents(present, SHORT_GAP)
-  yield* listIncidents(present, LONG_GAP)
-  yield* pairUp(moves, SHORT_GAP, moves)
   const endings = listEndings(present)
+  yield []
+  const singles = moves.map((gesture) => atOnce(gesture))
+  const oneControl = [...singles, ...listIncidents(present, SHORT_GAP), ...listIncidents(present, LONG_GAP)]
+  for (const ending of endings) yield atOnce(ending)
+  // A named fault and its end explain a transition better than a slider's value that happens to cause it.
+  yield* oneControl.filter(([first]) => first?.do !== undefined)
+  yield* oneControl.filter(([first]) => first?.do === undefined)
+  for (const gesture of [...listPresses(present), ...extremes]) yield atOnce(gesture)
+  yield* pairUp(moves, SHORT_GAP, moves)
   yield atOnce(...endings)
   // To enter the present state again, the run has to recover and then fail.
   const restarts = listPlayFaults(present.lab, presetScenario(present.lab, PLAY).params)
   if (endings.length > 0) for (const { start } of restarts) yield [...atOnce(...endings), { ...start, at: LONG_GAP }]
 }
 
-/** Lists the plans that need another button or a setting: each alone, and then with one of Play's faults. */
+/** Lists the plans that are worth a long wait: doing nothing, and ending the latest fault or starting the main one. */
+export const listSlowPlans = (present: Present): readonly Plan[] => [[], atOnce(...listMoves(present).slice(0, 1))]
+
+/** Orders settings: faults first, and choices last, because an option can replace the whole mechanism. */
+const rankOf = ({ group, kind }: Param): number => Number(group !== 'faults') + Number(kind === 'choice')
+
+/** Lists the plans that change a setting, alone or with one of Play's faults, and the remaining pairs of buttons. */
 export function* listFurtherPlans(present: Present): Generator<Plan> {
   const { lab, params } = present
   const moves = listMoves(present)
   const main = listMainSettings(lab, params)
-  const others = Object.keys(lab.params).filter((name) => !main.includes(name) && !lab.dials.includes(name))
+  const others = Object.keys(lab.params).filter((name) => !main.includes(name) && !lab.dials.includes(name)).sort((a, b) => rankOf(lab.params[a]) - rankOf(lab.params[b]))
   const changesOf = (names: readonly string[]): readonly Gesture[] => [
     ...listResets(present, names),
     ...names.flatMap((name) => listExtremes(present, name)),
   ]
-  const buttons = listButtonActs(lab).map(([act]) => pressButton(lab, act, params))
+  const buttons = listPresses(present)
   const mainChanges = changesOf(main)
   const otherChanges = changesOf(others)
-  for (const gesture of [...buttons, ...mainChanges]) yield atOnce(gesture)
+  for (const gesture of mainChanges) yield atOnce(gesture)
   yield* pairUp(mainChanges, 0, moves)
   for (const gesture of otherChanges) yield atOnce(gesture)
   yield* pairUp(moves, SHORT_GAP, buttons)

@@ -11,17 +11,15 @@ import { isTunable } from '../../scenario/tuning.ts'
 import type { Budget } from '../../sim/budget.ts'
 import { Simulation } from '../../sim/simulation.ts'
 import type { RecordedRun } from '../moment-search.ts'
-import { aim, listFaultPlans, listFurtherPlans, type Plan, type Present } from './plans.ts'
+import { aim, listFaultPlans, listFurtherPlans, listSlowPlans, type Plan, type Present } from './plans.ts'
 import { type AnySimulation, type Arrivals, staysVisible, watchTarget } from './target.ts'
 import { describeRecipe } from './text.ts'
 import type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from './types.ts'
 
 /** Playback time for which a plan is watched, at Play's speed. */
 const HORIZON: Millis = 30_000
-/** Waiting alone is also tried for this long, because a timer can be set to many minutes. */
-const LONG_HORIZON: Millis = 900_000
-/** Keeps one plan with an extreme load from using up the search. */
-const MAX_TRIAL_EVENTS = 40_000
+/** Waiting and the main fault are also tried for this long, because a timer can be set to ten minutes. */
+const LONG_HORIZON: Millis = 660_000
 /** The first act waits at most this much playback for a round time, which is short in a link. */
 const ACT_DELAY: Millis = 20
 
@@ -32,10 +30,12 @@ type Search<Result> = Generator<void, Result>
 interface Allowance {
   events: number
   slices: number
+  /** Keeps one trial with an extreme load from using up the stage. */
+  readonly trialEvents: number
 }
 
-const PLAN_ALLOWANCE: Readonly<Allowance> = { events: 600_000, slices: 14 }
-const SCENARIO_ALLOWANCE: Readonly<Allowance> = { events: 300_000, slices: 6 }
+const PLAN_ALLOWANCE: Readonly<Allowance> = { events: 600_000, slices: 16, trialEvents: 20_000 }
+const SCENARIO_ALLOWANCE: Readonly<Allowance> = { events: 300_000, slices: 6, trialEvents: 60_000 }
 
 const isSpent = ({ events, slices }: Allowance): boolean => events <= 0 || slices <= 0
 
@@ -44,7 +44,7 @@ function* runTrial(simulation: AnySimulation, time: Millis, budget: Budget, allo
   const first = simulation.number
   let isRunning = true
   while (isRunning && !isSpent(allowance)) {
-    isRunning = simulation.advance({ time, event: first + MAX_TRIAL_EVENTS }, budget) === 'behind'
+    isRunning = simulation.advance({ time, event: first + allowance.trialEvents }, budget) === 'behind'
     if (!budget.expired?.()) continue
     allowance.slices -= 1
     yield
@@ -156,7 +156,7 @@ export function* findRecipe(recorded: RecordedRun, question: RecipeQuestion): Se
   const { present } = trials
   return (
     (yield* trials.findFirst(listFaultPlans(present), HORIZON)) ??
-    (yield* trials.findFirst([[]], LONG_HORIZON)) ??
+    (yield* trials.findFirst(listSlowPlans(present), LONG_HORIZON)) ??
     (yield* trials.findFirst(listFurtherPlans(present), HORIZON)) ??
     trials.shared ??
     (yield* findScenario(present, question.target, recorded.budget)) ??

@@ -24,7 +24,8 @@ export interface PartLabels {
   readonly title: string
 }
 
-const plain = (label: string): string => label.replace(/<br\s*\/?>|\n/g, ' ')
+/** Puts a diagram's label on one line. */
+export const plain = (label: string): string => label.replace(/<br\s*\/?>|\n/g, ' ')
 
 function stateEnd(machine: Machine, name: string): PartEndpoint {
   const state = machine.states[topLevelState(name)]

@@ -61,7 +61,7 @@ function settingToTune(lab: AnyLab, params: ParamValues): Param | undefined {
 export function describeHint(stage: Exclude<HintStage, 'break'>, lab: AnyLab, params: ParamValues): string {
   const label = settingToTune(lab, params)?.label
   return {
-    why: 'Now press **Why?** to have the caption explained.',
+    why: 'Now press **Why?** to have the caption explained, or select an arrow and **Make it happen**.',
     without: `Turn on **${lab.play?.without.label(params as never)}** to compare.`,
     change: `Now try your own fix: change ${label ? `**${label}**` : 'a setting'}.`,
     replay: 'Is that better? Turn on **Replay with these settings** to find out.',

@@ -1,0 +1,104 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
+import { type DiagramSelection, useDiagramSelection } from '../../../diagram/selection.ts'
+import { nodeInfo } from '../../../diagram/topology.ts'
+import { usePanels } from '../../../state/page/panels.ts'
+import { explainTransition } from '../../../state/run/inspection.ts'
+import { pause } from '../../../state/run/playback.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
+import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
+import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { getPartLabels, listSources, plain } from './part-labels.ts'
+import { followRecipe, requestRecipe } from './recipe.ts'
+
+interface OfferProps {
+  readonly lab: AnyLab
+  /** The pinned transition, as `diagram.key`. */
+  readonly part: string
+}
+
+/** Offers the simplest way to reach the selected arrow or state of a state machine or flowchart. */
+export function RecipeOffer({ lab, part }: OfferProps) {
+  const selection = useDiagramSelection((state) => (state.selection?.part === part ? state.selection : undefined))
+  const isShowing = useSession(
+    ({ frame, pinnedEvent, playing }) =>
+      pinnedEvent !== undefined ||
+      (!playing && frame?.lastTime[lab.partRegistry.names.indexOf(part)] === frame?.position.time),
+  )
+  const [diagram = '', key = ''] = part.split('.')
+  const compact = useVisibleDiagram((state) => state.diagram?.key === diagram && state.diagram.compact)
+  const target = useMemo<RecipeTarget>(
+    () => selection?.target ?? { diagram: { key: diagram, compact }, kind: 'part', key },
+    [selection, diagram, compact, key],
+  )
+  if (!lab.play || lab.partRegistry.diagrams[diagram].kind === 'sequence' || (isShowing && !selection)) return null
+  return <Offer lab={lab} part={part} target={target} selection={selection} />
+}
+
+function Offer(props: OfferProps & { readonly target: RecipeTarget; readonly selection: DiagramSelection | undefined }) {
+  const { target, selection } = props
+  const playing = useSession((state) => state.playing)
+  const recipe = useRecipe(target)
+  // A recipe holds for one instant, so a selection pauses the run.
+  useEffect(() => {
+    if (selection && useSession.getState().playing) pause()
+  }, [selection])
+  const status = playing ? 'Pause to find a way to make this happen.' : 'Looking for a way to make this happen…'
+  return (
+    <div className="recipe card" data-testid="recipe">
+      <p aria-live="polite">
+        {recipe?.kind === 'acts' && describeTarget(props, target)}
+        <Emphasis text={recipe?.text ?? status} />
+      </p>
+      {!playing && recipe?.kind !== 'none' && (
+        <button
+          type="button"
+          className="button primary"
+          disabled={!recipe}
+          onClick={() => recipe && void makeItHappen(recipe, selection)}
+        >
+          {recipe?.kind === 'scenario' ? 'Open scenario' : 'Make it happen'}
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** Names the target where it differs from the pinned transition, which the panel's heading names. */
+function describeTarget({ lab, part }: OfferProps, { diagram, from, key, kind }: RecipeTarget): string {
+  if (kind === 'state') return `To reach “${plain(nodeInfo(lab.partRegistry.diagrams[diagram.key], key).label)}”: `
+  const sources = new Set(listSources(lab, part).map((source) => getPartLabels(lab, part, source)?.from.label))
+  return from !== undefined && sources.size > 1 ? `${getPartLabels(lab, part, from)?.title}: ` : ''
+}
+
+/** Identifies the position of a run that is at rest. */
+function selectInstant({ frame, playing }: Session): string | undefined {
+  if (playing || !frame || (frame.underway && !frame.underway.isExplaining)) return undefined
+  return `${frame.position.event} ${frame.position.time}`
+}
+
+/** Returns the recipe for the paused instant once it has been found, and never one for another instant or run. */
+function useRecipe(target: RecipeTarget): Recipe | undefined {
+  const instant = useSession(selectInstant)
+  const scenario = useSession(({ frame }) => frame?.scenario)
+  const question = useMemo(() => instant && scenario && { target }, [target, instant, scenario])
+  const [answer, setAnswer] = useState<{ readonly question: unknown; readonly recipe: Recipe }>()
+  useEffect(
+    () => (question ? requestRecipe(question.target, (recipe) => setAnswer({ question, recipe })) : undefined),
+    [question],
+  )
+  return answer?.question === question ? answer?.recipe : undefined
+}
+
+/** Moves the view and the focus to the diagram, follows the recipe, and explains the transition that it reached. */
+async function makeItHappen(recipe: Recipe, selection: DiagramSelection | undefined): Promise<void> {
+  if (recipe.kind === 'none') return
+  const arrow = selection?.element.isConnected ? selection.element : undefined
+  const focused = arrow ?? document.querySelector<SVGElement>('.diagram svg [tabindex="0"]')
+  focused?.focus({ preventScroll: true })
+  scrollTo(0, 0)
+  if (!(await followRecipe(recipe))) return
+  usePanels.setState({ isWhyOpen: true })
+  explainTransition(recipe.arrival.part)
+}

@@ -1,0 +1,63 @@
+import type { Millis } from '../../../../base/units.ts'
+import type { Position, Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
+import { PLAYBACK_SPEEDS, pause, play, setSpeed } from '../../../state/run/playback.ts'
+import { addActs, openScenario, pushUndoStep } from '../../../state/run/run.ts'
+import { sendCommand, steerPlayback } from '../../../state/run/simulation-connection.ts'
+import { getTuning, subscribeToRun, useSession } from '../../../state/session/session.ts'
+
+/** Wall-clock time of one slice of the search, for which other commands may have to wait. */
+const SLICE: Millis = 100
+/** Playback speeds up until the way to the transition takes at most this much wall-clock time. */
+const MAX_TRAVEL_TIME: Millis = 4000
+const CHANGE = 'Make it happen'
+
+type FoundRecipe = Exclude<Recipe, { kind: 'none' }>
+
+let searches = 0
+
+/** Searches from the paused run's position. Returns the function that cancels the search. */
+export function requestRecipe(target: RecipeTarget, onFound: (recipe: Recipe) => void): () => void {
+  searches += 1
+  const search = searches
+  const keepsSettings = getTuning(useSession.getState()) !== undefined
+  const searchOn = (): void => void sendCommand({ kind: 'recipe', search, target, keepsSettings, budget: SLICE })
+  searchOn()
+  // The command's promise would also wait for an unfinished Why, and then have that one's frame.
+  return subscribeToRun(({ frame }, before) => {
+    if (frame === before.frame || frame?.recipe?.search !== search) return
+    if (frame.recipe.result) onFound(frame.recipe.result)
+    else searchOn()
+  })
+}
+
+/** Plays to a position within a few seconds and pauses there. Resolves with false if the user takes over on the way. */
+function travelTo(destination: Position): Promise<boolean> {
+  const { frame, speed, opened, past } = useSession.getState()
+  const needed = Math.max(speed, (destination.time - (frame?.position.time ?? 0)) / MAX_TRAVEL_TIME)
+  const travelSpeed = PLAYBACK_SPEEDS.find((each) => each >= needed) ?? Math.max(...PLAYBACK_SPEEDS)
+  steerPlayback(destination)
+  setSpeed(travelSpeed)
+  play()
+  return new Promise((resolve) => {
+    const unsubscribe = subscribeToRun((session) => {
+      const isInterrupted = !session.playing || session.opened !== opened || session.past !== past
+      if (!isInterrupted && session.frame?.position.event !== destination.event) return
+      unsubscribe()
+      steerPlayback(undefined)
+      if (!isInterrupted) pause()
+      if (session.speed === travelSpeed) setSpeed(speed)
+      resolve(!isInterrupted)
+    })
+  })
+}
+
+/** Applies a recipe as one undo step, and plays to its transition. Resolves with whether the run got there. */
+export async function followRecipe(recipe: FoundRecipe): Promise<boolean> {
+  if (recipe.kind === 'scenario') openScenario(recipe.scenario, false, { preset: recipe.preset })
+  else if (recipe.acts.length > 0) void addActs(recipe.acts, CHANGE)
+  else pushUndoStep(CHANGE, { separate: true })
+  const { opened, past } = useSession.getState()
+  await sendCommand({ kind: 'resume' })
+  const session = useSession.getState()
+  return session.opened === opened && session.past === past && travelTo(recipe.arrival.position)
+}

@@ -1,0 +1,169 @@
+import { describe, expect, test } from 'vitest'
+import { labOf } from '../../src/contract/derive.ts'
+import { loadSandboxFor } from '../../src/contract/design/code-slot.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { labIds, loadLab } from '../../src/labs/catalog.ts'
+import { loadCodingTask } from '../../src/labs/task-catalog.ts'
+import { listPlayFaults } from '../../src/scenario/play-faults.ts'
+import { presetScenario, type Scenario, sortActs, withDesign } from '../../src/scenario/scenario.ts'
+import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { Random, seededStreams } from '../../src/sim/random.ts'
+import type { Frame, Recipe, RecipeTarget } from '../../src/worker/protocol.ts'
+import { Session } from '../../src/worker/session.ts'
+import { listSliders } from '../contract/play.ts'
+import { drag, playParams, virtualTime } from '../contract/play-session.ts'
+import { sampleOf } from '../sample.ts'
+import { openPlay } from './play.ts'
+import { askRecipe, listArrowTargets } from './recipes.ts'
+const withAct = (acts, act) => sortActs([...acts, act])
+
+const labs = await Promise.all(labIds.map(async (id) => (await loadLab(id))!))
+const labNamed = (name: string): AnyLab => labs.find(({ id }) => id === name)!
+const breaker = labNamed('circuit-breaker')
+
+const inspect = (session: Session): Frame => session.handle({ id: 0, kind: 'inspect' })
+
+function open(scenario: Scenario, time: number, clock = () => 0): Session {
+  const session = new Session(labs, clock)
+  session.handle({ id: 0, kind: 'open', scenario, position: { time, event: Infinity }, budget: Infinity })
+  return session
+}
+
+/** Opens the link of the run that a recipe leads to, and checks that its latest event takes the target's arrow. */
+function expectToFire(start: Frame, target: RecipeTarget, recipe: Recipe): Frame {
+  if (recipe.kind === 'none') throw new Error(`${target.key} from ${target.from} has no recipe`)
+  const { position, part } = recipe.arrival
+  const scenario =
+    recipe.kind === 'acts' ? { ...start.scenario, acts: recipe.acts.reduce(withAct, start.scenario.acts) } : recipe.scenario
+  const lab = labOf(labNamed(scenario.lab), scenario.params)
+  const link = readLink(encodeShortLink({ scenario, position, breakpoints: [] }, lab), labs)
+  if (link.kind !== 'lab') throw new Error(`The link of ${recipe.text} does not open`)
+  const session = new Session(labs, () => 0)
+  session.handle({ id: 0, kind: 'open', ...link.shared })
+  const frame = session.handle({ id: 0, kind: 'step', diagram: target.diagram })
+  expect(frame.lastEvent[lab.partRegistry.names.indexOf(part)], recipe.text).toBe(frame.position.event)
+  expect(frame.step, recipe.text).toBeDefined()
+  if (recipe.kind === 'acts') expect(position.event).toBeGreaterThan(start.position.event)
+  const { edges } = lab.partRegistry.diagrams[target.diagram.key]
+  const endOf = (key: string): string => edges[key].to.split('.')[0]
+  expect(endOf(part.split('.')[1]!)).toBe(target.kind === 'part' ? endOf(target.key) : target.key)
+  return frame
+}
+
+function expectEveryArrowToFire(scenario: Scenario): void {
+  const lab = labOf(labNamed(scenario.lab), scenario.params)
+  const session = open(scenario, virtualTime(lab, 0))
+  const start = inspect(session)
+  const targets = listArrowTargets(lab, start)
+  expect(targets.length).toBeGreaterThan(1)
+  for (const target of targets) expectToFire(start, target, askRecipe(session, { target }))
+  expect(inspect(session).digest).toBe(start.digest)
+}
+
+describe('every Overview arrow can be made to happen from the opening', () => {
+  test.each(labIds)('%s', (id) => expectEveryArrowToFire(presetScenario(labNamed(id), 'play')))
+
+  test('in the user’s diagram', () =>
+    expectEveryArrowToFire(withDesign(breaker, presetScenario(breaker, 'play'), breaker.designSlot!.reference)))
+})
+
+const arrow = (key: string, diagram = 'machine'): RecipeTarget => ({
+  diagram: { key: diagram, compact: true },
+  kind: 'part',
+  key,
+})
+const state = (key: string, diagram?: string): RecipeTarget => ({ ...arrow(key, diagram), kind: 'state' })
+
+const OUTAGE = [{ at: 1000, do: 'kill' }]
+
+describe('a recipe', () => {
+  test.each([
+    ['injects a fault', [], {}, arrow('opens'), /^Press \*\*Take backend down\*\* and wait [\d.]+ s\.$/],
+    ['only waits if that suffices', OUTAGE, {}, arrow('halfOpens'), /^Wait [\d.]+ s\.$/],
+    ['waits for a long timer', OUTAGE, { openWait: 600_000 }, arrow('halfOpens'), /^Wait 10 min\.$/],
+    ['counts on a scheduled fault', [{ at: 9000, do: 'kill' }], {}, arrow('opens'), /^Wait /],
+    ['ends a fault', OUTAGE, {}, state('closed'), /^Press \*\*Restore backend\*\* and wait/],
+    ['injects a fault and ends it', [], {}, arrow('closes'), /down\*\*, wait 3 s, press \*\*Restore backend/],
+    ['moves a slider back', [{ at: 0, set: { connectionErrors: 1 } }], {}, arrow('closes'), /errors\*\* to 0% and/],
+  ])('%s', (_, acts, settings, target, text) => {
+    const session = openPlay(breaker, acts, 6000, settings)
+    const recipe = askRecipe(session, { target })
+    expect(recipe.text).toMatch(text)
+    expectToFire(inspect(session), target, recipe)
+  })
+
+  test('lowers the load', () => {
+    const session = openPlay(labNamed('hysteresis'), [{ at: 0, set: { level: 1 } }], 9000)
+    expect(askRecipe(session, { target: state('off', 'own') }).text).toMatch(/^Set \*\*Pool utilization\*\* to 54% and/)
+  })
+
+  test.each(['acquired', 'extended'])('takes the selected arrow of a transition with several sources: %s', (from) => {
+    const session = openPlay(labNamed('distributed-lock'), [], 2000)
+    const target = { ...arrow('expires', 'life'), from }
+    const { step } = expectToFire(inspect(session), target, askRecipe(session, { target }))
+    expect(step?.arrows).toContainEqual({ key: 'expires', from })
+  })
+
+  test('changes a setting, or offers a scenario while the settings are being compared', () => {
+    const session = openPlay(labNamed('hysteresis'), [], 6000)
+    const target = arrow('confirmsOn', 'own')
+    expect(askRecipe(session, { target }).text).toContain('Set **Consecutive readings** to 10')
+    const recipe = askRecipe(session, { target, keepsSettings: true })
+    expect(recipe.kind).toBe('scenario')
+    expectToFire(inspect(session), target, recipe)
+  })
+
+  test('reaches a state of the user’s code, and leaves the code’s own run as it was', async () => {
+    const code = String((await loadCodingTask(breaker.id))?.reference['design'])
+    const scenario = withDesign(breaker, presetScenario(breaker, 'play'), code)
+    await loadSandboxFor(labs, scenario)
+    const session = open(scenario, 2000)
+    const target = state('state1', 'design')
+    expectToFire(inspect(session), target, askRecipe(session, { target }))
+    session.handle({ id: 0, kind: 'go', to: { time: 9000, event: Infinity }, budget: Infinity })
+    expect(inspect(session).digest).toBe(inspect(open(scenario, 9000)).digest)
+  })
+
+  test('is not found for a state that nothing enters, and the search ends within 3 s on a slow machine', () => {
+    let now = 0
+    const session = open(presetScenario(breaker, 'play'), 2000, () => (now += 5))
+    expect(askRecipe(session, { target: state('nowhere') }).kind).toBe('none')
+    expect(now).toBeLessThan(3000)
+  })
+})
+
+/** Draws Play with a seed, a moved slider, up to three faults or endings, and a position that may precede some. */
+function drawRun(seed: number): { readonly session: Session; readonly target: RecipeTarget } {
+  const random = new Random(seededStreams(seed, ['run']), 0)
+  const pick = <Item>(items: readonly Item[]): Item => items[random.below(items.length)]!
+  const named = labs[seed % labs.length]!
+  const drawTime = (): number => virtualTime(named, 20 * random.uniform())
+  const { set } = drag(named, pick(listSliders(named, playParams(named))), random.uniform())
+  const params = playParams(named, set)
+  const gestures = listPlayFaults(named, params, random.uniform()).flatMap(({ start, end }) => [start, end ?? start])
+  const acts = sortActs(Array.from({ length: random.below(4) }, () => ({ ...pick(gestures), at: drawTime() })))
+  const reference = named.designSlot?.reference ?? ''
+  const hasArrows = named.designSlot?.install(reference).partRegistry.diagrams['design'].partKeys.length > 0
+  const design = random.bernoulli(0.25) && hasArrows ? reference : ''
+  const scenario = withDesign(named, { ...presetScenario(named, 'play'), seed, params, acts }, design)
+  const session = open(scenario, drawTime())
+  // A step can leave the run between two events of one instant.
+  if (random.bernoulli(0.3)) session.handle({ id: 0, kind: 'transition', back: true, budget: Infinity })
+  return { session, target: pick(listArrowTargets(labOf(named, scenario.params), inspect(session))) }
+}
+
+test('every recipe that is offered in a drawn run fires its transition', { timeout: 600_000 }, () => {
+  const all = Array.from({ length: 200 }, (_, index) => index + 1)
+  const seeds = sampleOf(all, 12)
+  let offered = 0
+  for (const seed of seeds) {
+    const { session, target } = drawRun(seed)
+    const t0=process.cpuUsage().user//DEBUG
+    const recipe = askRecipe(session, { target })
+    process.stderr.write(`R ${seed} ${recipe.kind} ${(process.cpuUsage().user-t0)/1000|0} ${inspect(session).scenario.lab} ${target.diagram.key}.${target.key} ${recipe.text}\n`)//DEBUG
+    if (recipe.kind === 'none') continue
+    offered += 1
+    expectToFire(inspect(session), target, recipe)
+  }
+  expect(offered).toBeGreaterThan(0.7 * seeds.length)
+})
