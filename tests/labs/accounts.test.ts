@@ -23,7 +23,7 @@ test.each<readonly [string, ParamValues, string, RegExp]>([
     'rate-limiting',
     { background: 20 },
     'bucket.lacks',
-    /^Request \d+: Rejected\. The bucket holds 0\.\d+ tokens, and a call needs 1/,
+    /^Request \d+: Rejected\. The bucket held 0\.\d+ tokens, and a call needs 1/,
   ],
   [
     'autoscaling',
@@ -51,5 +51,5 @@ test('the limiter’s headline counts say that they restart with its limits', as
   const counts = formatMetrics(lab, playParams(lab), { admitted: 2, refused: 5 }).filter(
     ({ probe }) => probe === 'admitted' || probe === 'refused',
   )
-  expect(counts.map(({ note }) => note)).toEqual(Array(2).fill('calls since the limits were set'))
+  expect(counts.map(({ note }) => note)).toEqual(Array(2).fill('calls with these limits'))
 })

@@ -10,7 +10,7 @@ const ENDLESS_TTL: Millis = 600_000
 
 export const play: Playground<typeof params, LockWorld> = {
   buttons: [['crash']],
-  charts: ['clients', 'writes'],
+  charts: ['locks', 'writes'],
   metrics: ['rejected', 'conflictsSoFar'],
   off(values) {
     if (values.service !== 'election' && values.ttl >= ENDLESS_TTL)

@@ -26,7 +26,7 @@ const windowed = (settings: LimiterParams): boolean =>
 
 /** Headline metrics for the charted limiter. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Allowed', 'admitted', 'calls since the limits were set', {
+  metric('Allowed', 'admitted', 'calls with these limits', {
     tone: 'fine',
     shownWhen: (settings) => !perUser(settings),
   }),
@@ -36,7 +36,7 @@ export const metrics: readonly Metric<typeof params>[] = [
     none: 'no combined limit across users',
     shownWhen: (settings) => !isMultiTier(settings),
   }),
-  metric('Rejected', 'refused', 'calls since the limits were set', { shownWhen: (settings) => !perUser(settings) }),
+  metric('Rejected', 'refused', 'calls with these limits', { shownWhen: (settings) => !perUser(settings) }),
   metric('Rejected', 'refused', 'from user {watched}, with these limits', { shownWhen: perUser }),
   metric('Other users', 'droppedOthers', 'calls rejected', { tone: 'failed', shownWhen: isMultiTier }),
   metric('Memory', 'kept', 'values per user', {

@@ -170,7 +170,7 @@ test('the legend counts the nodes in each state', () => {
   const { informed } = run.world.rumor
   const counts = reported.map((text) => Number(/\d+$/.exec(text ?? '')?.[0]))
   expect(counts[0]).toBe(informed)
-  expect(reported).toContain(`uninformed${99 - informed}`)
+  expect(reported).toContain(`susceptible${99 - informed}`)
   expect(reported).toContain('actually down1')
 })
 
@@ -186,7 +186,7 @@ test('the legend has no entry for sending nodes once all have stopped', () => {
   const run = play(8000, { watch: 'off', nodes: 200, interest: 'counter', response: 'blind', k: 2 })
   show('propagation', readPropagationFrame(run.world, run.params, run.now))
   expect(page.querySelector('[data-object="knows"]')).toBeNull()
-  expect(page.querySelector('[data-object="silent"]')?.textContent).toBe(`informed, stopped${run.world.rumor.informed}`)
+  expect(page.querySelector('[data-object="silent"]')?.textContent).toBe(`removed (stopped)${run.world.rumor.informed}`)
 })
 
 test('a large cluster shows a bounded sample of the current round’s messages', () => {

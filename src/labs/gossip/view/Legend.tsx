@@ -13,7 +13,7 @@ interface LegendEntry {
   readonly count: number
 }
 
-/** Builds the legend. Rare states appear only while present. Newly informed nodes also count as informed. */
+/** Builds the legend with the diagram's names. Rare states appear only while present. Newly informed nodes are infective. */
 function legendEntries({
   condemned,
   counts,
@@ -25,16 +25,14 @@ function legendEntries({
   const count = (status: NodeStatus): number => counts[nodeStatuses.indexOf(status)] ?? 0
   const active = count('knows') + count('fresh')
   const informed: readonly LegendEntry[] = [
-    { shape: 'knows', text: 'informed, sending', count: active },
-    { shape: 'silent', text: 'informed, stopped', count: count('silent') },
+    { shape: 'knows', text: 'infective (sending)', count: active },
+    { shape: 'silent', text: 'removed (stopped)', count: count('silent') },
   ]
   const spreading: readonly LegendEntry[] = [
-    ...(count('silent') > 0
-      ? informed.filter((entry) => entry.count > 0)
-      : [{ shape: 'knows', text: 'informed nodes', count: active } as const]),
+    ...informed.filter((entry) => entry.count > 0),
     count('missed') > 0
       ? { shape: 'missed', text: 'never reached', count: count('missed') }
-      : { shape: 'ignorant', text: 'uninformed', count: count('ignorant') },
+      : { shape: 'ignorant', text: 'susceptible', count: count('ignorant') },
   ]
   const rare: readonly LegendEntry[] = [
     { shape: 'fresh', text: 'new this round', count: count('fresh') },
@@ -59,7 +57,7 @@ export function NodeLegend({ asSquares, frame }: NodeLegendProps) {
   const isRing = frame.flags.length <= MAX_CIRCLE_NODES
   const entries = legendEntries(frame).filter(({ shape }) => !isRing || shape !== 'fresh')
   const draw = (name: MarkName) =>
-    (isRing && name !== 'knows' && (name === 'down' ? <Chip icon={X} tone="failed" /> : badges[name])) || (
+    (isRing && (name !== 'knows' || frame.rumor > 0) && (name === 'down' ? <Chip icon={X} tone="failed" /> : badges[name])) || (
       <svg width="12" height="12" aria-hidden>
         <Mark name={name} centres={['6 6']} radius={marks[name].paint === 'overlay' ? 2 : 4} asSquares={asSquares} />
       </svg>

@@ -1,4 +1,4 @@
-import { CircleHelp, Heart, Hourglass, Mail, MailCheck, MailX, Skull } from 'lucide-react'
+import { Check, CircleHelp, Heart, Hourglass, Mail, MailX, Skull } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { readMessage } from '../../../kits/interception.ts'
 import { DROPPED, isLost } from '../../../kits/tracing.ts'
@@ -27,7 +27,7 @@ const looks: Readonly<Record<NodeStatus, Pick<ComponentProps<typeof Node>, 'tone
 export const badges: Readonly<Record<string, ReactNode>> = {
   knows: <Chip icon={Mail} tone="fine" />,
   fresh: <Chip icon={Mail} tone="fine" />,
-  silent: <Chip icon={MailCheck} tone="fine" />,
+  silent: <Chip icon={Check} tone="fine" />,
   missed: <Chip icon={MailX} tone="failed" />,
   suspect: <Chip icon={CircleHelp} tone="suspect" />,
   condemned: <Chip icon={Skull} tone="failed" />,

@@ -26,7 +26,7 @@ const lines = [
 const statusLabels: Readonly<Record<RoundStatus, string>> = {
   fresh: 'newly informed',
   knows: 'informed',
-  ignorant: 'uninformed',
+  ignorant: 'susceptible',
   down: 'down now',
 }
 
