@@ -5,7 +5,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { loadCodingTask } from '../../src/labs/task-catalog.ts'
 import { listPlayFaults } from '../../src/scenario/play-faults.ts'
-import { presetScenario, type Scenario, sortActs, withDesign } from '../../src/scenario/scenario.ts'
+import { presetScenario, type Scenario, sortActs, withAct, withDesign } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Random, seededStreams } from '../../src/sim/random.ts'
 import type { Frame, Recipe, RecipeTarget } from '../../src/worker/protocol.ts'
@@ -15,7 +15,6 @@ import { drag, playParams, virtualTime } from '../contract/play-session.ts'
 import { sampleOf } from '../sample.ts'
 import { openPlay } from './play.ts'
 import { askRecipe, listArrowTargets } from './recipes.ts'
-const withAct = (acts, act) => sortActs([...acts, act])
 
 const labs = await Promise.all(labIds.map(async (id) => (await loadLab(id))!))
 const labNamed = (name: string): AnyLab => labs.find(({ id }) => id === name)!
@@ -34,7 +33,9 @@ function expectToFire(start: Frame, target: RecipeTarget, recipe: Recipe): Frame
   if (recipe.kind === 'none') throw new Error(`${target.key} from ${target.from} has no recipe`)
   const { position, part } = recipe.arrival
   const scenario =
-    recipe.kind === 'acts' ? { ...start.scenario, acts: recipe.acts.reduce(withAct, start.scenario.acts) } : recipe.scenario
+    recipe.kind === 'acts'
+      ? { ...start.scenario, acts: recipe.acts.reduce(withAct, start.scenario.acts) }
+      : recipe.scenario
   const lab = labOf(labNamed(scenario.lab), scenario.params)
   const link = readLink(encodeShortLink({ scenario, position, breakpoints: [] }, lab), labs)
   if (link.kind !== 'lab') throw new Error(`The link of ${recipe.text} does not open`)
@@ -158,9 +159,7 @@ test('every recipe that is offered in a drawn run fires its transition', { timeo
   let offered = 0
   for (const seed of seeds) {
     const { session, target } = drawRun(seed)
-    const t0=process.cpuUsage().user//DEBUG
     const recipe = askRecipe(session, { target })
-    process.stderr.write(`R ${seed} ${recipe.kind} ${(process.cpuUsage().user-t0)/1000|0} ${inspect(session).scenario.lab} ${target.diagram.key}.${target.key} ${recipe.text}\n`)//DEBUG
     if (recipe.kind === 'none') continue
     offered += 1
     expectToFire(inspect(session), target, recipe)

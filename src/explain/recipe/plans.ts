@@ -136,7 +136,9 @@ export function* listFurtherPlans(present: Present): Generator<Plan> {
   const { lab, params } = present
   const moves = listMoves(present)
   const main = listMainSettings(lab, params)
-  const others = Object.keys(lab.params).filter((name) => !main.includes(name) && !lab.dials.includes(name)).sort((a, b) => rankOf(lab.params[a]) - rankOf(lab.params[b]))
+  const others = Object.keys(lab.params)
+    .filter((name) => !main.includes(name) && !lab.dials.includes(name))
+    .sort((a, b) => rankOf(lab.params[a]) - rankOf(lab.params[b]))
   const changesOf = (names: readonly string[]): readonly Gesture[] => [
     ...listResets(present, names),
     ...names.flatMap((name) => listExtremes(present, name)),

@@ -6,7 +6,7 @@ import { playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { MAX_ACTS } from '../../scenario/acts.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../../scenario/run.ts'
-import { presetScenario, withDesign } from '../../scenario/scenario.ts'
+import { presetScenario, withAct, withDesign } from '../../scenario/scenario.ts'
 import { isTunable } from '../../scenario/tuning.ts'
 import type { Budget } from '../../sim/budget.ts'
 import { Simulation } from '../../sim/simulation.ts'
@@ -61,7 +61,8 @@ class PlanTrials {
   readonly #budget: Budget
   readonly #copy: AnySimulation
   readonly #start: ReturnType<AnySimulation['snapshot']>
-  readonly #scheduled: RecordedRun['run']['acts']
+  readonly #done: RecordedRun['run']['acts']
+  readonly #scheduled: readonly PlannedAct[]
   readonly #tried = new Set<string>()
   readonly #allowance = { ...PLAN_ALLOWANCE }
 
@@ -72,7 +73,8 @@ class PlanTrials {
     this.#budget = budget
     this.#start = simulation.snapshot()
     this.#copy = run.replay(0)
-    this.#scheduled = run.acts
+    this.#done = run.acts.slice(0, simulation.acted)
+    this.#scheduled = history.acts.slice(simulation.acted)
   }
 
   /** Returns the recipe of the first plan that reaches the target. */
@@ -95,7 +97,7 @@ class PlanTrials {
     const { target, keepsSettings } = this.#question
     const changed: ParamValues = Object.assign({}, ...plan.map((act) => toIntervention(lab, act).set))
     if (keepsSettings && Object.keys(changed).some((name) => isTunable(lab, name))) return false
-    const fitsLink = this.#scheduled.length + plan.length <= MAX_ACTS
+    const fitsLink = this.#done.length + this.#scheduled.length + plan.length <= MAX_ACTS
     return fitsLink && staysVisible(lab, target, params, { ...params, ...changed })
   }
 
@@ -110,9 +112,9 @@ class PlanTrials {
   *#simulate(acts: readonly PlannedAct[], horizon: Millis): Search<Arrivals> {
     const { lab } = this.present
     const copy = this.#copy
-    const added = acts.map((act) => ({ ...toIntervention(lab, act), at: act.at }))
+    const coming = acts.reduce(withAct, this.#scheduled).map((act) => ({ ...toIntervention(lab, act), at: act.at }))
     copy.restore(this.#start)
-    copy.plan([...this.#scheduled, ...added].sort((a, b) => a.at - b.at))
+    copy.plan([...this.#done, ...coming])
     const arrivals = watchTarget(lab, this.#question.target, copy)
     yield* runTrial(copy, copy.now + horizon * playSpeedOf(lab), this.#budget, this.#allowance)
     return copy.excess === undefined ? arrivals : {}

@@ -29,6 +29,7 @@ export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; 
   const tab = usePanels(({ isWhyOpen }) => (isWhyOpen ? 'why' : preferred))
   // In one column, the trade-off follows its slider instead.
   const tuned = useSession((session) => (stacked || tab !== 'charts' ? undefined : getTuning(session)?.setting))
+  const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const comparing = useIsComparing()
   const Results = isSystem(lab) ? SystemResults : PlayResults
   const violated = useSession(
@@ -57,7 +58,7 @@ export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; 
             <TradeOff lab={lab} setting={tuned} />
           </TuningResults>
         )}
-        {tab === 'why' && <WhyPanel lab={lab} />}
+        {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
       </div>

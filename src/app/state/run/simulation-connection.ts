@@ -27,6 +27,7 @@ let scheduler: FrameScheduler | undefined
 let createClient: (() => SimulationClient) | undefined
 let failures = 0
 let mustWait: (() => boolean) | undefined
+let destination: Frame['position'] | undefined
 /** The notice of a step that found nowhere to go, and the event at which the run stayed. */
 let stayed: { readonly title: string; readonly event: number } | undefined
 
@@ -127,6 +128,11 @@ export function holdPlaybackWhile(isHeld: () => boolean): () => void {
   }
 }
 
+/** While a position is set, playback goes no further, and passes breakpoints and violations on the way. */
+export function steerPlayback(to: Frame['position'] | undefined): void {
+  destination = to
+}
+
 /** Requests fresh chart, log and invariant data. Does nothing before the first run, whose first frame includes it. */
 export function refreshFrameDetail(): void {
   if (currentScenario()) scheduler?.refresh()
@@ -137,8 +143,9 @@ function playTo(elapsed: Millis): Command | undefined {
   if (!playing || !frame || isReplaying || mustWait?.()) return undefined
   // Round to microseconds, because links store action and pause times at full precision.
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
-  const to = pauseAt && time >= pauseAt.time ? pauseAt : { time, event: Infinity }
-  return { kind: 'go', to, budget: PLAY_BUDGET }
+  const end = destination ?? pauseAt
+  const to = end && time >= end.time ? end : { time, event: Infinity }
+  return { kind: 'go', to, budget: PLAY_BUDGET, ...(destination && { jump: true }) }
 }
 
 function handleFrame(frame: Frame): void {

@@ -57,7 +57,9 @@ export function NodeLegend({ asSquares, frame }: NodeLegendProps) {
   const isRing = frame.flags.length <= MAX_CIRCLE_NODES
   const entries = legendEntries(frame).filter(({ shape }) => !isRing || shape !== 'fresh')
   const draw = (name: MarkName) =>
-    (isRing && (name !== 'knows' || frame.rumor > 0) && (name === 'down' ? <Chip icon={X} tone="failed" /> : badges[name])) || (
+    (isRing &&
+      (name !== 'knows' || frame.rumor > 0) &&
+      (name === 'down' ? <Chip icon={X} tone="failed" /> : badges[name])) || (
       <svg width="12" height="12" aria-hidden>
         <Mark name={name} centres={['6 6']} radius={marks[name].paint === 'overlay' ? 2 : 4} asSquares={asSquares} />
       </svg>

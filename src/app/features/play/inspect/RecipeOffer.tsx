@@ -36,7 +36,9 @@ export function RecipeOffer({ lab, part }: OfferProps) {
   return <Offer lab={lab} part={part} target={target} selection={selection} />
 }
 
-function Offer(props: OfferProps & { readonly target: RecipeTarget; readonly selection: DiagramSelection | undefined }) {
+function Offer(
+  props: OfferProps & { readonly target: RecipeTarget; readonly selection: DiagramSelection | undefined },
+) {
   const { target, selection } = props
   const playing = useSession((state) => state.playing)
   const recipe = useRecipe(target)

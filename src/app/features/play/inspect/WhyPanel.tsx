@@ -17,14 +17,21 @@ import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { Moments } from './Moments.tsx'
 import { PartList } from './PartList.tsx'
 import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels.ts'
+import { RecipeOffer } from './RecipeOffer.tsx'
 import { TimeLink } from './TimeLink.tsx'
 import { findSource } from './transition-sources.ts'
 
 /** Time between refreshes of the explanation during playback, in milliseconds. */
 const REFRESH_INTERVAL = 3000
 
+interface WhyPanelProps {
+  readonly lab: AnyLab
+  /** Offers Make it happen, which would give away a task's answer or leave a lesson's run. */
+  readonly offersRecipe?: boolean
+}
+
 /** Explains the selected transition, or else the step or the caption: a short account, then the guard and the causes. */
-export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
+export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
   const pinned = useSession((state) => state.pinned)
   const source = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
   const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, source)
@@ -53,7 +60,9 @@ export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
     )
   return (
     <>
-      <Subject name={pinned} labels={labels} />
+      <Subject name={pinned} labels={labels}>
+        {offersRecipe && <RecipeOffer lab={lab} part={pinned} />}
+      </Subject>
       {why?.part === pinned && (
         <>
           <Account why={why} />
@@ -131,7 +140,13 @@ function Account({ why: { account = [] } }: { readonly why: Answer }) {
   )
 }
 
-function Subject({ name, labels }: { readonly name: string; readonly labels: PartLabels }) {
+interface SubjectProps {
+  readonly name: string
+  readonly labels: PartLabels
+  readonly children: React.ReactNode
+}
+
+function Subject({ name, labels, children }: SubjectProps) {
   const count = useSession((state) => state.frame?.counts[labels.number] ?? 0)
   const last = useSession((state) => state.frame?.lastTime[labels.number] ?? Number.NaN)
   const event = useSession((state) => state.frame?.lastEvent[labels.number] ?? 0)
@@ -158,6 +173,7 @@ function Subject({ name, labels }: { readonly name: string; readonly labels: Par
           <PinOff size={16} strokeWidth={1.75} aria-hidden />
         </button>
       </h3>
+      {children}
       <p className="why-description">
         {times}
         {count > 0 && <TimeLink time={last} event={event} />}

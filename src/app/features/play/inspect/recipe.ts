@@ -35,6 +35,7 @@ function travelTo(destination: Position): Promise<boolean> {
   const { frame, speed, opened, past } = useSession.getState()
   const needed = Math.max(speed, (destination.time - (frame?.position.time ?? 0)) / MAX_TRAVEL_TIME)
   const travelSpeed = PLAYBACK_SPEEDS.find((each) => each >= needed) ?? Math.max(...PLAYBACK_SPEEDS)
+  useSession.setState({ pauseAt: undefined })
   steerPlayback(destination)
   setSpeed(travelSpeed)
   play()
