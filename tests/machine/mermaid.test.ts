@@ -239,3 +239,15 @@ test('omitting parts also removes states that are left without edges', async () 
   expect(Object.keys(drawing.parts)).not.toContain('forces')
   expect([...(await understood(drawing)).places.keys()]).not.toContain('forced')
 })
+
+test('each arrow of a compact diagram names its own source, also if another source has no arrow', () => {
+  const state = { label: 'State', description: '', tone: 'plain' } as const
+  const machine = defineMachine({
+    title: 'Reset',
+    initial: 'a',
+    states: { a: { ...state, initial: 'inner', inner: { inner: state } }, b: state, c: state },
+    edges: { resets: { from: ['a', 'b', 'c'], to: 'a', description: '' } },
+  })
+  const { parts, starts } = toMermaid(machine, { compact: true })
+  expect(parts['resets']?.map((id) => starts?.[id])).toEqual(['b', 'c'])
+})

@@ -212,12 +212,12 @@ function interactionOf(
       const visible = { key: diagram.key, compact: props?.compact ?? false }
       if (part) props?.onPick?.({ part: name(part), target: { diagram: visible, kind, key, from }, element })
     },
-    nameOf({ kind, key, from = '' }: DiagramTarget, labelOf: (part: string) => string) {
+    nameOf({ kind, key, from = '' }: DiagramTarget, labelOf: (part: string, from: string) => string) {
       const definition = getDiagramDefinition(lab, diagram)
       const label = (node: string) => nodeInfo(definition, node).label.replace(/<br\s*\/?>/g, ' ')
       if (kind === 'state') return label(key)
       const { to } = getEdgeEndpoints(definition, key)
-      const edgeLabel = labelOf(key).replace(/<br\s*\/?>/g, ' ')
+      const edgeLabel = labelOf(key, from).replace(/<br\s*\/?>/g, ' ')
       return `${label(from)} to ${label(to)}${edgeLabel && `: ${edgeLabel}`}`
     },
   }

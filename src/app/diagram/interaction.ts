@@ -11,7 +11,7 @@ export interface DiagramTarget {
 
 export interface DiagramHandlers {
   /** Returns the accessible name of a transition or state. `labelOf` returns a transition's current label. */
-  readonly nameOf: (target: DiagramTarget, labelOf: (part: string) => string) => string
+  readonly nameOf: (target: DiagramTarget, labelOf: (part: string, from: string) => string) => string
   readonly pick: (target: DiagramTarget) => void
   readonly toggleBreakpoint: (part: string) => void
   /** Reports the hovered or focused target, or undefined when there is none. */
@@ -22,7 +22,7 @@ export interface DiagramHandlers {
 export function nameTargets(
   graphics: DiagramGraphics,
   { nameOf }: DiagramHandlers,
-  labelOf: (part: string) => string,
+  labelOf: (part: string, from: string) => string,
 ): void {
   for (const target of targetsOf(graphics)) target.element.setAttribute('aria-label', nameOf(target, labelOf))
 }

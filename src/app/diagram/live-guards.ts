@@ -17,8 +17,8 @@ const SIDE_GAP = 4
 export interface LiveGuards {
   /** Updates the SVG at wall-clock time `now`. Returns the milliseconds until a delayed change is due, or 0. */
   show(highlight: Highlight, isPlaying: boolean, now: Millis): number
-  /** The value that a transition's arrow shows, or an empty string. */
-  textOf(key: string): string
+  /** The value that a transition's arrow from a state shows, or an empty string. */
+  textOf(key: string, from: string): string
 }
 
 export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: string) => string): LiveGuards {
@@ -33,7 +33,7 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
     meters.get(line)?.show(guard)
   }
   return {
-    textOf: (key) => [...meters].find(([line, { text }]) => line.labelKey === key && text !== '')?.[1].text ?? '',
+    textOf: (key, from) => [...meters].find(([line]) => line.labelKey === key && line.from === from)?.[1].text ?? '',
     show(highlight, isPlaying, now) {
       const current = highlight.current.join()
       if (isPlaying && current === shownStates && now - shownAt < UPDATE_INTERVAL) return 0

@@ -28,14 +28,15 @@ export function createLiveDrawing(
   graphics: DiagramGraphics,
   options: LiveDiagramOptions,
   first: LiveDiagramSettings,
-  onLabelsChange: (labelOf: (part: string) => string) => void,
+  onLabelsChange: (labelOf: (part: string, from: string) => string) => void,
 ): LiveDrawing {
   const { definition } = options
   const states = createLiveStates(graphics, definition)
   const labels = createLiveLabels(graphics, options)
   const edges = createLiveEdges(graphics, options, labels.of)
   const guards = definition.kind === 'machine' ? createLiveGuards(graphics, labels.of) : undefined
-  const labelWithValue = (key: string): string => [labels.of(key), guards?.textOf(key)].filter(Boolean).join(', ')
+  const labelWithValue = (key: string, from: string): string =>
+    [labels.of(key), guards?.textOf(key, from)].filter(Boolean).join(', ')
   let settings = first
   let frame: DiagramFrame | undefined
   let retryTimer: ReturnType<typeof setTimeout> | undefined
