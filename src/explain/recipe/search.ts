@@ -20,8 +20,8 @@ import type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from './types.ts'
 const HORIZON: Millis = 30_000
 /** Waiting and the main fault are also tried for this long, because a timer can be set to ten minutes. */
 const LONG_HORIZON: Millis = 660_000
-/** The first act waits at most this much playback for a round time, which is short in a link. */
-const ACT_DELAY: Millis = 20
+/** The first act waits for a multiple of this virtual time, which is short in a link. */
+const ACT_GRID: Millis = 10
 
 /** Work that yields whenever its time slice ends. */
 type Search<Result> = Generator<void, Result>
@@ -104,8 +104,7 @@ class PlanTrials {
   #schedule(plan: Plan): readonly PlannedAct[] {
     const { lab } = this.present
     const speed = playSpeedOf(lab)
-    const grid = 10 ** Math.floor(Math.log10(ACT_DELAY * speed))
-    const first = (Math.floor(this.#start.position.time / grid) + 1) * grid
+    const first = (Math.floor(this.#start.position.time / ACT_GRID) + 1) * ACT_GRID
     return plan.map((act) => ({ ...aim(lab, act), at: first + act.at * speed }))
   }
 
