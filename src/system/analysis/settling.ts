@@ -15,6 +15,7 @@ import { operationLatency } from '../model/expected.ts'
 import { countStalled } from '../model/harm.ts'
 import type { Plan, ServicePlan } from '../model/plan.ts'
 import { ratesOf } from '../model/run-length.ts'
+import { listUpstreamEdges } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
 import { operationTitle, plainTitle } from '../model/titles.ts'
 import type { SystemWorld } from '../model/world.ts'
@@ -137,14 +138,18 @@ function findTrend(parts: readonly (readonly number[])[], usual: number): 'growi
 /** Both later parts must exceed an earlier one, and the last its neighbour, so that a single step is no trend. */
 function isLoadRising(plan: Plan, { index, operations }: ServicePlan, parts: readonly (readonly Sample[])[]): boolean {
   const rates = ratesOf(plan)
+  const usualRate = sum(operations.map((operation) => rates.operations[operation]!))
   // The calls of one request arrive together, so they count as one arrival.
-  const fanOut = Math.max(1, sum(operations.map((operation) => rates.operations[operation]!)) / sum(rates.workloads))
+  const fanOut = Math.max(1, usualRate / sum(rates.workloads))
   const [first = 0, second = 0, third = 0, last = 0] = parts.map(
     (part) => (part.at(-1)!.received[index]! - part[0]!.received[index]!) / fanOut,
   )
   const exceeds = (more: number, fewer: number): boolean =>
     more > MIN_RISE * fewer && more - fewer > NOISE * Math.sqrt(more + fewer)
-  return exceeds(third, first) && exceeds(last, second) && last > third
+  if (!(exceeds(third, first) && exceeds(last, second) && last > third)) return false
+  // A return to the usual load is a recovery. Behind a cache, the usual load is not known.
+  const seconds = (parts[1]![0]!.at - parts[0]![0]!.at) / 1000
+  return exceeds(last, (usualRate * seconds) / fanOut) || listUpstreamEdges(plan, index).some(({ cache }) => cache)
 }
 
 /** Neighbouring parts share a sample. Returns no parts if there are too few samples. */
