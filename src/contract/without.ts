@@ -24,6 +24,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly margin?: number
   /** Set if the runs can differ by chance. The margin then grows with the square root of the value, as chance does. */
   readonly isNoisy?: true
+  /** Set if it counts violations of a guarantee. One violation then matters, even if other seeds have none. */
+  readonly isViolation?: true
   /** Set for a maximum, of which both values are told instead of their difference. */
   readonly isPeak?: true
   /** Set if callers do not experience it, such as messages sent or wasted work. It is told after what they do. */

@@ -51,6 +51,10 @@ export function* measureRunResumably(
       `A run of ${formatDuration(until)} at this load needs more than ${formatNumber(maxEvents)} events. ` +
         'Lower a rate or a duration.',
     )
+  if (sweep.eventLimit !== undefined) {
+    run.advance({ time: until, event: sweep.eventLimit })
+    if (run.now < until) return failure(`The run did not end within ${formatNumber(sweep.eventLimit)} events.`)
+  }
   const measured = watchGoals(lab, run, goals)
   const hasCurve = drawn !== undefined && (points !== undefined || number < cells.length)
   const { curves, hasEndedEarly, phases, unsettled } = hasCurve

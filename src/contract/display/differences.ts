@@ -1,7 +1,13 @@
+import { sum } from '../../base/math.ts'
 import { formatDuration, formatNumber, formatRoundedDuration } from '../../base/units.ts'
 import { type Figure, marginOf, type RunOutcome } from '../without.ts'
 
-/** A figure in which two runs differ. */
+/** The figures of one run. A run that did not finish has none. */
+export type Measured = Pick<RunOutcome, 'figures'>
+
+type Pair = Pick<Difference, 'own' | 'other'>
+
+/** A figure in which two runs differ, or the means of two sets of runs. */
 export interface Difference {
   readonly key: string
   readonly figure: Figure
@@ -29,6 +35,11 @@ const HYSTERESIS = 0.5
 const RANK_HYSTERESIS = 1.25
 /** A cause is named only if it accounts for this part of a loss. */
 const MIN_EXPLAINED = 0.5
+/** Of several pairs of runs, at least this part must show a difference, and at most this part its opposite. */
+const MIN_AGREEING = 2 / 3
+const MAX_OPPOSING = 0.1
+/** Their means must differ by this part of the smaller one. */
+const MIN_CHANGE = 0.1
 
 /** Formats a figure's value, with its unit if it has one. */
 export function formatFigure({ unit }: Pick<Figure, 'unit'>, value: number): string {
@@ -37,24 +48,58 @@ export function formatFigure({ unit }: Pick<Figure, 'unit'>, value: number): str
   return value < 100 ? formatDuration(Math.round(value)) : formatRoundedDuration(value)
 }
 
-/** Lists the figures that differ by at least their margin, in their given order. */
+/** Formats a mean. A small count keeps a decimal, so that one event in three runs does not read as none. */
+export function formatMean(figure: Pick<Figure, 'unit'>, value: number): string {
+  if (!Number.isFinite(value)) return '–'
+  return figure.unit || value >= 10 ? formatFigure(figure, value) : String(Number(value.toPrecision(value < 1 ? 1 : 2)))
+}
+
+/** Returns the mean of a figure over the runs that have a value for it, or NaN. */
+export function meanOf(runs: readonly Measured[], key: string): number {
+  const values = runs.map(({ figures }) => figures[key] ?? NaN).filter(Number.isFinite)
+  return sum(values) / values.length
+}
+
+/** Returns by how many margins the first value is higher. */
+const countMargins = (figure: Figure, own: number, other: number): number => (own - other) / marginOf(figure, own, other)
+
+/** Whether the difference between two means is large enough, and is repeated by the pairs of runs behind them. */
+function isRepeated(figure: Figure, pairs: readonly Pair[], { own, other }: Pair): boolean {
+  const margins = pairs.map((pair) => countMargins(figure, pair.own, pair.other) * Math.sign(own - other))
+  const agreeing = margins.filter((each) => each >= 1).length
+  const opposing = margins.filter((each) => each <= -1).length
+  const isLarge = Math.abs(own - other) >= MIN_CHANGE * Math.min(Math.abs(own), Math.abs(other))
+  return isLarge && agreeing >= MIN_AGREEING * pairs.length && opposing <= MAX_OPPOSING * pairs.length
+}
+
+/**
+ * Lists the figures that differ by more than chance, in their given order. Runs with the same index had the same seed
+ * and faults, and a pair without a value is left out. The means must differ by the figure's margin, and several pairs
+ * must also agree. A guarantee that only one side breaks always counts.
+ */
 export function listDifferences(
   figures: Readonly<Record<string, Figure>>,
-  ownRun: RunOutcome,
-  otherRun: RunOutcome,
-  reported: readonly string[],
+  ownRuns: readonly Measured[],
+  otherRuns: readonly Measured[],
+  reported: readonly string[] = [],
 ): readonly Difference[] {
   return Object.entries(figures).flatMap(([key, figure]) => {
-    const own = ownRun.figures[key] ?? NaN
-    const other = otherRun.figures[key] ?? NaN
+    const pairs = ownRuns
+      .map((run, index) => ({ own: run.figures[key] ?? NaN, other: otherRuns[index]?.figures[key] ?? NaN }))
+      .filter((pair) => !Number.isNaN(pair.own - pair.other))
+    const own = sum(pairs.map((pair) => pair.own)) / pairs.length
+    const other = sum(pairs.map((pair) => pair.other)) / pairs.length
     const gap = Math.abs(own - other)
-    const margins = gap / marginOf(figure, own, other)
+    const margins = Math.abs(countMargins(figure, own, other))
     const wasReported = reported.includes(key)
-    const matters =
-      margins >= (wasReported ? HYSTERESIS : 1) && formatFigure(figure, own) !== formatFigure(figure, other)
+    const breaksGuarantee = figure.isViolation && gap > 0 && Math.min(own, other) === 0
+    const isClear =
+      margins >= (wasReported ? HYSTERESIS : 1) &&
+      formatFigure(figure, own) !== formatFigure(figure, other) &&
+      (ownRuns.length === 1 || isRepeated(figure, pairs, { own, other }))
     const isBetter = figure.isBenefit ? own > other : own < other
     const size = wasReported ? margins * RANK_HYSTERESIS : margins
-    return matters ? { key, figure, own, other, gap, size, isBetter } : []
+    return breaksGuarantee || isClear ? { key, figure, own, other, gap, size, isBetter } : []
   })
 }
 

@@ -71,7 +71,7 @@ const listAll = (
   other: RunOutcome,
   previous?: WithoutAccount,
 ): readonly Difference[] =>
-  listDifferences({ ...figuresOf(without), ...without.causes }, own, other, previous?.figures ?? [])
+  listDifferences({ ...figuresOf(without), ...without.causes }, [own], [other], previous?.figures)
 
 /** The first gain that differs decides, unless a price outweighs it. Without a gain, the first price does. */
 function decide(

@@ -38,6 +38,7 @@ export const without = defineWithout<typeof params, LockWorld>({
       label: 'Stale writes accepted',
       text: 'the storage accepted {n} stale {write|writes}',
       read: ({ totals }) => totals.conflicts,
+      isViolation: true,
     },
   },
   prices: {
@@ -51,7 +52,8 @@ export const without = defineWithout<typeof params, LockWorld>({
     lostLocks: {
       label: 'Locks lost while in use',
       text: '{n} {lock|locks} expired while in use',
-      read: ({ totals }) => totals.falseExpiries,
+      // A lock that is too short for any work is never in use, which is no gain.
+      read: ({ totals }) => (totals.accepted + totals.falseExpiries > 0 ? totals.falseExpiries : NaN),
     },
     crashWait: {
       label: 'Wait after a crash',

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
-import { isOnItsWay } from './model/concurrent-rumors.ts'
+import { areIndependent, isOnItsWay } from './model/concurrent-rumors.ts'
 import { type GossipWorld, NEVER, type RumorSpread } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
 import { probes } from './probes.ts'
@@ -10,23 +10,27 @@ const hasNextRumor = ({ rumorEvery, rumorRate }: GossipParams): boolean => rumor
 const listIncomplete = (world: GossipWorld): readonly RumorSpread[] =>
   [world, ...world.concurrent].filter(({ complete, number }) => number !== 0 && complete === NEVER)
 
+/** A rumor is due at every node after this long for each doubling of the cluster, whatever the settings. */
+const TIME_PER_DOUBLING: Millis = 1000
+
 /**
  * Counts the running nodes that rumors did not reach. Direct mail ends long before gossip does, so while rumors follow
- * each other, both runs count one at the same age: about twice the rounds in which it should have reached every node.
+ * each other, both runs count one at the same age. A rumor that no later one replaces counts then even if it is on its way.
  */
 function countMisses(world: GossipWorld, values: GossipParams, now: Millis): number {
   const doublings = 32 - Math.clz32(values.nodes)
-  const deadline = 2 * (doublings + 1) * values.roundPeriod
+  const isDue = ({ began }: RumorSpread): boolean =>
+    !hasNextRumor(values) || now - began >= (doublings + 1) * TIME_PER_DOUBLING
   return listIncomplete(world)
-    .filter((spread) => (hasNextRumor(values) ? now - spread.began >= deadline : !isOnItsWay(spread, values)))
+    .filter((spread) => isDue(spread) && (areIndependent(values) || !isOnItsWay(spread, values)))
     .reduce((sum, { rumor }) => sum + world.replicas.up - rumor.informed, world.missedNodes)
 }
 
-/** The mean time that a node waited for a rumor, or has waited so far for one that is on its way. */
-function measureMeanWait(world: GossipWorld, values: GossipParams, now: Millis): Millis {
-  let { waited } = world
-  let nodes = world.totals.news
-  for (const { began, rumor } of listIncomplete(world).filter((spread) => isOnItsWay(spread, values))) {
+/** The mean time that a node waited for a rumor. A node that a rumor has not reached is still waiting. */
+function measureMeanWait(world: GossipWorld, _: GossipParams, now: Millis): Millis {
+  let waited = world.waited + world.missedNodes * now - world.missedSince
+  let nodes = world.totals.news + world.missedNodes
+  for (const { began, rumor } of listIncomplete(world)) {
     const waiting = world.replicas.up - rumor.informed
     waited += waiting * (now - began)
     nodes += waiting
@@ -76,11 +80,20 @@ export const without = defineWithout<typeof params, GossipWorld>({
   effects: {
     wait: {
       label: 'Mean wait for a rumor',
-      text: 'a rumor took {n} on average to reach a node',
+      text: 'the average node waited {n} for a rumor',
       read: measureMeanWait,
       unit: 'ms',
       margin: 50,
       isNoisy: true,
+    },
+    peakRate: {
+      label: 'Peak messages per second',
+      text: 'the nodes sent up to {n} {message|messages} in a second',
+      read: ({ messageRate }) => messageRate.peak,
+      topic: 'messages',
+      isPeak: true,
+      isNoisy: true,
+      isInternal: true,
     },
     detection: {
       label: 'Time to detect a failure',

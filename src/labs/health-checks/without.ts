@@ -1,5 +1,5 @@
 import { defineWithout, successFigures } from '../../contract/without.ts'
-import { getMaxDetectionTime } from './model/rotation.ts'
+import { getMaxDetectionTime, measureHungTime } from './model/rotation.ts'
 import { type HealthWorld, NOT_FAULTY } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -42,11 +42,12 @@ export const without = defineWithout<typeof params, HealthWorld>({
       margin: 500,
       isInternal: true,
     },
-    restarts: {
-      label: 'Restarts',
-      text: 'the kubelet restarted {n} {process|processes}',
-      read: ({ totals }) => totals.restarts,
-      topic: 'falseRestarts',
+    hung: {
+      label: 'Time that pods stayed hung',
+      text: 'pods stayed hung for a total of {n}',
+      read: (world, _, now) => measureHungTime(world, now),
+      unit: 'ms',
+      margin: 1000,
       isInternal: true,
     },
   },

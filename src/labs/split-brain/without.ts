@@ -16,18 +16,21 @@ export const without = defineWithout<typeof params, ClusterWorld>({
       label: 'Lost writes',
       text: '{n} committed {write was|writes were} lost',
       read: ({ ledger }) => ledger.population.lost,
+      isViolation: true,
     },
     conflicts: {
       label: 'Conflicting commits',
       text: '{n} {commit|commits} conflicted',
       read: ({ ledger }) => ledger.contradicted,
+      isViolation: true,
     },
   },
   prices: {
     succeeded: {
       label: 'Writes not committed, or lost',
       text: '{n} {write was|writes were} committed and kept',
-      read: ({ ledger, writes }) => writes.asked - (writes.decided - ledger.population.lost),
+      // Of two conflicting commits, healing will destroy one.
+      read: ({ ledger, writes }) => writes.asked - writes.decided + Math.max(ledger.population.lost, ledger.contradicted),
       isShortfall: true,
       margin: 4,
       isNoisy: true,

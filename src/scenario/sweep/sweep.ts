@@ -42,6 +42,8 @@ export interface Sweep {
   readonly endsSettledAfter?: Millis
   /** A run that is estimated to need more events than this fails without being simulated. */
   readonly maxEvents?: number
+  /** A run fails once it has had this many events. Only for runs without goals or curves. */
+  readonly eventLimit?: number
 }
 
 /** The baseline can stand in for the rest of a settled run once these sampled probes have been normal for `quiet`. */

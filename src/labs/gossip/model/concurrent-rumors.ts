@@ -46,10 +46,11 @@ export function keepSpreading(world: GossipWorld, { params }: GossipContext): bo
 }
 
 /** Adds the running nodes that a rumor has ended without reaching to the run's misses, and returns their number. */
-export function countMissedNodes(world: GossipWorld, { complete, number, rumor }: RumorSpread): number {
+export function countMissedNodes(world: GossipWorld, { began, complete, number, rumor }: RumorSpread): number {
   const missed = number !== 0 && complete === NEVER ? world.replicas.up - rumor.informed : 0
   if (missed > 0) world.incompleteRumors += 1
   world.missedNodes += missed
+  world.missedSince += missed * began
   return missed
 }
 

@@ -85,6 +85,15 @@ function count(world: GossipWorld, spread: RumorSpread, total: keyof RumorTotals
   spread.ownTotals[total] += 1
 }
 
+function countMessage(world: GossipWorld, spread: RumorSpread, { now }: GossipContext, total: keyof RumorTotals): void {
+  count(world, spread, total)
+  const rate = world.messageRate
+  const second = Math.floor(now / 1000)
+  rate.count = second === rate.second ? rate.count + 1 : 1
+  rate.second = second
+  rate.peak = Math.max(rate.peak, rate.count)
+}
+
 /** Runs one node's round for every rumor. */
 export function takeTurn(world: GossipWorld, ctx: GossipContext, node: number): void {
   contactPeers(world, world, ctx, node)
@@ -147,12 +156,12 @@ function dispatch(world: GossipWorld, ctx: GossipContext, event: RumorMessage, k
 }
 
 function sendPull(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, partner: number): void {
-  count(world, spread, 'pulls')
+  countMessage(world, spread, ctx, 'pulls')
   dispatch(world, ctx, { type: 'ask', node: partner, from: node, rumor: spread.number }, PULL_REQUEST)
 }
 
 function sendRumor(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node: number, partner: number): void {
-  count(world, spread, 'transmissions')
+  countMessage(world, spread, ctx, 'transmissions')
   const kind = spread.rumor.state[partner] === SUSCEPTIBLE ? FIRST_DELIVERY : DUPLICATE_DELIVERY
   const copies = dispatch(world, ctx, { type: 'tell', node: partner, from: node, rumor: spread.number }, kind)
   spread.inFlight += copies
@@ -220,7 +229,7 @@ export function handleRumor(world: GossipWorld, event: GossipEventOfType<'tell'>
   const isNew = learn(world, spread, ctx, node, from)
   if (!isNew) recordDuplicate(world, spread, ctx, node, from)
   if (config.interest === 'kept' || config.response === 'blind') return
-  count(world, spread, 'replies')
+  countMessage(world, spread, ctx, 'replies')
   dispatch(world, ctx, { type: 'reply', node: from, from: node, rumor: spread.number, news: isNew }, DUPLICATE_DELIVERY)
 }
 
@@ -290,7 +299,7 @@ export function runAntiEntropy(world: GossipWorld, event: GossipEventOfType<'com
     for (const spread of [world, ...world.concurrent]) {
       const knows = isInformed(spread, node)
       const kind = knows && !isInformed(spread, partner) ? FIRST_DELIVERY : PULL_REQUEST
-      count(world, spread, 'comparisons')
+      countMessage(world, spread, ctx, 'comparisons')
       dispatch(world, ctx, { type: 'offer', node: partner, from: node, rumor: spread.number, knows }, kind)
     }
   }
@@ -303,7 +312,7 @@ export function handleAntiEntropy(world: GossipWorld, event: GossipEventOfType<'
   if (!spread || !isRunning(world.replicas, node)) return
   if (event.knows) learn(world, spread, ctx, node, from)
   else if (event.type === 'offer' && isInformed(spread, node)) {
-    count(world, spread, 'comparisons')
+    countMessage(world, spread, ctx, 'comparisons')
     dispatch(world, ctx, { type: 'return', node: from, from: node, rumor: spread.number, knows: true }, FIRST_DELIVERY)
   }
 }

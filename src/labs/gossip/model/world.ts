@@ -121,6 +121,10 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   incompleteRumors: number
   /** The running nodes that a rumor never reached, summed over all that have ended. */
   missedNodes: number
+  /** The sum, over `missedNodes`, of the time at which the rumor began. */
+  missedSince: Millis
+  /** The rumor messages of the latest second that had any, and the most of any second. */
+  readonly messageRate: { second: number; count: number; peak: number }
   /** The part of `missedNodes` whose rumor was still spreading. */
   overtakenNodes: number
   /** The total time that nodes waited for a rumor, until it reached them. */
@@ -210,6 +214,8 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     previousStop: undefined,
     incompleteRumors: 0,
     missedNodes: 0,
+    missedSince: 0,
+    messageRate: { second: 0, count: 0, peak: 0 },
     overtakenNodes: 0,
     waited: 0,
     informedBy: {},

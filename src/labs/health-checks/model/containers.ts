@@ -9,7 +9,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { selectedReplica, startChecks, stopChecks, trackInFlight } from './checks.ts'
 import type { ContainerExit, ContainerStart } from './events.ts'
 import { applyHungShare } from './hung-pods.ts'
-import { nextResponseId, recordDetection, recordResultCauses, setHostHealth, setReplicaFault } from './rotation.ts'
+import { nextResponseId, recordDetection, recordResultCauses, setHostHealth, setReplicaFault, changeFault } from './rotation.ts'
 import { LIVENESS_PROBE, READINESS_PROBE, STARTUP_PROBE } from './topology.ts'
 import { getCheckState, type HealthContext, type HealthWorld, NOT_FAULTY, type Replica, sourceIndex } from './world.ts'
 
@@ -58,7 +58,7 @@ function onStarted(world: HealthWorld, ctx: HealthContext, host: number): void {
   world.totals.restarts += 1
   if (replica.undetected) recordDetection(world, replica, ctx.now)
   replica.bootedAt = ctx.now + ctx.params.startTime
-  replica.fault = NOT_FAULTY
+  changeFault(world, replica, NOT_FAULTY, ctx.now)
   replica.faultEvent = 0
   replica.inFlight = 0
   applyHungShare(world, ctx, replica)

@@ -1,7 +1,7 @@
 import { isRunning } from '../../../engines/health/container.ts'
 import { crashReplica } from './containers.ts'
 import type { DependencyPartition, ReplicaFault } from './events.ts'
-import { isAvailable, setReplicaFault } from './rotation.ts'
+import { isAvailable, setReplicaFault, changeFault } from './rotation.ts'
 import { dependencies, SERVICE_COUNT } from './topology.ts'
 import { GRAY_FAILURE, type HealthContext, type HealthWorld, HUNG, LEAKING, NOT_FAULTY, type Replica } from './world.ts'
 
@@ -45,11 +45,11 @@ export function partitionDependency(world: HealthWorld, event: DependencyPartiti
 }
 
 /** Heals all partitions and clears all replica faults. */
-export function clearFaults(world: HealthWorld): void {
+export function clearFaults(world: HealthWorld, { now }: HealthContext): void {
   world.cuts.fill(0)
   world.causes.cut.fill(0)
   for (const replica of world.replicas) {
-    replica.fault = NOT_FAULTY
+    changeFault(world, replica, NOT_FAULTY, now)
     replica.faultEvent = 0
     replica.undetected = false
   }

@@ -77,7 +77,7 @@ function handleRareEvent(world: HealthWorld, event: HealthEvent, ctx: HealthCont
       partitionDependency(world, event, ctx)
       break
     case 'heal':
-      clearFaults(world)
+      clearFaults(world, ctx)
       break
     case 'sendOne':
       sendOne(world, ctx)

@@ -53,6 +53,7 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     detections: createLatencies(),
     passing: createActivityLog(trafficCode(hosts, 0)),
     maxDetectionTime: NEVER,
+    hangBalance: 0,
     results: createResultLog(hosts),
     strips: createStatusHistory(),
     totals: totals(),

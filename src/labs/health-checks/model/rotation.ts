@@ -20,6 +20,7 @@ import {
   getCheckState,
   type HealthContext,
   type HealthWorld,
+  HUNG,
   hasBooted,
   NEVER,
   NOT_FAULTY,
@@ -114,9 +115,20 @@ export function recordDetection(world: HealthWorld, replica: Replica, now: Milli
   if (after > world.maxDetectionTime) world.maxDetectionTime = after
 }
 
+/** Replaces a replica's fault, and records when a hang begins or ends. */
+export function changeFault(world: HealthWorld, replica: Replica, fault: number, now: Millis): void {
+  if (replica.fault === HUNG) world.hangBalance += now
+  if (fault === HUNG) world.hangBalance -= now
+  replica.fault = fault
+}
+
+/** Returns the time that processes have been hung, summed over the pods, including those that still are. */
+export const measureHungTime = ({ hangBalance, replicas }: HealthWorld, now: Millis): Millis =>
+  hangBalance + now * replicas.filter(({ fault }) => fault === HUNG).length
+
 /** Sets a replica's fault and, if it is in rotation, starts measuring detection time. */
 export function setReplicaFault(world: HealthWorld, ctx: HealthContext, replica: Replica, fault: number): void {
-  replica.fault = fault
+  changeFault(world, replica, fault, ctx.now)
   replica.faultEvent = ctx.number
   if (!isAvailable(world, replica.host) || replica.undetected) return
   replica.faultSince = ctx.now

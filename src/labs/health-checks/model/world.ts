@@ -168,6 +168,8 @@ export interface HealthWorld extends HasDesignSlot {
   readonly longRequests: LongRequests
   readonly detections: Latencies
   maxDetectionTime: Millis
+  /** The sum of the times at which hangs ended, less those at which hangs began. See `measureHungTime`. */
+  hangBalance: Millis
   readonly results: CheckResultLog
   readonly strips: StatusHistory
   readonly totals: HealthTotals
