@@ -51,7 +51,7 @@ export async function compareRuns({ lab, shared }: RunRequest, execution: Execut
   const found = await execution.drive(
     findDifferencesResumably(lab, { scenario, versus }, trial.until, execution.budget.expired),
   )
-  const sweep = createComparisonSweep(lab, scenario, trial, shared)
+  const sweep = { ...createComparisonSweep(lab, scenario, trial, shared), hasFigures: true } as const
   const results = await runBatch(lab, sweep, execution)
   const pairs = sweep.probes.map((probe, i) => {
     const [a, b] = summarizeCells(sweep, results, i)

@@ -12,7 +12,10 @@ import type { RunDifference } from '../experiment/difference.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { type AnySweepMap, createMapSweep, mapCellsToTable, summarizeMapCells } from '../scenario/sweep/cell.ts'
 import { DEFAULT_AXIS_VALUES } from '../scenario/sweep/question.ts'
-import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep/sweep.ts'
+import { formatMean, listDifferences } from '../contract/display/differences.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { figuresOf } from '../contract/without.ts'
+import { groupByCell, type SweepRunResult, getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep/sweep.ts'
 import { createCellLabeler, describeFailedRuns } from '../scenario/sweep/sweep-analysis.ts'
 import { trialScenario } from '../scenario/sweep/trial.ts'
 import { type CliArguments, splitAssignment, UsageError } from './sim-arguments.ts'
@@ -100,9 +103,26 @@ export async function reportComparison(request: RunRequest, execution: Execution
     `Medians of ${formatCount(trial.seeds, 'seeds')} after ${formatDuration(trial.until)}`,
     formatTable([['', 'A', 'B', 'A.p5', 'A.p95', 'B.p5', 'B.p95'], ...rows]),
     ...unfinished.map(({ probe, a, b }) => `${probe} was unfinished on ${formatCount(a, 'seeds')} of A and ${b} of B.`),
+    ...describeFigures(request.lab, groupByCell(sweep, results)),
     ...listGuessNotes(request),
   ]
   return [{ text: `${lines.join('\n')}\n`, json, stopped: describeShortfall(sweep, results) }]
+}
+
+/** Lists the figures of a lab in which B differs from A by more than chance. A system has none. */
+function describeFigures(lab: AnyLab, cells: readonly (readonly SweepRunResult[])[]): readonly string[] {
+  const [a = [], b = []] = cells.map((runs) => runs.flatMap(({ figures }) => (figures ? { figures } : [])))
+  if (!lab.play) return []
+  if (a.length === 0 || a.length !== b.length || a.length + b.length < cells.flat().length)
+    return ['Some runs did not finish, so the lab’s figures were not compared.']
+  const rows = listDifferences(figuresOf(lab.play.without), b, a).map(({ figure, own, other, isBetter }) => [
+    figure.label,
+    formatMean(figure, other),
+    formatMean(figure, own),
+    isBetter ? 'B' : 'A',
+  ])
+  if (rows.length === 0) return ['Up to then, none of the lab’s figures differs clearly.']
+  return ['Clear differences up to then, as means', formatTable([['', 'A', 'B', 'Better'], ...rows])]
 }
 
 /** Runs `--sweep` and reports the best setting. */

@@ -26,6 +26,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isNoisy?: true
   /** Set if it counts violations of a guarantee. One violation then matters, even if other seeds have none. */
   readonly isViolation?: true
+  /** Set if it describes only the present or the last few seconds, and so cannot judge a whole incident. */
+  readonly isMomentary?: true
   /** Set for a maximum, of which both values are told instead of their difference. */
   readonly isPeak?: true
   /** Set if callers do not experience it, such as messages sent or wasted work. It is told after what they do. */

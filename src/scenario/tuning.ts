@@ -75,7 +75,9 @@ export function planTuning(lab: AnyLab, scenario: Scenario, time: Millis): Tuned
   const current = settingsAfter(lab, scenario.params, past)
   const before = differingFrom(settingsAfter(lab, scenario.params, past.slice(0, trouble)), current)
   const changed = past.toReversed().flatMap(({ set = {} }) => Object.keys(set))
-  const setting = [...changed, ...Object.keys(before)].find((name) => name in before)
+  const params = { ...scenario.params, ...current }
+  const moved = listOwnChanges(lab, params, { ...params, ...before })
+  const setting = changed.find((name) => moved.includes(name)) ?? moved[0]
   if (setting === undefined) return undefined
   const changes = acts.flatMap(({ at, set = {} }) => {
     const own = pick(set, (name) => name in current)
@@ -100,17 +102,34 @@ export function withSettingAt(lab: AnyLab, values: ParamValues, name: string, va
   return applyDependentBounds(lab.params, { ...values, ...implied, ...change })
 }
 
-/** Returns the After run as it was before the setting in use was moved. */
-export const baseOf = (after: Scenario, { base }: Pick<Tuning, 'base'>): Scenario => ({
-  ...after,
-  params: { ...after.params, ...base },
-})
+/** Lists the settings that have their value in `after` because `name` was moved, including that one. */
+function listMovedWith(lab: AnyLab, after: ParamValues, before: ParamValues, name: string): readonly string[] {
+  const moved = differingFrom(withSettingAt(lab, before, name, after[name]!), before)
+  return [name, ...Object.keys(moved).filter((other) => other !== name && moved[other] === after[other])]
+}
+
+/** Lists the settings that the user changed, without those that followed. `after` and `before` have all settings. */
+export function listOwnChanges(lab: AnyLab, after: ParamValues, before: ParamValues): readonly string[] {
+  const own = new Set(Object.keys(differingFrom(after, before)).filter((name) => Object.hasOwn(lab.params, name)))
+  for (const name of own) for (const follower of listMovedWith(lab, after, before, name).slice(1)) own.delete(follower)
+  return [...own]
+}
+
+/** Returns After's settings with one of them, and those that followed it, as they were before. */
+export function withoutMove(lab: AnyLab, after: ParamValues, before: ParamValues, name: string): ParamValues {
+  const moved = listMovedWith(lab, after, before, name)
+  return applyDependentBounds(lab.params, { ...after, ...pick(before, (other) => moved.includes(other)) })
+}
+
+/** Returns the settings from which the one in use is moved. */
+const baseOf = (lab: AnyLab, { params }: Scenario, { base, before, setting }: Tuning): ParamValues =>
+  base ? { ...params, ...base } : withoutMove(lab, params, { ...params, ...before }, setting)
 
 /** Rewrites the After run with other settings, and leaves the Before run as it is. `values` starts with the one in use. */
 export function retune(lab: AnyLab, after: Scenario, tuning: Tuning, values: ParamValues): TunedRun {
   const [setting = tuning.setting] = Object.keys(values)
   const value = values[setting]!
-  const { params } = setting === tuning.setting ? baseOf(after, tuning) : after
+  const params = setting === tuning.setting ? baseOf(lab, after, tuning) : after.params
   // An option brings the settings that it implies, whereas a button that only applies those names them all.
   const isMove =
     lab.params[setting].kind === 'choice' ? value !== after.params[setting] : Object.keys(values).length === 1

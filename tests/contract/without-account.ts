@@ -1,4 +1,5 @@
-import { formatFigure, type WithoutAccount } from '../../src/contract/display/without-text.ts'
+import { formatFigure } from '../../src/contract/display/differences.ts'
+import type { WithoutAccount } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
   type Figure,

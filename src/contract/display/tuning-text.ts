@@ -1,23 +1,36 @@
 import { formatCount } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
-import type { Param, ParamValues } from '../param.ts'
+import type { Param, ParamValue, ParamValues } from '../param.ts'
 import { formatParamValue } from './text.ts'
 
 /** Returns a label as it reads within a sentence. An initialism such as TTL keeps its capitals. */
-const inSentence = (label: string): string => label.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase())
+export const inSentence = (label: string): string => label.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase())
+
+/** More changes than this do not fit in a sentence or a title. */
+const MAX_NAMED = 2
+
+const VERBS: Readonly<Record<string, string>> = { switch: '', number: ' at' }
+
+/** Names a setting with a value, as it reads after "with": "TTL at 6 s". */
+export function describeSetting(lab: AnyLab, name: string, value: ParamValue): string {
+  const param: Param = lab.params[name]
+  return `${inSentence(param.label)}${VERBS[param.kind] ?? ' set to'} ${formatParamValue(param, value)}`
+}
 
 /**
  * Says how the After run's settings differ from the Before run's, as it reads after "With": "TTL at 6 s instead of 1.5 s".
- * Of several changes it names all or none, because any of them may cause the difference. Empty if no setting differs.
+ * Of the `changed` settings it names all or none, because any of them may cause the difference.
  */
-export function describeSettingChange(lab: AnyLab, after: ParamValues, before: ParamValues): string {
-  const changed = Object.keys(before).filter((name) => before[name] !== after[name])
-  if (changed.length > 2) return `all ${formatCount(changed.length, 'changes')} to the settings`
-  const phrases = changed.map((name) => {
-    const param: Param = lab.params[name]
-    const verb = param.kind === 'switch' ? '' : param.kind === 'number' ? ' at' : ' set to'
-    const instead = changed.length === 1 ? ` instead of ${formatParamValue(param, before[name]!)}` : ''
-    return `${inSentence(param.label)}${verb} ${formatParamValue(param, after[name]!)}${instead}`
-  })
-  return phrases.join(' and ')
+export function describeSettingChange(lab: AnyLab, changed: readonly string[], after: ParamValues, before: ParamValues): string {
+  if (changed.length > MAX_NAMED) return `all ${formatCount(changed.length, 'changes')} to the settings`
+  return changed
+    .map((name) => `${describeSetting(lab, name, after[name]!)} instead of ${formatParamValue(lab.params[name], before[name]!)}`)
+    .join(' and ')
+}
+
+/** Titles a run with its values of the `changed` settings: "Before: TTL at 1.5 s". */
+export function titleRun(lab: AnyLab, run: 'Before' | 'After', changed: readonly string[], params: ParamValues): string {
+  const named = changed.slice(0, MAX_NAMED).map((name) => describeSetting(lab, name, params[name]!))
+  const more = changed.length > MAX_NAMED ? ` and ${changed.length - MAX_NAMED} more` : ''
+  return `${run}: ${named.join(', ')}${more}`
 }

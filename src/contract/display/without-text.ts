@@ -1,9 +1,8 @@
 import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
+import type { ParamValues } from '../param.ts'
 import { figuresOf, type RunOutcome, type Without } from '../without.ts'
 import { type Difference, formatFigure, listDifferences, type Selection, selectDifferences } from './differences.ts'
-
-export { formatFigure }
 
 /** What two runs show at one instant. */
 export interface WithoutAccount {
@@ -114,9 +113,12 @@ function weighMechanism(
   return hasOnlyPrices ? { ...account, text: `${account.text} There is no clear gain yet. ${hint}`.trim() } : account
 }
 
+const fillTerms = (text: string, terms: RunOutcome['terms']): string =>
+  text.replace(/\{(\w+)\}/g, (mark, term: string) => terms?.[term] ?? mark)
+
 /** Fills in the settings that the text quotes, and adds a notice if the two runs had different faults. */
 function complete(account: WithoutAccount, own: RunOutcome, other: RunOutcome): WithoutAccount {
-  const text = account.text.replace(/\{(\w+)\}/g, (mark, term: string) => own.terms?.[term] ?? mark)
+  const text = fillTerms(account.text, own.terms)
   const missedOneRun = own.intercepted?.some((hit, index) => hit !== (other.intercepted?.[index] ?? hit))
   return { ...account, text: missedOneRun ? `${text} ${UNEQUAL_FAULTS}` : text }
 }
@@ -138,15 +140,22 @@ export function describeWithout(
   return complete(weighMechanism(withoutOf(lab), withIt, withoutIt, previous), withIt, withoutIt)
 }
 
+const tellChange = (each: Difference): string =>
+  each.figure.unit || each.figure.isPeak ? tellValues(each, false) : tellGap(each)
+
+/** Tells one difference as a clause with both values, or with their gap for a shortfall. */
+export function describeLoss(lab: AnyLab, loss: Difference, params: ParamValues): string {
+  const clause = loss.figure.isShortfall ? tellGap(loss) : tellValues(loss, false)
+  return fillTerms(clause, withoutOf(lab).terms?.(params as never))
+}
+
 function weighChange({ causes = {} }: Without, all: readonly Difference[], change: string): WithoutAccount {
   const differences = all.filter(({ key }) => !(key in causes))
   const [first] = differences
   if (!first) return { kind: 'same', text: `With ${change}, this run shows no clear difference.`, figures: [] }
   const selection = selectDifferences(differences, first.isBetter, all)
   const kind = selection.opposite.length > 0 ? 'mixed' : first.isBetter ? 'helps' : 'worse'
-  const tell = (each: Difference): string =>
-    each.figure.unit || each.figure.isPeak ? tellValues(each, false) : tellGap(each)
-  return compose(kind, `With ${change},`, 'In return', selection, tell)
+  return compose(kind, `With ${change},`, 'In return', selection, tellChange)
 }
 
 /**

@@ -48,6 +48,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
     // CoDel drops items to keep this low, so its losses alone would be half of the comparison.
     latency: {
       label: 'p99 latency',
+      isMomentary: true,
       topic: 'latency',
       text: 'the p99 latency is {n}',
       read: probes.p99.read,

@@ -37,6 +37,7 @@ export const without = defineWithout<typeof params, ChainWorld>({
     // Work that C has yet to waste, which shows while it is stopped or fully busy in both runs.
     queued: {
       label: 'Abandoned calls in the queue',
+      isMomentary: true,
       isInternal: true,
       text: 'C’s queue holds {n} abandoned {call|calls}',
       read: ({ requests }) => countAbandonedInQueue(requests, requests.services.busy.length - 1),

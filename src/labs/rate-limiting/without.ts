@@ -69,6 +69,7 @@ export const without = defineWithout<typeof params, LimiterWorld>({
     // A bucket's first burst sets its peak, which then hides the rate that it sustains.
     recent: {
       label: 'Calls in the last window',
+      isMomentary: true,
       text: 'the backend received {n} {call|calls} in the last {window}',
       read: (world, values, now) => (isOnlyKey(values) ? countRecentCalls(world, values, now) : NaN),
       margin: PEAK_MARGIN,

@@ -1,149 +1,121 @@
-import type { Millis } from '../../base/units.ts'
-import type { AnyLab } from '../../contract/lab.ts'
-import type { ParamValue, ParamValues } from '../../contract/param.ts'
-import { type Figure, figuresOf, marginOf } from '../../contract/without.ts'
-import type { Scenario } from '../scenario.ts'
-import { differingFrom, withSettingAt } from '../tuning.ts'
-import type { Sweep, SweepRunResult } from './sweep.ts'
+import { meanOf } from '../../contract/display/differences.ts'
+import { type SliderStops, sliderStops } from '../../contract/display/slider-stops.ts'
+import { type NumberParam, type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../contract/param.ts'
+import { withoutMove, withSettingAt } from '../tuning.ts'
+import { type Finding, findLoss, findPrice, type Judge, measure, type Price } from './prices.ts'
 
-/** What one run comes to at each value of one setting. */
-export interface TradeOffQuestion {
-  readonly scenario: Scenario
+/** All settings of the two runs, and the one in use. */
+export interface SettingChange {
   readonly setting: string
-  readonly until: Millis
+  readonly before: ParamValues
+  readonly after: ParamValues
 }
 
-/** The figures of the run with the setting at one value. */
+/** The mean of a figure with the setting at one value. NaN if the figure does not apply, or the runs are too large. */
 export interface TradeOffPoint {
   readonly value: ParamValue
-  readonly figures: Readonly<Record<string, number>>
+  readonly mean: number
 }
 
-/** A figure that a setting changes, with the points at which it is best and worst. */
-export interface Effect {
-  readonly key: string
-  readonly figure: Figure
-  readonly best: TradeOffPoint
-  readonly worst: TradeOffPoint
+/** One price across a setting's values, where lower is better. It has no points if no price was found. */
+export interface TradeOffChart extends Finding {
+  /** The end of a slider whose price this is. A choice has none. */
+  readonly side?: 'low' | 'high'
+  readonly points: readonly TradeOffPoint[]
+  /** The means of the two runs. Before is not one of the points if it differs in other settings too. */
+  readonly before: number
+  readonly after: number
 }
 
-/** Runs each of the values, and ends each run on the lab's figures. The seeds are the scenario's own plus `offsets`. */
-export function createTradeOffSweep(
-  lab: AnyLab,
-  { scenario, setting, until }: TradeOffQuestion,
+/** A slider's track is measured at the ends of this many equal parts. */
+const TRACK_PARTS = 8
+/** A choice has no two ends, and each of its options can fail in another way. */
+const MAX_CHOICE_CHARTS = 3
+
+type SettingsAt = (value: ParamValue) => ParamValues
+
+/** Returns the axis of a slider's charts, which is its track. */
+export const axisOf = (param: NumberParam, { setting, before, after }: SettingChange): SliderStops =>
+  sliderStops(withDependentBounds(param, after), [Number(before[setting]), Number(after[setting])])
+
+/** Returns the first price that `params` have against one of the references. */
+async function findFirstPrice(judge: Judge, params: ParamValues, references: readonly ParamValues[]): Promise<Finding> {
+  let finding: Finding = { price: undefined, tried: [] }
+  for (const reference of references) {
+    const next = await findPrice(judge, params, reference)
+    if (next.price) return next
+    if (next.tried.length > finding.tried.length) finding = next
+  }
+  return finding
+}
+
+async function drawChart(
+  judge: Judge,
+  { setting, before, after }: SettingChange,
+  finding: Finding,
   values: readonly ParamValue[],
-  offsets: readonly number[] = [0],
-): Sweep {
-  const cellOf = (value: ParamValue): ParamValues =>
-    differingFrom(withSettingAt(lab, scenario.params, setting, value), scenario.params)
-  const { seed } = scenario
-  const scenarios = offsets.map((offset) => ({
-    ...scenario,
-    seed: offset > Number.MAX_SAFE_INTEGER - seed ? offset : seed + offset,
-  }))
-  return { scenarios, cells: values.map(cellOf), until, probes: [], goals: [], hasFigures: true }
+  settingsAt: SettingsAt,
+): Promise<TradeOffChart> {
+  const { price } = finding
+  if (!price) return { ...finding, points: [], before: NaN, after: NaN }
+  const meanWith = async (params: ParamValues): Promise<number> => meanOf(await measure(judge, price.incident, params), price.key)
+  const points: TradeOffPoint[] = []
+  for (const value of values) points.push({ value, mean: await meanWith(value === after[setting] ? after : settingsAt(value)) })
+  const chart = { ...finding, points, before: await meanWith(before), after: await meanWith(after) }
+  return price.figure.isBenefit ? asShortfall(chart) : chart
 }
 
-/** Returns positions from 0 to `last`: both ends, and then the middle of each gap, up to `maxGaps` gaps. */
-export function coarseToFine(last: number, maxGaps: number): readonly number[] {
-  const positions = new Set<number>()
-  for (let gaps = 1; gaps <= maxGaps; gaps *= 2)
-    for (let step = 0; step <= gaps; step += 1) positions.add(Math.round((last * step) / gaps))
-  return [...positions]
+/** Replaces a count of good things by its distance from the chart's best, so that lower is better. */
+function asShortfall(chart: TradeOffChart): TradeOffChart {
+  const best = Math.max(chart.before || 0, ...chart.points.map(({ mean }) => mean || 0))
+  const points = chart.points.map(({ value, mean }) => ({ value, mean: best - mean }))
+  return { ...chart, points, before: best - chart.before, after: best - chart.after }
 }
 
-/** Returns a figure's value so that less is better. */
-const harmOf = ({ key, figure }: Pick<Effect, 'key' | 'figure'>, { figures }: Pick<TradeOffPoint, 'figures'>): number =>
-  (figures[key] ?? NaN) * (figure.isBenefit ? -1 : 1)
-
-/** Whether a figure is better at one point than at another by a difference that matters. */
-function isBetter(
-  effect: Pick<Effect, 'key' | 'figure'>,
-  here: Pick<TradeOffPoint, 'figures'>,
-  there: Pick<TradeOffPoint, 'figures'>,
-): boolean {
-  const own = harmOf(effect, here)
-  const other = harmOf(effect, there)
-  return other - own >= marginOf(effect.figure, own, other)
+/** Each end is compared with Before's value. That can be as bad as the end itself, so values further inward follow. */
+async function* chartSlider(judge: Judge, change: SettingChange, param: NumberParam, settingsAt: SettingsAt) {
+  const axis = axisOf(param, change)
+  const valueAt = (share: number): number => axis.valueAt(Math.round(share * axis.last))
+  const before = Number(change.before[change.setting])
+  const track = Array.from({ length: TRACK_PARTS + 1 }, (_, part) => valueAt(part / TRACK_PARTS))
+  const values = [...new Set([...track, before, Number(change.after[change.setting])])].sort((a, b) => a - b)
+  for (const [side, position] of [['low', 0], ['high', 1]] as const) {
+    const end = valueAt(position)
+    const references = [before, valueAt(0.5), valueAt(1 - position)].filter((value) => value !== end)
+    const finding = await findFirstPrice(judge, settingsAt(end), references.map(settingsAt))
+    yield { ...(await drawChart(judge, change, finding, values, settingsAt)), side }
+  }
 }
 
-/** The change of a figure, in units of the variation that chance gives a count of its size. */
-function strengthOf(effect: Effect): number {
-  const best = harmOf(effect, effect.best)
-  const worst = harmOf(effect, effect.worst)
-  return (worst - best) / marginOf({ ...effect.figure, isNoisy: true }, best, worst)
+/** Draws the price of After's option, that of Before's, and that of any other which those charts do not show as worse. */
+async function* chartChoice(judge: Judge, change: SettingChange, values: readonly ParamValue[], settingsAt: SettingsAt) {
+  const chosen = [change.after, change.before].flatMap((params) => params[change.setting] ?? [])
+  const drawn: Price[] = []
+  let finding: Finding = { price: undefined, tried: [] }
+  async function isShownWorse(params: ParamValues, reference: ParamValues): Promise<boolean> {
+    for (const price of drawn)
+      if (findLoss(price, await measure(judge, price.incident, params), await measure(judge, price.incident, reference))) return true
+    return false
+  }
+  for (const value of new Set([...chosen, ...values])) {
+    const other = [...chosen.toReversed(), ...values].find((each) => each !== value)
+    if (other === undefined || (await isShownWorse(settingsAt(value), settingsAt(other)))) continue
+    finding = await findPrice(judge, settingsAt(value), settingsAt(other))
+    if (!finding.price) continue
+    drawn.push(finding.price)
+    yield await drawChart(judge, change, finding, values, settingsAt)
+    if (drawn.length === MAX_CHOICE_CHARTS) return
+  }
+  if (drawn.length < 2) yield await drawChart(judge, change, { ...finding, price: undefined }, values, settingsAt)
 }
 
-/** Lists the figures that differ between the points by more than their margin, most important first. */
-function listEffects(lab: AnyLab, points: readonly TradeOffPoint[]): readonly Effect[] {
-  const figures: Readonly<Record<string, Figure>> = lab.play ? figuresOf(lab.play.without) : {}
-  return Object.entries(figures).flatMap(([key, figure]) => {
-    const named = { key, figure }
-    const ranked = points
-      .filter((point) => Number.isFinite(harmOf(named, point)))
-      .toSorted((a, b) => harmOf(named, a) - harmOf(named, b))
-    const [best] = ranked
-    const worst = ranked.at(-1)
-    return best && worst && isBetter(named, best, worst) ? { ...named, best, worst } : []
-  })
-}
-
-/** Whether, between some two points, one figure clearly improves while the other gets clearly worse. */
-const pullApart = (a: Effect, b: Effect, points: readonly TradeOffPoint[]): boolean =>
-  points.some((here) => points.some((there) => isBetter(a, here, there) && isBetter(b, there, here)))
-
-/** A figure stands for its topic unless a later one changes this many times as much. */
-const TOPIC_PREFERENCE = 3
-
-/** Keeps one of the effects that measure the same thing. */
-function onePerTopic(effects: readonly Effect[]): readonly Effect[] {
-  const topicOf = ({ figure, key }: Effect): string => figure.topic ?? key
-  return effects.filter((effect) => {
-    const related = effects.filter((other) => topicOf(other) === topicOf(effect))
-    const strongest = Math.max(...related.map(strengthOf))
-    return effect === related.find((other) => strengthOf(other) * TOPIC_PREFERENCE >= strongest)
-  })
-}
-
-/** What callers do not experience, such as messages sent, counts for less. */
-const INTERNAL_WEIGHT = 0.25
-
-/**
- * Returns the gain and the price that a setting changes most. If no two figures pull apart, it returns the one that
- * changes most, or none.
- */
-export function findTradeOff(lab: AnyLab, points: readonly TradeOffPoint[]): readonly Effect[] {
-  const effects = onePerTopic(listEffects(lab, points))
-  const pairs = effects.flatMap((a, index) =>
-    effects.slice(index + 1).flatMap((b) => (pullApart(a, b, points) ? [[a, b]] : [])),
-  )
-  const weigh = (choice: readonly Effect[]): number =>
-    choice.reduce(
-      (product, effect) => product * strengthOf(effect) * (effect.figure.isInternal ? INTERNAL_WEIGHT : 1),
-      1,
-    )
-  const choices = pairs.length > 0 ? pairs : effects.map((effect) => [effect])
-  return choices.toSorted((a, b) => weigh(b) - weigh(a))[0] ?? []
-}
-
-/** The other seeds on which an effect is tested, relative to the run's own. */
-const OTHER_SEEDS: readonly number[] = [1, 2]
-
-const listExtremes = (effects: readonly Effect[]): readonly ParamValue[] => [
-  ...new Set(effects.flatMap(({ best, worst }) => [best.value, worst.value])),
-]
-
-/** Repeats the best and the worst point of each effect on other seeds. */
-export const createChanceSweep = (lab: AnyLab, question: TradeOffQuestion, effects: readonly Effect[]): Sweep =>
-  createTradeOffSweep(lab, question, listExtremes(effects), OTHER_SEEDS)
-
-/** Returns the keys of the effects that are not clear on every other seed. `results` are those of `createChanceSweep`. */
-export function listUnconfirmed(effects: readonly Effect[], results: readonly SweepRunResult[]): readonly string[] {
-  const values = listExtremes(effects)
-  const repeated = ({ value }: TradeOffPoint, seed: number): Pick<TradeOffPoint, 'figures'> => ({
-    figures: results.find(({ run }) => run === seed * values.length + values.indexOf(value))?.figures ?? {},
-  })
-  const isRepeated = (effect: Effect): boolean =>
-    OTHER_SEEDS.every((_, seed) => isBetter(effect, repeated(effect.best, seed), repeated(effect.worst, seed)))
-  return effects.filter((effect) => !isRepeated(effect)).map(({ key }) => key)
+/** Measures what goes wrong at each end of a slider, or with the options of a choice, and yields one chart after another. */
+export function chartTradeOff(judge: Judge, change: SettingChange): AsyncIterable<TradeOffChart> {
+  const { lab } = judge
+  const { setting, before, after } = change
+  const param: Param = lab.params[setting]
+  const base = withoutMove(lab, after, before, setting)
+  const settingsAt: SettingsAt = (value) => withSettingAt(lab, base, setting, value)
+  if (param.kind === 'number') return chartSlider(judge, change, param, settingsAt)
+  return chartChoice(judge, change, param.kind === 'choice' ? Object.keys(param.options) : [false, true], settingsAt)
 }

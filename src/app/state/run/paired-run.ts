@@ -4,7 +4,7 @@ import { describeTuning, describeWithout, type WithoutAccount } from '../../../c
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { RunOutcome } from '../../../contract/without.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
-import { differingFrom } from '../../../scenario/tuning.ts'
+import { listOwnChanges } from '../../../scenario/tuning.ts'
 import { withoutMechanism } from '../../../scenario/without.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { getTuning, showNotice, useSession } from '../session/session.ts'
@@ -40,8 +40,8 @@ const pairedRuns: Readonly<Record<Pairing, PairedRun>> = {
       withSettings(getPendingOpenCommand()?.scenario ?? scenario, getTuning(useSession.getState())?.before ?? {}),
     tell(lab, own, other, previous) {
       const after = own.scenario.params
-      const before = differingFrom(other.scenario.params, after)
-      const change = describeSettingChange(lab, after, before)
+      const before = other.scenario.params
+      const change = describeSettingChange(lab, listOwnChanges(lab, after, before), after, before)
       return change === '' ? SAME_SETTINGS : describeTuning(lab, own.outcome, other.outcome, change, previous)
     },
   },

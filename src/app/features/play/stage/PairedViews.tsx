@@ -13,6 +13,8 @@ import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/dis
 import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
+import { Catch } from '../tuning/Catch.tsx'
+import { useTuningTitles } from '../tuning/use-titles.ts'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
@@ -41,6 +43,7 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
   const diagram = useSession(({ frame }) =>
     tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
   )
+  const titles = useTuningTitles(lab)
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
   const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
   const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
@@ -48,10 +51,10 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
   const style = { '--picture-height': `${height}px` } as React.CSSProperties
   if (name === undefined) return null
   const isTuning = pairing === 'before'
-  const own = <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? 'After' : `With ${name}`} />
+  const own = <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? titles.after : `With ${name}`} />
   const other = (
     <DisplayedRunContext value={useBaselineRun}>
-      <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? 'Before' : `Without ${name}`} />
+      <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? titles.before : `Without ${name}`} />
     </DisplayedRunContext>
   )
   return (
@@ -65,7 +68,8 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
       ) : (
         <TabView lab={lab} tab={tab} natural={natural} />
       )}
-      <Account account={account} waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`} />
+      <Account account={account} lead={isTuning ? 'So far: ' : ''} waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`} />
+      {isTuning && <Catch lab={lab} />}
       {diagram && (
         <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
           <div className="view-pane overview-diagram" data-kind="diagram">
@@ -116,13 +120,20 @@ function Picture({
   )
 }
 
+interface AccountProps {
+  readonly account: WithoutAccount | undefined
+  readonly lead: string
+  readonly waiting: string
+}
+
 /** Screen readers hear the sentence while the run is paused, when its figures hold still. */
-function Account({ account, waiting }: { readonly account: WithoutAccount | undefined; readonly waiting: string }) {
+function Account({ account, lead, waiting }: AccountProps) {
   const share = useBaselineRun(({ frame }) => frame?.underway?.share)
   const playing = useSession((state) => state.playing)
   return (
     <p className="without-account" data-kind={account?.kind} role="status" aria-live={playing ? 'off' : 'polite'}>
       <span>
+        {account && lead && <b>{lead}</b>}
         <Quantities text={account?.text ?? `${waiting}…`} />
       </span>
       {!account && share !== undefined && <progress aria-label={waiting} value={share} />}

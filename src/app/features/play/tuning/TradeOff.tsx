@@ -1,55 +1,80 @@
 import './trade-off.css'
-import { useDeferredValue } from 'react'
+import { formatRoundedDuration } from '../../../../base/units.ts'
+import { formatMean } from '../../../../contract/display/differences.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param } from '../../../../contract/param.ts'
-import type { TradeOffPoint } from '../../../../scenario/sweep/trade-off.ts'
-import { type TradeOffRequest, useTradeOff } from '../../../state/jobs/trade-off.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { selectShownParams } from '../../../state/session/displayed-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import type { SettingChange, TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
 import { TradeOffBars } from './TradeOffBars.tsx'
-import { TradeOffLines } from './TradeOffLines.tsx'
-import { describeTradeOff } from './trade-off-text.ts'
-import { useTradeOffRequest } from './use-request.ts'
+import { TradeOffLine } from './TradeOffLine.tsx'
+import { useTradeOff } from './trade-off-store.ts'
+import { describeTried, nameIncident, namePrice } from './trade-off-text.ts'
 
-/** The gain and the price of a setting across its range, for the user's own faults. */
+const SIDES = { low: 'Too low', high: 'Too high' } as const
+
+const reveal = (figure: HTMLElement | null): void => {
+  if (figure?.closest('.stacked')) figure.scrollIntoView({ block: 'nearest' })
+}
+
+/** What goes wrong at each end of a setting, or with each of its options. `Catch` has it measured. */
 export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; readonly setting: string }) {
-  const request = useDeferredValue(useTradeOffRequest(lab, setting))
-  return request && <MeasuredTradeOff lab={lab} request={request} />
-}
-
-/** Returns a run's value of the setting and, while it is at the instant of the curve, its figures. */
-function useMark(useRun: typeof useSession, { setting, until }: TradeOffRequest): TradeOffPoint | undefined {
-  const value = useRun((state) => selectShownParams(state)?.[setting])
-  const figures = useRun(({ frame }) =>
-    frame?.position.time === until && frame.params[setting] === value ? frame.outcome?.figures : undefined,
-  )
-  return value === undefined ? undefined : { value, figures: figures ?? {} }
-}
-
-const reveal = (figure: HTMLElement | null): void => figure?.scrollIntoView({ block: 'nearest' })
-
-function MeasuredTradeOff({ lab, request }: { readonly lab: AnyLab; readonly request: TradeOffRequest }) {
-  const state = useTradeOff(lab, request)
-  const marks = { before: useMark(useBaselineRun, request), after: useMark(useSession, request) }
-  const param: Param = lab.params[request.setting]
-  const isDone = state.unconfirmed !== undefined || state.failure !== undefined
+  const { change, charts, failure, isDone } = useTradeOff()
+  const title = `Trade-off of ${lab.params[setting].label}`
+  const isCurrent = change?.setting === setting
+  const note = isDone
+    ? 'Lower is better. Each value is the mean of three runs with a fault, its end and the recovery.'
+    : 'Simulating whole incidents…'
   return (
-    <figure
-      ref={reveal}
-      className="trade-off"
-      aria-label={`Trade-off of ${param.label}`}
-      aria-busy={!isDone}
-      data-points={state.points.length}
-    >
-      {param.kind === 'number' ? (
-        <TradeOffLines param={param} state={state} {...marks} />
-      ) : (
-        <TradeOffBars param={param} state={state} {...marks} />
-      )}
-      <figcaption>
-        <span role="status">{describeTradeOff(state)}</span>
-      </figcaption>
+    <figure ref={reveal} className="trade-off" aria-label={title} aria-busy={!isDone || !isCurrent}>
+      <figcaption>{title}</figcaption>
+      {isCurrent &&
+        charts.map((chart, index) => (
+          <Chart key={chart.side ?? String(index)} lab={lab} change={change} chart={chart} isFirst={index === 0} />
+        ))}
+      <p>{failure === undefined ? note : `The trade-off could not be measured. ${failure}`}</p>
     </figure>
+  )
+}
+
+interface ChartProps {
+  readonly lab: AnyLab
+  readonly change: SettingChange
+  readonly chart: TradeOffChart
+  readonly isFirst: boolean
+}
+
+function Chart({ lab, change, chart, isFirst }: ChartProps) {
+  const { price, side, tried } = chart
+  const param: Param = lab.params[change.setting]
+  const lead = side && <b>{SIDES[side]}: </b>
+  if (!price) {
+    const verdict = side || isFirst ? 'No price found' : 'No other price found'
+    return (
+      <div className="trade-off-chart" data-side={side}>
+        <p className="trade-off-title">
+          <span>{lead}{tried.length > 0 ? verdict : 'Not tested'}</span>
+        </p>
+        <p>{describeTried(lab, tried)}</p>
+      </div>
+    )
+  }
+  const { figure, incident } = price
+  return (
+    <div className="trade-off-chart" data-side={side}>
+      <p className="trade-off-title">
+        <span>{lead}{namePrice(price)}</span>
+        <b className="trade-off-change">
+          {formatMean(figure, chart.before)} <span aria-hidden>→</span>
+          <span className="unseen">before, and after</span> {formatMean(figure, chart.after)}
+        </b>
+      </p>
+      <p>
+        With {nameIncident(lab, incident)}, in runs of {formatRoundedDuration(incident.until)}
+      </p>
+      {param.kind === 'number' ? (
+        <TradeOffLine param={param} change={change} chart={chart} figure={figure} />
+      ) : (
+        <TradeOffBars param={param} change={change} chart={chart} figure={figure} />
+      )}
+    </div>
   )
 }

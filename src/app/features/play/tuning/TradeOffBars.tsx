@@ -1,50 +1,31 @@
 import { capitalize } from '../../../../base/units.ts'
+import { formatMean } from '../../../../contract/display/differences.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
-import type { Param } from '../../../../contract/param.ts'
-import type { TradeOffPoint } from '../../../../scenario/sweep/trade-off.ts'
-import { Legend, type MarkedTradeOff } from './Legend.tsx'
-import { formatFigureValue } from './trade-off-text.ts'
+import type { Param, ParamValue } from '../../../../contract/param.ts'
+import type { PlotProps } from './TradeOffLine.tsx'
 
-/** One pair of bars for each option. */
-export function TradeOffBars({ param, ...marked }: MarkedTradeOff & { readonly param: Param }) {
-  const { state, before, after } = marked
-  const { effects, points, unconfirmed } = state
-  const highestOf = (key: string): number => Math.max(...points.map(({ figures }) => figures[key] || 0))
-  // A Before run that differs in other settings too is not one of the rows.
-  const isBefore = ({ value, figures }: TradeOffPoint): boolean =>
-    value === before?.value && effects.every(({ key }) => Object.is(figures[key], before.figures[key]))
-  if (effects.length === 0) return null
+/** One bar for each option. */
+export function TradeOffBars({ param, change: { setting, before, after }, chart, figure }: PlotProps<Param>) {
+  const highest = Math.max(...chart.points.map(({ mean }) => mean || 0))
+  function nameRun(value: ParamValue, mean: number): string {
+    if (value === after[setting]) return 'After'
+    // A Before run that differs in other settings too is not one of the rows.
+    return value === before[setting] && Object.is(mean, chart.before) ? 'Before' : ''
+  }
   return (
-    <>
-      <table className="trade-off-bars">
-        <thead className="unseen">
-          <tr>
-            <th scope="col">{param.label}</th>
-            {effects.map(({ key, figure }) => (
-              <th key={key} scope="col">
-                {figure.label}
-              </th>
-            ))}
+    <table className="trade-off-bars" aria-label={figure.label}>
+      <tbody>
+        {chart.points.map(({ value, mean }) => (
+          <tr key={String(value)} aria-current={value === after[setting]}>
+            <th scope="row">
+              {capitalize(formatParamValue(param, value))} <small>{nameRun(value, mean)}</small>
+            </th>
+            <td>
+              <i style={{ width: `${60 * (mean / highest || 0)}%` }} /> {formatMean(figure, mean)}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {points.map(({ value, figures }) => (
-            <tr key={String(value)} aria-current={value === after?.value}>
-              <th scope="row">
-                {capitalize(formatParamValue(param, value))}{' '}
-                <small>{value === after?.value ? 'After' : isBefore({ value, figures }) && 'Before'}</small>
-              </th>
-              {effects.map(({ key, figure }, index) => (
-                <td key={key} data-series={index} data-doubtful={unconfirmed?.includes(key) || undefined}>
-                  {formatFigureValue(figure, figures[key])}
-                  <i style={{ width: `${100 * Math.max(0, figures[key]! / highestOf(key) || 0)}%` }} />
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <Legend {...marked} />
-    </>
+        ))}
+      </tbody>
+    </table>
   )
 }

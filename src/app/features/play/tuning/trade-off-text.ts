@@ -1,31 +1,36 @@
-import { formatEventTime } from '../../../../base/units.ts'
-import { formatParamValue } from '../../../../contract/display/text.ts'
-import { formatFigure } from '../../../../contract/display/without-text.ts'
-import type { Param } from '../../../../contract/param.ts'
-import type { Effect } from '../../../../scenario/sweep/trade-off.ts'
-import type { TradeOffState } from '../../../state/jobs/trade-off.ts'
+import { formatRoundedDuration } from '../../../../base/units.ts'
+import { formatList } from '../../../../base/word-list.ts'
+import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
+import { describeLoss } from '../../../../contract/display/without-text.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { ParamValues } from '../../../../contract/param.ts'
+import type { Incident } from '../../../../scenario/sweep/incidents.ts'
+import type { Catch, Price } from '../../../../scenario/sweep/prices.ts'
 
-/** Says how far a trade-off can be trusted, and which part of the run it covers. It never recommends a value. */
-export function describeTradeOff({ request, points, effects, unconfirmed, failure }: TradeOffState): string {
-  const time = formatEventTime(request.until)
-  if (failure !== undefined) return `The trade-off could not be measured. ${failure}`
-  if (!unconfirmed) return `Replaying your run up to ${time}: ${points.length} of ${request.values.length} values…`
-  if (points.length < 2) return 'Your run is too large to replay at other values.'
-  if (effects.length === 0) return `Up to ${time}, this setting makes no clear difference to your run.`
-  const doubtful = effects.filter(({ key }) => unconfirmed.includes(key))
-  if (doubtful.length === effects.length)
-    return `Up to ${time}. These differences may be chance: other seeds do not repeat them.`
-  if (doubtful[0]) return `Up to ${time}. The difference in “${doubtful[0].figure.label}” may be chance.`
-  return effects.length === 1
-    ? `Up to ${time}, this setting shows no trade-off. Another fault may reveal one.`
-    : `Your run up to ${time}, at each value.`
+/** Names an incident by its control, as it reads after "with". */
+export function nameIncident(lab: AnyLab, { fault }: Incident): string {
+  if (!fault) return 'your load and faults'
+  const [dial] = Object.entries(fault.set ?? {})
+  return dial ? describeSetting(lab, ...dial) : `“${lab.acts[fault.do ?? '']?.label}”`
 }
 
-/** Reads out an effect for those who cannot see its line. */
-export const describePoints = (param: Param, { key, figure }: Effect, points: TradeOffState['points']): string =>
-  `${figure.label}: ${points
-    .map(({ value, figures }) => `${formatFigureValue(figure, figures[key])} at ${formatParamValue(param, value)}`)
-    .join(', ')}.`
+/** Names a chart's figure so that less is better. */
+export const namePrice = ({ figure }: Price): string =>
+  figure.isBenefit ? `Shortfall in ${inSentence(figure.label)}` : figure.label
 
-export const formatFigureValue = (figure: Effect['figure'], value = NaN): string =>
-  Number.isFinite(value) ? formatFigure(figure, value) : '–'
+/** Says which incidents showed no price. */
+export function describeTried(lab: AnyLab, tried: readonly Incident[]): string {
+  if (tried.length === 0) return 'The incidents could not be simulated to their end. Try a lower load.'
+  return `Tried: ${formatList(tried.map((incident) => nameIncident(lab, incident)))}. Another fault may show one.`
+}
+
+/** Tells the price of After's settings as a heading and a sentence. It never recommends a value. */
+export function describeCatch(lab: AnyLab, { example, price, tried }: Catch, after: ParamValues): readonly [string, string] {
+  if (!price) return [tried.length > 0 ? 'No catch found.' : 'Not tested.', describeTried(lab, tried)]
+  const loss = describeLoss(lab, price, after)
+  const length = formatRoundedDuration(example?.until ?? price.incident.until)
+  const trial = price.incident.fault
+    ? `In a separate run of ${length} with ${nameIncident(lab, price.incident)}`
+    : `When your incident was replayed through its recovery (${length})`
+  return ['The catch:', `${trial}, ${loss}.`]
+}

@@ -1,0 +1,111 @@
+import { create } from 'zustand'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { serializeActs } from '../../../../scenario/act-text.ts'
+import { type Scenario, withSettings } from '../../../../scenario/scenario.ts'
+import { listIncidents } from '../../../../scenario/sweep/incidents.ts'
+import { type Catch, findCatch, type Judge, measure } from '../../../../scenario/sweep/prices.ts'
+import { chartTradeOff, type SettingChange, type TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
+import { planTuning } from '../../../../scenario/tuning.ts'
+import { keepIdleWorkersAlive } from '../../../../worker/client.ts'
+import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
+import { showIncident } from '../../../state/run/tuning.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
+import { runInTurn } from './trade-off-worker.ts'
+
+/** What is known so far of the change that is being tuned. */
+interface TradeOffState {
+  readonly change?: SettingChange
+  readonly caught?: Catch
+  /** While a setting is dragged, the charts of an earlier value stay until they are replaced. */
+  readonly charts: readonly TradeOffChart[]
+  readonly isDone: boolean
+  readonly failure?: string
+}
+
+const EMPTY: TradeOffState = { charts: [], isDone: false }
+
+export const useTradeOff = create<TradeOffState>()(() => EMPTY)
+
+/** The run whose faults count as the user's, and the incident that Show me has opened in its place. */
+let own: Scenario | undefined
+let opened: Scenario | undefined
+
+/** Whether two runs have the same traffic and faults. */
+export const hasSameFaults = (a: Scenario, b: Scenario): boolean =>
+  a.lab === b.lab && a.seed === b.seed && serializeActs(a.acts) === serializeActs(b.acts)
+
+/** Opens the run that the catch tells. The catch and the charts stay as they are. */
+export function showCatch(): void {
+  const example = useTradeOff.getState().caught?.example
+  if (!example) return
+  opened = example.after
+  showIncident(example.after, example.until)
+}
+
+const createJudge = (lab: AnyLab, before: Scenario, signal: AbortSignal): Judge => ({
+  lab,
+  incidents: listIncidents(lab, before),
+  run: (sweep) => runInTurn(sweep, signal),
+})
+
+async function judgeChange(judge: Judge, change: SettingChange): Promise<void> {
+  const previous = useTradeOff.getState()
+  const isSameSetting = previous.change?.setting === change.setting
+  const earlier = isSameSetting ? previous.charts.map((chart) => ({ ...chart, after: NaN })) : []
+  useTradeOff.setState({ change, charts: earlier, isDone: false }, true)
+  useTradeOff.setState({ caught: await findCatch(judge, change.after, change.before) })
+  const charts: TradeOffChart[] = []
+  for await (const chart of chartTradeOff(judge, change)) {
+    charts.push(chart)
+    useTradeOff.setState({ charts: [...charts, ...earlier.slice(charts.length)] })
+  }
+  useTradeOff.setState({ charts, isDone: true })
+}
+
+/** Keeps `useTradeOff` up to date with the tuned run until the returned function is called. */
+export function followTuning(lab: AnyLab): () => void {
+  let controller = new AbortController()
+  let seen: readonly unknown[] = []
+  let judged = ''
+  function update(): void {
+    const session = useSession.getState()
+    const tuning = getTuning(session)
+    const after = (getPendingOpenCommand() ?? session.frame)?.scenario
+    if (!tuning || after?.lab !== lab.id || (seen[0] === after && seen[1] === tuning)) return
+    seen = [after, tuning]
+    if (!own || !opened || !hasSameFaults(after, opened)) own = after
+    const before = withSettings({ ...own, params: after.params }, tuning.before)
+    const change = { setting: tuning.setting, before: before.params, after: after.params }
+    const question = JSON.stringify([before, change])
+    if (question === judged) return
+    judged = question
+    controller.abort()
+    controller = new AbortController()
+    const { signal } = controller
+    judgeChange(createJudge(lab, before, signal), change).catch((error: unknown) => {
+      if (signal.aborted) return
+      useTradeOff.setState({ charts: [], isDone: true, failure: error instanceof Error ? error.message : String(error) })
+    })
+  }
+  update()
+  const unsubscribe = useSession.subscribe(update)
+  const releaseWorker = keepIdleWorkersAlive()
+  return () => {
+    unsubscribe()
+    releaseWorker()
+    controller.abort()
+    opened = undefined
+    useTradeOff.setState(EMPTY, true)
+  }
+}
+
+/** Starts the worker, and measures Before's incidents, while tuning is only offered. */
+export async function prepareTuning(signal: AbortSignal): Promise<void> {
+  const { lab, frame } = useSession.getState()
+  const tuned = lab && frame && planTuning(lab, frame.scenario, frame.position.time)
+  if (!tuned || signal.aborted) return
+  signal.addEventListener('abort', keepIdleWorkersAlive())
+  const before = withSettings(tuned.after, tuned.tuning.before)
+  const judge = createJudge(lab, before, signal)
+  for (const incident of judge.incidents) await measure(judge, incident, before.params)
+}

@@ -1,0 +1,42 @@
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { measureRun } from '../../src/experiment/sweep.ts'
+import { parseActs } from '../../src/scenario/act-text.ts'
+import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
+import { listIncidents } from '../../src/scenario/sweep/incidents.ts'
+import { findCatch, type Judge } from '../../src/scenario/sweep/prices.ts'
+import { listRunIndexes, type SweepRunResult } from '../../src/scenario/sweep/sweep.ts'
+import { chartTradeOff, type TradeOffChart } from '../../src/scenario/sweep/trade-off.ts'
+import { planTuning } from '../../src/scenario/tuning.ts'
+
+const results = new Map<string, readonly SweepRunResult[]>()
+
+/** Turns on Replay with these settings after the last of a user's gestures, which can be written as in a link. */
+export function tune(lab: AnyLab, gestures: Scenario | string) {
+  const scenario =
+    typeof gestures === 'string' ? ({ ...presetScenario(lab, 'play'), acts: parseActs(gestures) } as Scenario) : gestures
+  const now = scenario.acts.at(-1)!.at
+  const { after, tuning } = planTuning(lab, scenario, now)!
+  const before = withSettings(after, tuning.before)
+  const judge: Judge = {
+    lab,
+    incidents: listIncidents(lab, before),
+    async run(sweep) {
+      const key = JSON.stringify(sweep)
+      if (!results.has(key)) results.set(key, listRunIndexes(sweep).map((run) => measureRun(lab, sweep, run)))
+      return results.get(key)!
+    },
+  }
+  const change = { setting: tuning.setting, before: before.params, after: after.params }
+  return {
+    after,
+    before,
+    tuning,
+    incidents: judge.incidents,
+    findCatch: () => findCatch(judge, change.after, change.before),
+    async drawCharts() {
+      const charts: TradeOffChart[] = []
+      for await (const chart of chartTradeOff(judge, change)) charts.push(chart)
+      return charts
+    },
+  }
+}
