@@ -1,123 +1,102 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
-import { figuresOf, marginOf, readOutcome, type Without } from '../../src/contract/without.ts'
-import { loadLab } from '../../src/labs/catalog.ts'
-import { listButtons } from '../../src/scenario/play-faults.ts'
-import { listSliders } from '../contract/play.ts'
-import { playParams, playScenario, playUntil, press } from '../contract/play-session.ts'
+import { readOutcome } from '../../src/contract/without.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+import { type Scenario, withSettings } from '../../src/scenario/scenario.ts'
+import { listShown, listSliders } from '../contract/play.ts'
+import { changeOf, drag, playParams, playPreset, playScenario, press } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
+import { tune } from './tune.ts'
 
-const SEEDS = [1, 2, 3, 4, 5] as const
-const SECONDS = 25
+const labs = await loadLabs()
+const labNamed = (name: string) => labs.find(({ id }) => id === name)!
+const exercises = labs.slice(0, 7)
 
-interface TradeOff {
-  readonly id: string
-  readonly lesson: string
-  /** At seconds of playback: a button, or the position of a dial. */
-  readonly acts: readonly (readonly [number, string | ParamValues])[]
-  readonly setting: string
-  readonly range: readonly [low: number, high: number]
-  /** The figures that raising the setting makes better and worse. */
-  readonly gain: string
-  readonly price: string
+/** Presses the fault button, changes a setting while the fault is still on, and replays. */
+const tuneAfterFault = (lab: AnyLab, set: ParamValues) =>
+  tune(lab, playScenario(lab, {}, [3, press(lab, playPreset(lab).fault![0])], [8, { name: 'change', set }]))
+
+function figuresAt(lab: AnyLab, scenario: Scenario, time: number) {
+  const run = startRun(lab, scenario)
+  run.advance({ time, event: Infinity })
+  return readOutcome(lab.play!.without, run as never).figures
 }
 
-const tradeOffs: readonly TradeOff[] = [
-  {
-    id: 'circuit-breaker',
-    lesson: 'a longer recovery timeout spares a failing backend, and rejects calls that would have succeeded',
-    acts: [
-      [2, { connectionErrors: 0.8 }],
-      [15, { connectionErrors: 0 }],
-    ],
-    setting: 'openWait',
-    range: [500, 30_000],
-    gain: 'failed',
-    price: 'succeeded',
-  },
-  {
-    id: 'rate-limiting',
-    lesson: 'a larger bucket rejects less of a burst, and lets a higher peak reach the backend',
-    acts: [[2, 'burst']],
-    setting: 'capacity',
-    range: [4, 30],
-    gain: 'rejected',
-    price: 'peak',
-  },
-  {
-    id: 'distributed-lock',
-    lesson: 'a longer TTL outlasts a pause, and blocks the lock for longer after a crash',
-    acts: [
-      [2, 'pause'],
-      [10, 'crash'],
-    ],
-    setting: 'ttl',
-    range: [1000, 6000],
-    gain: 'lostLocks',
-    price: 'crashWait',
-  },
-  {
-    id: 'backpressure',
-    lesson: 'a larger queue loses fewer items, and makes each wait longer',
-    acts: [[2, { offered: 60 }]],
-    setting: 'capacity',
-    range: [5, 100],
-    gain: 'lost',
-    price: 'meanLatency',
-  },
-  {
-    id: 'autoscaling',
-    lesson: 'a higher scale-up threshold costs less, and leaves no headroom for a surge',
-    acts: [[2, 'surge']],
-    setting: 'upper',
-    range: [0.5, 0.95],
-    gain: 'billed',
-    price: 'failed',
-  },
-  {
-    id: 'gossip',
-    lesson: 'a larger fan-out spreads a rumor sooner, and sends more messages',
-    acts: [[2, { loss: 0.6 }]],
-    setting: 'fanout',
-    range: [1, 6],
-    gain: 'wait',
-    price: 'messages',
-  },
-  {
-    id: 'health-checks',
-    lesson: 'a higher failure threshold keeps busy pods in rotation, and a hung pod too',
-    acts: [
-      [2, 'hang'],
-      [2, { arrivalRate: 120 }],
-    ],
-    setting: 'readyFall',
-    range: [1, 10],
-    gain: 'falseRemovals',
-    price: 'detection',
-  },
-]
+/** The slider ends at which none of Play's faults does clearly worse than with the opening value. */
+const HARMLESS_ENDS: readonly string[] = []
 
-test.each(tradeOffs)('$id: $lesson', async ({ acts, gain, id, price, range, setting }) => {
-  const lab = (await loadLab(id)) as AnyLab
-  const without = lab.play!.without as Without
-  const controls = acts.flatMap(([, act]) => (typeof act === 'string' ? act : Object.keys(act)))
-  expect([...lab.dials, ...listButtons(lab).flat()]).toEqual(expect.arrayContaining(controls))
-  expect(listSliders(lab, playParams(lab))).toContain(setting)
-  const gestures = acts.map(
-    ([second, act]) => [second, typeof act === 'string' ? press(lab, act) : { name: 'a dial', set: act }] as const,
-  )
-  for (const seed of SEEDS) {
-    const [low, high] = range.map((value) => {
-      const run = startRun(lab, { ...playScenario(lab, { [setting]: value }, ...gestures), seed })
-      return readOutcome(without, playUntil(lab, run, SECONDS) as never).figures
-    })
-    const measureImprovement = (key: string) => {
-      const figure = figuresOf(without)[key]!
-      const margins = (high![key]! - low![key]!) / marginOf(figure, low![key]!, high![key]!)
-      return figure.isBenefit ? margins : -margins
+describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
+  const params = playParams(lab)
+
+  test.each(listSliders(lab, params))('neither end of %s wins by doing nothing', async (setting) => {
+    for (const { name, set } of [0, 1].map((end) => drag(lab, setting, end))) {
+      if (set![setting] === params[setting]) continue
+      const { price, tried } = await tuneAfterFault(lab, set!).findCatch()
+      expect(tried.length).toBeGreaterThan(0)
+      expect.soft(price === undefined, `${id} ${name}`).toBe(HARMLESS_ENDS.includes(`${id} ${name}`))
     }
-    expect(measureImprovement(gain), `${gain} with seed ${seed}`).toBeGreaterThanOrEqual(1)
-    expect(measureImprovement(price), `${price} with seed ${seed}`).toBeLessThanOrEqual(-1)
-  }
+  })
+})
+
+describe.each(exercises.map((lab) => [lab.id, lab] as const))('the charts of %s', (_, lab) => {
+  const params = playParams(lab)
+  const sliders = listSliders(lab, params)
+
+  test.each(sliders)('show a price at both ends of %s', async (setting) => {
+    const [low, high] = await tuneAfterFault(lab, drag(lab, setting, 1).set!).drawCharts()
+    const lowest = ({ points }) => Math.min(...points.map(({ mean }) => mean).filter(Number.isFinite))
+    const isOff = ({ value }) => lab.params[setting].valueNames?.[value] !== undefined
+    expect(low!.points.find((point) => !isOff(point))?.mean).toBeGreaterThan(lowest(low!))
+    expect(high!.points.at(-1)?.mean).toBeGreaterThan(lowest(high!))
+  })
+
+  const choices = listShown(lab, params).flatMap((setting) => {
+    const options = Object.keys(lab.params[setting].options ?? {})
+    const off = options.find((option) => option === 'none' || option === 'ignore')
+    return off ? { setting, off, other: options.findLast((option) => option !== params[setting])! } : []
+  })
+  test.each(choices)('show the price of turning $setting off, also while another option is tried', async ({ setting, off, other }) => {
+    const charts = await tuneAfterFault(lab, changeOf(lab, setting, other, params)).drawCharts()
+    expect(charts.some(({ points, before }) => points.some(({ value, mean }) => value === off && mean > before))).toBe(true)
+  })
+})
+
+test.each([
+  ['circuit-breaker', '5000:kill;10000:openWait=600000', 'succeeded'],
+  ['circuit-breaker', '0:openWait=60000;5000:kill;10000:openWait=600000', 'succeeded'],
+  ['distributed-lock', '3000:pauseRate=0.3;8000:ttl=600000', 'crashWait'],
+  ['distributed-lock', '3000:pauseRate=0.3;8000:ttl=100', 'writes'],
+  ['distributed-lock', '3000:pause;8000:fencing=none', 'stale'],
+  ['backpressure', '3000:slowdown=4;8000:capacity=2000', 'meanLatency'],
+  ['cascading-timeouts', '7000:arrivalRate=15;22000:callTimeout=3600000', 'wasted'],
+  ['gossip', '3000:loss=0.8;18000:k=1', 'missed'],
+  ['health-checks', '6000:hang;9000:liveReads=none', 'hung'],
+])('%s, %s: the catch is %s, and Show me opens a run with its figures', async (id, acts, key) => {
+  const lab = labNamed(id)
+  const { findCatch, tuning } = tune(lab, acts)
+  const { example, price } = await findCatch()
+  const { after, until } = example!
+  const [own, other] = [after, withSettings(after, tuning.before)].map((run) => figuresAt(lab, run, until)[key])
+  expect(price).toMatchObject({ key, own, other })
+})
+
+test('the catch of a timer lasts until that timer has expired', async () => {
+  const { price } = await tune(labNamed('distributed-lock'), '3000:pause;8000:ttl=600000').findCatch()
+  expect(price!.own).toBeGreaterThan(590_000)
+})
+
+test.each(['k=1', 'roundPeriod=60000'])('gossip with %s misses more nodes, and they wait longer', (change) => {
+  const lab = labNamed('gossip')
+  const { after, before } = tune(lab, `3000:loss=0.8;18000:${change}`)
+  for (const key of ['missed', 'wait'])
+    expect(figuresAt(lab, after, 18_000)[key]).toBeGreaterThan(figuresAt(lab, before, 18_000)[key]!)
+})
+
+test('a write that conflicts with another does not count as kept before the partition heals', () => {
+  const lab = labNamed('split-brain')
+  const { after } = tune(lab, '3100:part;4000:votesNeeded=1;4000:copiesNeeded=1')
+  const { conflicts, lost, succeeded: notKept } = figuresAt(lab, after, 20_000)
+  expect([lost, conflicts! > 10]).toEqual([0, true])
+  expect(notKept).toBeGreaterThanOrEqual(conflicts!)
 })

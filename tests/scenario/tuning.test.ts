@@ -1,38 +1,24 @@
 import { describe, expect, test } from 'vitest'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
 import { describeSettingChange } from '../../src/contract/display/tuning-text.ts'
-import { readOutcome } from '../../src/contract/without.ts'
-import { measureRun } from '../../src/experiment/sweep.ts'
+import { listDifferences } from '../../src/contract/display/differences.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { parseActs } from '../../src/scenario/act-text.ts'
+import { serializeActs, parseActs } from '../../src/scenario/act-text.ts'
 import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
-import { listRunIndexes } from '../../src/scenario/sweep/sweep.ts'
-import {
-  coarseToFine,
-  createChanceSweep,
-  createTradeOffSweep,
-  findTradeOff,
-  listUnconfirmed,
-} from '../../src/scenario/sweep/trade-off.ts'
-import { isTunable, planTuning, retune } from '../../src/scenario/tuning.ts'
-import { drag, playParams, playPreset, playScenario, virtualTime } from '../contract/play-session.ts'
-import { startRun } from '../contract/running.ts'
+import { listOwnChanges, withoutMove, withSettingAt, isTunable, planTuning, retune } from '../../src/scenario/tuning.ts'
+import { changeOf, press, drag, playParams, playPreset, playScenario, virtualTime } from '../contract/play-session.ts'
+import { tune } from '../labs/tune.ts'
 
 const labs = await loadLabs()
 const labNamed = (name: string) => labs.find(({ id }) => id === name)!
 const breaker = labNamed('circuit-breaker')
 const scenarioOf = (lab, acts: string) => ({ ...presetScenario(lab, 'play'), acts: parseActs(acts) }) as never
-const runSweep = (lab, sweep) => listRunIndexes(sweep).map((run) => measureRun(lab, sweep, run))
 
-function measureTradeOff(lab, question, values) {
-  const results = runSweep(lab, createTradeOffSweep(lab, question, values))
-  const effects = findTradeOff(
-    lab,
-    results.map(({ run, figures }) => ({ value: values[run], figures: figures! })),
-  )
-  return { effects, unconfirmed: listUnconfirmed(effects, runSweep(lab, createChanceSweep(lab, question, effects))) }
+function describeChange(lab, acts: string) {
+  const { after, before } = tune(lab, acts)
+  return describeSettingChange(lab, listOwnChanges(lab, after.params, before.params), after.params, before.params)
 }
 
 test('Before has the settings of the first fault, and After has the current ones from the start', () => {
@@ -44,24 +30,22 @@ test('Before has the settings of the first fault, and After has the current ones
   expect(after.params['openWait']).toBe(2000)
   expect(after.acts.map((act) => act.do)).toEqual(['sendOne', 'kill', 'heal'])
   expect(tuning).toMatchObject({ before: { openWait: 8000 }, setting: 'openWait' })
-  expect(describeSettingChange(breaker, after.params, tuning.before)).toBe('recovery timeout at 2 s instead of 8 s')
 })
 
-test('the sentence credits no single setting if several have changed', () => {
-  const lock = labNamed('distributed-lock')
-  const after = { ttl: 6000, fencing: 'none', heartbeat: 100 }
-  expect(describeSettingChange(lock, after, { ttl: 1500, fencing: 'stamped' })).toBe(
-    'TTL at 6 s and fencing token check set to Off',
-  )
-  expect(describeSettingChange(lock, after, { ttl: 1500, fencing: 'stamped', heartbeat: 500 })).toBe(
-    'all 3 changes to the settings',
-  )
+test.each([
+  ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min instead of 5 s'],
+  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100', 'TTL at 6 s instead of 1.5 s and heartbeat interval at 100 ms instead of 500 ms'],
+  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100;4000:fencing=none', 'all 3 changes to the settings'],
+])('the sentence names all of the user’s changes or none, and nothing that followed: %s, %s', (id, acts, text) => {
+  expect(describeChange(labNamed(id), acts)).toBe(text)
 })
 
-test('a run in which no holder has crashed has no wait after a crash to compare', () => {
-  const lock = labNamed('distributed-lock')
-  const question = { scenario: scenarioOf(lock, '2000:pause'), setting: 'ttl', until: 9000 }
-  expect(runSweep(lock, createTradeOffSweep(lock, question, [1000]))[0]!.figures!['crashWait']).toBeNaN()
+test('choosing an option is one change, whatever it implies', () => {
+  const lab = labNamed('autoscaling')
+  const choose = { name: 'policy', set: changeOf(lab, 'policy', 'tracking', playParams(lab)) }
+  const { after, before, tuning } = tune(lab, playScenario(lab, {}, [1, press(lab, 'surge')], [2, choose]))
+  expect(Object.keys(tuning.before).length).toBeGreaterThan(1)
+  expect([tuning.setting, listOwnChanges(lab, after.params, before.params)]).toEqual(['policy', ['policy']])
 })
 
 test('a button that changes the mechanism counts as that change', () => {
@@ -85,35 +69,26 @@ test('a link and a file carry the comparison, and one that cannot be shown is re
     expect(read(`versus=openWait=2000&tuning=${name}`).notices.join()).toContain('must name a setting')
 })
 
-test('a curve starts with both ends and the middle, and repeats no position', () => {
-  expect(coarseToFine(16, 8)).toEqual([0, 16, 8, 4, 12, 2, 6, 10, 14])
-  expect(coarseToFine(2, 16)).toEqual([0, 2, 1])
+test.each([
+  ['3000:kill', ['3000:kill;15000:heal', '3000:kill;12600:heal', '3000:kill;18000:heal']],
+  ['3000:kill;8000:heal', ['3000:kill;8000:heal', '3000:kill;7000:heal', '3000:kill;9250:heal']],
+  ['3000:arrivalRate=9', [15_000, 12_600, 18_000].map((end) => `3000:arrivalRate=9;${end}:arrivalRate=4`)],
+])('the user’s incident %s ends, in three lengths', (acts, expected) => {
+  const [own] = tune(breaker, `${acts};9000:openWait=2000`).incidents
+  expect(own!.runs.map((run) => serializeActs(run.acts))).toEqual(expected)
 })
 
-test('a recovery timeout trades timeouts during an outage against successes after it', () => {
-  const question = { scenario: scenarioOf(breaker, '3000:kill;20000:heal'), setting: 'openWait', until: 30_000 }
-  const { effects, unconfirmed } = measureTradeOff(breaker, question, [100, 2000, 10_000, 60_000])
-  const bestOf = (key: string) => effects.find((effect) => effect.key === key)?.best.value
-  expect(bestOf('timedOut')).toBeGreaterThanOrEqual(10_000)
-  expect(effects.map(({ best }) => Number(best.value) <= 2000).toSorted()).toEqual([false, true])
-  expect(unconfirmed).toEqual([])
-})
-
-test('a setting that never acts has no effect', () => {
-  const question = { scenario: scenarioOf(breaker, '3000:arrivalRate=5'), setting: 'openWait', until: 20_000 }
-  expect(measureTradeOff(breaker, question, [100, 5000, 60_000]).effects).toEqual([])
-})
-
-test('an effect that another seed does not repeat is unconfirmed', () => {
-  const points = [
-    { value: 1, figures: { timedOut: 10 } },
-    { value: 2, figures: { timedOut: 50 } },
-  ]
-  const effects = findTradeOff(breaker, points)
-  const repeats = (...counts: number[]) =>
-    counts.map((timedOut, run) => ({ run, values: [], goals: [], figures: { timedOut } }))
-  expect(listUnconfirmed(effects, repeats(10, 50, 12, 45))).toEqual([])
-  expect(listUnconfirmed(effects, repeats(10, 50, 45, 12))).toEqual(['timedOut'])
+test.each([
+  ['two of three runs agree', {}, [20, 20, 10], [10, 10, 10], true],
+  ['only one run differs', {}, [50, 10, 10], [10, 10, 10], false],
+  ['one run shows the opposite', {}, [50, 50, 5], [10, 10, 10], false],
+  ['the means are within a tenth', {}, [105, 105, 105], [100, 100, 100], false],
+  ['the only run with a value differs', {}, [NaN, 50, 3], [10, 10, NaN], true],
+  ['one run breaks a guarantee', { isViolation: true }, [0, 1, 0], [0, 0, 0], true],
+] as const)('runs differ by more than chance, or not, if %s', (_, flags, own, other, differs) => {
+  const runsOf = (values: readonly number[]) => values.map((harm) => ({ figures: { harm } }))
+  const harm = { label: '', text: '', read: () => 0, ...flags }
+  expect(listDifferences({ harm }, runsOf(own), runsOf(other)).length > 0).toBe(differs)
 })
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
@@ -129,15 +104,11 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
     ).filter(({ set }) => set![setting] !== params[setting])
     const fault = { name: 'fault', do: playPreset(lab).fault![0] }
     const until = virtualTime(lab, 4)
-    const figuresOf = (scenario) => {
-      const run = startRun(lab, scenario)
-      run.advance({ time: until, event: Infinity })
-      return readOutcome(lab.play!.without, run as never).figures
-    }
     const { after, tuning } = planTuning(lab, playScenario(lab, {}, [1, fault], [3, change!]), until)!
     expect(withSettings(after, tuning.before)).toEqual(playScenario(lab, {}, [1, fault]))
     const value = other!.set![setting]!
-    const [point] = runSweep(lab, createTradeOffSweep(lab, { scenario: after, setting, until }, [value]))
-    expect(point!.figures).toEqual(figuresOf(retune(lab, after, tuning, { [setting]: value }).after))
+    const base = withoutMove(lab, after.params, params, setting)
+    expect(base).toEqual(params)
+    expect(retune(lab, after, tuning, { [setting]: value }).after.params).toEqual(withSettingAt(lab, base, setting, value))
   })
 })

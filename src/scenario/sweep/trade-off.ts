@@ -78,10 +78,13 @@ async function* chartSlider(judge: Judge, change: SettingChange, param: NumberPa
   const valueAt = (share: number): number => axis.valueAt(Math.round(share * axis.last))
   const before = Number(change.before[change.setting])
   const track = Array.from({ length: TRACK_PARTS + 1 }, (_, part) => valueAt(part / TRACK_PARTS))
-  const values = [...new Set([...track, before, Number(change.after[change.setting])])].sort((a, b) => a - b)
-  for (const [side, position] of [['low', 0], ['high', 1]] as const) {
-    const end = valueAt(position)
-    const references = [before, valueAt(0.5), valueAt(1 - position)].filter((value) => value !== end)
+  // A leftmost 0 that switches the setting off is drawn, but it is not a low value.
+  const low = axis.valueAt(param.valueNames?.[valueAt(0)] === undefined ? 0 : 1)
+  const high = valueAt(1)
+  const values = [...new Set([...track, low, before, Number(change.after[change.setting])])].sort((a, b) => a - b)
+  for (const side of ['low', 'high'] as const) {
+    const end = side === 'low' ? low : high
+    const references = [before, valueAt(0.5), low, high].filter((value) => value !== end)
     const finding = await findFirstPrice(judge, settingsAt(end), references.map(settingsAt))
     yield { ...(await drawChart(judge, change, finding, values, settingsAt)), side }
   }

@@ -89,16 +89,14 @@ function play(
 export async function runSweepInWorkers(
   sweep: Sweep,
   signal: AbortSignal,
-  onRun?: (results: readonly SweepRunResult[]) => void,
 ): Promise<readonly SweepRunResult[]> {
   const results: SweepRunResult[] = []
-  const report = (): void => void (signal.aborted || onRun?.(results))
   const waiting = [...listRunIndexes(sweep)]
   const overdue = new AbortController()
   signal.addEventListener('abort', () => setTimeout(() => overdue.abort(), SWEEP_DEBOUNCE))
   const playWaiting = async (): Promise<void> => {
     while (waiting.length > 0 && !signal.aborted)
-      await play(sweep, [waiting.splice(0, 1)], results, overdue.signal, report)
+      await play(sweep, [waiting.splice(0, 1)], results, overdue.signal)
   }
   await Promise.all(Array.from({ length: Math.floor(navigator.hardwareConcurrency / 2) || 1 }, playWaiting))
   signal.throwIfAborted()
