@@ -41,6 +41,7 @@ test('the README’s steps: break the backend, ask why, see the run without the 
     'false',
   )
   await expect(chart).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('.tuning-catch')).toContainText('The catch:')
   const sentence = await page.locator('.without-account').textContent()
 
   const digest = await shownDigest(page)

@@ -14,11 +14,21 @@ test('on a phone, the trade-off is under the slider, follows the keyboard, and r
   await expect(curve).toHaveAttribute('aria-busy', 'false')
   await expect(curve).toBeInViewport()
   await expect(curve).toContainText(/at 100\sms, .* at 10\smin/)
+  await expect(curve).toContainText(/Too low: Timed-out calls.*Too high: Shortfall in successful calls/)
   await expectAccessible(page)
 
   await setting.getByRole('slider').press('Home')
   await expect(page.locator('.without-account')).toContainText(/recovery timeout at 100\sms instead of 5\ss/)
   expect(await clockOf(page)).toBe(25_000)
+
+  await setting.getByRole('slider').press('End')
+  await expect(page.locator('.without-picture > figcaption')).toHaveText([/^Before: .* 5\ss$/, /^After: .* 10\smin$/])
+  await expect(page.locator('.tuning-catch')).toContainText(/calls succeeded instead of/)
+  await button(page, 'Show me').press('Enter')
+  await expect(button(page, 'Shown')).toBeFocused()
+  expect(await clockOf(page)).toBeGreaterThan(600_000)
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect.poll(() => clockOf(page)).toBe(25_000)
 
   await button(page, 'Keep').press('Enter')
   await expect(setting.getByRole('slider')).toBeFocused()

@@ -186,8 +186,11 @@ function powers(report: (offence: string) => void): VisitorObject {
   }
 }
 
-/** Contract modules that may be imported at runtime: they only read declarations, and parse and format values. */
+/** Modules that may be imported at runtime: they only read declarations, and compute, parse and format values. */
 const runtimeModules = [
+  '/sim/exact.ts',
+  '/contract/display/differences.ts',
+  '/contract/display/slider-stops.ts',
   '/contract/display/layout.ts',
   '/contract/display/tuning-text.ts',
   '/contract/caption.ts',

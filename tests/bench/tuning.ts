@@ -33,7 +33,7 @@ const openPage = (browser: Browser) =>
   browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
 const replaySwitch = (page: Page) => page.getByRole('switch', { name: 'Replay with these settings' })
 
-/** Presses the switch, and returns the milliseconds until the curve has five points, and until it is finished. */
+/** Presses the switch, and returns the milliseconds until the catch is told, and until the charts are finished. */
 const timeCurve = (page: Page): Promise<number[]> =>
   replaySwitch(page).evaluate(async (control: HTMLElement) => {
     const start = performance.now()
@@ -41,7 +41,7 @@ const timeCurve = (page: Page): Promise<number[]> =>
     const isFinished = () => curve()?.ariaBusy === 'false'
     const times: number[] = []
     control.click()
-    for (const isReached of [() => Number(curve()?.dataset['points']) >= 5 || isFinished(), isFinished]) {
+    for (const isReached of [() => document.querySelector('.tuning-catch')?.ariaBusy === 'false', isFinished]) {
       while (!isReached()) await new Promise(requestAnimationFrame)
       times.push(performance.now() - start)
     }
@@ -62,9 +62,21 @@ const timeMove = (page: Page, setting: string): Promise<number> =>
     return performance.now() - start
   })
 
+/** Returns the slowest of three moves that start as soon as both runs are drawn, before the charts are. */
+async function timeBusyMove(browser: Browser, site: string, lab: AnyLab): Promise<number> {
+  const page = await openPage(browser)
+  await page.goto(site + addressOf(lab))
+  await replaySwitch(page).click()
+  await page.waitForFunction(() => document.querySelector('.without-account[data-kind]'))
+  const moves: number[] = []
+  while (moves.length < 3) moves.push(await timeMove(page, sliderOf(lab)))
+  await page.close()
+  return Math.max(...moves)
+}
+
 /** Prints how long Replay with these settings takes in each lab, and its frame rate. */
 export async function reportTuning(ids: readonly string[]): Promise<void> {
-  const rows = [['Lab', 'Five points, ms', 'Finished, ms', 'Slider move, ms', 'Frames/s']]
+  const rows = [['Lab', 'Catch, ms', 'Charts, ms', 'Slider move, ms', 'While computing, ms', 'Frames/s']]
   await onSite(async (browser, site) => {
     for (const id of ids.length > 0 ? ids : labIds) {
       const lab = (await loadLab(id))!
@@ -77,8 +89,9 @@ export async function reportTuning(ids: readonly string[]): Promise<void> {
       while (moves.length < 5) moves.push(await timeMove(page, sliderOf(lab)))
       await page.getByRole('button', { name: 'Play', exact: true }).click()
       await page.waitForTimeout(500)
-      rows.push([id, ...[...curve, median(moves), await countFrames(page)].map(plain)])
+      const frames = await countFrames(page)
       await page.close()
+      rows.push([id, ...[...curve, median(moves), await timeBusyMove(browser, site, lab), frames].map(plain)])
     }
   })
   printTable('Replay with these settings', rows)

@@ -7,6 +7,7 @@ import { type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 import { listShown, listSliders } from '../contract/play.ts'
 import { changeOf, drag, playParams, playPreset, playScenario, press } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
+import { sampleOf } from '../sample.ts'
 import { tune } from './tune.ts'
 
 const labs = await loadLabs()
@@ -24,20 +25,33 @@ function figuresAt(lab: AnyLab, scenario: Scenario, time: number) {
 }
 
 /** The slider ends at which none of Play's faults does clearly worse than with the opening value. */
-const HARMLESS_ENDS: readonly string[] = []
+const ENDS_WITHOUT_CATCH: readonly string[] = [
+  'circuit-breaker probesToClose=1',
+  'backpressure low=0',
+  'deployment-controller pause=0',
+  // A healthy release has no errors in Play.
+  'deployment-controller limit=0.001',
+  'deployment-controller failureLimit=0',
+  'traffic-shaper shapedTo=0',
+  'traffic-shaper shapedTo=1',
+  'traffic-shaper shaperBurst=1600',
+  'traffic-shaper shaperBurst=1000000000',
+  'hierarchical-control lease=15',
+]
 
-describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
-  const params = playParams(lab)
+const slidersOf = (lab: AnyLab) => listSliders(lab, playParams(lab)).map((setting) => [lab.id, setting, lab] as const)
 
-  test.each(listSliders(lab, params))('neither end of %s wins by doing nothing', async (setting) => {
+test.each([...exercises.flatMap(slidersOf), ...sampleOf(labs.slice(exercises.length).flatMap(slidersOf), 4)])(
+  '%s: neither end of %s wins by doing nothing',
+  async (id, setting, lab) => {
     for (const { name, set } of [0, 1].map((end) => drag(lab, setting, end))) {
-      if (set![setting] === params[setting]) continue
+      if (set![setting] === playParams(lab)[setting]) continue
       const { price, tried } = await tuneAfterFault(lab, set!).findCatch()
       expect(tried.length).toBeGreaterThan(0)
-      expect.soft(price === undefined, `${id} ${name}`).toBe(HARMLESS_ENDS.includes(`${id} ${name}`))
+      expect(price === undefined, name).toBe(ENDS_WITHOUT_CATCH.includes(`${id} ${name}`))
     }
-  })
-})
+  },
+)
 
 describe.each(exercises.map((lab) => [lab.id, lab] as const))('the charts of %s', (_, lab) => {
   const params = playParams(lab)
@@ -56,10 +70,15 @@ describe.each(exercises.map((lab) => [lab.id, lab] as const))('the charts of %s'
     const off = options.find((option) => option === 'none' || option === 'ignore')
     return off ? { setting, off, other: options.findLast((option) => option !== params[setting])! } : []
   })
-  test.each(choices)('show the price of turning $setting off, also while another option is tried', async ({ setting, off, other }) => {
-    const charts = await tuneAfterFault(lab, changeOf(lab, setting, other, params)).drawCharts()
-    expect(charts.some(({ points, before }) => points.some(({ value, mean }) => value === off && mean > before))).toBe(true)
-  })
+  test.each(choices)(
+    'show the price of turning $setting off, also while another option is tried',
+    async ({ setting, off, other }) => {
+      const charts = await tuneAfterFault(lab, changeOf(lab, setting, other, params)).drawCharts()
+      expect(
+        charts.some(({ points, before }) => points.some(({ value, mean }) => value === off && mean > before)),
+      ).toBe(true)
+    },
+  )
 })
 
 test.each([

@@ -13,17 +13,23 @@ const results = new Map<string, readonly SweepRunResult[]>()
 /** Turns on Replay with these settings after the last of a user's gestures, which can be written as in a link. */
 export function tune(lab: AnyLab, gestures: Scenario | string) {
   const scenario =
-    typeof gestures === 'string' ? ({ ...presetScenario(lab, 'play'), acts: parseActs(gestures) } as Scenario) : gestures
+    typeof gestures === 'string'
+      ? ({ ...presetScenario(lab, 'play'), acts: parseActs(gestures) } as Scenario)
+      : gestures
   const now = scenario.acts.at(-1)!.at
   const { after, tuning } = planTuning(lab, scenario, now)!
   const before = withSettings(after, tuning.before)
   const judge: Judge = {
     lab,
     incidents: listIncidents(lab, before),
-    async run(sweep) {
+    run(sweep) {
       const key = JSON.stringify(sweep)
-      if (!results.has(key)) results.set(key, listRunIndexes(sweep).map((run) => measureRun(lab, sweep, run)))
-      return results.get(key)!
+      if (!results.has(key))
+        results.set(
+          key,
+          listRunIndexes(sweep).map((run) => measureRun(lab, sweep, run)),
+        )
+      return Promise.resolve(results.get(key)!)
     },
   }
   const change = { setting: tuning.setting, before: before.params, after: after.params }

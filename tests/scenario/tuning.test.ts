@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import { listDifferences } from '../../src/contract/display/differences.ts'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
 import { describeSettingChange } from '../../src/contract/display/tuning-text.ts'
-import { listDifferences } from '../../src/contract/display/differences.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { serializeActs, parseActs } from '../../src/scenario/act-text.ts'
+import { parseActs, serializeActs } from '../../src/scenario/act-text.ts'
 import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
-import { listOwnChanges, withoutMove, withSettingAt, isTunable, planTuning, retune } from '../../src/scenario/tuning.ts'
-import { changeOf, press, drag, playParams, playPreset, playScenario, virtualTime } from '../contract/play-session.ts'
+import { isTunable, listOwnChanges, planTuning, retune, withoutMove, withSettingAt } from '../../src/scenario/tuning.ts'
+import { changeOf, drag, playParams, playPreset, playScenario, press, virtualTime } from '../contract/play-session.ts'
 import { tune } from '../labs/tune.ts'
 
 const labs = await loadLabs()
@@ -34,8 +34,16 @@ test('Before has the settings of the first fault, and After has the current ones
 
 test.each([
   ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min instead of 5 s'],
-  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100', 'TTL at 6 s instead of 1.5 s and heartbeat interval at 100 ms instead of 500 ms'],
-  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100;4000:fencing=none', 'all 3 changes to the settings'],
+  [
+    'distributed-lock',
+    '1000:pause;2000:ttl=6000;3000:heartbeat=100',
+    'TTL at 6 s instead of 1.5 s and heartbeat interval at 100 ms instead of 500 ms',
+  ],
+  [
+    'distributed-lock',
+    '1000:pause;2000:ttl=6000;3000:heartbeat=100;4000:fencing=none',
+    'all 3 changes to the settings',
+  ],
 ])('the sentence names all of the user’s changes or none, and nothing that followed: %s, %s', (id, acts, text) => {
   expect(describeChange(labNamed(id), acts)).toBe(text)
 })
@@ -109,6 +117,8 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
     const value = other!.set![setting]!
     const base = withoutMove(lab, after.params, params, setting)
     expect(base).toEqual(params)
-    expect(retune(lab, after, tuning, { [setting]: value }).after.params).toEqual(withSettingAt(lab, base, setting, value))
+    expect(retune(lab, after, tuning, { [setting]: value }).after.params).toEqual(
+      withSettingAt(lab, base, setting, value),
+    )
   })
 })

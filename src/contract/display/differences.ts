@@ -61,7 +61,8 @@ export function meanOf(runs: readonly Measured[], key: string): number {
 }
 
 /** Returns by how many margins the first value is higher. */
-const countMargins = (figure: Figure, own: number, other: number): number => (own - other) / marginOf(figure, own, other)
+const countMargins = (figure: Figure, own: number, other: number): number =>
+  (own - other) / marginOf(figure, own, other)
 
 /** Whether the difference between two means is large enough, and is repeated by the pairs of runs behind them. */
 function isRepeated(figure: Figure, pairs: readonly Pair[], { own, other }: Pair): boolean {

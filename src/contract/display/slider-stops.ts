@@ -1,3 +1,4 @@
+import { power } from '../../sim/exact.ts'
 import { type NumberParam, roundToGrid } from '../param.ts'
 import { roundToValid } from '../range.ts'
 
@@ -27,7 +28,7 @@ function extendedStops(param: NumberParam, outside: readonly number[]): SliderSt
   const max = Math.max(param.max, ...outside)
   const low = min > 0 ? min : param.step
   const candidates = Array.from({ length: LOG_STEPS }, (_, i) =>
-    min < 0 ? min + (i / LOG_STEPS) * (max - min) : low * (max / low) ** (i / LOG_STEPS),
+    min < 0 ? min + (i / LOG_STEPS) * (max - min) : low * power(max / low, i / LOG_STEPS),
   )
   const round = candidates.map((value) => Number(value.toPrecision(2))).filter((value) => value > min && value < max)
   const valid = [min, max, ...outside, ...round].flatMap((value) => roundToValid(param, value) ?? [])
@@ -46,7 +47,7 @@ function evenStops(param: NumberParam): SliderStops {
 function logStops(param: NumberParam): SliderStops {
   const low = param.min > 0 ? param.min : param.step
   const candidates = Array.from({ length: LOG_STEPS + 1 }, (_, i) =>
-    roundToGrid(param, low * Math.exp((i / LOG_STEPS) * Math.log(param.max / low))),
+    roundToGrid(param, low * power(param.max / low, i / LOG_STEPS)),
   )
   return listedStops([...new Set([param.min, ...candidates, param.max])])
 }

@@ -21,15 +21,28 @@ export function describeSetting(lab: AnyLab, name: string, value: ParamValue): s
  * Says how the After run's settings differ from the Before run's, as it reads after "With": "TTL at 6 s instead of 1.5 s".
  * Of the `changed` settings it names all or none, because any of them may cause the difference.
  */
-export function describeSettingChange(lab: AnyLab, changed: readonly string[], after: ParamValues, before: ParamValues): string {
+export function describeSettingChange(
+  lab: AnyLab,
+  changed: readonly string[],
+  after: ParamValues,
+  before: ParamValues,
+): string {
   if (changed.length > MAX_NAMED) return `all ${formatCount(changed.length, 'changes')} to the settings`
   return changed
-    .map((name) => `${describeSetting(lab, name, after[name]!)} instead of ${formatParamValue(lab.params[name], before[name]!)}`)
+    .map(
+      (name) =>
+        `${describeSetting(lab, name, after[name]!)} instead of ${formatParamValue(lab.params[name], before[name]!)}`,
+    )
     .join(' and ')
 }
 
 /** Titles a run with its values of the `changed` settings: "Before: TTL at 1.5 s". */
-export function titleRun(lab: AnyLab, run: 'Before' | 'After', changed: readonly string[], params: ParamValues): string {
+export function titleRun(
+  lab: AnyLab,
+  run: 'Before' | 'After',
+  changed: readonly string[],
+  params: ParamValues,
+): string {
   const named = changed.slice(0, MAX_NAMED).map((name) => describeSetting(lab, name, params[name]!))
   const more = changed.length > MAX_NAMED ? ` and ${changed.length - MAX_NAMED} more` : ''
   return `${run}: ${named.join(', ')}${more}`

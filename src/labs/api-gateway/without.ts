@@ -13,7 +13,7 @@ export const without = defineWithout<typeof params, GatewayWorld>({
       noun: 'Legitimate requests',
       causes: ['noBackend', 'limitedUsers'],
       text: '{n} legitimate {request|requests} succeeded',
-      margin: 4,
+      margin: 2,
       offered: ({ counts }) => counts.legitimateArrivals,
       served: ({ counts }) => counts.legitimate - counts.failed,
     }),

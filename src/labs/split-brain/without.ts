@@ -30,7 +30,8 @@ export const without = defineWithout<typeof params, ClusterWorld>({
       label: 'Writes not committed, or lost',
       text: '{n} {write was|writes were} committed and kept',
       // Of two conflicting commits, healing will destroy one.
-      read: ({ ledger, writes }) => writes.asked - writes.decided + Math.max(ledger.population.lost, ledger.contradicted),
+      read: ({ ledger, writes }) =>
+        writes.asked - writes.decided + Math.max(ledger.population.lost, ledger.contradicted),
       isShortfall: true,
       margin: 4,
       isNoisy: true,

@@ -73,7 +73,6 @@ export const without = defineWithout<typeof params, HerdWorld>({
       read: ({ stats }) => stats.oldest,
       unit: 'ms',
       margin: 200,
-      isNoisy: true,
     },
   },
 })

@@ -33,7 +33,12 @@ export const without = defineWithout<typeof params, ShopWorld>({
   set: ({ shared }) => (shared === 'price' ? { writeAnswers: 1, readAnswers: 1 } : { way: 'overwrite' }),
   hint: (_, { replicas }) => (replicas.partitioned ? '' : 'Partition the network.'),
   gains: {
-    oversold: { label: 'Oversold tickets', text: '{n} {ticket was|tickets were} oversold', read: incorrect('tickets'), isViolation: true },
+    oversold: {
+      label: 'Oversold tickets',
+      text: '{n} {ticket was|tickets were} oversold',
+      read: incorrect('tickets'),
+      isViolation: true,
+    },
     forgotten: {
       label: 'Sales that a merge would lose',
       text: 'combining the shops’ counts would lose {n} {sale|sales}',

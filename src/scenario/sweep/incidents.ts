@@ -45,8 +45,9 @@ function listEndings(lab: AnyLab, scenario: Scenario, opening: ParamValues): rea
     const isOpen = end?.do !== undefined && !acts.slice(index).some((later) => later.do === end.do)
     return isOpen ? end : []
   })
+  const pressed = { ...scenario, acts: [...acts, ...presses.map((press) => ({ ...press, at: Infinity }))] }
   // A scenario can start with a fault, which must not come back if the user has cleared it.
-  const raised = differingFrom(differingFrom(paramsAt(lab, scenario, Infinity), params), opening)
+  const raised = differingFrom(differingFrom(paramsAt(lab, pressed, Infinity), params), opening)
   const reset = endOf(lab, { set: raised }, params)
   return reset ? [...presses, reset] : presses
 }

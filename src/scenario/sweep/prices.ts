@@ -36,17 +36,32 @@ export interface Catch extends Finding {
 const EVENT_LIMIT = 300_000
 
 /** Runs an incident with these settings. */
-export async function measure({ run }: Judge, { runs, until }: Incident, params: ParamValues): Promise<readonly Measured[]> {
+export async function measure(
+  { run }: Judge,
+  { runs, until }: Incident,
+  params: ParamValues,
+): Promise<readonly Measured[]> {
   const scenarios = runs.map((scenario) => ({ ...scenario, params }))
-  const results = await run({ scenarios, cells: [{}], until, probes: [], goals: [], hasFigures: true, eventLimit: EVENT_LIMIT })
+  const results = await run({
+    scenarios,
+    cells: [{}],
+    until,
+    probes: [],
+    goals: [],
+    hasFigures: true,
+    eventLimit: EVENT_LIMIT,
+  })
   return results.map(({ figures = {} }) => ({ figures }))
 }
 
 const hasEnded = ({ figures }: Measured): boolean => Object.keys(figures).length > 0
 
 /** Returns the difference in a price's figure, if the first runs are worse in it. */
-export const findLoss = ({ key, figure }: Price, own: readonly Measured[], other: readonly Measured[]): Difference | undefined =>
-  listDifferences({ [key]: figure }, own, other).find(({ isBetter }) => !isBetter)
+export const findLoss = (
+  { key, figure }: Price,
+  own: readonly Measured[],
+  other: readonly Measured[],
+): Difference | undefined => listDifferences({ [key]: figure }, own, other).find(({ isBetter }) => !isBetter)
 
 /** A broken guarantee comes first, and then what callers experience. */
 function severityOf({ figure }: Difference): number {
@@ -57,7 +72,8 @@ function severityOf({ figure }: Difference): number {
 const isOwn = ({ incident }: Price): boolean => incident.fault === undefined
 
 /** The loss as a part of the larger value. The margins keep one event against none from counting as the largest. */
-const shareOf = ({ figure: { margin = 1 }, gap, own, other }: Difference): number => gap / (Math.max(own, other) + 3 * margin)
+const shareOf = ({ figure: { margin = 1 }, gap, own, other }: Difference): number =>
+  gap / (Math.max(own, other) + 3 * margin)
 
 /** The user's own fault is preferred, unless another shows a loss that is this many times larger. */
 const OWN_PREFERENCE = 2
@@ -92,7 +108,9 @@ export async function findCatch(judge: Judge, after: ParamValues, before: ParamV
     const other = await measure(judge, incident, before)
     const losses = incident.runs.flatMap((run, index) => {
       const loss = findLoss(price, own.slice(index, index + 1), other.slice(index, index + 1))
-      return loss ? { price: { ...loss, incident }, example: { after: { ...run, params: after }, until: incident.until } } : []
+      return loss
+        ? { price: { ...loss, incident }, example: { after: { ...run, params: after }, until: incident.until } }
+        : []
     })
     return losses.toSorted((a, b) => Math.abs(a.price.gap - price.gap) - Math.abs(b.price.gap - price.gap))[0]
   }

@@ -1,6 +1,12 @@
 import { meanOf } from '../../contract/display/differences.ts'
 import { type SliderStops, sliderStops } from '../../contract/display/slider-stops.ts'
-import { type NumberParam, type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../contract/param.ts'
+import {
+  type NumberParam,
+  type Param,
+  type ParamValue,
+  type ParamValues,
+  withDependentBounds,
+} from '../../contract/param.ts'
 import { withoutMove, withSettingAt } from '../tuning.ts'
 import { type Finding, findLoss, findPrice, type Judge, measure, type Price } from './prices.ts'
 
@@ -58,9 +64,11 @@ async function drawChart(
 ): Promise<TradeOffChart> {
   const { price } = finding
   if (!price) return { ...finding, points: [], before: NaN, after: NaN }
-  const meanWith = async (params: ParamValues): Promise<number> => meanOf(await measure(judge, price.incident, params), price.key)
+  const meanWith = async (params: ParamValues): Promise<number> =>
+    meanOf(await measure(judge, price.incident, params), price.key)
   const points: TradeOffPoint[] = []
-  for (const value of values) points.push({ value, mean: await meanWith(value === after[setting] ? after : settingsAt(value)) })
+  for (const value of values)
+    points.push({ value, mean: await meanWith(value === after[setting] ? after : settingsAt(value)) })
   const chart = { ...finding, points, before: await meanWith(before), after: await meanWith(after) }
   return price.figure.isBenefit ? asShortfall(chart) : chart
 }
@@ -91,13 +99,21 @@ async function* chartSlider(judge: Judge, change: SettingChange, param: NumberPa
 }
 
 /** Draws the price of After's option, that of Before's, and that of any other which those charts do not show as worse. */
-async function* chartChoice(judge: Judge, change: SettingChange, values: readonly ParamValue[], settingsAt: SettingsAt) {
+async function* chartChoice(
+  judge: Judge,
+  change: SettingChange,
+  values: readonly ParamValue[],
+  settingsAt: SettingsAt,
+) {
   const chosen = [change.after, change.before].flatMap((params) => params[change.setting] ?? [])
   const drawn: Price[] = []
   let finding: Finding = { price: undefined, tried: [] }
   async function isShownWorse(params: ParamValues, reference: ParamValues): Promise<boolean> {
     for (const price of drawn)
-      if (findLoss(price, await measure(judge, price.incident, params), await measure(judge, price.incident, reference))) return true
+      if (
+        findLoss(price, await measure(judge, price.incident, params), await measure(judge, price.incident, reference))
+      )
+        return true
     return false
   }
   for (const value of new Set([...chosen, ...values])) {

@@ -86,17 +86,13 @@ function play(
  * compilation dominates such short runs, so each worker gets two cores, and a cancelled worker has `SWEEP_DEBOUNCE` to
  * finish its run and be reused.
  */
-export async function runSweepInWorkers(
-  sweep: Sweep,
-  signal: AbortSignal,
-): Promise<readonly SweepRunResult[]> {
+export async function runSweepInWorkers(sweep: Sweep, signal: AbortSignal): Promise<readonly SweepRunResult[]> {
   const results: SweepRunResult[] = []
   const waiting = [...listRunIndexes(sweep)]
   const overdue = new AbortController()
   signal.addEventListener('abort', () => setTimeout(() => overdue.abort(), SWEEP_DEBOUNCE))
   const playWaiting = async (): Promise<void> => {
-    while (waiting.length > 0 && !signal.aborted)
-      await play(sweep, [waiting.splice(0, 1)], results, overdue.signal)
+    while (waiting.length > 0 && !signal.aborted) await play(sweep, [waiting.splice(0, 1)], results, overdue.signal)
   }
   await Promise.all(Array.from({ length: Math.floor(navigator.hardwareConcurrency / 2) || 1 }, playWaiting))
   signal.throwIfAborted()

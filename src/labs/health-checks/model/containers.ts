@@ -9,7 +9,14 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { selectedReplica, startChecks, stopChecks, trackInFlight } from './checks.ts'
 import type { ContainerExit, ContainerStart } from './events.ts'
 import { applyHungShare } from './hung-pods.ts'
-import { nextResponseId, recordDetection, recordResultCauses, setHostHealth, setReplicaFault, changeFault } from './rotation.ts'
+import {
+  changeFault,
+  nextResponseId,
+  recordDetection,
+  recordResultCauses,
+  setHostHealth,
+  setReplicaFault,
+} from './rotation.ts'
 import { LIVENESS_PROBE, READINESS_PROBE, STARTUP_PROBE } from './topology.ts'
 import { getCheckState, type HealthContext, type HealthWorld, NOT_FAULTY, type Replica, sourceIndex } from './world.ts'
 

@@ -1,7 +1,7 @@
 import { isRunning } from '../../../engines/health/container.ts'
 import { crashReplica } from './containers.ts'
 import type { DependencyPartition, ReplicaFault } from './events.ts'
-import { isAvailable, setReplicaFault, changeFault } from './rotation.ts'
+import { changeFault, isAvailable, setReplicaFault } from './rotation.ts'
 import { dependencies, SERVICE_COUNT } from './topology.ts'
 import { GRAY_FAILURE, type HealthContext, type HealthWorld, HUNG, LEAKING, NOT_FAULTY, type Replica } from './world.ts'
 

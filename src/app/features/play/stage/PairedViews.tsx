@@ -68,7 +68,11 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
       ) : (
         <TabView lab={lab} tab={tab} natural={natural} />
       )}
-      <Account account={account} lead={isTuning ? 'So far: ' : ''} waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`} />
+      <Account
+        account={account}
+        lead={isTuning ? 'So far: ' : ''}
+        waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`}
+      />
       {isTuning && <Catch lab={lab} />}
       {diagram && (
         <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>

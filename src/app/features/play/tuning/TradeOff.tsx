@@ -51,7 +51,10 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
     return (
       <div className="trade-off-chart" data-side={side}>
         <p className="trade-off-title">
-          <span>{lead}{tried.length > 0 ? verdict : 'Not tested'}</span>
+          <span>
+            {lead}
+            {tried.length > 0 ? verdict : 'Not tested'}
+          </span>
         </p>
         <p>{describeTried(lab, tried)}</p>
       </div>
@@ -61,7 +64,10 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
   return (
     <div className="trade-off-chart" data-side={side}>
       <p className="trade-off-title">
-        <span>{lead}{namePrice(price)}</span>
+        <span>
+          {lead}
+          {namePrice(price)}
+        </span>
         <b className="trade-off-change">
           {formatMean(figure, chart.before)} <span aria-hidden>→</span>
           <span className="unseen">before, and after</span> {formatMean(figure, chart.after)}

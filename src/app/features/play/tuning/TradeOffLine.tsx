@@ -59,10 +59,14 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
         <svg viewBox={`0 0 1 ${BOTTOM}`} height={BOTTOM} preserveAspectRatio="none" aria-hidden>
           <polyline points={points.map(({ value, mean }) => `${xOf(value)},${yOf(mean)}`).join(' ')} />
         </svg>
-        {Number.isFinite(chart.before) && <circle className="before" cx={percent(before)} cy={yOf(chart.before)} r={3} />}
+        {Number.isFinite(chart.before) && (
+          <circle className="before" cx={percent(before)} cy={yOf(chart.before)} r={3} />
+        )}
         {Number.isFinite(chart.after) && <circle cx={percent(after)} cy={yOf(chart.after)} r={3.5} />}
       </svg>
-      <p className="unseen">{points.map(({ value, mean }) => `${formatMean(figure, mean)} at ${labelOf(value)}`).join(', ')}.</p>
+      <p className="unseen">
+        {points.map(({ value, mean }) => `${formatMean(figure, mean)} at ${labelOf(value)}`).join(', ')}.
+      </p>
     </>
   )
 }

@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import { usePanels } from '../../../state/page/panels.ts'
 import { stopComparing, usePairing } from '../../../state/run/compare.ts'
 import { canTune, keepTuning, startTuning } from '../../../state/run/tuning.ts'
@@ -19,11 +20,19 @@ function endTuning(end: () => void): void {
     ?.focus({ preventScroll: true })
 }
 
+/** Prepares the trade-off until the returned function is called. A failure recurs, and is reported, once tuning starts. */
+function startWorker(): () => void {
+  const controller = new AbortController()
+  import('./trade-off-store.ts').then(({ prepareTuning }) => prepareTuning(controller.signal)).catch(() => undefined)
+  return () => controller.abort()
+}
+
 /** Offers to replay the run once a mechanism's setting has changed after a fault, and to keep the result. */
 export function TuningSwitch() {
   const on = usePairing() === 'before'
   const isInCourse = usePanels((state) => state.course !== undefined)
   const isOffered = useAfterRelease(useSession((state) => on || (!isInCourse && canTune(state))))
+  useEffect(() => (isOffered ? startWorker() : undefined), [isOffered])
   if (!isOffered) return null
   return (
     <div className="without-switch tuning-switch">

@@ -84,7 +84,11 @@ export function followTuning(lab: AnyLab): () => void {
     const { signal } = controller
     judgeChange(createJudge(lab, before, signal), change).catch((error: unknown) => {
       if (signal.aborted) return
-      useTradeOff.setState({ charts: [], isDone: true, failure: error instanceof Error ? error.message : String(error) })
+      useTradeOff.setState({
+        charts: [],
+        isDone: true,
+        failure: error instanceof Error ? error.message : String(error),
+      })
     })
   }
   update()

@@ -25,7 +25,11 @@ export function describeTried(lab: AnyLab, tried: readonly Incident[]): string {
 }
 
 /** Tells the price of After's settings as a heading and a sentence. It never recommends a value. */
-export function describeCatch(lab: AnyLab, { example, price, tried }: Catch, after: ParamValues): readonly [string, string] {
+export function describeCatch(
+  lab: AnyLab,
+  { example, price, tried }: Catch,
+  after: ParamValues,
+): readonly [string, string] {
   if (!price) return [tried.length > 0 ? 'No catch found.' : 'Not tested.', describeTried(lab, tried)]
   const loss = describeLoss(lab, price, after)
   const length = formatRoundedDuration(example?.until ?? price.incident.until)

@@ -14,7 +14,11 @@ async function simulate(sweep: Sweep): Promise<readonly SweepRunResult[]> {
     if (result.kind === 'sweep') results.push(result.newest)
   }
   const lab = sweep.scenarios[0]?.lab ?? ''
-  await runBackgroundJob({ kind: 'sweep', lab, sweep, runs: listRunIndexes(sweep) }, collect, new AbortController().signal)
+  await runBackgroundJob(
+    { kind: 'sweep', lab, sweep, runs: listRunIndexes(sweep) },
+    collect,
+    new AbortController().signal,
+  )
   return results
 }
 
