@@ -45,6 +45,9 @@ test('probes are imported from a file, and unsupported fields are reported', asy
   await expect(dialog.getByLabel('Text to import')).toHaveValue(/pod\.yaml.*service\.yaml/s)
   await expect(dialog.getByText('9 s', { exact: true })).toBeVisible()
   await expect(dialog.getByText('not imported: notes.txt')).toBeVisible()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Add files').click()])
+  await chooser.setFiles({ name: 'map.yaml', mimeType: 'text/plain', buffer: Buffer.from('kind: ConfigMap') })
+  await expect(dialog.getByLabel('Text to import')).toHaveValue(/map\.yaml.*pod\.yaml.*service\.yaml/s)
   const text = 'livenessProbe:\n  httpGet: { path: /live, port: 80 }\n  periodSeconds: 7\n'
   await dialog.getByLabel('File to import').setInputFiles({
     name: 'pod.yaml',

@@ -64,6 +64,12 @@ describe('Spring Boot files', () => {
     )
   })
 
+  test('an empty profile is an error', async () => {
+    expect((await read('circuit-breaker', { 'application.yml': base('5s'), 'application-prod.yml': '' })).status).toBe(
+      2,
+    )
+  })
+
   test('the last file gives the default entry, and a name selects another', async () => {
     const orders = base('9s').replace('payments', 'orders')
     expect((await read('circuit-breaker', { 'a.yml': base('7s'), 'b.yml': orders })).params.openWait).toBe(9000)

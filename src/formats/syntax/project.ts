@@ -26,7 +26,7 @@ export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.tes
 export function formatOf(file: ProjectFile): Format | undefined {
   const name = baseNameOf(file)
   const text = file.text.slice(0, SAMPLE_LENGTH)
-  if (/\.(?:java|[cm]?[jt]s|go|cs|py|scala|sh|csv|log)$/i.test(name)) return undefined
+  if (text.trim() === '' || /\.(?:java|[cm]?[jt]s|go|cs|py|scala|sh|csv|log)$/i.test(name)) return undefined
   if (/\bkind["']?: *["']?[A-Z]/.test(text)) return 'kubernetes'
   if (SPRING_FILE.test(name) || /^(?:resilience4j|management|spring|bucket4j)[.:]/m.test(text)) return 'spring'
   if (name.endsWith('.tf')) return 'terraform'

@@ -11,7 +11,7 @@ import {
   type ParamValues,
 } from '../../../../contract/param.ts'
 import type { Importer } from '../../../../contract/tools.ts'
-import { locateInFiles } from '../../../../formats/syntax/project.ts'
+import { formatOf, locateInFiles } from '../../../../formats/syntax/project.ts'
 import {
   type ImportError,
   type ImportSuccess,
@@ -30,10 +30,11 @@ import { restartWithSettings } from '../../../state/run/run.ts'
 import { useLabTools } from '../../../state/session/lab-tools.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
+import { pickFiles } from '../../../ui/file-text.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { loadModule } from '../../../ui/module-loading.ts'
 import { OtherImporters } from './OtherImporters.tsx'
-import { type Project, readProject } from './read-project.ts'
+import { addFiles, type Project, readProject } from './read-project.ts'
 import { TypedTextButton } from './TypedTextButton.tsx'
 import { listTypedTexts, saveTypedText } from './typed-texts.ts'
 
@@ -103,6 +104,15 @@ export default function ImportDialog({ lab, source, initialText = '', skipped = 
         }}
       />
       <Sources accept={found.accept} onFiles={take} onText={edit} example={found.example}>
+        {formatOf({ name: project.name ?? '', text }) && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => pickFiles((added) => take(addFiles({ ...project, text }, added)))}
+          >
+            Add files
+          </button>
+        )}
         <TypedTextButton dialog={dialog} text={text} onText={edit} />
       </Sources>
       {project.text === text && project.skipped.length > 0 && (

@@ -1,12 +1,14 @@
 import type { Params } from '../../../../contract/param.ts'
 import type { Importer } from '../../../../contract/tools.ts'
-import { groupFiles, joinFiles } from '../../../../formats/syntax/project.ts'
+import { formatOf, groupFiles, joinFiles, splitFiles } from '../../../../formats/syntax/project.ts'
 import { importText } from '../../../../scenario/config/import.ts'
 import { readFileText } from '../../../ui/file-text.ts'
 
 /** The text of one configuration, and the names of the chosen files that are not part of it. */
 export interface Project {
   readonly text: string
+  /** The name of its first file. */
+  readonly name?: string | undefined
   readonly skipped: readonly string[]
 }
 
@@ -15,6 +17,7 @@ export async function readProject(chosen: readonly File[], importers: readonly I
   const files = await Promise.all(chosen.map(async (file) => ({ name: file.name, text: await readFileText(file) })))
   const projects = groupFiles(files).map((group) => ({
     text: joinFiles(group),
+    name: group[0]?.name,
     skipped: files.flatMap((file) => (group.includes(file) ? [] : file.name)),
   }))
   for (const project of projects.length > 1 ? projects : []) {
@@ -22,4 +25,13 @@ export async function readProject(chosen: readonly File[], importers: readonly I
     if (!('failed' in read) || read.cause === 'content') return project
   }
   return projects[0] ?? { text: '', skipped: [] }
+}
+
+/** Returns the files of a text, with the user's edits, followed by more. A file replaces one of the same name. */
+export function addFiles({ name = 'text', text }: Project, added: readonly File[]): readonly File[] {
+  const parts = splitFiles(text)
+  // Joining reversed them, except for Spring Boot.
+  const ordered = parts.some((file) => formatOf(file) === 'spring') ? parts : parts.toReversed()
+  const current = (parts.length > 0 ? ordered : [{ name, text }]).map((file) => new File([file.text], file.name))
+  return [...current.filter((file) => !added.some((other) => other.name === file.name)), ...added]
 }
