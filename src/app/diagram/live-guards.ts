@@ -1,17 +1,14 @@
 import type { Millis } from '../../base/units.ts'
 import { leavesState, listActiveStates } from '../../contract/display/next-transitions.ts'
-import { describeGuard, type Guard } from '../../contract/guard.ts'
+import type { Guard } from '../../contract/guard.ts'
 import type { Highlight } from '../../contract/lab.ts'
-import { svgElement } from '../ui/svg-element.ts'
 import type { DiagramGraphics } from './decorate.ts'
-import { PROGRESS_SIZE } from './drawing-options.ts'
 import { type EdgeGraphics, setEdgeLabel } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
+import { GuardMeter } from './guard-meter.ts'
 
 /** Wall-clock time between updates during playback. Each repaints the drawing, and a faster value cannot be read. */
 const UPDATE_INTERVAL: Millis = 100
-/** Between a label and a value beside it, in drawing units. */
-const SIDE_GAP = 4
 
 /** Marks the arrows of a state machine that can fire next, and fills their guards. */
 export interface LiveGuards {
@@ -61,46 +58,4 @@ function chooseGuard({ from, group, keys, labelKey }: EdgeGraphics, highlight: H
   const candidates = group.classList.contains('d-last') ? [] : keys
   const key = candidates.reduce((best, each) => (progressOf(each) > progressOf(best) ? each : best), labelKey)
   return { key, guard: guardOf(key) }
-}
-
-/** The fill of a label, and the value beside it. */
-class GuardMeter {
-  text = ''
-  #percent = -1
-  readonly #label: SVGGElement
-  readonly #fill = svgElement('rect')
-  readonly #value = svgElement('text', { class: 'd-value' })
-  readonly #words = this.#value.appendChild(new Text())
-
-  constructor(label: SVGGElement) {
-    this.#label = label
-    const pill = label.querySelector('.d-patch')
-    for (const { name, value } of pill?.attributes ?? []) this.#fill.setAttribute(name, value)
-    this.#fill.setAttribute('class', 'd-fill')
-    pill?.after(this.#fill)
-    label.before(this.#value)
-  }
-
-  show(guard: Guard | undefined): void {
-    const percent = Math.round(100 * (guard?.progress ?? 0))
-    if (percent !== this.#percent) this.#fill.style.clipPath = `inset(0 ${100 - percent}% 0 0)`
-    this.#percent = percent
-    const text = guard ? describeGuard(guard) : ''
-    if (guard) this.#place()
-    if (text === this.text) return
-    this.text = text
-    this.#words.data = text
-    this.#label.classList.toggle('d-guarded', guard !== undefined)
-  }
-
-  /** The layout says on which side it kept room. The value stays against the label, whose size follows its text. */
-  #place(): void {
-    const [x = 0, y = -1] = this.#label.dataset['valueAt']?.split(',').map(Number) ?? []
-    const across = SIDE_GAP - Number(this.#fill.getAttribute('x'))
-    const down = PROGRESS_SIZE.height / 2 + 1 - Number(this.#fill.getAttribute('y'))
-    const transform = x === 0 ? `translate(0 ${Math.sign(y) * down})` : `translate(${Math.sign(x) * across} ${y})`
-    if (this.#value.getAttribute('transform') === transform) return
-    this.#value.setAttribute('transform', transform)
-    if (x !== 0) this.#value.style.textAnchor = x > 0 ? 'start' : 'end'
-  }
 }

@@ -57,6 +57,7 @@ export function rolloutGuards(world: ReleaseWorld, now: Millis): Guards {
   // Flagger's canary Deployment stays up beside the updated primary.
   const promoted = isFlagger ? Math.max(0, released.available - config.replicas) : released.available
   const failed = outOf(analysis.failed, config.failureLimit + 1, nextTick ?? 'on next check')
+  const isUnready = [stable, canary].some(({ available, desired }) => available < desired)
   const deadline = timerGuard(progress.at, progress.at + config.deadline, now, nextTick ?? NEXT_PASS)
   return {
     ready,
@@ -65,7 +66,7 @@ export function rolloutGuards(world: ReleaseWorld, now: Millis): Guards {
     restores: podGuard(stable.available, config.replicas, 'scaling down'),
     ...(config.analysed && { fails: failed }),
     ...(config.analysed && !isFlagger && { failsLate: failed, errs: outOf(analysis.errors, ERROR_LIMIT + 1) }),
-    ...(isFlagger && { timesOut: deadline }),
+    ...(isFlagger && isUnready && { timesOut: deadline }),
     ...(!isFlagger && state === 'progressing.addingPods' && { stalls: deadline }),
   }
 }
