@@ -232,8 +232,9 @@ export function listRunLengthWarnings(
   trialEnd?: Millis,
 ): readonly string[] {
   const { time } = request.shared.position
+  const followed = story?.settled ? 'its faults and the recovery' : 'its faults'
   const extension =
-    `The run was extended to ${formatDuration(simulation.now)} to follow its faults${story?.settled ? ' and the recovery' : ''}. ` +
+    `The run was extended to ${formatDuration(simulation.now)} to follow ${followed}. ` +
     `Use ${request.notation.options.until} to change it.`
   return [
     ...(simulation.now > time && !request.untilSettled ? [extension] : []),

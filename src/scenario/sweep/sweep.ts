@@ -36,7 +36,7 @@ export interface Sweep {
   readonly isDiagnosed?: boolean
   /** No scenario acts by this time, so those with equal seeds and parameters resume from one checkpoint. Needs `drawn`. */
   readonly sharedUntil?: Millis
-  /** Ends a run, and its curves, once it has settled and is back to normal. Its `values` and `goals` are then those of that moment. */
+  /** Ends a run, and its curves, once it has settled back to normal. Its `values` and `goals` are read then. */
   readonly earlyEnd?: EarlyEnd
   /** After this time, ends a run once it has settled, even if it keeps failing. */
   readonly endsSettledAfter?: Millis

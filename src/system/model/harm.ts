@@ -103,7 +103,7 @@ export function countRequest(world: SystemWorld, plan: Plan, source: number, isS
   if (isSlow && took > 2 * world.health.expected[source]!.slow) ended.lost += weigh(world, plan, source, took) - 1
 }
 
-/** Returns, for each traffic source, the work lost to in-flight requests that have exceeded `latencyBound`, and counts them as waiting. */
+/** Counts the in-flight requests beyond `latencyBound` as waiting, and returns each traffic source's loss to them. */
 function weighHanging(world: SystemWorld, plan: Plan, now: Millis): Float64Array {
   const { caller, held, sentAt, source } = world.requests.calls
   const bounds = new Float64Array(plan.spec.traffic.length)

@@ -27,9 +27,10 @@ export async function scoreStory({ spec, weakness }: Drill): Promise<Score> {
     ({ removed, settings, text }) =>
       `${text} (${formatPercent(removed)}${settings.some(isPlanted) ? ', planted' : ''})`,
   )
+  const state = story!.settled ? 'Settled' : 'Unsettled'
   return {
     isRight: named.some(({ settings }) => settings.some(isPlanted)),
-    note: `${story!.settled ? 'Settled' : 'Unsettled'} at ${formatDuration(position.time)}: ${texts.join('; ') || 'no weakness'}.`,
+    note: `${state} at ${formatDuration(position.time)}: ${texts.join('; ') || 'no weakness'}.`,
   }
 }
 
@@ -48,7 +49,7 @@ function measureHarm(spec: string, seed: number, until: Millis): readonly [soon:
   return [harmAt(until), harmAt(LONGER * until)]
 }
 
-/** In a run ten times as long, the first fix must remove at least half of the share of the harm that it removes in the search's. */
+/** In a run ten times as long, the first fix must keep at least half of its gain, as a share of the harm. */
 export async function scoreLastingGain({ spec }: Drill): Promise<Score> {
   const scenario = specScenario(compile(spec))
   const options = { screen: true, seeds: 1 }

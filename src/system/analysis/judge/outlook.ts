@@ -80,7 +80,8 @@ export function chooseLength(incident: Incident, outlook: Outlook): Millis {
   const end = run('requests').length - 1
   const sinceFault = (sample: number): Millis => (sample * until) / POINTS - faultEnd
   const lengths = listHarmedSamples(incident, run).map((harmed) => {
-    const [first = POINTS, last = POINTS] = [harmed[0], harmed.at(-1)]
+    const first = harmed[0] ?? POINTS
+    const last = harmed.at(-1) ?? POINTS
     const isLasting = run.unsettled !== undefined || last > end - POINTS / 10
     if (isLasting) return first > POINTS ? faultEnd + 2 * sinceFault(first) : until
     return last > POINTS ? faultEnd + 1.5 * sinceFault(last) : until

@@ -67,7 +67,7 @@ const shortGrace: ServiceRule = (service, { count, plan }) => {
   const ample = tidy(AMPLE * Math.max(grace, ...operations.map((index) => operationLatency(plan, index).usual)))
   return {
     evidence: count(abortedInCalls, abortedInProcessing, abortedInQueue),
-    text: `replicas of ${plainTitle(service)} were killed with work in progress after their grace period of ${formatDuration(grace)}`,
+    text: `busy replicas of ${plainTitle(service)} were killed after their grace period of ${formatDuration(grace)}`,
     replay: `a grace period of ${formatDuration(ample)}`,
     set: { terminationGracePeriod: duration(ample) },
   }

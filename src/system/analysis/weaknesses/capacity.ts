@@ -60,7 +60,7 @@ function findShareGuesses(unknowns: Unknowns, service: number): readonly Guess[]
   return [...select(unknowns, weights), ...probabilities.filter(({ value }) => value !== 1)]
 }
 
-/** Lists the guesses that decide a service's load: the rates and shares that reach it, and the time that a request holds a worker. */
+/** Lists the guesses that decide a service's load: the rates and shares that reach it, and a request's time. */
 function findLoadGuesses(unknowns: Unknowns, { edges, index, name, operations }: ServicePlan) {
   const { plan } = unknowns
   const called = edges.map((edge) => plan.edges[edge]!.operation)
