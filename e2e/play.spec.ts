@@ -100,8 +100,8 @@ test('a guard shows its value, and its arrow and its setting light each other', 
   const widthOf = (part: string) => opens.locator(part).evaluate((shape: SVGGraphicsElement) => shape.getBBox().width)
   expect((await widthOf('.d-fill')) / (await widthOf('.d-patch'))).toBeCloseTo(3 / 5)
   await page.locator('[data-param="failuresToOpen"]').getByRole('slider').hover()
-  await expect(page.locator('.d-lit')).toHaveAttribute('data-part', 'opens')
-  await expect(page.locator('.chart-mark-line[data-lit]')).toHaveCount(1)
+  await expect(page.locator('.d-linked')).toHaveAttribute('data-part', 'opens')
+  await expect(page.locator('.chart-mark-line[data-linked]')).toHaveCount(1)
   const covered = await page.locator('.hint').evaluate((hint) => {
     const help = hint.getBoundingClientRect()
     return [...document.querySelectorAll('input, button, summary')]
@@ -110,8 +110,8 @@ test('a guard shows its value, and its arrow and its setting light each other', 
   })
   expect(covered).toEqual([])
   await page.locator('.d-label[data-part="halfOpens"]').hover()
-  await expect(page.locator('[data-param][data-lit]')).toHaveAttribute('data-param', 'openWait')
-  await expect(page.locator('.d-lit')).toHaveCount(0)
+  await expect(page.locator('[data-param][data-linked]')).toHaveAttribute('data-param', 'openWait')
+  await expect(page.locator('.d-linked')).toHaveCount(0)
 })
 
 test('one call sent while paused is followed to its outcome, and rewinding takes it back', async ({ page }) => {

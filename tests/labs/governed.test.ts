@@ -55,5 +55,5 @@ test('a setting lights only its own line in the charts', () => {
   const lab = labs.get('autoscaling')!
   const { params } = presetScenario(lab, PLAY)
   const lines = lab.charts.flatMap((chart) => chartThresholds(chart, lab.params, params, [], ['upper']))
-  expect(lines.filter(({ isLit }) => isLit).map(({ value }) => value)).toEqual([params['upper']])
+  expect(lines.filter(({ isHighlighted }) => isHighlighted).map(({ value }) => value)).toEqual([params['upper']])
 })

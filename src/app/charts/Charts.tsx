@@ -1,6 +1,6 @@
 import { parseGoals } from '../../scenario/sweep/trial.ts'
 import { workbenchOf } from '../state/session/workbench.ts'
-import { useLitSettings } from '../ui/lit-settings.ts'
+import { useHighlightedSettings } from '../ui/highlighted-settings.ts'
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis, nodeLetter } from '../../base/units.ts'
@@ -143,7 +143,7 @@ function useMarks(
   charts: readonly Chart[],
   periods?: readonly SettingsPeriod[],
 ): readonly (readonly Threshold[])[] {
-  const { names } = useLitSettings()
+  const { names } = useHighlightedSettings()
   const marks = useMemo(
     () =>
       charts.map((chart) => [

@@ -65,7 +65,13 @@ export const ThresholdLines = memo(function ThresholdLines({ chart, marks, data,
     <>
       <svg className="chart-marks" width={width} height={height} aria-hidden="true" focusable="false">
         {marks.map((mark) => (
-          <path key={mark.text} className="chart-mark-line" data-lit={mark.isLit} fill="none" d={pathOf(mark)} />
+          <path
+            key={mark.text}
+            className="chart-mark-line"
+            data-linked={mark.isHighlighted}
+            fill="none"
+            d={pathOf(mark)}
+          />
         ))}
       </svg>
       <svg className="chart-words" width={width} height={height} aria-hidden="true" focusable="false">

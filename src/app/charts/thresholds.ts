@@ -14,7 +14,7 @@ export interface Threshold {
   readonly value: number
   readonly text: string
   /** Set while the user points at a setting that moves it. */
-  readonly isLit?: true
+  readonly isHighlighted?: true
   /** Its values over time, if it has changed. Each holds until the next, and one without a value is a gap. */
   readonly steps?: readonly { readonly from: Millis; readonly value: number | undefined }[]
 }
@@ -76,7 +76,7 @@ export function chartThresholds(
   declared: Params,
   values: ParamValues,
   periods: readonly SettingsPeriod[] = [],
-  litSettings: readonly string[] = [],
+  highlightedSettings: readonly string[] = [],
 ): readonly Threshold[] {
   return (chart.marks ?? []).flatMap((mark) => {
     const read = (settings: ParamValues): number | undefined => {
@@ -89,11 +89,11 @@ export function chartThresholds(
       .map((period) => ({ from: period.from, value: read(period.values) }))
       .filter(({ value }, index, all) => index === 0 || value !== all[index - 1]!.value)
     const moves = (other: ParamValues): boolean => (read(other) ?? read(labelled)) !== read(labelled)
-    const isLit = litSettings.some((name) => varySetting(declared, name, labelled).some(moves))
+    const isHighlighted = highlightedSettings.some((name) => varySetting(declared, name, labelled).some(moves))
     const threshold = {
       value: read(labelled)!,
       text: formatThresholdLabel(mark.label, declared, labelled),
-      ...(isLit && { isLit }),
+      ...(isHighlighted && { isHighlighted }),
     }
     return [steps.some(({ value }) => value !== threshold.value) ? { ...threshold, steps } : threshold]
   })

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { listGovernedParts } from '../../contract/display/governed.ts'
-import { lightSettingsOfArrow, useLitSettings } from '../ui/lit-settings.ts'
+import { lightSettingsOfArrow, useHighlightedSettings } from '../ui/highlighted-settings.ts'
 import type { DiagramProps } from './diagram-props.ts'
 import type { DiagramTarget } from './interaction.ts'
 import type { MountedDiagram } from './mount.ts'
@@ -11,7 +11,7 @@ export function useSettingLinks(
   mounted: MountedDiagram | undefined,
   target: DiagramTarget | undefined,
 ): void {
-  const { names, isFromArrow } = useLitSettings()
+  const { names, isFromArrow } = useHighlightedSettings()
   const setting = isFromArrow ? undefined : names[0]
   useEffect(() => {
     const values = mounted?.live.frame()?.params
@@ -19,8 +19,8 @@ export function useSettingLinks(
     const lines = listGovernedParts(lab, diagram, setting, values).flatMap(
       (key) => mounted.graphics.edges.get(key) ?? [],
     )
-    const mark = (isLit: boolean): void => {
-      for (const { group, label } of lines) (label?.group ?? group).classList.toggle('d-lit', isLit)
+    const mark = (isHighlighted: boolean): void => {
+      for (const { group, label } of lines) (label?.group ?? group).classList.toggle('d-linked', isHighlighted)
     }
     mark(true)
     return () => mark(false)

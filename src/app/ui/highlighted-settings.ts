@@ -3,24 +3,24 @@ import { useSyncExternalStore } from 'react'
 /** A setting's control, its handle or buttons in the picture, and its gauge. */
 const CONTROLS = '[data-param], [data-changes], [data-gauge]'
 
-/** The settings that are lit, because the user points at one of them or at an arrow that they govern. */
-interface LitSettings {
+/** The settings that are highlighted, because the user points at one of them or at an arrow that they govern. */
+interface HighlightedSettings {
   readonly names: readonly string[]
   readonly isFromArrow: boolean
 }
 
-const NONE: LitSettings = { names: [], isFromArrow: false }
+const NONE: HighlightedSettings = { names: [], isFromArrow: false }
 const listeners = new Set<() => void>()
-let lit = NONE
+let highlighted = NONE
 
 const settingOf = ({ dataset }: HTMLElement): string => dataset['param'] ?? dataset['changes'] ?? dataset['gauge'] ?? ''
 const listControls = (): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(CONTROLS)]
 
 function light(names: readonly string[], isFromArrow: boolean): void {
-  if (names.join() === lit.names.join() && isFromArrow === lit.isFromArrow) return
-  lit = { names, isFromArrow }
+  if (names.join() === highlighted.names.join() && isFromArrow === highlighted.isFromArrow) return
+  highlighted = { names, isFromArrow }
   // Pictures cannot read the page's state, so their handles are marked from here.
-  for (const control of listControls()) control.toggleAttribute('data-lit', names.includes(settingOf(control)))
+  for (const control of listControls()) control.toggleAttribute('data-linked', names.includes(settingOf(control)))
   for (const listener of listeners) listener()
 }
 
@@ -28,7 +28,7 @@ function light(names: readonly string[], isFromArrow: boolean): void {
 export function lightSettingsOfArrow(governs: (name: string) => boolean): () => void {
   light([...new Set(listControls().map(settingOf))].filter(governs), true)
   return () => {
-    if (lit.isFromArrow) light([], false)
+    if (highlighted.isFromArrow) light([], false)
   }
 }
 
@@ -38,9 +38,9 @@ function follow(event: PointerEvent | FocusEvent): void {
   const [control] = [pointed, document.querySelector(':focus-visible')].flatMap((each) =>
     each instanceof Element ? (each.closest<HTMLElement>(CONTROLS) ?? []) : [],
   )
-  const isOnArrow = lit.isFromArrow && pointed instanceof SVGElement
+  const isOnArrow = highlighted.isFromArrow && pointed instanceof SVGElement
   if (control && !isOnArrow) light([settingOf(control)], false)
-  else if (!lit.isFromArrow) light([], false)
+  else if (!highlighted.isFromArrow) light([], false)
 }
 
 const EVENTS = ['pointerover', 'pointerout', 'focusin', 'focusout'] as const
@@ -56,9 +56,9 @@ function subscribe(listener: () => void): () => void {
   }
 }
 
-export const useLitSettings = (): LitSettings =>
+export const useHighlightedSettings = (): HighlightedSettings =>
   useSyncExternalStore(
     subscribe,
-    () => lit,
+    () => highlighted,
     () => NONE,
   )
