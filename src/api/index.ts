@@ -248,7 +248,7 @@ export async function createGradebook(
   options: CheckOptions = {},
 ): Promise<GradebookRow[]> {
   const { toGradebook } = await import('./answers/gradebook.ts')
-  return toGradebook(await checkClass(sources, options))
+  return toGradebook(await checkClass(sources, options), options)
 }
 
 /** Lists the labs with the keys that each accepts. The keys of `system` are those of its example system. */

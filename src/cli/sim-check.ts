@@ -170,7 +170,7 @@ export async function checkAnswerFiles(args: CliArguments, onProgress?: Progress
   const { rows } = checked
   if (rows.length === 0) throw new UsageError('None of these links is for a task that --task or --lab selects.')
   const has = (verdict: CheckedAnswer['verdict']): boolean => rows.some((row) => row.verdict === verdict)
-  const gradebook = args.gradebook ? toGradebook(checked) : undefined
+  const gradebook = args.gradebook ? toGradebook(checked, options) : undefined
   // In a gradebook, a failed attempt does not matter once another has passed.
   const isUnsolved = gradebook
     ? gradebook.some(({ items, total }) => total === 0 || total < Object.keys(items).length)

@@ -226,6 +226,7 @@ describe('a diagram or class that is handed in as text', () => {
   test.each([
     ['task-1.1.mmd', 'stateDiagram-v2\n[*] --> A', '1.1,3.2', '1.1'],
     ['Lab 1.1_ann_attempt_2026-10-05-10-12-00_task 3_2.mmd', 'stateDiagram-v2\n[*] --> A', '1.1,3.2', '3.2'],
+    ['lock-v1.1.mmd', designOf(lock.task.starter), '1.1,3.2', '3.2'],
     ['answer1-1.mmd', designOf(lock.task.starter), '1.1,3.2', '3.2'],
     ['answer.mmd', 'stateDiagram-v2\n[*] --> A\nA --> B : failure\nB --> A : success', '1.1,3.2', '1.1'],
     ['answer.mmd', designOf(breaker.task.starter), '1.1,1.2', '1.1'],
@@ -271,6 +272,27 @@ describe('the evening’s link', () => {
       'Di|Di|unanswered|unanswered',
       'Ed|Ed|unreadable|unreadable',
     ])
+  })
+
+  test('is reported if it carries a classmate’s name, but not for a short form of its learner’s', async () => {
+    const form = `Name,Link\nAnn Lee,${handIn('Ann', first)}\nBo Kay,${handIn('Ann Lee', first)}`
+    expect(await grade({ 'form.csv': form })).toMatchObject({
+      sheet: ['Ann Lee|Ann Lee|solved', 'Bo Kay|Bo Kay|solved'],
+      stderr: 'form.csv:3: The work of “Bo Kay” carries another learner’s name, “Ann Lee”.\n',
+    })
+    const link = handIn('Ann Lee', first)
+    const { stderr } = await grade({ 'all/leeann_101_5001_a.txt': link, 'all/kaybo_102_5002_a.txt': link })
+    expect(stderr).toContain('“kaybo” carries another learner’s name')
+    expect(stderr).not.toContain('“leeann” carries')
+  })
+
+  test('is reported if an answer is the reference', async () => {
+    const files = { 'links.txt': handIn('Ada', requireTask(course, undefined, '2.2')) }
+    expect(await sim(files, ['--task', '2.2'])).toMatchObject({
+      status: 0,
+      stdout: 'key,name,email,rate-limiting/2.2,total\r\nAda,Ada,,solved,1\r\n',
+      stderr: 'links.txt:1: The answer of “Ada” to rate-limiting/2.2 is the reference.\n',
+    })
   })
 
   test('as an argument reports the assigned tasks that it lacks', async () => {
@@ -362,6 +384,53 @@ describe('Moodle', () => {
     expect((await grade(files)).stderr).toMatch(/^[^\n]*also pass the assignment’s grading worksheet[^\n]*\n$/)
     expect((await grade(files, [...ONE, '--learner-by', 'name'])).stderr).toContain('although their IDs differ')
   })
+})
+
+describe('teams whose numbers are also those of participants', () => {
+  const worksheet = (heading: string): string =>
+    `Identifier,Full name,${heading}\nParticipant 11,Al One,Team A\nParticipant 12,Bo Two,Team B\n` +
+    'Participant 13,Cy Three,Team A\nParticipant 14,Di Four,Team C'
+  const files = {
+    'all/Team A_12_assignsubmission_file/a.txt': RIGHT,
+    'all/Team B_13_assignsubmission_file/a.txt': WRONG,
+  }
+
+  test('give their results to their own members', async () => {
+    const { sheet } = await grade({ 'worksheet.csv': worksheet('Group'), ...files })
+    expect(sheet).toEqual(['11|Al One|solved', '12|Bo Two|failed', '13|Cy Three|solved', '14|Di Four|unanswered'])
+  })
+
+  test('keep their own rows under an unknown heading', async () => {
+    const { sheet, stderr } = await grade({ 'worksheet.csv': worksheet('Gruppe'), ...files })
+    expect(sheet.slice(2)).toEqual([
+      '13|Cy Three|unreadable',
+      '14|Di Four|unanswered',
+      'Team A|Team A|solved',
+      'Team B|Team B|failed',
+    ])
+    expect(stderr).toContain('under the heading “Group”')
+  })
+
+  test('do not join a learner of another download', async () => {
+    const { sheet } = await grade({ ...files, 'solo/Bo Two_12_assignsubmission_file/a.txt': WRONG })
+    expect(sheet.at(-1)).toMatch(/\|Bo Two\|failed$/)
+  })
+})
+
+test.each([
+  ['Identifier', 'Bo Two_101_assignsubmission_file/a.txt', RIGHT, 'unreadable'],
+  ['Identifier', 'Team One_101_assignsubmission_file/a.txt', RIGHT, 'unanswered'],
+  ['UserId', '101-88 - Bo Two - Oct 5, 2026 1012 AM/a.txt', RIGHT, 'unreadable'],
+  ['UserId', '101-88 - Cy Three - Oct 5, 2026 1012 AM/a.txt', RIGHT, 'unanswered'],
+  ['ID', 'twobo_101_5003_a.txt', RIGHT, 'unreadable'],
+  ['Username', 'Lab_101_attempt_2026-10-05-10-12-00.txt', `Name: Bo Two (101)\n${RIGHT}`, 'unreadable'],
+])('a file whose name contradicts the roster’s %s counts for nobody: %s', async (heading, name, text, other) => {
+  const { sheet, stderr } = await grade({
+    'roster.csv': `Name,${heading}\nAl One,101\nBo Two,102`,
+    [`all/${name}`]: text,
+  })
+  expect(sheet.map((row) => row.split('|')[2])).toEqual(['unreadable', other, 'solved'])
+  expect(stderr).toContain('gives its ID “101” to “Al One”')
 })
 
 describe('Brightspace', () => {

@@ -3,6 +3,7 @@ import { DRILL } from '../../course/answers/drill-work.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { Course } from '../../course/model/task-kinds.ts'
 import { applyAssignment, type Item } from '../../course/submissions/assignment.ts'
+import { settleNames } from '../../course/submissions/disputes.ts'
 import { settleDownloads } from '../../course/submissions/downloads.ts'
 import { type FileContext, readFile } from '../../course/submissions/file.ts'
 import { assignOwners } from '../../course/submissions/folders.ts'
@@ -71,7 +72,7 @@ async function readClass(tasks: Course, inputs: readonly Input[], options: Check
   const assigned = assignment.items.flatMap(({ about }) => about ?? [])
   const context = { course: [...new Set([...tasks, ...assignment.checked])], assigned, columns }
   const read = inputs.map((input, index) => readSource(context, input, index, unit))
-  const sources = linkRosters(assignOwners(settleDownloads(read), unit), columns)
+  const sources = settleNames(linkRosters(assignOwners(settleDownloads(read), unit), columns))
   const heading = columns.find((word) => word !== 'name')
   if (heading !== undefined && !sources.some(({ submissions }) => submissions.some(({ key }) => key)))
     throw new SetpointError(

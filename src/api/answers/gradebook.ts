@@ -5,7 +5,8 @@ import { answers, type Item, mayAnswerAnyTask } from '../../course/submissions/a
 import type { Learner } from '../../course/submissions/learners.ts'
 import { PLATFORMS } from '../../course/submissions/platforms.ts'
 import { normalizeName, type Submission } from '../../course/submissions/submission.ts'
-import type { CheckedAnswer, GradebookRow } from '../answer-types.ts'
+import type { CheckedAnswer, CheckOptions, GradebookRow } from '../answer-types.ts'
+import { listAuthorshipWarnings } from './authorship.ts'
 import { type CheckedClass, toPlainName, toPlainText } from './check.ts'
 
 type Verdict = CheckedAnswer['verdict']
@@ -70,7 +71,8 @@ function findBestVerdict(learner: Learner, item: Item, verdicts: ReadonlyMap<Sub
 }
 
 /** Lists the learners in the order in which the inputs first name them. */
-export function toGradebook(checked: CheckedClass): GradebookRow[] {
+export function toGradebook(checked: CheckedClass, { onWarning }: CheckOptions): GradebookRow[] {
+  for (const warning of listAuthorshipWarnings(checked)) onWarning?.(warning)
   const verdicts = new Map(checked.submissions.map((each, index) => [each, checked.rows[index]!.verdict]))
   const columns = listColumns(checked)
   const learners = [...new Set(checked.learners.values())]

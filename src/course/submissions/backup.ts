@@ -48,7 +48,8 @@ export function readBackup(course: Course, source: string, text: string): readon
   if (file['setpointBackup'] === undefined) return fail('This file is not a Setpoint backup.')
   if (file['setpointBackup'] !== BACKUP_VERSION) return fail('This backup is from another version of Setpoint.')
   const { value, problems } = salvage(backupSchema, file)
-  const origin = { source, name: value?.name ?? '', isFromBackup: true }
+  const name = value?.name ?? ''
+  const origin = { source, name, signature: name, isFromBackup: true }
   const { [DRILL]: drills, ...labs } = value?.progress?.labs ?? {}
   const unknown = Object.entries(labs).flatMap(([id, { tasks = {} }]) =>
     Object.keys(tasks)

@@ -56,7 +56,7 @@ export function chooseTask(
   let remaining = tasks
   for (const { reason, score } of tasks[0]!.task.kind === 'code'
     ? [byClassName, byFileName]
-    : [byTaskNumber, byEvents, byNodes, byFileName]) {
+    : [byEvents, byTaskNumber, byNodes, byFileName]) {
     const scores = remaining.map((about) => score(about, design, fileName))
     remaining = remaining.filter((_, index) => scores[index] === Math.max(...scores))
     if (remaining.length === 1)

@@ -11,7 +11,7 @@ import {
   type Person,
 } from './mentions.ts'
 import type { People } from './people.ts'
-import { isBlank } from './submission.ts'
+import { isBlank, normalizeName } from './submission.ts'
 
 /** The people whom one person may be, and what would settle it. */
 export interface Doubt {
@@ -30,24 +30,25 @@ function areTwoLearners(pair: readonly Person[]): boolean {
   return pair.every(isListed) || areCertainlyApart(pair) || (pair.some(isListed) && areApartInDownload(pair))
 }
 
-/** Returns how to match a platform's file to a roster's row, if the person has such a file. */
-function adviseOnAccount(person: Person): string | undefined {
+/** Returns how to match a platform's file to a roster's row, if the person has such a file. `headings` are the rosters'. */
+function adviseOnAccount(person: Person, headings: ReadonlySet<string>): string | undefined {
   const place = person.find(({ source }) => source.place)?.source.place
   if (!place) return undefined
   const { roster, idHeading } = place.platform
   const edit = `write “${place.id}” in the learner’s row of the roster, under the heading “${idHeading}”`
-  return `To settle it, ${roster ? `also pass ${roster}, or ` : ''}${edit}.`
+  const isMissing = roster !== undefined && !headings.has(normalizeName(idHeading))
+  return `To settle it, ${isMissing ? `also pass ${roster}, or ` : ''}${edit}.`
 }
 
 const introduce = ({ submission: { source, name } }: Mention): string => `${source}: ${quoteUntrusted(name)}`
 const locate = ([first]: Person): string => first!.submission.source
 
 /** Work that matches nobody in a roster may be that of a listed learner who seems to have none. */
-function describeUnlisted(person: Person): string {
+function describeUnlisted(person: Person, headings: ReadonlySet<string>): string {
   const work = person.find(({ submission }) => !isBlank(submission)) ?? person[0]!
   const outcome = 'matches nobody in the roster, and has a row of its own.'
   if (work.name === '') return `${work.submission.source}: This work has no name, so it ${outcome}`
-  return `${introduce(work)} ${outcome} ${adviseOnAccount(person) ?? `If it is a listed learner’s, ${BY_COLUMN}.`}`
+  return `${introduce(work)} ${outcome} ${adviseOnAccount(person, headings) ?? `If it is a listed learner’s, ${BY_COLUMN}.`}`
 }
 
 /** Only a roster or an option can say whether rows with one ID and two names are one learner's. */
@@ -72,10 +73,24 @@ function describeForced(mentions: readonly Mention[]): string {
   return `${introduce(mentions[0]!)} is joined by name with ${[...others].join(' and ')}, although their IDs differ.`
 }
 
+const disputeOf = ([first]: Person) => first?.submission.dispute
+
+/** Puts everybody who may own a disputed file in doubt. */
+function addDisputes({ personOf }: People, doubts: Map<Person, Doubt>): void {
+  const bySubmission = new Map([...personOf].map(([{ submission }, person]) => [submission, person]))
+  for (const person of new Set(personOf.values())) {
+    const { rows = [], advice = '' } = disputeOf(person) ?? {}
+    for (const owner of rows.map((row) => bySubmission.get(row)))
+      if (owner) doubts.set(owner, { others: [...(doubts.get(owner)?.others ?? []), person], advice })
+  }
+}
+
 /** Returns the doubt about each person who has one, and a warning for every match that is not certain. */
 export function findDoubts(people: People, isByName: boolean) {
   const { personOf, refused, forced } = people
   const all = [...new Set(personOf.values())]
+  const listings = all.flat().filter(({ isInRoster }) => isInRoster)
+  const headings = new Set(listings.flatMap(({ submission }) => [...(submission.cells?.keys() ?? [])]))
   const withNamesakes = refused.filter((group) => haveOtherIds(group) || areApartInDownload(group))
   // The option applies to the whole class, so it is named only if it cannot join another pair with different IDs.
   const canUseName = (own: readonly Person[]): boolean =>
@@ -88,16 +103,18 @@ export function findDoubts(people: People, isByName: boolean) {
       const others = [...new Set([...(doubts.get(person)?.others ?? []), ...found])]
       if (others.length === 0) continue
       const own = [person, ...others]
-      const byAccount = own.flatMap((each) => (isListed(each) ? [] : (adviseOnAccount(each) ?? [])))
+      const byAccount = own.flatMap((each) => (isListed(each) ? [] : (adviseOnAccount(each, headings) ?? [])))
       doubts.set(person, { others, advice: byAccount[0] ?? (canUseName(own) ? BY_NAME : BY_ADDRESS) })
     }
   }
+  addDisputes(people, doubts)
   const hasRoster = all.some(isListed)
   const reported = new Set<Person>()
   const unlisted = all.flatMap((person) => {
-    if (isListed(person)) return []
+    // A disputed file has its own warning.
+    if (isListed(person) || disputeOf(person)) return []
     const { others, advice } = doubts.get(person) ?? {}
-    if (!others) return hasRoster ? describeUnlisted(person) : []
+    if (!others) return hasRoster ? describeUnlisted(person, headings) : []
     if (others.every((other) => reported.has(other))) return []
     reported.add(person)
     return `${introduce(person[0]!)} may be the learner of ${others.map(locate).join(' or ')}, and is kept separate. ${advice}`

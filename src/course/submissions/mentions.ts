@@ -36,7 +36,7 @@ export function indexBy(mentions: readonly Mention[], textsOf: (mention: Mention
 export const isListed = (person: Person): boolean => person.some(({ isInRoster }) => isInRoster)
 
 /** A roster is a table without answers, or one with a platform's IDs, which may also quote what the learners typed. */
-const isRoster = (source: Source): boolean =>
+export const isRoster = (source: Source): boolean =>
   listRead([source]).every((each) => each.cells && each.scope === undefined && (isBlank(each) || each.accounts))
 
 /** A tutor's address or a course's number comes with several names. So does an ID whose owner spells a name in two ways. */

@@ -6,6 +6,7 @@ import {
   differ,
   haveOtherIds,
   indexBy,
+  isListed,
   type Mention,
   type Person,
 } from './mentions.ts'
@@ -37,11 +38,13 @@ export function findPeople(mentions: readonly Mention[], isByName: boolean): Peo
   const peopleOf = (holders: readonly Mention[]) => [...new Set(holders.map((mention) => personOf.get(mention)!))]
   const refused: (readonly Mention[])[] = []
   const forced: (readonly Mention[])[] = []
+  const undisputed = mentions.filter(({ submission }) => !submission.dispute)
   function join(
     textsOf: (mention: Mention) => readonly string[],
     canJoin: (people: readonly Person[]) => boolean,
+    among: readonly Mention[] = undisputed,
   ): void {
-    for (const { holders } of indexBy(mentions, textsOf)) {
+    for (const { holders } of indexBy(among, textsOf)) {
       const people = peopleOf(holders)
       if (people.length === 1) continue
       const joined = people.flat()
@@ -53,6 +56,11 @@ export function findPeople(mentions: readonly Mention[], isByName: boolean): Peo
   const areClassmates = createClassmateTest(mentions)
   const canJoinById = (people: readonly Person[]): boolean =>
     !areCertainlyApart(people) && !haveOtherIds(people) && !areClassmates(people)
+  // Without a roster, only the names show that a team in one download has the number of a learner in another.
+  const haveOtherFileNames = (people: readonly Person[]): boolean =>
+    differ(people.flat(), ({ source, words }) => source.place?.name && words)
+  const canJoinByAccount = (people: readonly Person[]): boolean =>
+    canJoinById(people) && (people.some(isListed) || !haveOtherFileNames(people))
   function canJoinNamesakes(people: readonly Person[]): boolean {
     if (areCertainlyApart(people)) return false
     if (haveOtherIds(people) || areApartInDownload(people)) forced.push(people.flat())
@@ -69,9 +77,13 @@ export function findPeople(mentions: readonly Mention[], isByName: boolean): Peo
   join(
     ({ name, scope, variant, ids, accounts }) => [JSON.stringify([name || scope, variant, ids, accounts[0]?.id])],
     () => true,
+    mentions,
   )
   join(({ key }) => (key ? [key] : []), canJoinByKey)
-  join(({ accounts }) => accounts.map(({ platform, id }) => `${platform.idHeading} ${normalizeName(id)}`), canJoinById)
+  join(
+    ({ accounts }) => accounts.map(({ platform, id }) => `${platform.idHeading} ${normalizeName(id)}`),
+    canJoinByAccount,
+  )
   join(({ ids }) => ids, canJoinById)
   // A name from several columns may be in either order, so “Lee Ann” can be Ann Lee's row.
   join(({ name, submission }) => (submission.hasSplitName ? listOrders(name) : name ? [name] : []), canJoinByName)

@@ -18,6 +18,8 @@ export interface Platform {
   readonly isIdPerAssignment?: boolean
   /** Whether `id` starts with the assignment's title and an underscore. Both parts may contain underscores. */
   readonly hasTitleInId?: boolean
+  /** Whether a team's file has the team's name with a member's ID. Other platforms may give it the team's own ID. */
+  readonly namesTeamWithMemberId?: boolean
   /** Whether people also name their own files like this. */
   readonly isCommonNaming?: boolean
   /** The rest of a receipt's file name, and its first line, which has the groups `name` and `id`. */
@@ -60,6 +62,7 @@ const canvas: Platform = {
   idHeading: 'ID',
   roster: 'the gradebook’s export',
   paddedHeader: /\bsis login id\b|^student,id,section/,
+  namesTeamWithMemberId: true,
   isCommonNaming: true,
   typedText: /<\/h1>\s*<div[^>]*>([\s\S]*)<\/div>/,
 }

@@ -7,7 +7,7 @@ import { type Account, listRead, normalizeName, type Source, type Submission } f
 /** What one platform's downloads say about each learner, by ID in lower case. */
 type Downloaded = ReadonlyMap<string, { readonly download: string; readonly spellings: readonly string[] }>
 
-function readId({ idInCell }: Platform, { cells }: Submission, heading: string): string {
+export function readId({ idInCell }: Platform, { cells }: Submission, heading: string): string {
   const cell = cells!.get(heading) ?? ''
   return idInCell ? (idInCell.exec(cell)?.[0] ?? '') : cell
 }

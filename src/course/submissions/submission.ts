@@ -32,6 +32,12 @@ export interface Origin {
   /** Tells namesakes apart within a scope, which is the source unless it is set. */
   readonly variant?: string
   readonly scope?: string
+  /** The name that was entered in a backup or in the evening's link, whoever handed it in. */
+  readonly signature?: string
+  /** The names of all members, if a team handed it in. */
+  readonly team?: readonly string[]
+  /** Set if a roster contradicts the file's name. Such work joins nobody, and `rows` are the learners who may own it. */
+  readonly dispute?: { readonly rows: readonly Submission[]; readonly advice: string }
   /** Whether it comes with all of a learner's work, as in a backup or the evening's link. */
   readonly isFromBackup?: boolean
 }
@@ -154,13 +160,14 @@ export function readWrittenAnswer(about: LabTask, source: string, values: TaskAn
 export function createCopyFinder(): (submission: Submission, candidate: Candidate, learner: unknown) => string {
   const firsts = new Map<string, { source: string; learner: unknown }>()
   const compact = (design: string): string => design.replace(/%% setpoint: \d|\s+/g, '')
-  return ({ about, source }, { answer }, learner) => {
+  return ({ about, source, team }, { answer }, learner) => {
     if (!about || answer[DESIGN] === undefined) return ''
     const text = compact(designOf(answer))
     if (text === compact(designOf(about.task.reference))) return 'reference'
     const key = `${about.lab.id} ${about.task.key} ${text}`
     const first = firsts.get(key)
     if (first === undefined) firsts.set(key, { source, learner })
-    return first && first.learner !== learner ? first.source : ''
+    const isTeammate = team !== undefined && first?.source === source
+    return first && first.learner !== learner && !isTeammate ? first.source : ''
   }
 }

@@ -33,6 +33,7 @@ export interface Member {
   readonly number: number
   readonly login: string
   readonly email: string
+  readonly team?: string
   readonly attempts: readonly Attempt[]
 }
 
@@ -197,4 +198,18 @@ export function drawMembers(dice: Dice, tasks: readonly Exercise[]): readonly Me
     members.push({ given, family, number, login, email: `u${number}@example.edu`, attempts })
   }
   return members
+}
+
+/** Divides a class into teams, each of which hands in one member's work. A team's number is often also some learner's. */
+export function drawTeams(dice: Dice, learners: readonly Member[]) {
+  const given = dice.pick(['Team', 'Group', 'Équipe', 'Lab_group'])
+  const shift = dice.pick([0, 0, 1, 500])
+  const teams = learners
+    .slice(0, Math.ceil(learners.length / (2 + dice.below(3))))
+    .map((each, index): Member => ({ ...each, given, family: `${index + 1}`, number: each.number + shift }))
+  const members = learners.map((each, index): Member => {
+    const { family, attempts } = teams[(index + 1) % teams.length]!
+    return { ...each, team: `${given} ${family}`, attempts }
+  })
+  return { teams, members }
 }

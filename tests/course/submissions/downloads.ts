@@ -115,9 +115,18 @@ const moodle: Exporter = {
       const typed = member.attempts.at(-1)?.typed ?? ''
       const status = member.attempts.length > 0 ? 'Submitted for grading' : 'No submission'
       const text = hasOnlineText ? [typed.includes('https:') ? toHtml(typed) : ''] : []
-      return [`${participant}${member.number}`, fullName(member), member.email, status, '', '100.00', ...text]
+      return [
+        `${participant}${member.number}`,
+        fullName(member),
+        member.email,
+        status,
+        '',
+        '100.00',
+        ...(member.team ? [member.team] : []),
+        ...text,
+      ]
     })
-    const roster = `\uFEFF${toCsv([[...headings, ...(hasOnlineText ? ['Online text'] : [])], ...rows])}`
+    const roster = `\uFEFF${toCsv([[...headings, ...(listed[0]?.team ? ['Group'] : []), ...(hasOnlineText ? ['Online text'] : [])], ...rows])}`
     return { files: Object.fromEntries(files), roster }
   },
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import type { GradebookRow } from '../../../src/api/index.ts'
 import { runSimCommand } from '../../../src/cli/sim-command.ts'
-import { createDice, drawMembers, drawTasks, type Member, type Planted } from './classes.ts'
+import { createDice, drawMembers, drawTasks, drawTeams, type Member, type Planted } from './classes.ts'
 import { type Exporter, exporters, fullName, toCsv } from './downloads.ts'
 
 export const FAULTS = ['merged', 'lost', 'wrongly unanswered', 'other'] as const
@@ -115,13 +115,15 @@ export async function gradeClass(seed: number, diagramShare: number): Promise<Gr
   const dice = createDice(seed)
   const [platform, exporter] = Object.entries(exporters)[seed % 4]!
   const tasks = drawTasks(dice, diagramShare)
-  const members = drawMembers(dice, tasks)
-  const rosterKind = dice.pick(['platform', 'platform', 'addresses', 'none'])
+  const learners = drawMembers(dice, tasks)
+  // Every third of Moodle's classes works in teams, which only its worksheet can tell apart.
+  const { teams, members } = seed % 12 === 1 ? drawTeams(dice, learners) : { teams: undefined, members: learners }
+  const rosterKind = teams ? 'platform' : dice.pick(['platform', 'platform', 'addresses', 'none'])
   const isByName = rosterKind === 'addresses' || (rosterKind === 'platform' && !exporter.hasIdsInRoster)
   // Somebody may have left the course. Only a roster with IDs can tell them from a namesake who is still in it.
-  const hasLeft = !isByName && members.length > 2 && dice.chance(0.3)
+  const hasLeft = !teams && !isByName && members.length > 2 && dice.chance(0.3)
   const listed = rosterKind === 'none' ? [] : members.slice(0, hasLeft ? -1 : undefined)
-  const { files, roster } = exporter.write(members, listed, dice)
+  const { files, roster } = exporter.write(teams ?? members, listed, dice)
   const form = dice.pick(['NFC', 'NFD'])
   const entries = Object.entries(files).map(([name, text]) => [name.normalize(form), Buffer.from(text)])
   const download = { 'download.zip': zipSync(Object.fromEntries(entries), { level: 0 }) }
