@@ -101,14 +101,14 @@ test('a link with course=1.1 shows its run and leads to the task', async ({ page
   await expect(button(page, 'Check')).toBeVisible()
 })
 
-test('"Start here" and the course continue at the first unfinished lesson or task', async ({ page }) => {
+test('the home page and the course continue at the first unfinished lesson or task', async ({ page }) => {
   await page.addInitScript(() => {
     const designs = { stop: '', return: '', probe: '' }
     const labs = { 'circuit-breaker': { tourDone: true, designs }, hysteresis: { tourDone: true } }
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify({ labs }))
   })
   await page.goto('./')
-  await link(page, 'Start here').click()
+  await link(page, 'Continue the evening, 3 of 8').click()
   await expect(page).toHaveURL(/#\/rate-limiting\?lesson=1$/)
   await page.goBack()
   await page.getByRole('link', { name: 'Course', exact: true }).first().click()

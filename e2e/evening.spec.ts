@@ -9,17 +9,19 @@ import { collectErrors } from './page.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
 
+const listRequiredSteps = async (lab: string) => (await loadLesson(lab)).steps.filter(({ isOptional }) => !isOptional)
+
 const position = (page: Page) => page.getByRole('link', { name: /^Evening, / })
 
 /**
  * Saves a right but unchecked answer to each task, because drawing is no press of the main button. Only the first lesson
- * is followed whole, so the others lack just the visit to their last step.
+ * is followed whole, so the others lack just the visit to their last required step.
  */
 async function saveProgress(page: Page): Promise<void> {
   const labs = await Promise.all(
     Object.entries(TASKS).map(async ([lab, key], index) => {
       const { reference } = (await loadTasks(lab)).find((task) => task.key === key)!
-      const skipped = index === 0 ? [] : (await loadLesson(lab)).steps.slice(0, -1)
+      const skipped = index === 0 ? [] : (await listRequiredSteps(lab)).slice(0, -1)
       const visited = Object.fromEntries(skipped.map((step) => [step.key, true]))
       return [lab, { visited, tasks: { [key]: { version: 1, answer: reference } } }]
     }),
@@ -50,12 +52,19 @@ test('the main button leads from the home page through the evening to a link tha
   for (const [index, [lab, task]] of Object.entries(TASKS).entries()) {
     await expect(page).toHaveURL(new RegExp(`#/${lab}\\?lesson=1$`))
     await expect(position(page)).toHaveText(`Evening, ${2 * index + 1} of 8`)
-    if (index > 0) await goToStep(page, (await loadLesson(lab)).steps.at(-1)!)
+    if (index > 0) await goToStep(page, (await listRequiredSteps(lab)).at(-1)!)
     await pressThroughLesson(page)
     await expect(page).toHaveURL(new RegExp(`#/${lab}\\?task=${task}$`))
     await expect(position(page)).toHaveText(`Evening, ${2 * index + 2} of 8`)
     await main.filter({ hasText: 'Check' }).click()
-    await main.filter({ hasNotText: /^(Check|Cancel)$/ }).click()
+    await main.filter({ hasText: 'Break it' }).click()
+    await page.getByRole('tabpanel', { name: 'Overview' }).locator('[data-diagram="design"]').waitFor()
+    if (index === 0) {
+      // A solved task needs no second check.
+      await page.goBack()
+      await main.filter({ hasText: 'Break it' }).click()
+    }
+    await page.locator('.course-bar .primary').click()
   }
   await expect(page.getByRole('heading', { name: 'You finished the evening' })).toBeFocused()
   await expect(page.locator('.ending-built .d-drawing')).toHaveCount(4)
@@ -70,7 +79,7 @@ test('the main button leads from the home page through the evening to a link tha
   expect(errors).toEqual([])
 })
 
-test('a learner leaves the evening and returns to it', async ({ page }) => {
+test('a learner leaves the evening, returns to it, and skips a task', async ({ page }) => {
   await page.goto('./#/evening')
   await expect(position(page)).toHaveText('Evening, 1 of 8')
   await page.reload()
@@ -80,4 +89,25 @@ test('a learner leaves the evening and returns to it', async ({ page }) => {
   await page.getByRole('link', { name: 'Course', exact: true }).click()
   await page.getByRole('link', { name: 'Continue the evening' }).click()
   await expect(position(page)).toHaveText('Evening, 1 of 8')
+  await page.goto('./#/circuit-breaker?task=1.1')
+  await page.getByRole('link', { name: 'Skip', exact: true }).click()
+  await expect(position(page)).toHaveText('Evening, 3 of 8')
+  await page.goto('./#/')
+  const resume = page.getByRole('link', { name: 'Continue the evening, 3 of 8' })
+  await resume.waitFor()
+  await expect(page.getByText('You were in')).toBeHidden()
+  await resume.click()
+  await expect(page).toHaveURL(/#\/rate-limiting\?lesson=1$/)
+})
+
+test('the lock’s lesson tells a rejection once, and offers its optional steps', async ({ page }) => {
+  await page.goto('./#/evening')
+  await position(page).waitFor()
+  await page.goto('./#/distributed-lock?lesson=7')
+  await page.locator('[data-step="fencing"] .step-action').click()
+  await page.getByTestId('guard').waitFor()
+  await expect(page.locator('.caption-text > p:visible')).toHaveCount(1)
+  await page.getByRole('button', { name: 'Take optional steps 8 to 9' }).waitFor()
+  await page.locator('.step-action').click()
+  await expect(page).toHaveURL(/lesson=10$/)
 })

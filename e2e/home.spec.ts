@@ -14,9 +14,9 @@ test('a visitor breaks and restores the backend on the home page, and is told wh
   await expect(page.locator('.hero').locator('a')).toHaveText(['Start here', 'Take an on-call drill'])
   await expect(page.locator('.hero').locator('button, input, [role="slider"]')).toHaveCount(2)
   await button(page, 'Pause').click()
-  await expect(page.getByRole('link', { name: /^1 Circuit breaker/ }).locator('img:visible')).toBeInViewport({
-    ratio: 0.5,
-  })
+  const firstLab = page.getByRole('link', { name: /^1 Circuit breaker/ })
+  await expect(firstLab.locator('.lab-card-text')).toBeInViewport({ ratio: 1 })
+  await expect(firstLab.locator('img:visible')).toBeInViewport()
   for (const id of labIds) await expect(page.locator(`a[href="#/${id}/play"]`).last()).toBeVisible()
   await button(page, 'Take down (Backend)').click()
   await runUntil(page, run.getByText('Press the backend again to restore it.'))

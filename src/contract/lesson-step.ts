@@ -196,6 +196,8 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
    * placeholders, like those of a question, an option, a goal or a hint, can only name parameters. They show initial values.
    */
   readonly text: string
+  /** Set if the evening passes over this step, because its task does not need it. */
+  readonly isOptional?: true
   /** The virtual time at which playback starts. Defaults to 0. */
   readonly from?: Millis
   /** Defaults to real time. Playback from `from` to the pause point must take between 2 s and 20 s. */

@@ -86,6 +86,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
     return withLazy(
       {
         ...properties,
+        ...(slot.inPlay && { inPlay: slot.inPlay }),
         ...(exercise && { exercise }),
         ...(code && { code: createCodeSlot(code.className) }),
         title: `Your ${component}`,

@@ -95,6 +95,11 @@ export class DiagnosticCollector {
     this.#note({ ...this.#create('note', line, message, variable), variable })
   }
 
+  /** Adds a note about a box or an arrow that does nothing. */
+  addIdle(line: number, message: string, words: string, idle: NonNullable<Diagnostic['idle']>): void {
+    this.#note({ ...this.#create('note', line, message, words), idle })
+  }
+
   /** Adds a warning about a line that runs as written, but cannot be meant. */
   warn(line: number, message: string, words = '', completion?: Completion): void {
     const fix = completion && { fix: this.#insertAfter(line, completion) }

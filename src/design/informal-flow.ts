@@ -63,6 +63,19 @@ class FlowInterpreter {
       this.#diagnostics.add('note', line, `Each decision starts with “${text.slice(7)}”.`)
     flow.start = { ...start, text: `/ ${[...splitActions(start.text), ...listed('setup')].join(', ')}` }
     flow.labels = [...before, ...[...edges, ...steps].map((label) => this.#applyCooldown(label))]
+    this.#markCooldownSteps()
+  }
+
+  /** The steps after a cooldown's question show what it does to the decision. */
+  #markCooldownSteps(): void {
+    const first = [...this.#conditions].flatMap(([{ to }, { cooldown }]) => (cooldown && to) || [])
+    const follow = (name: string): readonly string[] =>
+      this.#leaving(name).flatMap(({ to }) => (to && !this.#deciding.has(to) ? to : []))
+    const after = searchBreadthFirst(
+      first.filter((name) => !this.#deciding.has(name)),
+      follow,
+    )
+    for (const box of this.#flow.boxes.values()) box.actsElsewhere ||= after.has(box.name)
   }
 
   /** Makes a node's decision start the cooldown. The first decision wins, so one before the question must test it too. */

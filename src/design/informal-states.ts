@@ -199,6 +199,11 @@ class StateInterpreter {
   #readByWords(label: OutlineLabel, text: string): readonly OutlineLabel[] {
     const from = this.#box(label.from).label
     const to = this.#box(label.to!).label
+    const { unobservable } = this.#context.vocabulary.conventions
+    const describe = (words: string): string =>
+      unobservable && words.match(unobservable.words)
+        ? `“${words}” never fires, because ${unobservable.reason}. Choose when ${from} changes to ${to}.`
+        : describeUnclear(words, from, to)
     const leavingTarget = this.#outline.labels.filter((other) => other.from === label.to && other.to !== label.to)
     const repeated = leavingTarget.flatMap((other) => (other.to && readWords(other.text).duration) || [])
     if (this.lease) repeated.push(this.lease.duration)
@@ -208,14 +213,14 @@ class StateInterpreter {
       const isWhole = unclear.length === 0
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
       const added = `${label.from} --> ${label.to} : `
-      for (const part of unclear) this.#diagnostics.askForLine(label.line, describeUnclear(part, from, to), part, added)
+      for (const part of unclear) this.#diagnostics.askForLine(label.line, describe(part), part, added)
       return rules.map((rule) => ({ ...label, text: rule }))
     }
     if (unclear.length === 0)
       return this.#withoutEffect(label, ends.isLoop ? `stays in ${from}` : 'never happens in this lab')
     const error = findRuleError(label.text, this.#context)
     if (label.text !== '' && (!error || error.replacement !== undefined)) return [label]
-    this.#diagnostics.ask(label.line, describeUnclear(label.text, from, to), label.text)
+    this.#diagnostics.ask(label.line, describe(label.text), label.text)
     return [{ ...label, inert: 'ignored' }]
   }
 }

@@ -17,7 +17,8 @@ export function interpretSteps(flow: DiagramOutline, context: CompileContext, di
     flow.labels.flatMap(({ from, to }) => (from === name && to) || []),
   )
   const rules: OutlineLabel[] = []
-  for (const { label, line, name } of steps) {
+  for (const box of steps) {
+    const { label, line, name } = box
     if (formal.some(({ from, text }) => from === name && splitActions(text).some(parseAssignment))) continue
     const step = conventions.step?.(label, allWords, written)
     if (!step) continue
@@ -25,6 +26,7 @@ export function interpretSteps(flow: DiagramOutline, context: CompileContext, di
     const isBeside = name === first || !reached.has(name)
     if (isBeside && !step.isContinuous) continue
     if (!step.isContinuous) written.push(step.actions)
+    box.actsElsewhere = isBeside
     rules.push({ line, from: isBeside ? first : name, text: `${isBeside ? 'exit' : 'entry'} / ${step.actions}` })
     flow.labels = flow.labels.filter((other) => other.from !== name || other.to || formal.includes(other))
     flow.start = {

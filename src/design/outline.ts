@@ -21,6 +21,8 @@ export interface OutlineState {
   /** The conventional state that its arrows show it to be, if its name does not say so. */
   role?: string | undefined
   shape?: NodeShape
+  /** Set for a step whose meaning another box carries out: one beside the flow, or one that shows a cooldown. */
+  actsElsewhere?: boolean
   group?: SourceLine | undefined
 }
 

@@ -1,12 +1,13 @@
 import type { DesignParts } from '../contract/design/design-parts.ts'
 import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design/design-slot.ts'
-import { withoutTaskMarker } from '../contract/design/task-marker.ts'
+import { TASK_MARKER, withoutTaskMarker } from '../contract/design/task-marker.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
 import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
+import { reportIdleParts } from './idle-parts.ts'
 import { interpretOutline, toTaskVocabulary } from './informal.ts'
 import { lintFlowchart, lintStateDiagram } from './lint.ts'
 import { checkMachine } from './machine-check.ts'
@@ -29,8 +30,8 @@ export interface ParsedDesign {
 }
 
 /** Sort order: errors, warnings and notes. Within each, those that the user can act on come first. */
-function getPriority({ fix, isWarning, question, runsAs, severity }: Diagnostic): number {
-  if (isWarning) return 2
+function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagnostic): number {
+  if (isWarning || idle) return 2
   if (severity === 'note') return runsAs ? 5 : fix?.lines.includes('\n') ? 3 : 4
   return severity === 'stops' ? 0 : fix || question ? 1 : 2
 }
@@ -41,7 +42,7 @@ function getPriority({ fix, isWarning, question, runsAs, severity }: Diagnostic)
  */
 export function parseDesign(source: string, usual: DesignVocabulary, scope: ValueScope): ParsedDesign {
   const text = withoutTaskMarker(source)
-  const vocabulary = text === source ? usual : toTaskVocabulary(usual)
+  const vocabulary = text === source ? usual : toTaskVocabulary(usual, source.endsWith(TASK_MARKER))
   const version = declaredVersionOf(text)
   const parsed = parseAs(version === 2, text, vocabulary, scope)
   if (version !== undefined || parsed.diagnostics.length === 0) return parsed
@@ -78,6 +79,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   if (design) (outline.flowchart ? lintFlowchart : lintStateDiagram)(design, vocabulary, diagnostics)
   if (design) checkMachine(design, outline, vocabulary, diagnostics)
   if (design) lintVariables(design, vocabulary.wording, diagnostics)
+  if (design && vocabulary.isTask) reportIdleParts(outline, diagnostics)
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
   const parts =
     design &&

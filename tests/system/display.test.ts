@@ -6,6 +6,7 @@ import {
   markerLabel,
   qualifiedLabel,
 } from '../../src/contract/display/text.ts'
+import { weaknessTopics } from '../../src/system/drills/exercise.ts'
 import { statusMachine } from '../../src/system/model/machines/status.ts'
 import { compile, start } from './run.ts'
 
@@ -54,4 +55,26 @@ test('the chart of a crashed service shows the attempts that its callers could n
   const shown = Object.fromEntries(series.map(({ label, probe }) => [label, run.until(10_000).read(probe)]))
   expect(shown['not sent by web']).toBeGreaterThan(400)
   expect(shown['not sent by web']! + shown['failed here']!).toBe(run.read('web.failed'))
+})
+
+test('the chart of a service shows no success while all its responses come too late', () => {
+  const run = start({
+    traffic: { to: 'web', rate: 5 },
+    services: {
+      web: { calls: { db: { timeout: '50ms' } } },
+      db: { serviceTime: '200ms', distribution: 'constant' },
+    },
+  })
+  const { series } = run.lab.charts.find(({ key }) => key === 'db.responses')!
+  const shown = Object.fromEntries(series.map(({ label, probe }) => [label, run.until(10_000).read(probe)]))
+  expect(shown['succeeded']).toBe(0)
+  expect(shown['too late for the caller']).toBeGreaterThan(20)
+})
+
+test.each([
+  ['pools', 'pools:'],
+  ['queues', 'queues:'],
+] as const)('a drill about %s leads to an example that has them', (topic, key) => {
+  const example = lab.presets.find((preset) => preset.key === weaknessTopics[topic].example)
+  expect(JSON.stringify(example?.params)).toContain(key)
 })

@@ -30,6 +30,11 @@ export function* checkDeclaration(base: AnyLab, task: CourseTask): Iterable<stri
   if (Math.max(problem.length, explanation.length) > MAX_TEXT_LENGTH) yield 'the problem or explanation is too long'
   if (hints.length < 2 || hints.length > 4) yield 'there must be two to four hints'
   for (const hint of hints) if (hint.length > MAX_HINT_LENGTH) yield `this hint is too long: ${hint}`
+  for (const [key, chosen] of Object.entries(task.hintsFor ?? {})) {
+    if (task.kind === 'table' || !task.requirements.some((each) => each.key === key)) yield `${key} is no requirement`
+    const isValid = typeof chosen === 'string' ? chosen.length <= MAX_HINT_LENGTH : chosen.every((at) => hints[at - 1])
+    if (!isValid) yield `the hint for ${key} is missing or too long`
+  }
   if (task.kind !== 'table' && String(Object.keys(starter).sort()) !== String(Object.keys(reference).sort()))
     yield 'the starter and the reference name different values'
   if (screen.picture && findStepPicture(lab, screen)?.key !== screen.picture) yield `${screen.picture} is not a view`

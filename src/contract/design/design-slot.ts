@@ -32,6 +32,8 @@ export interface Diagnostic {
   readonly question?: RuleQuestion
   /** The variable that a note is about, which nothing uses or which never changes. */
   readonly variable?: string
+  /** In a task: the box that does nothing, or with `to`, the arrow from it. */
+  readonly idle?: { readonly from: string; readonly to?: string }
 }
 
 /** Asks for the rule of an unclear label. The answer replaces the line with `before`, the rule and `after`. */
@@ -132,6 +134,8 @@ export interface DesignExercises {
   /** The introductory diagram of the mechanism, offered as a template. */
   readonly exercise?: string
   readonly tasks: readonly DesignTask[]
+  /** An answer's numbers fit its task's system. In Play, it `keeps` these settings of that system, and `set` keeps it healthy. */
+  readonly inPlay?: { readonly keeps: readonly string[]; readonly set?: ParamValues }
 }
 
 /** An extension point where a user's state machine replaces the lab's mechanism. Implemented in `design/`. */

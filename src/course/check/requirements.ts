@@ -43,17 +43,18 @@ function findNamedRule({ objection }: CheckResult, requirements: readonly Requir
   return index < 0 ? undefined : index
 }
 
-/** Judges requirements up to the first that fails. A pass shows the first run, in which the problem is set. */
+/** Judges requirements up to the first that fails. A pass shows the first run of `showsOnPass`. */
 export function checkRequirements(
   attempt: Attempt,
   requirements: readonly Requirement[],
 ): TaskVerdict & { runs: number } {
+  const featured = requirements.findIndex(({ key }) => key === attempt.task.showsOnPass)
   let runs = 0
   let failure: { readonly index: number; readonly result: CheckResult } | undefined
   let shown: Pick<TaskVerdict, 'run' | 'shown'> = {}
   for (const { index, result } of runRequirements(attempt, requirements)) {
     if (result.passed) {
-      if (!shown.run)
+      if (!shown.run || (index === featured && shown.shown !== featured))
         shown = { run: { scenario: result.scenario, position: endOf(endTimeOf(result.check)) }, shown: index }
       runs += 1
       continue

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber, type Millis } from '../../base/units.ts'
-import { type Diagnostic, designOf } from '../../contract/design/design-slot.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { asCode, MAX_CODE_LENGTH } from '../../contract/param.ts'
 import { pickChangedFacts } from '../answers/challenge-answer.ts'
@@ -10,6 +10,7 @@ import type { CourseTask } from '../model/task-kinds.ts'
 import { asTaskDesign } from '../model/task-reading.ts'
 import { codeScenario, type TaskVerdict, toRunnableDiagram } from '../model/task-run.ts'
 import { type Attempt, endOf } from './attempt.ts'
+import { explainReading } from './explain-reading.ts'
 import { checkGoals, checkRequirements } from './requirements.ts'
 import { checkTable } from './table-check.ts'
 
@@ -45,41 +46,19 @@ function checkChallenge(lab: AnyLab, task: ChallengeTask, answer: TaskAnswer): T
   return { ...verdict, text: verdict.text + unused.join('') }
 }
 
-/** Leads a verdict with the first line that did not run. A cause would describe another diagram than the learner drew. */
-function leadWithIgnoredLine(verdict: TaskVerdict, diagnostics: readonly Diagnostic[]): TaskVerdict {
-  const [first, ...others] = diagnostics.filter(({ severity }) => severity === 'left out')
-  if (!first) return verdict
-  const fix = first.fix ? ` ${first.fix.label.replace(/^(Change to|Add) (.*)/s, '$1 “$2”')}.` : ''
-  const more = others.length > 0 ? ` The diagram has ${formatCount(others.length, 'other problems')} like this.` : ''
-  const outcome = verdict.passed ? verdict.text : 'What remains of the diagram misses the requirement.'
-  return { ...verdict, text: `Line ${first.line} was ignored. ${first.message}${fix}${more} ${outcome}` }
-}
-
-/** Adds a variable that is never set or never used to a failure, unless its cause has named that already. */
-function nameFaultyVariable(verdict: TaskVerdict, diagnostics: readonly Diagnostic[]): TaskVerdict {
-  const fault = diagnostics.find(({ variable }) => variable)?.message
-  return verdict.passed || !fault || verdict.text.includes(fault)
-    ? verdict
-    : { ...verdict, text: `${verdict.text} ${fault}` }
-}
-
 function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskVerdict {
   const text = designOf(answer)
   const slot = lab.designSlot!.selectedBy(designOf(task.reference))
   if (slot.selectedBy(text) !== slot)
     return { passed: false, text: `This diagram is for another component. The task is about “${slot.title}”.` }
-  const { runs, diagnostics } = slot.review(asTaskDesign(slot, text))
-  if (runs) {
+  const review = slot.review(asTaskDesign(slot, text))
+  if (review.runs) {
     const runnable = toRunnableDiagram(lab, answer)
     const attempt = { lab, task, answer: runnable }
     const verdict = task.challenge ? checkGoals(attempt, task.challenge) : checkInOrder(attempt)
-    const readings = diagnostics.flatMap(({ line, message, runsAs }) => (runsAs ? `Line ${line}: ${message}` : []))
-    return {
-      ...leadWithIgnoredLine(nameFaultyVariable(verdict, diagnostics), diagnostics),
-      ...(readings.length > 0 && { readings }),
-    }
+    return explainReading(verdict, review, slot.wording)
   }
-  const error = diagnostics.find(({ severity }) => severity === 'stops')
+  const error = review.diagnostics.find(({ severity }) => severity === 'stops')
   return { passed: false, text: `The diagram cannot run.${error ? ` Line ${error.line}: ${error.message}` : ''}` }
 }
 

@@ -26,6 +26,13 @@ export interface TaskBase<P extends Params = Params> {
   readonly defaults?: TaskAnswer
   /** Two to four hints of at most 240 characters, from the direction to take to nearly the answer. */
   readonly hints: readonly string[]
+  /**
+   * What helps once a check has missed a requirement, by its key: some of `hints`, counted from 1, or a hint of its own.
+   * Any other requirement gets all of them.
+   */
+  readonly hintsFor?: Readonly<Record<string, readonly number[] | string>>
+  /** The key of the requirement whose run a passing answer shows. Defaults to the first. */
+  readonly showsOnPass?: string
   readonly reference: TaskAnswer
   /** Why the reference works, in at most 420 characters. It is shown with the reference. */
   readonly explanation: string

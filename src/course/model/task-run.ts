@@ -4,9 +4,11 @@ import { startAsDrawn } from '../../contract/design/flow-start.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ScenarioRecipe } from '../../contract/lesson-step.ts'
 import { asCode, defaults, type ParamValues } from '../../contract/param.ts'
-import { type Scenario, withDesign } from '../../scenario/scenario.ts'
+import { PLAY } from '../../contract/play.ts'
+import { presetScenario, type Scenario, withDesign } from '../../scenario/scenario.ts'
 import type { ChallengeTask } from './challenge-task.ts'
 import { createDraw } from './check.ts'
+import type { CodingTask } from './coding-task.ts'
 import type { DiagramTask, SettingsTask, TaskAnswer, Verdict } from './course-task.ts'
 import { buildScenario } from './recipe.ts'
 import { recipeAfterMove } from './step-move.ts'
@@ -56,6 +58,17 @@ export const diagramScenario = (lab: AnyLab, task: DiagramTask, answer: TaskAnsw
 /** Returns one of a coding task's scenarios with the learner's code installed. */
 export const codeScenario = (lab: AnyLab, recipe: ScenarioRecipe, answer: TaskAnswer): Scenario =>
   withDesign(lab, buildScenario(lab, recipe), asCode(designOf(answer)))
+
+/** Returns Play's healthy opening run with the learner's diagram or class in place of the mechanism. */
+export function playScenario(lab: AnyLab, task: DiagramTask | CodingTask, answer: TaskAnswer): Scenario {
+  const play = presetScenario(lab, PLAY)
+  if (task.kind === 'code') return withDesign(lab, play, asCode(designOf(answer)))
+  const checked = diagramScenario(lab, task, answer).params
+  const design = designOf(checked)
+  const { keeps = [], set } = lab.designSlot?.selectedBy(design).inPlay ?? {}
+  const kept = Object.entries(checked).filter(([name]) => keeps.includes(name) || name in answer)
+  return withDesign(lab, { ...play, params: { ...play.params, ...Object.fromEntries(kept), ...set } }, design)
+}
 
 /** Marks any text of a coding task as code, so that the worker loads the sandbox for it. */
 export const toRunnable = (task: CourseTask, answer: TaskAnswer): TaskAnswer =>

@@ -54,7 +54,7 @@ function describeUnlisted(person: Person, headings: ReadonlySet<string>): string
 /** Only a roster or an option can say whether rows with one ID and two names are one learner's. */
 function describeSharedIds({ personOf }: People, canUseName: boolean): readonly string[] {
   const groups = indexBy([...personOf.keys()], ({ submission, key, ids, isInRoster }) =>
-    key || !submission.cells || isInRoster ? [] : ids.length > 0 ? ids : (submission.ids ?? []),
+    key || !submission.cells || isInRoster ? [] : ids.length > 0 ? ids : (submission.ids ?? []).filter(Boolean),
   )
   return groups.flatMap(({ holders }) => {
     if (!differ(holders, ({ name }) => name) || holders.every((each) => isListed(personOf.get(each)!))) return []

@@ -70,7 +70,8 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
       'per second',
       NO_RESPONSE,
       [
-        series(key('succeeded'), 'succeeded', 'fine'),
+        series(key('awaited'), 'succeeded', 'fine'),
+        series(key('wasted'), 'too late for the caller', 'caution'),
         series(key('failed'), 'failed here', 'failed'),
         ...unsentSeries(system, node),
       ],

@@ -79,6 +79,7 @@ function serviceProbes(system: System, node: ServiceNode): Probes {
     succeeded: count('succeeded', ({ total }) => total.succeeded),
     failed: count('failed', ({ total }) => total.failed),
     rejected: count('rejected', ({ limited, overflowed, shed }) => limited + overflowed + shed),
+    awaited: count('responses that were still awaited', ({ total, wasted }) => total.succeeded - wasted),
     wasted: count('responses to abandoned requests', ({ wasted }) => wasted),
     queue: level('queued requests', 'requests', ({ queued }) => queued),
     busy: level('busy workers', 'workers', ({ calling, processing }) => calling + processing),

@@ -10,7 +10,7 @@ export const drillLevels = [1, 2, 3] as const
 /** Levels differ in the number of services, and in the distance between the symptom and its cause. */
 export type DrillLevel = (typeof drillLevels)[number]
 
-/** The kinds of weakness, each with the settings that it covers and the lab whose lesson teaches it. */
+/** The kinds of weakness, each with the settings that it covers and the lab whose lesson teaches it, or else an example. */
 export const weaknessTopics = {
   timeouts: { title: 'Timeouts', settings: 'Timeout or deadline', lab: 'cascading-timeouts' },
   retries: { title: 'Retries', settings: 'Retry policy', lab: 'cascading-timeouts' },
@@ -21,10 +21,14 @@ export const weaknessTopics = {
   },
   capacity: { title: 'Capacity', settings: 'Workers, replicas, memory or autoscaler', lab: 'autoscaling' },
   rateLimits: { title: 'Rate limits', settings: 'Rate limit, queue limit or load shedding', lab: 'rate-limiting' },
-  pools: { title: 'Connection pools', settings: 'Connection pool or connection limit', lab: 'backpressure' },
+  pools: {
+    title: 'Connection pools',
+    settings: 'Connection pool or connection limit',
+    example: 'connection-exhaustion',
+  },
   healthChecks: { title: 'Health checks', settings: 'Health probe', lab: 'health-checks' },
   releases: { title: 'Releases', settings: 'Rolling update or shutdown', lab: 'deployment-controller' },
-  queues: { title: 'Message queues', settings: 'Message delivery', lab: 'backpressure' },
+  queues: { title: 'Message queues', settings: 'Message delivery', example: 'redelivery-backlog' },
   caches: { title: 'Caches', settings: 'Cache', lab: 'thundering-herd' },
 } as const
 
@@ -80,9 +84,12 @@ export interface Exercise {
   readonly budget: number
 }
 
-/** Returns the lab whose lesson teaches a weakness. A limit on workers is a matter of backpressure, not of scaling. */
-export const findLesson = ({ topic, weakness }: Pick<Exercise, 'topic' | 'weakness'>): string =>
-  Object.keys(weakness.set).some((key) => key.endsWith('.workers')) ? 'backpressure' : weaknessTopics[topic].lab
+/** Returns the lesson or example that teaches a weakness. A limit on workers is a matter of backpressure, not of scaling. */
+export const findLesson = ({
+  topic,
+  weakness,
+}: Pick<Exercise, 'topic' | 'weakness'>): { readonly lab: string } | { readonly example: string } =>
+  Object.keys(weakness.set).some((key) => key.endsWith('.workers')) ? { lab: 'backpressure' } : weaknessTopics[topic]
 
 /** An incident with a known solution, and the texts that depend on its weakness. */
 export interface Planted {

@@ -45,7 +45,7 @@ await describeTasks(distributedLock, {
       'only the client checks': { answer: { fencing: 'none', guard: 'service' }, says: /already on its way/ },
       'the storage learns tokens from writes': {
         answer: { fencing: 'maxSeen' },
-        says: /not yet seen the newer token.*beyond the textbook/,
+        says: /not yet seen the newer token.*before the first write/,
       },
       'only the lesson’s choice': {
         answer: { fencing: 'stamped', ttl: 1000 },

@@ -175,5 +175,5 @@ faults: [{ at: 10s, for: 30s, service: tax, errors: 100%, replicas: 1 }]`
 
 test('a weakness in the workers leads to the lesson on backpressure', async () => {
   const { incident, topic } = await plant('unboundedWorkers')
-  expect(findLesson({ ...incident, topic })).toBe('backpressure')
+  expect(findLesson({ ...incident, topic })).toEqual({ lab: 'backpressure' })
 })

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { designOf } from '../../../src/contract/design/design-slot.ts'
 import { inflect } from '../../../src/contract/design/design-wording.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
+import { listHints } from '../../../src/course/model/hints.ts'
 import { createRandom, findReason, shuffle } from '../mutant.ts'
 import { flow, states } from './answers.ts'
 import { disguise, mutateDiagrams } from './mutate.ts'
@@ -157,13 +158,13 @@ test('a flowchart that skips its action when no cooldown runs never scales', () 
 })
 
 test.each([
-  ['3.2', 'distributed-lock-2'],
-  ['4.1', 'backpressure-1'],
-  ['7.2', 'health-checks-2'],
-])('task %s says how it goes beyond the textbook diagram', (key, name) => {
+  ['3.2', 'distributed-lock-2', /must describe every grant/],
+  ['4.1', 'backpressure-1', /the consumer stops/],
+  ['7.2', 'health-checks-2', /more than one check/],
+])('task %s says what the textbook diagram lacks', (key, name, says) => {
   expect(check(key, textbook(name))).toMatchObject({
     passed: false,
-    text: expect.stringMatching(/textbook.*goes beyond/),
+    text: expect.stringMatching(says),
   })
 })
 
@@ -185,4 +186,16 @@ test('a breaker that counts requests instead of time resumes too late under ligh
     missed: 'flow-return',
     text: expect.stringMatching(/^At two calls per second/),
   })
+})
+
+test('a solved breaker is shown after its backend has recovered', () => {
+  const { run } = check('1.1', designOf(subjectOf('1.1').task.reference))
+  expect(run?.scenario.acts.at(-1)).toMatchObject({ set: { backend: 'up' } })
+})
+
+test('a lock that misses only its last requirement gets the hint for that one', () => {
+  const { task } = subjectOf('3.2')
+  const { failed = -1 } = check('3.2', changed('3.2', 'release [valid]', 'release'))
+  expect(listHints(task, failed)).toEqual([expect.stringContaining('the sender holds the lock')])
+  expect(listHints(task, -1)).toEqual(task.hints)
 })

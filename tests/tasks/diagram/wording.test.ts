@@ -25,6 +25,10 @@ test.each([
   ['distributed-lock', 'Held --> Free: lease never expires', 'unclear', 'after ttl'],
   ['distributed-lock', 'Held --> Free: lease expires without renewal', 'after ttl', 'after ttl'],
   ['distributed-lock', 'Held --> Free: no heartbeat', 'after ttl', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: holder crashes', 'unclear', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: the client dies', 'unclear', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: lease of a crashed holder expires', 'after ttl', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: holder crashes\n%% reading: task', 'unclear', 'after ttl'],
   ['circuit-breaker', 'Open --> HalfOpen', 'unclear', 'after openWait'],
   ['circuit-breaker', 'Open --> HalfOpen: retry without waiting', 'unclear', 'after openWait'],
   ['circuit-breaker', 'Open --> HalfOpen: cooldown is over', 'after openWait', 'after openWait'],
@@ -104,4 +108,46 @@ test.each([
 test('a flowchart does not get the transitions that it omits', async () => {
   const design = 'flowchart TD\nClosed -->|5 failures in a row| Open\nOpen -->|cooldown is over| HalfOpen'
   expect(await check('1.1', design)).toMatchObject({ verdict: 'failed' })
+})
+
+test('a lock that sees a crash fails, and is told why', async () => {
+  const design =
+    'stateDiagram-v2\n[*] --> Free\nFree --> Held: acquire\nHeld --> Free: the holder releases it\n' +
+    'Held --> Held: holder sends extend\nHeld --> Free: holder crashes'
+  expect(await check('3.2', design)).toMatchObject({
+    verdict: 'failed',
+    reason: expect.stringMatching(
+      /“holder crashes” never fires, because the lock service cannot.*triggers for an arrow/,
+    ),
+  })
+})
+
+test('a verdict quotes every box that does nothing, and offers the editor’s actions', async () => {
+  const refill = 'add 2 tokens for each second that passed, at most 10'
+  const design =
+    `flowchart TD\nA[Request] --> B[${refill}] --> F[Trim the surplus] --> C{tokens >= cost?}\n` +
+    'C -->|Yes| D[Take a token]\nC -->|No| E[reject]\nG[Refill tokens]'
+  const { reason } = await check('2.2', design)
+  const quoted = Array.from(reason.matchAll(/The box “(.+?)” does nothing/g), ([, words]) => words)
+  expect(quoted).toEqual([refill, 'Trim the surplus', 'Refill tokens'])
+  expect(reason).toContain('“add the tokens earned since the last request”')
+})
+
+test('a verdict quotes every arrow that does nothing', async () => {
+  const labels = ['by magic', 'on Tuesdays', 'admin forces it manually', 'whenever']
+  const arrows = labels.map((label) => `Held --> Free: ${label}`)
+  const { reason } = await check('3.2', ['stateDiagram-v2\n[*] --> Free\nFree --> Held: acquire', ...arrows].join('\n'))
+  for (const label of labels) expect(reason).toContain(`“${label}”`)
+})
+
+test('no starter or reference has a part that does nothing', () => {
+  const idle = course
+    .filter(({ task }) => task.kind === 'diagram')
+    .flatMap(({ lab, task }) =>
+      [task.starter, task.reference].flatMap(
+        ({ design }) => withTaskReading(lab).designSlot!.review(String(design)).diagnostics,
+      ),
+    )
+    .filter((diagnostic) => diagnostic.idle)
+  expect(idle).toEqual([])
 })

@@ -2,15 +2,21 @@ import { ArrowRight, History } from 'lucide-react'
 import { formatTimestamp } from '../../../base/units.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import type { ListedLab } from '../../features/site/catalog/lab-list.ts'
-import { EVENING_LINK } from '../../state/page/evening.ts'
+import { EVENING_LABS, EVENING_LINK } from '../../state/page/evening.ts'
 import { resumeRun } from '../../state/routing/navigation.ts'
 import { useSession } from '../../state/session/session.ts'
 import { SYSTEM } from '../../state/session/system.ts'
+import { usePreferences } from '../../state/storage/preferences.ts'
 import { useProgress } from '../../state/storage/progress.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
 const waiting = <p className="starting">Loading…</p>
 const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'), { fallback: waiting })
+const CONTINUE = 'Continue the evening'
+const EveningLabel = lazyComponent('Your place', () => import('../../features/course/outline/EveningLabel.tsx'), {
+  fallback: CONTINUE,
+  frame: () => CONTINUE,
+})
 
 /** The top of the home page: what Setpoint is, the way into the course, and a system to break. */
 export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
@@ -24,13 +30,11 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
           Break a running system, and watch circuit breakers, locks and autoscalers respond in live diagrams. Then write
           your own in TypeScript.
         </p>
-        <a className="button primary large start-here" href={EVENING_LINK}>
-          Start here <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
-        </a>
-        <p className="hero-drill">
+        <EveningButton />
+        <p className="hero-note">
           Already know them? <a href="#/drill">Take an on-call drill</a>.
         </p>
-        <Continue listed={listed} />
+        <LastRun listed={listed} />
       </div>
       <section className="showcase" aria-label="A running circuit breaker">
         {lab ? <Showcase lab={lab} /> : waiting}
@@ -39,10 +43,31 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
   )
 }
 
-function Continue({ listed }: { readonly listed: readonly ListedLab[] }) {
+function EveningButton() {
+  const hasBegun = useProgress(({ labs }) => {
+    const { tourStep = -1, tourDone } = labs[EVENING_LABS[0].lab] ?? {}
+    return tourStep >= 0 || tourDone
+  })
+  const hasEntered = usePreferences((state) => state.eveningStop !== undefined)
+  return (
+    <>
+      <a className="button primary large start-here" href={EVENING_LINK} aria-describedby="evening">
+        {hasBegun || hasEntered ? <EveningLabel /> : 'Start here'}{' '}
+        <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
+      </a>
+      <p id="evening" className="hero-note">
+        A course for one evening: learn four mechanisms, draw each one, and break it. Allow two hours.
+      </p>
+    </>
+  )
+}
+
+/** The way back to the last run. One of the evening's runs is reached through the evening's own button. */
+function LastRun({ listed }: { readonly listed: readonly ListedLab[] }) {
   const left = useProgress((state) => state.left)
   const title = left.lab === SYSTEM ? 'System builder' : listed.find(({ id }) => id === left.lab)?.title
-  if (!title) return null
+  const isInEvening = usePreferences((state) => state.evening) && EVENING_LABS.some(({ lab }) => lab === left.lab)
+  if (!title || isInEvening) return null
   return (
     <p className="continue">
       <History size={16} strokeWidth={1.75} aria-hidden />
@@ -54,7 +79,7 @@ function Continue({ listed }: { readonly listed: readonly ListedLab[] }) {
         className="button plain"
         onClick={() => resumeRun(left.lab, { run: left.link, playing: false, speed: 1 })}
       >
-        Continue
+        Reopen
       </button>
     </p>
   )

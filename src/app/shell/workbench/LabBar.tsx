@@ -10,7 +10,7 @@ import { ENDING_LINK, EVENING_STOPS, leaveEvening, useEveningStop } from '../../
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
 import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
-import { isDarkTheme, usePreferences } from '../../state/storage/preferences.ts'
+import { isDarkTheme, setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
@@ -136,6 +136,7 @@ const eveningTools: readonly MenuItem[] = [
 
 /** The learner's place on the evening's path. It leads to the whole path on the course page. */
 function EveningLink({ stop, compact }: { readonly stop: number; readonly compact: boolean }) {
+  useEffect(() => setPreferences({ eveningStop: stop }), [stop])
   const position = `${stop + 1} of ${EVENING_STOPS.length}`
   return (
     <a className="button plain evening-link" href="#/course?item=evening" aria-label={`Evening, ${position}`}>

@@ -1,5 +1,7 @@
 import { useEffect } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
+import { EVENING_STOPS } from '../../state/page/evening.ts'
 import { STACKED_LAYOUT_QUERY } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
 import { usePage } from '../../state/routing/navigation.ts'
@@ -7,6 +9,7 @@ import { useIsComparing } from '../../state/run/compare.ts'
 import { startPresetPlayback } from '../../state/run/preset-playback.ts'
 import { useLesson } from '../../state/session/lesson.ts'
 import { useSession } from '../../state/session/session.ts'
+import { usePreferences } from '../../state/storage/preferences.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
 import { LabBar, openInPlayItem } from './LabBar.tsx'
@@ -16,6 +19,7 @@ import { PlayColumns } from './PlayColumns.tsx'
 const StepColumns = lazyComponent('The lesson', () => import('./StepColumns.tsx'), {
   fallback: <p className="starting">Loading…</p>,
 })
+const CourseBar = lazyComponent('The course', () => import('../../features/course/outline/CourseBar.tsx'))
 const Slide = lazyComponent('The presentation', () => import('../../features/sharing/present/Slide.tsx'))
 
 const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
@@ -49,8 +53,18 @@ export default function Workbench({ presented }: { readonly presented: boolean }
         {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <PlayColumns lab={lab} stacked={stacked} />}
       </main>
       <div className="workbench-footer">
+        {!isStepScreen && <CourseInPlay lab={lab} />}
         <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
       </div>
     </div>
   )
+}
+
+/** Loads the course's bar only for a run that may belong to the course. */
+function CourseInPlay({ lab }: { readonly lab: AnyLab }) {
+  const hasDesign = useSession((state) => state.design !== '')
+  const isInEvening = usePreferences(
+    ({ evening = false, eveningStop = -1 }) => evening && EVENING_STOPS[eveningStop]?.lab === lab.id,
+  )
+  return (hasDesign || isInEvening) && <CourseBar lab={lab} isInEvening={isInEvening} />
 }

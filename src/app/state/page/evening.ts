@@ -12,7 +12,7 @@ export const EVENING_LABS = [
 /** Each lab's lesson, whose key is empty, and then its task. */
 export const EVENING_STOPS = EVENING_LABS.flatMap(({ lab, task }) => ['', task].map((key) => ({ lab, key })))
 
-/** Enters the path at its first open item. */
+/** Enters the path where the learner left it. */
 export const EVENING_LINK = '#/evening'
 export const ENDING_LINK = '#/evening?end'
 

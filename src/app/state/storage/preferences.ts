@@ -29,6 +29,8 @@ export interface Preferences {
   readonly fullWorkbench?: boolean
   /** Whether the main buttons follow the evening's path. */
   readonly evening?: boolean
+  /** The index of the evening's item that was last open. */
+  readonly eveningStop?: number
   readonly sideBySide: boolean
   readonly counts: boolean
   /** Whether single-key shortcuts are enabled. */
@@ -60,6 +62,7 @@ const stored = optionalFields<Preferences>({
   guideTab: v.picklist(guideTabs),
   fullWorkbench: v.boolean(),
   evening: v.boolean(),
+  eveningStop: v.number(),
   sideBySide: v.boolean(),
   counts: v.boolean(),
   singleKeys: v.boolean(),

@@ -106,6 +106,16 @@ export const codingTask: CodingTask<typeof params, GatewayWorld> = {
     'Ask the breakers in order of load, and stop at the first permit. A half-open breaker whose permit you ' +
       'discard waits for that probe forever.',
   ],
+  hintsFor: {
+    authentication: [1],
+    authorization: [1],
+    'user-limit': [1],
+    'global-limit': [1],
+    order: [1],
+    load: [2],
+    breaker: [3, 4],
+    recovery: [2, 4],
+  },
   reference: { design: withGiven(reference) },
   explanation:
     'It checks the shared limit last, so rejected requests cannot drain it. Routing to the fewest requests in ' +

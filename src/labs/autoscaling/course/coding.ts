@@ -63,6 +63,18 @@ export const codingTask: CodingTask<typeof params> = {
     'You need no timer. When the count changes, store now + cooldownUp or now + cooldownDown, ' +
       'and return current until then.',
   ],
+  hintsFor: {
+    add: [1],
+    remove: [1],
+    thresholds: [1],
+    boundary: [1],
+    limits: [2],
+    missing: [1],
+    cooldown: [3],
+    expiry: [3],
+    change: [2, 3],
+    zero: 'A test such as !cpu also catches 0. Only NaN is a missing reading.',
+  },
   reference: { design: solution },
   explanation:
     'The policy proposes a step, and the class applies the cooldown and the limits to it. Only a real change starts ' +

@@ -50,6 +50,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'During a cooldown the last action has not taken effect yet, so hold. Otherwise look at the CPU.',
       'Ask whether CPU is high: Yes adds. If not, ask whether it is low: Yes removes and No holds.',
     ],
+    hintsFor: { remove: [3], wait: [2] },
     reference: {
       design: flowchart(
         'Cooling -->|Yes| Keep',
@@ -82,6 +83,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'Lead both scaling states to Cooldown when the action completes. ' +
         'Return from Cooldown to Stable with a timer of about 60 s.',
     ],
+    hintsFor: { cooldown: [2, 3], lag: [2, 3] },
     reference: {
       design: stateDiagram(
         ...states,

@@ -55,6 +55,15 @@ export const codingTask: CodingTask<typeof params> = {
     'Between the watermarks, the depth alone does not decide the state. Stay in “accepting” if you were, and otherwise ' +
       'report “pressuring”.',
   ],
+  hintsFor: {
+    bound: [1],
+    high: [2],
+    low: [2, 3],
+    hysteresis: [3],
+    empty: [2],
+    full: [2],
+    order: 'Add items at the end of an array, and take them from its start.',
+  },
   reference: { design: solution },
   explanation:
     'The capacity protects the queue, and the watermarks warn the producers early. Between the watermarks it keeps its ' +

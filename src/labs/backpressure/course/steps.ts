@@ -272,6 +272,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'credit',
+      isOptional: true,
       title: 'Credit stops a burst at its source',
       text:
         'No signal can stop a burst that has already been sent. With **[credit](credit)**, a producer needs ' +
@@ -294,6 +295,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'summary',
+      isOptional: true,
       title: 'Keep the consumer busy',
       text:
         'The same burst arrives at 2 s. Each producer starts with only {prefetch} [credits](credit), and new credit ' +

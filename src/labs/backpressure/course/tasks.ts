@@ -22,13 +22,11 @@ const tooLittleHeadroom: Miss = {
   showAt: { probe: 'lost', atLeast: 1 },
 }
 
-/** The textbook starts backpressure at 80% of the queue. */
-const textbookHeadroom: Miss = {
+const tooLittleForStop: Miss = {
   ...tooLittleHeadroom,
-  when: [...tooLittleHeadroom.when, { value: 'signalDepth', atLeast: 80, atMost: 81 }],
   text:
-    `${tooLittleHeadroom.text} The textbook’s high watermark of 80% assumes no delay, and this task goes beyond that. ` +
-    'Set a lower threshold with the condition “the queue holds … items”.',
+    `${tooLittleHeadroom.text} In this run the consumer stops, so all of the 130 items per second stay in the queue. ` +
+    'Leave room for 30, with the condition “the queue holds … items”.',
 }
 
 const stoppedConsumer = (capacity: number): Check => ({
@@ -110,8 +108,6 @@ const flowchart = (...lines: readonly string[]): string => ['flowchart TD', VERS
 
 const LARGE_QUEUE = 1000
 
-const textbookWatermark = { value: 'high', above: 0.79, below: 0.81 }
-
 const slowNetwork: Check<P> = {
   preset: 'cascade',
   fixed: { ownLimit: 20, low: 0.2 },
@@ -124,7 +120,8 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '4.1',
     kind: 'diagram',
     problem:
-      'A queue holds 100 items, and its producers are faster than its consumer. **Accepting** signals green. ' +
+      'A queue holds 100 items. Its producers send 130 per second. Its consumer takes 100 per second, but sometimes ' +
+      'slows down or **stops**. **Accepting** signals green. ' +
       '**Pressuring** signals yellow, which pauses the producers 200 ms later. **Rejecting** signals red and ' +
       'rejects new items. Draw arrows between the states, and choose your own thresholds with the condition ' +
       '“the queue holds … items”.',
@@ -144,7 +141,7 @@ export const tasks: readonly CourseTask<P>[] = [
             { at: 28_000, do: 'heal' },
           ],
           seeds: [0],
-          misses: [textbookHeadroom, tooLittleHeadroom],
+          misses: [tooLittleForStop],
         },
         stoppedConsumer(100),
         ...repeatedStops(100),
@@ -173,6 +170,15 @@ export const tasks: readonly CourseTask<P>[] = [
       'A low watermark far below the high one keeps the signal steady. Try Pressuring above 45 items and Accepting ' +
         'below 10, with Rejecting from 85 items until there are fewer than 85.',
     ],
+    hintsFor: {
+      rogue:
+        'Only Rejecting stops a producer that ignores yellow. Enter it at about 85 items, and leave it below ' +
+        'that. Keep the high watermark at least 30 items lower.',
+      calm: 'Move the low watermark far below the high one. Try returning to Accepting below 10 items.',
+      green:
+        'Pressuring and Rejecting each need an arrow back as the queue drains, and Accepting must cover a queue ' +
+        'of a few items.',
+    },
     reference: {
       design: stateDiagram(
         ...states,
@@ -196,6 +202,8 @@ export const tasks: readonly CourseTask<P>[] = [
       'This flowchart chooses the signal whenever an item enters or leaves a queue of 1,000. **Green** lets ' +
       'producers send, **yellow** pauses them 200 ms later, and **red** also rejects new items. At first it is always ' +
       'green. Add questions about how many items the queue holds, which divide it into three bands.',
+    background:
+      'Under overload, 250 items arrive per second. The consumer takes 100 per second, and sometimes **stops**.',
     starter: { design: flowchart('Start[Item enters or leaves] --> Green[green]', 'Yellow[yellow]', 'Red[red]') },
     requirements: [
       requirement(
@@ -241,6 +249,11 @@ export const tasks: readonly CourseTask<P>[] = [
       'Ask whether the queue holds fewer than 600 items: Yes leads to green. No leads to a second question, whether ' +
         'it holds fewer than 800: Yes is yellow, and No is red.',
     ],
+    hintsFor: {
+      absorb: [2, 3],
+      rogue: 'Only red stops a producer that ignores yellow, so it must start below 850 items.',
+      green: 'A queue that is nearly empty must lead to green, whatever happened before.',
+    },
     reference: {
       design: flowchart(
         'Start[Item enters or leaves] --> Low{size < 600?}',
@@ -265,7 +278,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'to the producers, before items are lost or wait too long.',
     background:
       'With **Propagate backpressure**, a layer stops writing while the next buffer is full, so its own buffer ' +
-      'fills in turn.',
+      'fills in turn. The queue holds 100 items, and its signal reaches the producers after 200 ms.',
     controls: [
       { param: 'obeys' },
       { param: 'reaction', options: ['ignore', 'pause'] },
@@ -301,13 +314,6 @@ export const tasks: readonly CourseTask<P>[] = [
             showAt: { probe: 'lost', atLeast: 1 },
           },
           {
-            when: [{ value: 'lost', atLeast: 1 }, textbookWatermark],
-            text:
-              'The producers pause 200 ms after the signal, and the queue is full before that. Items lost: {lost}. The ' +
-              'textbook’s high watermark of 80% assumes a signal without delay, and this task goes beyond that.',
-            showAt: { probe: 'lost', atLeast: 1 },
-          },
-          {
             when: [{ value: 'lost', atLeast: 1 }],
             text:
               'A high watermark of {high} leaves too little headroom: the producers pause 200 ms after the signal, ' +
@@ -321,13 +327,6 @@ export const tasks: readonly CourseTask<P>[] = [
         ...slowNetwork,
         claims: [{ value: 'p99', below: 2000 }],
         misses: [
-          {
-            when: [textbookWatermark],
-            text:
-              'The p99 latency reached {p99}. The textbook’s high watermark of 80% only prevents loss. This task goes ' +
-              'beyond that and limits waiting too: the queue drains at only 40 items per second, so it must signal sooner.',
-            showAt: { probe: 'p99', atLeast: 2000 },
-          },
           {
             when: [],
             text:
@@ -345,6 +344,7 @@ export const tasks: readonly CourseTask<P>[] = [
         'They pause 200 ms late, so the queue needs headroom.',
       'At 40 items per second, 80 queued items wait 2 s. Lower the high watermark to about 50%.',
     ],
+    hintsFor: { fresh: [3] },
     reference: { obeys: true, reaction: 'pause', high: 0.5 },
     explanation:
       'Each layer stops forwarding when the next one passes its watermark, so the buffers fill from the network ' +

@@ -124,6 +124,7 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
   driver: designDriver,
   about:
     'Your state machine chooses the signal sent to producers. A full queue accepts no items, regardless of the signal.',
+  inPlay: { keeps: ['capacity', 'high', 'low', 'feedbackDelay', 'serviceTime'], set: { offered: 60 } },
   replaces: 'machine',
   hides: [],
   unchecked: ['marks'],

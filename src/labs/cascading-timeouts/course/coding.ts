@@ -79,6 +79,16 @@ export const codingTask: CodingTask<typeof params, ChainWorld> = {
     'Immediate retries all meet the same error. Double the backoff with each attempt, and give up if it would pass the deadline.',
     'Keep a retry budget of about 20 tokens. A retry takes one, and a success returns a fraction of one, up to that maximum.',
   ],
+  hintsFor: {
+    chain: [2],
+    deadline: [1, 3],
+    stacking: [1],
+    error: [3],
+    loss: [2],
+    outage: [4],
+    overload: [1, 4],
+    again: [4],
+  },
   reference: { design: reference },
   explanation:
     'Each service passes its deadline on and rejects calls that cannot finish, so C works only for callers that still wait. ' +

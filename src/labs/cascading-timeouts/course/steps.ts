@@ -291,8 +291,9 @@ export const lesson: Lesson<P> = {
       key: 'check',
       title: 'Check the deadline before starting',
       text:
-        'The right queue capacity depends on the speed of [C](last), which can change. With a **deadline check**, a ' +
-        'worker looks at a call’s remaining time before starting it. Here C becomes three times slower at 5 s.',
+        'The right queue capacity depends on [C’s](last) speed. With a **deadline check**, a worker first looks at a ' +
+        'call’s remaining time. This is another system, with a {callTimeout} timeout: C needs {serviceTime} per call, ' +
+        'and from 5 s three times as long.',
       scenario: {
         keepActs: false,
         set: { arrivalRate: 16, serviceTime: 400, callTimeout: 2000 },

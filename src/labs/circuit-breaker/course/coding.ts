@@ -71,6 +71,17 @@ export const codingTask: CodingTask<typeof params> = {
     'Change state in one method that clears all counts and increments a generation number. Return that number as the ' +
       'permit, and discard results with an older one.',
   ],
+  hintsFor: {
+    trip: [1],
+    window: [1],
+    timeout: [2],
+    close: [4],
+    reopen: [2, 4],
+    probes: [3],
+    late: [4],
+    reset: [4],
+    minimum: 'Judge the failures only once the window holds minimumCalls results.',
+  },
   reference: { design: solution },
   explanation:
     'Every state change goes through enter(), which clears the counts and starts a new generation. The permit is that ' +

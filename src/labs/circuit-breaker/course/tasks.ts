@@ -110,11 +110,22 @@ export const tasks: readonly CourseTask<P>[] = [
       'transition, and say when it is taken. To wait, use the lab’s recovery timeout of 5 s or a timer of your own.',
     starter: { design: stateDiagram(...states) },
     requirements: requirements.map((each) => withMisses(each, stateMisses)),
+    showsOnPass: 'return',
     hints: [
       'You need four transitions: one out of Closed, one out of Open and two out of HalfOpen.',
       'Leave Closed after a few failures in a row. Open sends no calls, so it sees no results: only a timer can end it.',
       'Go from Open to HalfOpen after about 2 s. From there, a success leads to Closed and a failure back to Open.',
     ],
+    hintsFor: {
+      healthy: 'Only a failure may lead out of Closed. Check the trigger of each arrow that leaves it.',
+      return:
+        'Open sees no results, so only a timer can end it. Go to HalfOpen after about 2 s, and from there to ' +
+        'Closed when a call succeeds.',
+      probe:
+        'Open after a few failures, and return only through HalfOpen. A failure there must lead back to Open, for' +
+        ' a wait of about 2 s.',
+      isolated: 'Give the arrow out of Closed the condition that several calls in a row have failed. Try 3.',
+    },
     reference: {
       design: stateDiagram(
         ...states,
@@ -140,11 +151,18 @@ export const tasks: readonly CourseTask<P>[] = [
     starter: { design: flowchart() },
     // With keys of their own, so that a state machine that met them does not solve this task.
     requirements: requirements.map((each) => withMisses({ ...each, key: `flow-${each.key}` }, flowMisses)),
+    showsOnPass: 'flow-return',
     hints: [
       'Each question needs a Yes arrow and a No arrow. A request that reaches no decision is allowed.',
       'When calls keep failing, ask next whether enough time has passed since the last probe.',
       'Lead Yes from the first question to the second. There, Yes records the time of a probe and No rejects the request.',
     ],
+    hintsFor: {
+      'flow-return': [2, 3],
+      'flow-probe': [2, 3],
+      'flow-healthy': 'The first question’s No arrow must lead to the step that allows the request.',
+      'flow-isolated': 'The first question must ask for several failures in a row. Try 3.',
+    },
     reference: { design: flowchart('Failing -->|Yes| Waited', 'Waited -->|Yes| Probe', 'Waited -->|No| Fallback') },
     explanation:
       'The three paths are the three states. Without failures the breaker is Closed. With them it is Open and rejects, ' +
@@ -203,6 +221,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'A lock lets one thread in at a time. Each call enters twice: to ask for permission and to record its result.',
       '600 entries per second leave less than 2 ms for each. Turn the lock on and shorten the critical section.',
     ],
+    hintsFor: { correct: [1, 2], fast: [2, 3] },
     reference: { lock: true, sectionTime: 1, threads: 8 },
     explanation:
       'The lock makes each read and write one atomic step, so no update is lost. It also serializes all threads, so ' +

@@ -98,6 +98,7 @@ export const codingTask: CodingTask<typeof params, ReleaseWorld> = {
     'Remember when a canary pod last became ready, or none was starting. Abort if that is longer ago than ' +
       'progressDeadline, or if the canary restarts.',
   ],
+  hintsFor: { replicas: [1], release: [2], rollback: [2, 3], noise: [3], readiness: [4], crashes: [1, 4], again: [3] },
   reference: { design: reference },
   explanation:
     'It computes every change from the observed pods, so lost pods need no special case, and one function ' +

@@ -119,6 +119,7 @@ export const designSlot: DesignSlotDeclaration<ReleaseWorld, ReleaseParams> = {
   about:
     'Your state machine judges the canary after each metrics window. The lab still sets the first step and ' +
     'manages the pods.',
+  inPlay: { keeps: ['arrivalRate', 'replicas', 'capacity', 'interval', 'limit'] },
   replaces: 'machine',
   needs: { strategy: 'canary', router: true, analysis: true, checkCount: 0, pauseUnclear: false, noData: 'pass' },
   hides: ['judge'],

@@ -75,6 +75,17 @@ export const codingTask: CodingTask<typeof params> = {
     'Keep the token counter outside the lease, so that it survives a release or an expiry.',
     'A paused client can send a heartbeat or a release long after it lost the lock. Compare the owner first.',
   ],
+  hintsFor: {
+    exclusive: [1],
+    release: [1],
+    expiry: [2],
+    tokens: [3],
+    stale: [2, 4],
+    owner: [4],
+    rejected: [4],
+    denied: 'Set the expiry only after you have decided to grant the lock.',
+    extend: 'A heartbeat of the holder moves the expiry to one TTL from now.',
+  },
   reference: { design: solution },
   explanation:
     'Every method first ends an expired lease, and only the current owner can extend or release it. The token counter ' +

@@ -127,8 +127,8 @@ export const requirements: readonly Requirement[] = [
           { value: 'heededReleases', equals: 1 },
         ],
         text:
-          'The first release led to {state}, and the lock was never granted again. The textbook diagram ends there too, ' +
-          'because it describes one grant. This task goes beyond it: a release must lead back to a state that grants.',
+          'The first release led to {state}, and the lock was never granted again. The diagram must describe ' +
+          'every grant, so a release must lead back to a state that grants.',
         showAt: { probe: 'lateDenials', atLeast: 1 },
       },
     ],

@@ -261,6 +261,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'gap',
+      isOptional: true,
       title: 'A shorter pause',
       text:
         'The storage still rejects any token below the [highest](storage.highest) that it has seen. This time ' +
@@ -297,6 +298,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'register',
+      isOptional: true,
       title: 'Close the gap',
       text:
         'A token can also be **registered**: sent to the [storage](storage) on its own, before its holder starts ' +
@@ -339,7 +341,8 @@ export const lesson: Lesson<P> = {
       title: 'Summary: expire, then fence',
       text:
         'The **TTL** keeps work going after a crash, and **fencing** keeps the data correct after a pause. You need ' +
-        'both. Here the [clients](clients) pause at random for three minutes, and each holder registers its token.',
+        'both. Here the [clients](clients) pause at random for three minutes, and each holder ' +
+        'registers its token with the storage before it starts to work.',
       scenario: clients({ fencing: 'stamped', pauseRate: 0.5 }),
       speed: 20,
       pauseAt: { at: 180_000 },

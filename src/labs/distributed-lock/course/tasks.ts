@@ -22,8 +22,8 @@ const lockStates = [VERSION_MARKER, '[*] --> Available', 'Available --> Held : a
 
 const UNSEEN_TOKEN =
   'The stale write arrived before the new holder’s first one. The storage had not yet seen the newer token, so ' +
-  'it accepted the old one. This task goes beyond the textbook answer, in which the storage learns tokens only ' +
-  'from writes: here it must know a new token before the first write with it.'
+  'it accepted the old one. It is not enough that the storage learns tokens ' +
+  'from writes: it must know a new token before the first write with it.'
 
 const staleWrite = { value: 'conflictsSoFar', atLeast: 1 }
 
@@ -122,6 +122,7 @@ export const tasks: readonly CourseTask<P>[] = [
         'A retry after much more than 300 ms leaves the lock unused.',
       'Try an acquire timeout of 10 s or more, and a backoff of about 200 ms.',
     ],
+    hintsFor: { patient: [1, 3], quiet: [2, 3], busy: [2, 3] },
     reference: { acquireTimeout: 12_000, backoff: 'fullJitter', backoffBase: 200 },
     explanation:
       'The service only tests and sets a key, so waiting is the client’s job. A backoff near the holding time wastes ' +
@@ -141,7 +142,8 @@ export const tasks: readonly CourseTask<P>[] = [
     problem:
       'This lock is granted once, with a new fencing token, and then stays **Held** for ever. Complete its life ' +
       'cycle. A holder sends **extend** every 500 ms while it works, and must not lose the lock before it sends ' +
-      '**release**. It can also crash, and its messages can arrive after it has lost the lock.',
+      '**release**. It can also crash, and its messages can arrive after it has lost the lock. For a timer, use ' +
+      'the lab’s time to live of 1.5 s or your own.',
     starter: { design: stateDiagram(...lockStates) },
     requirements,
     hints: [
@@ -152,6 +154,15 @@ export const tasks: readonly CourseTask<P>[] = [
       'Take that loop when a client asks to extend. Give the extend and release arrows the condition that the ' +
         'sender holds the lock, so that only the holder’s messages count.',
     ],
+    hintsFor: {
+      one: 'Draw an arrow from Held back to Available for a release. Only Available may grant the lock.',
+      release: 'Every state in which the lock is held needs an arrow that a release takes straight to Available.',
+      crash: 'A crashed holder sends nothing. Draw an arrow from Held to Available for when the time to live ends.',
+      extend:
+        'The timer must last longer than 500 ms and less than 2 s, and each extend must restart it. An arrow from' +
+        ' Held to Held does that: drag out of Held and back into it.',
+      late: 'Press the extend and release arrows, and give each the condition that the sender holds the lock.',
+    },
     reference: {
       design: stateDiagram(
         ...lockStates,
@@ -245,6 +256,7 @@ export const tasks: readonly CourseTask<P>[] = [
         'longest job, and a crash blocks the others for that long.',
       'Have each new token registered before its holder starts to work, and set the TTL just above 1.2 s.',
     ],
+    hintsFor: { pause: [1, 2], delay: [1, 2], gap: [2, 4], slow: [3, 4], crash: [3, 4] },
     reference: { fencing: 'published', guard: 'none', ttl: 1500 },
     explanation:
       'The storage learns each new token before its holder starts, and rejects every older one, so safety does not ' +

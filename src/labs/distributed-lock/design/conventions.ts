@@ -86,6 +86,10 @@ export const conventions: Conventions = {
       Passing: { names: anyOf(states.Passing.names, /^(?:trying|attempting|locking|unlocking|checking)\b/) },
     },
     transition: taskTransition,
+    unobservable: {
+      words: /crash(?:e[sd])?|\bdies\b/gi,
+      reason: 'the lock service cannot tell a crashed holder from one that is still working',
+    },
     withoutPhrases: ['extend [valid]', 'release [valid]'],
   },
 }

@@ -68,6 +68,7 @@ export const codingTask: CodingTask<typeof params> = {
     'You need no timer. Store when the suspicion began, and let status() compare that with now.',
     'In suspect(), keep an entry that already exists. Otherwise every failed probe postpones the verdict.',
   ],
+  hintsFor: { suspect: [1], timeout: [2], repeat: [3], expired: [3], refute: [1], again: [1, 2], rejoin: [1] },
   reference: { design: solution },
   explanation:
     'One number per member is enough: the time from which it is dead. The first suspicion sets it one timeout ahead, ' +

@@ -78,6 +78,7 @@ export const tasks: readonly CourseTask<P>[] = [
         'Pull is efficient at the end, when almost any peer has the update.',
       'Combine push and pull with the smallest fan-out, or push to a few peers per round.',
     ],
+    hintsFor: { cheap: [2, 3] },
     reference: { way: 'pushPull', fanout: 1 },
     explanation:
       'The informed group grows by a constant factor per round, so the number of rounds grows only with the ' +

@@ -51,6 +51,7 @@ export const codingTask: CodingTask<typeof params> = {
     'Each result increments one counter and resets the other.',
     'Set the status when a counter has reached its threshold. Otherwise leave the status as it is.',
   ],
+  hintsFor: { timeout: [1], forgive: [2], readmit: [3], relapse: [2] },
   reference: { design: solution },
   explanation:
     'record() keeps two counters, and each result resets the opposite one. Between the thresholds the status stays, ' +

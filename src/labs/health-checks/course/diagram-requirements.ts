@@ -152,7 +152,7 @@ export const requirements: readonly Requirement[] = [
           ],
           text:
             'The pod entered {state} after its first check and never left, so it stayed in rotation when it hung. The ' +
-            'textbook diagram ends there too, because it describes one check. This task goes beyond it: the state must ' +
+            'diagram must describe more than one check: the state must ' +
             'follow all of a pod’s checks, and one state must decide “out”.',
           showAt: { probe: 'detection', atLeast: 15_000 },
         },

@@ -105,6 +105,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'A failing readiness probe stops traffic. A failing liveness probe restarts the process, which repairs no dependency.',
       'Make only the database and the API critical. Let readiness read all checks, and liveness only the process.',
     ],
+    hintsFor: { cache: [1, 3], db: [2, 3], api: [2, 3], queue: [1, 3] },
     reference: {
       dbCritical: true,
       apiCritical: true,
@@ -138,6 +139,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'Draw two arrows to Unhealthy: when a check fails, and when it times out, each if that happened at least 3 ' +
         'times in a row. Return when a check passes.',
     ],
+    hintsFor: { back: [1, 3], forgive: [2, 3] },
     reference: {
       design: stateDiagram(
         ...states,

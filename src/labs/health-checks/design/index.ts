@@ -106,6 +106,7 @@ export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
   about:
     'Your state machine decides whether the load balancer routes to a pod. One instance runs per pod, ' +
     'and the diagram shows the one for auth-1. The orchestrator still handles restarts.',
+  inPlay: { keeps: ['lbInterval'] },
   replaces: 'check',
   needs: { rotationBy: 'active' },
   actTargets: { kill: { replica: 0 }, hang: { replica: 0 } },

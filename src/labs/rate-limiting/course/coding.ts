@@ -46,6 +46,7 @@ export const codingTask: CodingTask<typeof params> = {
     'You need no timer. On each request, first add the tokens that were earned since the previous one.',
     'The bucket holds min(capacity, tokens + (now - last) / 1000 * refillRate). Subtract the cost only if it is covered.',
   ],
+  hintsFor: { burst: [1, 3], refill: [2, 3], fractions: [3], rejection: [3], cap: [3], keys: [1], cost: [3] },
   reference: { design: solution },
   explanation:
     'It stores two numbers per key, and computes the refill when a request arrives. A rejection changes nothing, so ' +

@@ -227,6 +227,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'boundary',
+      isOptional: true,
       title: 'Counting calls per window',
       text:
         'Two other limiters allow {limit} calls per {window}. A **[fixed window](fixed-window)** resets its counter ' +
@@ -268,6 +269,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'tiers',
+      isOptional: true,
       title: 'One bucket for each user',
       text:
         'The backend has grown to serve {globalRate}. A **multi-tier** limiter has a [bucket per user](user-bucket), ' +
@@ -289,6 +291,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'large-burst',
+      isOptional: true,
       title: 'A user burst that is too large',
       text:
         'Someone raises the **user burst**, the capacity of [each user’s bucket](user-bucket), to {userBurst}. Its ' +
@@ -338,6 +341,7 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'summary',
+      isOptional: true,
       title: 'Contain the noisy neighbour',
       text:
         '[User 1](noisy-user) floods once more. The [other users](other-users) send {background} in total, and all ' +

@@ -114,8 +114,8 @@ export const tasks: readonly CourseTask<P>[] = [
               { value: 'designTokens', below: 1 },
             ],
             text:
-              'The first 10 requests emptied the bucket, and it never regained a token. A refill must run for every ' +
-              'request, before the question.',
+              'The first 10 requests emptied the bucket, and it never regained a token. An action that adds tokens must ' +
+              'run for every request, before the question.',
             showAt: { probe: 'refused', atLeast: 10 },
           },
         ],
@@ -153,6 +153,15 @@ export const tasks: readonly CourseTask<P>[] = [
       'An idle bucket would now fill without limit. Insert a box that discards tokens above the capacity, after the ' +
         'refill and before the question.',
     ],
+    hintsFor: {
+      burst: [3],
+      border:
+        'Tokens must return gradually. Add those earned since the last request, instead of filling the bucket at ' +
+        'once.',
+      refill:
+        'Every request must pass the refill before the question. Ask for a whole token, and take it only on the ' +
+        'Yes path.',
+    },
     reference: {
       design: flowchart(
         'Start[Request arrives] --> Refill["tokens += (now - last) * refill, last = now"]',
@@ -266,6 +275,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'One attacker can own many accounts. The per-IP rate bounds their sum, whatever the per-user rate is.',
       'The per-user rate must exceed the busy user’s 4 per second, and stay well below the per-IP rate. Try about 6.',
     ],
+    hintsFor: { backend: [1], user: [3], address: [2], busy: [3] },
     reference: { userRate: 6, addressRate: 20, globalRate: 60 },
     explanation:
       'The limits are nested: user, then address, then service. The narrowest one stops a flood before it can use up ' +

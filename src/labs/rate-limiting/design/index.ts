@@ -188,6 +188,7 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
   about:
     'Your design runs as an extra limiter with one instance per user; the diagram shows user 1. It is compared ' +
     'with the token bucket. Token and clock actions affect only the built-in limiters.',
+  inPlay: { keeps: ['capacity', 'refill'], set: { background: 1 } },
   replaces: 'bucket',
   keepsReference: true,
   needs: { focus: 'tokenBucket', watched: 1, longestWait: 0 },

@@ -79,6 +79,7 @@ export const codingTask: CodingTask<typeof params, ClusterWorld> = {
     'Reject a candidate whose log is behind the voter’s. Compare the last terms first, and the lengths only if those are equal.',
     'Count replicas only for an entry of the leader’s own term. Committing it also commits the older entries.',
   ],
+  hintsFor: { partition: [1], rivals: [1], sizes: [1], stale: [2], returning: [2], inherited: [3] },
   reference: { design: reference },
   explanation:
     'A committed entry is on a majority, and a leader needs the votes of a majority, so at least one of its voters has that ' +

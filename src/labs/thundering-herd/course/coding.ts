@@ -60,6 +60,7 @@ export const codingTask: CodingTask<typeof params, HerdWorld> = {
     'A crashed reader never releases its lock, so store the time at which the lock expires. Derive it from queryTime.',
     'Release the lock when a refresh succeeds. If you also release it after a failure, the next reader queries at once.',
   ],
+  hintsFor: { crowd: [1], stale: [1], cold: [1], keys: [1], crash: [2], slow: [2], grace: [1], outage: [3] },
   reference: { design: reference },
   explanation:
     'One reader per key takes a lock and refreshes, while the others take the stale value or wait. The lock expires after ' +

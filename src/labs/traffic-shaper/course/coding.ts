@@ -84,6 +84,7 @@ export const codingTask: CodingTask<typeof params, ShaperWorld> = {
       'and otherwise let it take turns with the rest.',
     'Drop a packet that has waited for 500 ms, or reject one that would make its flow’s queue larger than ' + 'burst.',
   ],
+  hintsFor: { priority: [1], limit: [2], burst: [2], fairness: [1], greedy: [3], types: [1], queue: [4] },
   reference: { design: reference },
   explanation:
     'The flow that has sent the fewest bytes goes next. A voice flow may skip ahead, but only at about the ' +

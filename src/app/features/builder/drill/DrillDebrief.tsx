@@ -12,7 +12,7 @@ export function DrillDebrief({ drill: { answer, exercise, isSolved, show } }: Dr
   const { chain, solution, spec, topic } = exercise
   const running = useSession(({ lab }) => lab && specOfLab(lab))
   const { title } = weaknessTopics[topic]
-  const lab = findLesson(exercise)
+  const lesson = findLesson(exercise)
   const fixes = [
     ...(isSolved && answer.fix !== undefined ? [{ name: 'Your fix', text: answer.fix, isOwn: true }] : []),
     { name: 'Reference fix', text: solution, isOwn: false },
@@ -57,8 +57,16 @@ export function DrillDebrief({ drill: { answer, exercise, isSolved, show } }: Dr
       ))}
       <p className="drill-section">
         <span>
-          Kind of weakness: {title.toLowerCase()}. Learn more in the lesson{' '}
-          <a href={`#/${lab}?lesson=1`}>{listLabs([]).find(({ id }) => id === lab)?.title}</a>.
+          Kind of weakness: {title.toLowerCase()}. Learn more in{' '}
+          {'lab' in lesson ? (
+            <>
+              the lesson{' '}
+              <a href={`#/${lesson.lab}?lesson=1`}>{listLabs([]).find(({ id }) => id === lesson.lab)?.title}</a>
+            </>
+          ) : (
+            <a href={`#/system/${lesson.example}`}>an incident about {title.toLowerCase()}</a>
+          )}
+          .
         </span>
       </p>
     </>

@@ -113,7 +113,10 @@ function Built({ progress, isOwn }: { readonly progress: Progress; readonly isOw
           {done || started ? (
             <BuiltDiagram lab={lab} task={key} work={progress.labs[lab]!} ownLink={isOwn ? link : undefined} />
           ) : (
-            <p className="ending-diagram">There is no answer to this task.</p>
+            <>
+              <p className="ending-diagram">There is no answer to this task.</p>
+              {isOwn && <a href={link}>Open task {key}</a>}
+            </>
           )}
         </li>
       ))}

@@ -54,10 +54,32 @@ function getMainAction(
   if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
   // An open goal does not block the lesson, but the button stands out only once it is met.
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
-  if (!isLastStep(active)) return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
+  const next = findNextIndex(active, stop)
+  if (next >= 0) return { label: 'Next', run: () => goToStep(props, next), primary }
   const { label, run } = getFollowUp(lab, stop)
   // On a phone, the next task's long title would cover the controls of an open goal.
   return { label: primary || isSystem(lab) ? label : 'Next', run, primary }
+}
+
+/** Returns the step that Next opens, or -1. The evening passes over optional steps, unless the learner has entered them. */
+function findNextIndex({ index, lesson, step }: ActiveStep, stop: number | undefined): number {
+  const takesAll = stop === undefined || step.isOptional
+  return lesson.steps.findIndex(({ isOptional }, at) => at > index && (takesAll || !isOptional))
+}
+
+/** Offers the steps that Next would pass over. */
+function OptionalSteps({ stop, ...props }: StepProps & { readonly stop: number | undefined }) {
+  const { index, lesson, reached } = props.active
+  const next = findNextIndex(props.active, stop)
+  const last = next < 0 ? lesson.steps.length : next
+  if (!reached || last === index + 1) return null
+  return (
+    <nav aria-label="Optional steps">
+      <button type="button" className="button plain" onClick={() => goToStep(props, index + 1)}>
+        Take optional steps {index + 2} to {last}
+      </button>
+    </nav>
+  )
 }
 
 const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
@@ -81,6 +103,7 @@ export function StepButtons(props: StepProps) {
         onClick={() => goToStep(props, active.index - 1)}
       />
       <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
+      <OptionalSteps {...props} stop={stop} />
       {isLastStep(active) && active.reached && primary && stop === undefined && (
         <nav aria-label="Course">
           {label !== nextLab.label && (

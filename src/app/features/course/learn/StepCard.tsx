@@ -4,11 +4,13 @@ import { fillTemplate } from '../../../../contract/display/text.ts'
 import { isLessonDone } from '../../../../course/answers/progress.ts'
 import { formatSettings } from '../../../../course/model/claim.ts'
 import { answerPrediction } from '../../../state/lesson/lesson-player.ts'
+import { useEveningStop } from '../../../state/page/evening.ts'
 import { nextTransition, previousTransition } from '../../../state/run/playback.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../../state/session/lesson.ts'
 import { selectLabProgress, useProgress } from '../../../state/storage/progress.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
+import { LESSON } from '../outline/outline.ts'
 import { useAfterRelease } from './after-release.ts'
 import { focusAfterRender } from './focus.ts'
 import { goToStep, StepButtons, type StepProps } from './StepButtons.tsx'
@@ -27,6 +29,7 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const hasMoved = active.move !== NO_MOVE
   const hasPredicted = typeof active.answer === 'number'
   const goals = useGoals(props)
+  const isEvening = useEveningStop(lab.id, LESSON.key) !== undefined
   const afterRelease = useAfterRelease()
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
@@ -48,9 +51,10 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
               <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
             </>
           }
-          items={lesson.steps.map(({ key, title }, to) => ({
+          items={lesson.steps.map(({ key, title, isOptional }, to) => ({
             key,
             label: `${to + 1}. ${title}`,
+            ...(isOptional && isEvening && { note: 'Optional' }),
             ...(goals[to] && { note: goalNotes[goals[to]] }),
             checked: to === index,
             onSelect: () => goToStep(props, to),

@@ -4,11 +4,6 @@ import { useProgress } from '../../../state/storage/progress.ts'
 import { findEveningStep } from './evening.ts'
 import { describeItem, findNextStep, type OutlineItem, type OutlinePlace } from './outline.ts'
 
-interface OutlineProps {
-  readonly lab: string
-  readonly place: OutlinePlace
-}
-
 /** One segment for each item of an outline, half filled once it is started and filled once it is done. */
 export function OutlineBar({ items }: { readonly items: readonly OutlineItem[] }) {
   return (
@@ -20,14 +15,9 @@ export function OutlineBar({ items }: { readonly items: readonly OutlineItem[] }
   )
 }
 
-/** The link to what follows a finished item. */
-export function NextStepLink({ lab, place }: OutlineProps) {
+/** Returns what follows an item: on the evening's path if the learner is on it, and otherwise in its lab. */
+export function useNextStep(lab: string, place: OutlinePlace): Pick<OutlineItem, 'label' | 'link'> {
   const progress = useProgress()
   const stop = useEveningStop(lab, place.key)
-  const { label, link } = stop === undefined ? findNextStep(lab, progress, place) : findEveningStep(progress, stop)
-  return (
-    <a className="button primary outline-next" href={link}>
-      {label}
-    </a>
-  )
+  return stop === undefined ? findNextStep(lab, progress, place) : findEveningStep(progress, stop)
 }

@@ -1,4 +1,4 @@
-import type { Progress } from '../../../../course/answers/progress.ts'
+import type { LabProgress, Progress } from '../../../../course/answers/progress.ts'
 import { ENDING_LINK, EVENING_LABS } from '../../../state/page/evening.ts'
 import { listOutline, type OutlineItem } from './outline.ts'
 
@@ -9,16 +9,31 @@ export interface EveningItem extends OutlineItem {
   readonly isPassed: boolean
 }
 
+/** A lesson counts without its optional steps. */
+function judgeItem(
+  { done, evening, kind, minutes }: OutlineItem,
+  { goalsMet, steps = [], tourDone = false, visited }: Partial<LabProgress>,
+): Pick<EveningItem, 'done' | 'isPassed' | 'minutes'> {
+  if (!evening) return { done, minutes, isPassed: done || (kind === 'lesson' && tourDone) }
+  const needed = evening.steps.split(' ')
+  const isPassed = tourDone || needed.every((key) => visited?.[key])
+  const hasOpenGoal = steps.some(({ key, hasGoal }) => hasGoal && needed.includes(key) && !goalsMet?.[key])
+  return { done: done || (isPassed && !hasOpenGoal), minutes: evening.minutes, isPassed }
+}
+
 /** Lists one evening's worth of the course: a lesson and a task from each of four labs. */
 export const listEvening = (progress: Progress): readonly EveningItem[] =>
   EVENING_LABS.flatMap(({ lab, title, task }) =>
     listOutline(lab, progress)
       .filter(({ key, kind }) => kind === 'lesson' || (kind === 'task' && key === task))
-      .map((item) => {
-        const isPassed = item.done || (item.kind === 'lesson' && progress.labs[lab]?.tourDone === true)
-        return { ...item, lab, labTitle: title, isPassed }
-      }),
+      .map((item) => ({ ...item, lab, labTitle: title, ...judgeItem(item, progress.labs[lab] ?? {}) })),
   )
+
+/** Returns the index of the first open item from the one that the learner left, else of a skipped one, or else -1. */
+export function findResumeStop(progress: Progress, left = 0): number {
+  const open = listEvening(progress).flatMap(({ isPassed }, index) => (isPassed ? [] : index))
+  return open.find((index) => index >= left) ?? open[0] ?? -1
+}
 
 /** Returns the first open item after the one at an index, or else the ending. The path never leads backward. */
 export function findEveningStep(progress: Progress, after: number): Pick<OutlineItem, 'label' | 'link'> {

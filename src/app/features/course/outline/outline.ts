@@ -18,6 +18,8 @@ export interface OutlineEntry {
   readonly slot?: string
   /** The keys of the design slot's tasks that it includes, separated by spaces. Passing all of them solves it. */
   readonly designs?: string
+  /** For a lesson with optional steps: the keys of the others, separated by spaces, and their time. */
+  readonly evening?: { readonly steps: string; readonly minutes: number }
 }
 
 /** One item of a lab's outline: its lesson, a task or a challenge. */

@@ -6,12 +6,13 @@ import { ENDING_LINK, EVENING_LINK, leaveEvening } from '../../../state/page/eve
 import { getHashQuery } from '../../../state/routing/navigation.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { SYSTEM } from '../../../state/session/system.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { DrillCard } from '../../builder/drill/DrillCard.tsx'
 import { type ListedLab, labGroups, listLabs } from '../../site/catalog/lab-list.ts'
 import { PageBar } from '../../site/navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
-import { listEvening } from '../outline/evening.ts'
+import { findResumeStop, listEvening } from '../outline/evening.ts'
 import { describeOutline, describeTime, isRequired } from '../outline/outline.ts'
 import { learningGoalOf } from './goals.ts'
 import { LabEntry, LabOutline, Status, Tile } from './LabEntry.tsx'
@@ -84,8 +85,10 @@ export default function CoursePage() {
 
 /** The short path through the course, and how its times are estimated. */
 function Evening() {
-  const items = listEvening(useProgress())
-  const next = items.find(({ isPassed }) => !isPassed)
+  const progress = useProgress()
+  const left = usePreferences((state) => state.eveningStop)
+  const items = listEvening(progress)
+  const next = items[findResumeStop(progress, left)]
   const isStarted = items.some(({ started, done }) => started || done)
   return (
     <section id={elementIdOf('evening')} className="course-lab course-evening" aria-label="One evening">

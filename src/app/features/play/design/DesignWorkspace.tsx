@@ -9,8 +9,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { DiagnosticList } from './DiagnosticList.tsx'
 import { Canvas } from './drawing/Canvas.tsx'
-import { draftNewNode } from './drawing/drafts.ts'
-import { BLANK_SENTENCE } from './drawing/sentence.ts'
+import { draftDiagnostic, draftNewNode } from './drawing/drafts.ts'
 import { type Editor, useEditor } from './drawing/use-editor.ts'
 import { DesignEditor } from './Editor.tsx'
 import { LanguageReference } from './LanguageReference.tsx'
@@ -45,9 +44,10 @@ function useSettled(text: string, isDrawn: boolean): string {
 }
 
 /** True for a diagnostic that someone who only draws has to act on. */
-const needsAction = ({ severity, fix, isWarning, question, runsAs, variable }: Diagnostic): boolean =>
+const needsAction = ({ severity, fix, idle, isWarning, question, runsAs, variable }: Diagnostic): boolean =>
   severity !== 'note' ||
   isWarning ||
+  idle !== undefined ||
   question !== undefined ||
   variable !== undefined ||
   (fix !== undefined && runsAs === undefined)
@@ -81,10 +81,7 @@ export function DesignWorkspace({
       showsLines={showsSource}
       text={settled === text ? text : undefined}
       onChange={editor.setText}
-      onAsk={
-        design &&
-        ((diagnostic) => editor.apply({ design, draft: { kind: 'label', diagnostic, sentence: BLANK_SENTENCE } }))
-      }
+      onAsk={design && ((diagnostic) => editor.apply({ design, draft: draftDiagnostic(design, diagnostic) }))}
     />
   )
   const note = showsSource ? undefined : review.diagnostics.findLast((each) => !needsAction(each) && !each.runsAs)

@@ -9,7 +9,8 @@ const severityStyles = {
   note: { tone: 'idle', words: '' },
 } as const
 
-const toneOf = ({ isWarning, severity }: Diagnostic) => (isWarning ? 'caution' : severityStyles[severity].tone)
+const toneOf = ({ idle, isWarning, severity }: Diagnostic) =>
+  isWarning || idle ? 'caution' : severityStyles[severity].tone
 
 interface Props {
   readonly diagnostics: readonly Diagnostic[]
@@ -18,7 +19,7 @@ interface Props {
   /** Whether the source and its line numbers are on screen. */
   readonly showsLines: boolean
   readonly onChange: (text: string) => void
-  /** Opens the popover for a diagnostic's question. Undefined while the design cannot run. */
+  /** Opens the popover for a diagnostic's question or idle part. Undefined while the design cannot run. */
   readonly onAsk: ((diagnostic: Diagnostic) => void) | undefined
 }
 
@@ -63,14 +64,14 @@ export function DiagnosticList({ diagnostics, text, showsLines, onChange, onAsk 
                 {diagnostic.fix.label}
               </button>
             )}
-            {diagnostic.question && onAsk && (
+            {(diagnostic.question ?? diagnostic.idle) && onAsk && (
               <button
                 type="button"
                 className="button small"
                 aria-disabled={text === undefined}
                 onClick={() => text !== undefined && onAsk(diagnostic)}
               >
-                Choose rule
+                {diagnostic.idle ? 'Choose what it does' : 'Choose rule'}
               </button>
             )}
           </li>

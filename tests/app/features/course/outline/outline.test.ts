@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { findEveningStep, listEvening } from '../../../../../src/app/features/course/outline/evening.ts'
+import {
+  findEveningStep,
+  findResumeStop,
+  listEvening,
+  selectEveningWork,
+} from '../../../../../src/app/features/course/outline/evening.ts'
 import { listOutline, type OutlineEntry, sumMinutes } from '../../../../../src/app/features/course/outline/outline.ts'
 import { tasks as titles } from '../../../../../src/app/features/course/practice/tasks.ts'
 import { EVENING_STOPS } from '../../../../../src/app/state/page/evening.ts'
@@ -63,8 +68,16 @@ function outlineOf({ lab, lesson, tasks }: (typeof labs)[number]): readonly Outl
   // A design challenge starts from the solution of the one before it, so it cannot come earlier.
   const rankOf = (entry: OutlineEntry): number =>
     Math.max(entry.minutes, ...designs.slice(0, designs.indexOf(entry) + 1).map(({ minutes }) => minutes))
+  const steps = lesson.steps.filter(({ isOptional }) => !isOptional)
+  const evening = { steps: steps.map(({ key }) => key).join(' '), minutes: estimateLesson({ ...lesson, steps }) }
   return [
-    { kind: 'lesson', key: '', title: 'Lesson', minutes: estimateLesson(lesson) },
+    {
+      kind: 'lesson',
+      key: '',
+      title: 'Lesson',
+      minutes: estimateLesson(lesson),
+      ...(steps.length < lesson.steps.length && { evening }),
+    },
     ...ofKind('design').filter(isWarmUp),
     ...ofKind('task'),
     ...[...challenges, ...designs].sort((a, b) => rankOf(a) - rankOf(b)),
@@ -125,6 +138,29 @@ test('the evening leads from each item to the next, passes over what is behind t
     label: 'Next lesson: Distributed lock',
     link: '#/distributed-lock',
   })
+})
+
+test('the evening needs no optional step, but the course does', () => {
+  const { steps } = labs[1]!.lesson
+  const afterVisiting = (count: number) => {
+    const visited = Object.fromEntries(steps.slice(0, count).map(({ key }) => [key, true]))
+    return { ...NO_PROGRESS, labs: { 'rate-limiting': { visited } } }
+  }
+  expect([4, 5].map((count) => listEvening(afterVisiting(count))[2]?.isPassed)).toEqual([false, true])
+  expect(listOutline('rate-limiting', afterVisiting(5))[0]?.done).toBe(false)
+})
+
+test('the evening continues where it was left, and returns to a skipped task only after its end', () => {
+  const solved = { version: 1, answer: {}, solution: {} }
+  const labs = { 'circuit-breaker': { tourDone: true }, backpressure: { tasks: { '4.1': solved } } }
+  expect([undefined, 0, 2, 7].map((left) => findResumeStop({ ...NO_PROGRESS, labs }, left))).toEqual([1, 1, 2, 1])
+})
+
+test('the evening hands in its tasks and the designs with which earlier releases solved them, and nothing else', () => {
+  const work = { version: 1, answer: {}, solution: {} }
+  const handedIn = { '1.1': work, stop: work, return: work, probe: work }
+  const labs = { 'circuit-breaker': { draft: 'private', tasks: { ...handedIn, '1.2': work, backoff: work } } }
+  expect(selectEveningWork({ ...NO_PROGRESS, labs })['circuit-breaker']).toEqual({ tasks: handedIn })
 })
 
 test('the times for code rise from the health check over the coordinator to the call policy', () => {

@@ -78,12 +78,12 @@ const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ 
 
 /** The hints that the learner has asked for, and the explanation of the reference once it is shown or matched. */
 export function TaskHints({ attempt }: AttemptProps) {
-  const { task, showsReference, verdict, hints } = attempt
+  const { showsReference, verdict, hints, offeredHints } = attempt
   return (
     <div className="task-hints" aria-live="polite">
-      {task.hints.slice(0, hints).map((hint, index) => (
+      {offeredHints.slice(0, hints).map((hint, index) => (
         <p key={hint} ref={reveal}>
-          <strong>Hint{task.hints.length > 1 && ` ${index + 1}`}.</strong> <StepText text={hint} />
+          <strong>Hint{offeredHints.length > 1 && ` ${index + 1}`}.</strong> <StepText text={hint} />
         </p>
       ))}
       {(showsReference || verdict?.passed) && <Explanation key={String(verdict?.passed)} attempt={attempt} />}

@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import { isSameJson } from '../../../../../base/json.ts'
 import { formatTimestamp, type Millis } from '../../../../../base/units.ts'
 import { readPassingAnswer } from '../../../../../course/answers/saved-answer.ts'
+import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
 import { describeMissedGoal } from '../../../../../course/model/verdict-text.ts'
 import { ToneShape } from '../../../../../view/ToneShape.tsx'
 import { STACKED_LAYOUT_QUERY } from '../../../../state/page/panels.ts'
@@ -9,9 +10,10 @@ import { useSession } from '../../../../state/session/session.ts'
 import { useProgress } from '../../../../state/storage/progress.ts'
 import { LoadError } from '../../../../ui/LoadError.tsx'
 import { useMediaQuery } from '../../../../ui/use-media.ts'
-import { NextStepLink } from '../../outline/OutlineProgress.tsx'
+import { useNextStep } from '../../outline/OutlineProgress.tsx'
 import type { OutlineItem } from '../../outline/outline.ts'
 import type { AttemptProps } from './TaskBrief.tsx'
+import { breakAnswer } from './task-run.ts'
 
 /** Brings the run into view, where it is below the task. */
 export const revealRun = (): void =>
@@ -36,8 +38,12 @@ interface TaskCheckProps extends AttemptProps {
 
 /** The Check button and what comes next, below `children`. Exactly one action stands out. */
 export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
-  const { lab, verdict, job, source, check } = attempt
-  const isSolved = verdict?.passed === true && source === 'own'
+  const { lab, task, answer, verdict, job, source, check } = attempt
+  const solution = readPassingAnswer(lab, task, useProgress(({ labs }) => labs[lab.id]) ?? {})
+  // An answer that has passed before needs no new check.
+  const passes = verdict?.passed ?? (!attempt.isChecking && isSameJson(solution, answer))
+  const isSolved = passes && source === 'own'
+  const next = useNextStep(lab.id, item)
   useEffect(() => {
     // On a phone, the verdict would cover what it asks the learner to change.
     if (verdict) document.querySelector('.task-stack :is(.task-controls, .task-picture)')?.scrollIntoView()
@@ -54,19 +60,44 @@ export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
           Keep this answer
         </button>
       )}
-      {isSolved && <NextStepLink lab={lab.id} place={item} />}
-      <PassingAnswerButton attempt={attempt} />
+      {isSolved && <AfterSolved attempt={attempt} next={next} />}
+      <PassingAnswerButton attempt={attempt} solution={solution} />
       {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={check} />}
       <div className="task-actions">
         <button
           type="button"
-          className={verdict?.passed ? 'button' : 'button primary'}
+          className={verdict?.passed || isSolved ? 'button' : 'button primary'}
           onClick={job.running ? job.cancel : check}
         >
           {job.running ? 'Cancel' : 'Check'}
         </button>
         <HelpButtons attempt={attempt} />
+        {!isSolved && (
+          <a className="button plain" href={next.link} title={next.label}>
+            {item.done ? 'Next' : 'Skip'}
+          </a>
+        )}
       </div>
+    </div>
+  )
+}
+
+/** A diagram or class is first offered to be broken in Play. */
+function AfterSolved({
+  attempt: { lab, task, answer },
+  next,
+}: AttemptProps & { readonly next: Pick<OutlineItem, 'label' | 'link'> }) {
+  const canBreak = task.kind === 'diagram' || task.kind === 'code'
+  return (
+    <div className="task-onward">
+      {canBreak && (
+        <button type="button" className="button primary outline-next" onClick={() => breakAnswer(lab, task, answer)}>
+          Break it
+        </button>
+      )}
+      <a className={canBreak ? 'button outline-next' : 'button primary outline-next'} href={next.link}>
+        {next.label}
+      </a>
     </div>
   )
 }
@@ -76,8 +107,10 @@ const focusCheck = ({ currentTarget }: React.MouseEvent): void =>
   currentTarget.parentElement?.querySelector<HTMLElement>('.task-actions > button')?.focus()
 
 /** The way back after a solved task has been edited. */
-function PassingAnswerButton({ attempt: { lab, task, answer, source, restore } }: AttemptProps) {
-  const solution = readPassingAnswer(lab, task, useProgress(({ labs }) => labs[lab.id]) ?? {})
+function PassingAnswerButton({
+  attempt: { answer, source, restore },
+  solution,
+}: AttemptProps & { readonly solution: TaskAnswer | undefined }) {
   if (!solution || source !== 'own' || isSameJson(solution, answer)) return null
   const onClick = (event: React.MouseEvent): void => {
     focusCheck(event)
@@ -90,8 +123,8 @@ function PassingAnswerButton({ attempt: { lab, task, answer, source, restore } }
   )
 }
 
-function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, setHints } }: AttemptProps) {
-  const hasMore = hints < task.hints.length
+function HelpButtons({ attempt: { offeredHints, showsReference, toggleReference, hints, setHints } }: AttemptProps) {
+  const hasMore = hints < offeredHints.length
   return (
     <>
       <button type="button" className="button" onClick={() => setHints(hasMore ? hints + 1 : 0)}>

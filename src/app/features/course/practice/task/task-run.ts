@@ -1,20 +1,26 @@
 import type { Millis } from '../../../../../base/units.ts'
 import { designOf } from '../../../../../contract/design/design-slot.ts'
+import { findViewTab } from '../../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
+import { PLAY, playSpeedOf } from '../../../../../contract/play.ts'
 import { challengeScenario } from '../../../../../course/answers/challenge-answer.ts'
 import { endTimeOf, toRecipe } from '../../../../../course/model/check.ts'
 import type { CodingTask } from '../../../../../course/model/coding-task.ts'
-import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
+import type { DiagramTask, TaskAnswer } from '../../../../../course/model/course-task.ts'
 import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
 import {
   codeScenario,
   diagramScenario,
   firstCheckOf,
+  playScenario,
   settingsScenario,
   type TaskVerdict,
 } from '../../../../../course/model/task-run.ts'
 import type { Scenario } from '../../../../../scenario/scenario.ts'
+import { serializeScenarioFile } from '../../../../../scenario/sharing/file.ts'
 import { LAST_EVENT } from '../../../../../scenario/valid-values.ts'
+import { closeSideTool } from '../../../../state/page/panels.ts'
+import { resumeRun } from '../../../../state/routing/navigation.ts'
 import { pause, seekPosition, setSpeed } from '../../../../state/run/playback.ts'
 import { openSession } from '../../../../state/run/run.ts'
 import { sendCommand } from '../../../../state/run/simulation-connection.ts'
@@ -111,6 +117,19 @@ export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer,
 export function playCode(lab: AnyLab, task: CodingTask, answer: TaskAnswer): void {
   void openSession({ lab, scenario: codeScenario(lab, task.scenario, answer), play: true })
   setSpeed(task.speed ?? 1)
+}
+
+/** Opens Play's picture with the learner's diagram or class running. Back returns to the task. */
+export function breakAnswer(lab: AnyLab, task: DiagramTask | CodingTask, answer: TaskAnswer): void {
+  const run = serializeScenarioFile({ scenario: playScenario(lab, task, answer), breakpoints: [] })
+  closeSideTool()
+  resumeRun(lab.id, {
+    run,
+    playing: true,
+    speed: playSpeedOf(lab),
+    view: findViewTab(lab, undefined).key,
+    preset: PLAY,
+  })
 }
 
 /** Pauses a preview at its end. Returns a function that stops watching. */

@@ -1,11 +1,14 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { isSameJson } from '../../../../../base/json.ts'
 import type { Millis } from '../../../../../base/units.ts'
 import type { AnyLab } from '../../../../../contract/lab.ts'
 import { readOwnAnswer } from '../../../../../course/answers/saved-answer.ts'
 import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
+import { listHints } from '../../../../../course/model/hints.ts'
 import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
 import type { TaskVerdict } from '../../../../../course/model/task-run.ts'
 import { toRunnable } from '../../../../../course/model/task-run.ts'
+import { findMissedGoal } from '../../../../../course/model/verdict-text.ts'
 import { type JobState, useBackgroundJob } from '../../../../state/jobs/use-job.ts'
 import { saveEdited } from '../../../../state/storage/earlier-versions.ts'
 import { recordShownReferences, useProgress } from '../../../../state/storage/progress.ts'
@@ -39,6 +42,8 @@ export interface Attempt {
   readonly isChecking: boolean
   /** Whether the page shows a run of this task. */
   readonly hasRun: boolean
+  /** The hints for the requirement that the latest check missed. */
+  readonly offeredHints: readonly string[]
   /** The number of hints that are shown. */
   readonly hints: number
   readonly setHints: (count: number) => void
@@ -106,10 +111,23 @@ interface Checked {
   readonly verdict?: TaskVerdict
 }
 
-type Help = Pick<Attempt, 'hints' | 'setHints' | 'showsReference' | 'toggleReference'>
+type Help = Pick<Attempt, 'offeredHints' | 'hints' | 'setHints' | 'showsReference' | 'toggleReference'>
 
-function useHelp(lab: AnyLab, task: CourseTask, source: Attempt['source'], view: Attempt['view']): Help {
+function useHelp({
+  lab,
+  task,
+  source,
+  verdict,
+  view,
+}: Pick<Attempt, 'lab' | 'task' | 'source' | 'verdict' | 'view'>): Help {
   const [hints, setHints] = useState(0)
+  // An edit withdraws the verdict, but the learner is still working on what it missed.
+  const [offeredHints, setOfferedHints] = useState(task.hints)
+  const wanted = verdict ? listHints(task, findMissedGoal(verdict)) : offeredHints
+  if (!isSameJson(wanted, offeredHints)) {
+    setOfferedHints(wanted)
+    setHints(0)
+  }
   const [showsCells, setShowsCells] = useState(false)
   // A table shows its reference below the learner's own entries.
   const showsReference = showsCells || source === 'reference'
@@ -118,7 +136,7 @@ function useHelp(lab: AnyLab, task: CourseTask, source: Attempt['source'], view:
     if (task.kind === 'table') setShowsCells(!showsCells)
     else view(showsReference ? undefined : { source: 'reference', answer: task.reference })
   }
-  return { hints, setHints, showsReference, toggleReference }
+  return { offeredHints, hints, setHints, showsReference, toggleReference }
 }
 
 /** Returns a function that replaces the answer, and checks it once it is rendered. `atOnce` also checks the first answer. */
@@ -180,7 +198,7 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     view(undefined)
   }
   const restore = useRestore(replace, check, checks)
-  const help = useHelp(lab, task, source, view)
+  const help = useHelp({ lab, task, source, verdict, view })
   const keep = (): void => {
     replace(answer)
     if (verdict?.passed) saveSolution(lab, task, answer)

@@ -145,6 +145,16 @@ export function draftElement(design: EditedDesign, element: Element): Draft {
   return 'rules' in node ? draftState(design, node) : draftBox(design, node)
 }
 
+/** Returns the draft that answers a diagnostic's question, or gives its idle box or arrow an effect. */
+export function draftDiagnostic(design: EditedDesign, diagnostic: Diagnostic): Draft {
+  const { idle } = diagnostic
+  if (!idle) return { kind: 'label', diagnostic, sentence: BLANK_SENTENCE }
+  const index = design.parts.arrows.findIndex(
+    ({ from, line, to }) => line === diagnostic.line && from === idle.from && to === idle.to,
+  )
+  return draftElement(design, index < 0 ? { kind: 'node', name: idle.from } : { kind: 'arrow', index })
+}
+
 /** Returns the element that a draft changes. Undefined if it adds one. */
 export function elementOf({ parts }: EditedDesign, draft: Draft): Element | undefined {
   if (draft.kind === 'state' || draft.kind === 'box') return draft.old && { kind: 'node', name: draft.old.name }

@@ -1,0 +1,31 @@
+// In a task, words that were not understood must not pass for part of the answer.
+import type { DiagnosticCollector } from './diagnostics.ts'
+import type { DiagramOutline, OutlineState } from './outline.ts'
+
+/** A question, or a step with several branches, acts through its arrows. */
+function isIdleStep({ name, actsElsewhere, shape }: OutlineState, { labels }: DiagramOutline): boolean {
+  const hasActions = actsElsewhere || labels.some(({ from, to }) => from === name && to === undefined)
+  const isBranch = labels.filter(({ from, inert }) => from === name && !inert).length > 1
+  return shape !== 'question' && !hasActions && !isBranch
+}
+
+/** Quotes each box and arrow of an interpreted diagram that has no effect on its run. */
+export function reportIdleParts(outline: DiagramOutline, diagnostics: DiagnosticCollector): void {
+  const { boxes, flowchart, labels } = outline
+  const quote = (name: string): string => `“${boxes.get(name)?.label ?? name}”`
+  // The box at which a task's flow starts only names the event.
+  const arrows = labels.filter(({ to }) => to !== undefined)
+  const start = arrows.find(({ from }) => !arrows.some(({ to }) => to === from)) ?? outline.start
+  const steps = flowchart
+    ? [...boxes.values()].filter((box) => box.name !== start?.from && isIdleStep(box, outline))
+    : []
+  for (const { label, line, name } of steps)
+    diagnostics.addIdle(line, `The box ${quote(name)} does nothing: no action was read from it.`, label, { from: name })
+  for (const { caption, from, inert, line, text, to } of labels) {
+    if (inert !== 'no effect' || to === undefined) continue
+    const words = caption ?? text
+    const message = `The arrow ${words && `“${words}” `}from ${quote(from)} to ${quote(to)} does nothing.`
+    // A branch is changed through its question.
+    diagnostics.addIdle(line, message, words, boxes.get(from)?.shape === 'question' ? { from } : { from, to })
+  }
+}
