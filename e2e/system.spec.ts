@@ -281,7 +281,10 @@ test('the graph marks the cause, keeps it at a distance, and exports whole as SV
   await expect(database.locator('.graph-badge')).toContainText('Cause:')
   // Pointing at the cause does not fade the victims beyond its neighbours.
   await database.hover()
-  await expect(page.locator('[data-role="victim"][data-relation="none"] > .graph-frame').first()).toHaveCSS('opacity', '1')
+  await expect(page.locator('[data-role="victim"][data-relation="none"] > .graph-frame').first()).toHaveCSS(
+    'opacity',
+    '1',
+  )
   await button(page, 'Zoom graph out').click()
   await expect(database.locator('.graph-summary')).toContainText('Cause')
   await button(page, 'Fit graph').click()

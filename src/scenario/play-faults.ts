@@ -1,3 +1,4 @@
+import { DESIGN } from '../contract/design/design-slot.ts'
 import { sliderStops } from '../contract/display/slider-stops.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { type ParamValues, withDependentBounds, withImpliedChanges } from '../contract/param.ts'
@@ -22,9 +23,10 @@ export function listButtons(lab: AnyLab): readonly (readonly [act: string, back?
   return [...(main ? [main] : []), ...(lab.play?.buttons ?? [])]
 }
 
-/** Presses a button, which targets the node or key that `params` select. */
+/** Presses a button, which targets the node or key that `params` select, or the one that a design's diagram follows. */
 export function pressButton(lab: AnyLab, act: string, params: ParamValues): Gesture {
-  const target = lab.acts[act]?.targetArgs?.(params as never)
+  const followed = lab.main === DESIGN ? lab.designSlot?.actTargets[act] : undefined
+  const target = lab.acts[act]?.targetArgs?.(params as never) ?? followed
   return target ? { do: act, with: target } : { do: act }
 }
 

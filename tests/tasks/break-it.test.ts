@@ -29,12 +29,7 @@ async function play({ lab: plain, task }: (typeof subjects)[number], hasFault: b
 }
 
 test.each(subjects)('the reference of $name opens in Play, and keeps running through its fault', async (subject) => {
-  const { lab, run, scenario, arrows } = await play(subject, true)
-    subject.name,
-    (await play(subject, false)).arrows.length,
-    arrows.length,
-    listPlayFaults(lab, scenario.params)[0]!.key,
-  )
+  const { lab, run, scenario } = await play(subject, true)
   const file = serializeScenarioFile({ scenario, breakpoints: [] })
   expect(parseScenarioFile(file, [subject.lab])).toMatchObject({ shared: { scenario }, notices: [] })
   expect(lab).not.toBe(subject.lab)

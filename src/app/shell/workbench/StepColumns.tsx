@@ -40,7 +40,11 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
   // A transition that gives its own reason would otherwise be told twice.
   const prefersStep = active.step.stepThrough !== undefined && !active.step.captionExplains
   // A caption could give away the answer to an open question.
-  const caption = isAwaitingAnswer(active) ? <div className="caption" /> : <CaptionBar tab={tab} prefersStep={prefersStep} />
+  const caption = isAwaitingAnswer(active) ? (
+    <div className="caption" />
+  ) : (
+    <CaptionBar tab={tab} prefersStep={prefersStep} />
+  )
   const text = (
     <section id="learning-column" className="step-text" aria-label="Learning">
       <h2 className="unseen">Lesson</h2>

@@ -47,8 +47,8 @@ function SolvedTask({ lab, item }: { readonly lab: string; readonly item: Outlin
   return (
     <>
       <p>
-        <strong>Your {item.kind === 'code' ? 'class' : 'diagram'} is in control.</strong> Cause a fault, watch it
-        respond, and then end the fault.
+        <strong>Your {item.kind === 'code' ? 'class' : 'diagram'} is in control.</strong> Cause a fault, and watch it
+        respond. A slider changes it only if it reads that setting.
       </p>
       <a className="button plain" href={item.link}>
         Back to task

@@ -2,6 +2,7 @@ import { ArrowRight, ChevronRight, PinOff } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
 import type { DecisionEvidence } from '../../../../contract/account.ts'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
@@ -39,8 +40,8 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
   const isOutdated = useSession(
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
   )
-  // A system has no account and no moments, so its details are the answer.
-  const [hasDetails, setHasDetails] = useState(isSystem(lab))
+  // A system or a design has no account, so its details are the answer.
+  const [hasDetails, setHasDetails] = useState(isSystem(lab) || lab.main === DESIGN)
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (
