@@ -126,7 +126,8 @@ const moodle: Exporter = {
         ...text,
       ]
     })
-    const roster = `\uFEFF${toCsv([[...headings, ...(listed[0]?.team ? ['Group'] : []), ...(hasOnlineText ? ['Online text'] : [])], ...rows])}`
+    const further = [...(listed[0]?.team ? ['Group'] : []), ...(hasOnlineText ? ['Online text'] : [])]
+    const roster = `\uFEFF${toCsv([[...headings, ...further], ...rows])}`
     return { files: Object.fromEntries(files), roster }
   },
 }

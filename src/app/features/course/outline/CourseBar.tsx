@@ -1,10 +1,9 @@
 import './outline.css'
 import { designOf } from '../../../../contract/design/design-slot.ts'
-import { startAsDrawn } from '../../../../contract/design/flow-start.ts'
-import { withoutTaskMarker } from '../../../../contract/design/task-marker.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { asCode, isCode } from '../../../../contract/param.ts'
 import type { Progress } from '../../../../course/answers/progress.ts'
+import { toRunnableDiagram } from '../../../../course/model/task-run.ts'
 import { EVENING_LINK } from '../../../state/page/evening.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
@@ -16,10 +15,11 @@ import { listOutline, type OutlineItem } from './outline.ts'
 function findSolvedItem(lab: AnyLab, progress: Progress, design: string): OutlineItem | undefined {
   if (design === '') return undefined
   const solved = listOutline(lab.id, progress).filter(({ key, kind }) => {
-    const text = designOf(progress.labs[lab.id]?.tasks?.[key]?.solution)
+    const { solution = {} } = progress.labs[lab.id]?.tasks?.[key] ?? {}
+    const text = designOf(solution)
     if (text === '' || isCode(design) !== (kind === 'code')) return false
     if (kind === 'code') return asCode(text) === design
-    return startAsDrawn(text, lab.designSlot?.review(text).parts) === withoutTaskMarker(design)
+    return designOf(toRunnableDiagram(lab, solution)) === design
   })
   return solved.find(({ kind }) => kind === 'task') ?? solved.at(-1)
 }
