@@ -100,6 +100,11 @@ test.each([
   expect(price).toMatchObject({ key, own, other })
 })
 
+test('a low shaper rate has a price, although a rate of 0 means no limit', async () => {
+  const [low] = await tune(labNamed('traffic-shaper'), '1500:mislabel;4000:shapedTo=0.7').drawCharts()
+  expect(low!.price).toBeDefined()
+})
+
 test('the catch of a timer lasts until that timer has expired', async () => {
   const { price } = await tune(labNamed('distributed-lock'), '3000:pause;8000:ttl=600000').findCatch()
   expect(price!.own).toBeGreaterThan(590_000)

@@ -52,8 +52,8 @@ export const without = defineWithout<typeof params, LockWorld>({
     lostLocks: {
       label: 'Locks lost while in use',
       text: '{n} {lock|locks} expired while in use',
-      // A lock that is too short for any work is never in use, which is no gain.
-      read: ({ totals }) => (totals.accepted + totals.falseExpiries > 0 ? totals.falseExpiries : NaN),
+      // A lock that is too short for any work is hardly ever in use, which is no gain.
+      read: ({ totals }) => (totals.accepted > 0 ? totals.falseExpiries : NaN),
     },
     crashWait: {
       label: 'Wait after a crash',

@@ -93,7 +93,14 @@ async function* chartSlider(judge: Judge, change: SettingChange, param: NumberPa
   for (const side of ['low', 'high'] as const) {
     const end = side === 'low' ? low : high
     const references = [before, valueAt(0.5), low, high].filter((value) => value !== end)
-    const finding = await findFirstPrice(judge, settingsAt(end), references.map(settingsAt))
+    let finding = await findFirstPrice(judge, settingsAt(end), references.map(settingsAt))
+    // An end can mean "no limit", or be too large to simulate, while the values on the way to it do harm.
+    const onSide = side === 'low' ? values.filter((at) => at < before) : values.filter((at) => at > before).toReversed()
+    for (const value of onSide.filter((at, index) => index === 1 || at === change.after[change.setting])) {
+      if (finding.price) break
+      const inward = await findPrice(judge, settingsAt(value), settingsAt(before))
+      if (inward.price) finding = inward
+    }
     yield { ...(await drawChart(judge, change, finding, values, settingsAt)), side }
   }
 }

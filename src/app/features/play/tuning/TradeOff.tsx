@@ -11,8 +11,9 @@ import { describeTried, nameIncident, namePrice } from './trade-off-text.ts'
 
 const SIDES = { low: 'Too low', high: 'Too high' } as const
 
+/** On a page that scrolls, brings the setting and its charts into view once the two runs above have their height. */
 const reveal = (figure: HTMLElement | null): void => {
-  if (figure?.closest('.stacked')) figure.scrollIntoView({ block: 'nearest' })
+  figure?.closest('.stacked [data-param]')?.scrollIntoView({ block: 'nearest' })
 }
 
 /** What goes wrong at each end of a setting, or with each of its options. `Catch` has it measured. */
@@ -24,7 +25,12 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
     ? 'Lower is better. Each value is the mean of three runs with a fault, its end and the recovery.'
     : 'Simulating whole incidents…'
   return (
-    <figure ref={reveal} className="trade-off" aria-label={title} aria-busy={!isDone || !isCurrent}>
+    <figure
+      ref={isCurrent && charts.length > 0 ? reveal : null}
+      className="trade-off"
+      aria-label={title}
+      aria-busy={!isDone || !isCurrent}
+    >
       <figcaption>{title}</figcaption>
       {isCurrent &&
         charts.map((chart, index) => (
