@@ -61,9 +61,13 @@ export async function reportSoak([minutes = '10']: readonly string[]): Promise<v
     await page.goto(site + ADDRESS)
     await page.getByTestId('account').waitFor({ timeout: 120_000 })
     await page.getByRole('button', { name: 'Play', exact: true }).click()
-    await page.getByRole('tab', { name: 'Why' }).click()
     for (let sample = 1; sample <= SAMPLES; sample += 1) {
+      await page.getByRole('tab', { name: 'Why' }).click()
       await page.waitForTimeout(interval * 1000)
+      // An unfinished answer holds copies of the run. The clock moves again once it is done.
+      await page.getByRole('tab', { name: 'Charts' }).click()
+      const clock = page.getByTestId('clock')
+      await clock.filter({ hasNotText: await clock.innerText() }).waitFor()
       const before = [sample * interval, (await clockOf(page)) / 60_000, await residentMegabytes(session)]
       const own = sum(await listHeaps(session, 'page'))
       const workers = await listHeaps(session, 'worker')

@@ -95,11 +95,11 @@ export function pushHistoryEntry(): void {
   setActiveHistoryEntry(shownEntryId)
 }
 
-/** Resumes a run in a new history entry, with the rest of its snapshot if this tab has saved it in Play. */
+/** Resumes a run in a new history entry, with the rest of its snapshot if this tab has saved it. */
 export function resumeRun(lab: string, run: SavedRun): void {
   history.pushState(null, '', `#/${lab}`)
-  const known = listSavedRuns().findLast((saved) => saved.run === run.run && saved.lessonStep === undefined)
-  saveRunForEntry(getHistoryEntryId(), { ...known, ...run })
+  const known = listSavedRuns().findLast((saved) => saved.run === run.run)
+  saveRunForEntry(getHistoryEntryId(), { ...known, lessonStep: undefined, ...run })
   dispatchEvent(new PopStateEvent('popstate'))
 }
 

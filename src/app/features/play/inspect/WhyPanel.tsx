@@ -108,10 +108,10 @@ function useExplanationRefresh(): void {
     if (question === undefined) return undefined
     refreshExplanation()
     // A new question restarts an unfinished one, so on a slow device neither the answer nor playback would get on.
-    const askAgain = (): void => {
+    const refreshIfIdle = (): void => {
       if (!useSession.getState().frame?.underway) refreshExplanation()
     }
-    const timer = playing ? setInterval(askAgain, REFRESH_INTERVAL) : undefined
+    const timer = playing ? setInterval(refreshIfIdle, REFRESH_INTERVAL) : undefined
     return () => clearInterval(timer)
   }, [playing, question])
 }
