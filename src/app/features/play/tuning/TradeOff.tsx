@@ -13,7 +13,7 @@ const SIDES = { low: 'Too low', high: 'Too high' } as const
 
 /** On a page that scrolls, brings the setting and its charts into view once the two runs above have their height. */
 const reveal = (figure: HTMLElement | null): void => {
-  figure?.closest('.stacked [data-param]')?.scrollIntoView({ block: 'nearest' })
+  if (figure?.closest('.stacked')) figure.scrollIntoView({ block: 'nearest' })
 }
 
 /** What goes wrong at each end of a setting, or with each of its options. `Catch` has it measured. */
