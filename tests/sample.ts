@@ -1,8 +1,11 @@
 import fc from 'fast-check'
+import { readTestSeed } from '../src/tooling/test-seed.mjs'
 import { thorough } from './contract/thorough.ts'
 
-// A family is a list of generated or similar cases with the same assertions. The suites run a sample of a slow one, and
-// `npm run bench -- --families` runs all of it.
+// A family is a list of generated cases with the same assertions. The suites run a sample of a slow one, and
+// `npm run bench -- --families` runs all of it. Cases that were written by hand are never sampled.
+
+export const SEED = readTestSeed()
 
 const isWhole = thorough || process.env['WHOLE_FAMILIES'] === '1'
 
@@ -13,5 +16,5 @@ export const sampleSize = (sample: number, whole: number): number => (isWhole ? 
 export function sampleOf<Case>(cases: readonly Case[], size: number): readonly Case[] {
   if (isWhole || cases.length <= size) return cases
   const subsets = fc.noBias(fc.subarray([...cases], { minLength: size, maxLength: size }))
-  return fc.sample(subsets, { numRuns: 1, seed: Number(process.env['SEED'] ?? 1) })[0]!
+  return fc.sample(subsets, { numRuns: 1, seed: SEED })[0]!
 }

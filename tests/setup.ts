@@ -1,7 +1,7 @@
 import fc from 'fast-check'
+import { readTestSeed } from '../src/tooling/test-seed.mjs'
 
-/** Property tests use a fixed seed. Set `SEED=n` to use another. */
-fc.configureGlobal({ seed: Number(process.env['SEED'] ?? 20_251_125) })
+fc.configureGlobal({ seed: readTestSeed() })
 
 // Node.js 25 and later have their own Web Storage globals, which Vitest does not replace with the document's.
 if ('happyDOM' in globalThis) {

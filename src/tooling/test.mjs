@@ -5,6 +5,7 @@ import { lint } from './check.mjs'
 import { ensureInstalled } from './install.mjs'
 import { reportSize } from './size.mjs'
 import { formatSummary, slowest, sumTallies, tallyPlaywright, tallyStep, tallyVitest } from './tally.mjs'
+import { describeTestSeed } from './test-seed.mjs'
 import {
   findOutgrownFiles,
   listTestFiles,
@@ -231,4 +232,4 @@ rmSync(join(REPORTS, suite), { recursive: true, force: true })
 const tally = sumTallies(await runSelection(process.argv.slice(2)))
 process.exitCode = tally.failed > 0 ? 1 : 0
 printSlowest()
-console.log(`\n${formatSummary(tally)}`)
+console.log(`\n${describeTestSeed()}\n${formatSummary(tally)}`)

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { importSystem, reviewSystem, toLink } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import { sampleOf } from '../sample.ts'
 import { system as lab } from '../system/shop.ts'
 
 async function review(system: string): Promise<string> {
@@ -46,16 +45,13 @@ const weaknesses = [
   ['more traffic than it can serve', { rate: 12 }, /Without any fault/],
 ] as const
 
-test.each(sampleOf(weaknesses, 2))(
-  'a system with %s gets no shorter review, which names that',
-  async (_, weakness, finding) => {
-    const worse = await review(shop(weakness))
-    expect(listRisks(worse).length).toBeGreaterThanOrEqual(listRisks(safer).length)
-    expect(listFindings(worse).length).toBeGreaterThanOrEqual(listFindings(safer).length)
-    expect(listFindings(worse).join('\n')).toMatch(finding)
-    expect(section(worse, 'Headroom')).toMatch(/breaks at|None\./)
-  },
-)
+test.each(weaknesses)('a system with %s gets no shorter review, which names that', async (_, weakness, finding) => {
+  const worse = await review(shop(weakness))
+  expect(listRisks(worse).length).toBeGreaterThanOrEqual(listRisks(safer).length)
+  expect(listFindings(worse).length).toBeGreaterThanOrEqual(listFindings(safer).length)
+  expect(listFindings(worse).join('\n')).toMatch(finding)
+  expect(section(worse, 'Headroom')).toMatch(/breaks at|None\./)
+})
 
 test('a review starts with the three numbers of the application behind a proxy, and says where to look', async () => {
   const text = `services:

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { describeTestSeed } from '../../src/tooling/test-seed.mjs'
 import { listTestFiles } from '../../src/tooling/tiers.mjs'
 import { runTool } from '../../src/tooling/tool.mjs'
 
@@ -11,4 +12,5 @@ export async function reportFamilies(words: readonly string[]): Promise<void> {
     .filter((file) => words.length === 0 || words.some((word) => file.includes(word)))
   if (files.length === 0) throw new Error(`No test file that draws samples has ${words.join(' or ')} in its path.`)
   process.exitCode = (await runTool('vitest', ['run', ...files], { env: { WHOLE_FAMILIES: '1' } })).code
+  console.log(describeTestSeed())
 }

@@ -370,7 +370,7 @@ describe('a known class comes back whole', () => {
         const whole = await check(layout(members), [...ONE, '--check', writeRoster(listed)])
         expect(whole.sheet).toEqual([...sheet, 'Absent Student: unanswered'].sort())
       })
-      await fc.assert(property, { seed: 1, numRuns: sampleSize(3, 12) })
+      await fc.assert(property, { numRuns: sampleSize(3, 12) })
     },
     30_000,
   )

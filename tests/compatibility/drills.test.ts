@@ -3,7 +3,6 @@ import { checkAnswers } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { type DrillAnswer, drillLevels } from '../../src/system/drills/exercise.ts'
 import { decodeDrill, drillId, encodeDrill } from '../../src/system/drills/link.ts'
-import { sampleOf } from '../sample.ts'
 import { loadFixtures, once } from './fixtures.ts'
 import { system } from './system-files.ts'
 
@@ -50,7 +49,7 @@ describe.each(releases)('drills of %s', (_, drills) => {
     })
   })
 
-  test.each(sampleOf(Object.entries(drills), 1))(
+  test.each(Object.entries(drills))(
     'each answer to %s gets the same verdict under its ID',
     async (_command, { answers }) => {
       for (const each of answers) expect(await grade(each.link)).toEqual(each.row)

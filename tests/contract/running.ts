@@ -6,7 +6,7 @@ import type { Preset } from '../../src/contract/preset.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { sampleOf, sampleSize } from '../sample.ts'
+import { SEED, sampleSize } from '../sample.ts'
 import { validScenario } from '../scenario/arbitrary.ts'
 
 /** Default duration of a checked run. */
@@ -31,7 +31,7 @@ export const presetsOf = (lab: AnyLab): readonly NamedScenario[] =>
 /** Generates deterministic, valid random scenarios. */
 export const randomScenarios = (lab: AnyLab, count: number): readonly NamedScenario[] =>
   fc
-    .sample(validScenario(lab, 10, RUN_DURATION), { numRuns: count, seed: 41 })
+    .sample(validScenario(lab, 10, RUN_DURATION), { numRuns: count, seed: SEED })
     .map((scenario, index) => ({ name: `random scenario ${index}`, scenario }))
 
 /** Creates a run at time 0 with its acts scheduled. */
@@ -48,9 +48,9 @@ export function runBriefly(lab: AnyLab, scenario: Scenario, time: Millis = RUN_D
   return run
 }
 
-/** Returns a sample of the presets, and random scenarios. */
+/** Returns every preset, and a sample of random scenarios. */
 export const sampleScenarios = (lab: AnyLab): readonly NamedScenario[] => [
-  ...sampleOf(presetsOf(lab), 3),
+  ...presetsOf(lab),
   ...randomScenarios(lab, sampleSize(2, 4)),
 ]
 
@@ -76,7 +76,7 @@ export function getReferenceRuns(lab: AnyLab): readonly ReferenceRun[] {
 
 /** Generates deterministic pseudo-random integers. */
 export const randomIntegers = (count: number, max: number): readonly number[] =>
-  fc.sample(fc.nat(Math.max(0, Math.floor(max))), { numRuns: count, seed: 7 })
+  fc.sample(fc.nat(Math.max(0, Math.floor(max))), { numRuns: count, seed: SEED })
 
 /** The first invariant that does not hold. */
 export const violatedInvariant = (lab: AnyLab, { world, params, now }: AnyRun): string | undefined =>

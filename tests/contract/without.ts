@@ -7,6 +7,7 @@ import { listButtons } from '../../src/scenario/play-faults.ts'
 import { paramsAt } from '../../src/scenario/run.ts'
 import { isSameAct, type Scenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
+import { SEED } from '../sample.ts'
 import { findFalseCaption } from './explaining/captions.ts'
 import { drawPairs } from './explaining/pairs.ts'
 import { ACTS_AT, STORY_LENGTH } from './explaining/stories.ts'
@@ -29,7 +30,6 @@ const MAX_EVENTS = 20_000
 const READINGS = [4, 7, 12] as const
 const MAX_SAMPLED_EVENTS = thorough ? MAX_EVENTS : 2500
 const PAIRS = thorough ? 60 : 6
-const SEED = Number(process.env['SEED'] ?? 1)
 
 const outcomeOf = (lab: AnyLab, run: AnyRun): RunOutcome =>
   readOutcome(lab.play!.without, run as never, undefined, readCaption(lab, run))

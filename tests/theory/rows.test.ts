@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { exactEstimate } from '../../src/contract/theory.ts'
 import { checkTheoryRow, hasPassCriterion, measureTheoryRow } from '../../src/experiment/theory-check.ts'
 import { loadLabsWithTools } from '../labs/with-tools.ts'
-import { sampleOf } from '../sample.ts'
 
 // Results that several labs share are measured once.
 const byLab = await Promise.all((await loadLabsWithTools()).map(async (lab) => lab.loadTheory?.() ?? []))
@@ -24,8 +23,7 @@ function measure(theory: Theory, row: Theory['rows'][number]): ReturnType<typeof
 describe.each(theories.filter(({ rows }) => rows.some(hasPassCriterion)))('$key', (theory) => {
   const rows = theory.rows.filter(hasPassCriterion)
 
-  // A row of a random model takes up to seconds.
-  test.each(theory.replications > 1 ? sampleOf(rows, 1) : rows)('the simulation meets the criterion at $at', (row) => {
+  test.each(rows)('the simulation meets the criterion at $at', (row) => {
     const point = measure(theory, row)
     expect(point.error).toBeGreaterThanOrEqual(0)
     expect(point.verdict, JSON.stringify(point)).not.toBe('fails')

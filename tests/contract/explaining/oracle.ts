@@ -8,7 +8,7 @@ import type { WhyExplanation } from '../../../src/explain/types.ts'
 import { simulationSetup, toIntervention } from '../../../src/scenario/run.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
 import { Session } from '../../../src/worker/session.ts'
-import { sampleSize } from '../../sample.ts'
+import { SEED, sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import type { ContractRule } from '../rule.ts'
 import { thorough } from '../thorough.ts'
@@ -114,7 +114,7 @@ export function ask(lab: AnyLab, { scenario, time }: Visit) {
 export const oracleRule: ContractRule = {
   name: 'Why is short, and a replay without what it blames loses most of the effect',
   *violations({ lab }) {
-    for (const visit of [...listPresetVisits(lab), ...drawPairs(lab, PAIRS, Number(process.env['SEED'] ?? 1))]) {
+    for (const visit of [...listPresetVisits(lab), ...drawPairs(lab, PAIRS, SEED)]) {
       const { caption, link, why } = ask(lab, visit)
       const text = (why.account ?? []).join(' ')
       const faults = [...testBlames(lab, visit, caption, why), ...findTextFaults(text)]

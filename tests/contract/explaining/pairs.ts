@@ -4,7 +4,6 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { playSpeedOf } from '../../../src/contract/play.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { sampleOf } from '../../sample.ts'
 import { listSliders, listStresses, listVariants, undo } from '../play.ts'
 import { drag, playParams, playScenario, virtualTime } from '../play-session.ts'
 import { presetsOf, startRun } from '../running.ts'
@@ -13,7 +12,6 @@ import { presetsOf, startRun } from '../running.ts'
 const MAX_EVENTS = 20_000
 /** A preset is searched for trouble for this many seconds of playback. */
 const PRESET_SECONDS = 60
-const VISITED_PRESETS = 3
 
 /** A run, and the time at which Why is asked about its caption. */
 export interface Visit {
@@ -44,7 +42,7 @@ function askBy(
 }
 
 export const listPresetVisits = (lab: AnyLab): readonly Visit[] =>
-  sampleOf(presetsOf(lab), VISITED_PRESETS).map(({ name, scenario }) =>
+  presetsOf(lab).map(({ name, scenario }) =>
     askBy(lab, name, scenario, 500 * playSpeedOf(lab), PRESET_SECONDS * 1000 * playSpeedOf(lab), true),
   )
 

@@ -3,7 +3,6 @@ import { specOf } from '../../../src/contract/derive.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { checkAnswer } from '../../../src/course/check/answer-check.ts'
 import { system } from '../../../src/system/lab.ts'
-import { sampleOf } from '../../sample.ts'
 import { builderChallenges } from '../../tasks/challenge/subjects.ts'
 
 const taskOf = (key: string) => builderChallenges.find(({ name }) => name === `system/${key}`)!.task
@@ -24,7 +23,7 @@ const alternatives: readonly [string, ParamValues][] = [
   ['redelivery-backlog', { 'invoices.visibilityTimeout': 120_000 }],
 ]
 
-test.each(sampleOf(alternatives, 2))('%s accepts the sensible alternative %o', async (key, changes) => {
+test.each(alternatives)('%s accepts the sensible alternative %o', async (key, changes) => {
   expect(await check(key, changes)).toMatchObject({ passed: true, text: expect.stringContaining('met every goal') })
 })
 

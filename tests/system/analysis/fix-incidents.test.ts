@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { listWarnings } from '../../../src/system/format/warnings/index.ts'
-import { sampleOf } from '../../sample.ts'
 import { system } from '../shop.ts'
 import { findFirstFix, listMissedGoals } from './first-fix.ts'
 
@@ -11,7 +10,7 @@ const outOfReach: Readonly<Record<string, readonly string[]>> = { 'hpa-scale-dow
 const warningsOf = (text: string): readonly string[] =>
   listWarnings(text, parseSystem(text).spec!).map(({ message }) => message)
 
-test.each(sampleOf(system.challenges, 1).map((challenge) => [challenge.key, challenge] as const))(
+test.each(system.challenges.map((challenge) => [challenge.key, challenge] as const))(
   'the first suggestion for %s meets the goals of its challenge',
   async (key, { acts, fixed, goals, until }) => {
     // Shorter runs and one seed lower the cost.

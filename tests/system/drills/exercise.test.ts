@@ -11,7 +11,6 @@ import { normalizeSystem } from '../../../src/system/format/normalize.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
-import { sampleOf } from '../../sample.ts'
 import { start } from '../run.ts'
 import { nonFixes } from './attempts.ts'
 
@@ -30,7 +29,7 @@ describe('a generated exercise', () => {
     [3, 'pools', 13, 25],
   ] as const
 
-  test.each(sampleOf(levels, 1))(
+  test.each(levels)(
     'of level %i has the unsolved topic %s, and only a real fix passes',
     async (level, topic, min, max) => {
       const exercise = await make({ seed: 1, level, solvedTopics: allBut(topic) })

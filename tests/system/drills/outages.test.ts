@@ -18,7 +18,6 @@ import { readFaults } from '../../../src/system/format/edit.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
-import { sampleOf } from '../../sample.ts'
 import { compile } from '../run.ts'
 import { blindEdits } from './attempts.ts'
 import { isLoudestVictim } from './loudest.ts'
@@ -67,17 +66,13 @@ const amplifiers: Readonly<Record<string, RegExp>> = {
 }
 
 const names = patterns.map(({ name }) => name)
-const withoutAmplifier = names.filter((name) => !amplifiers[name])
 
-test.each([...names.filter((name) => amplifiers[name]), ...sampleOf(withoutAmplifier, 3)])(
-  '%s is an outage only with both its trigger and its weakness',
-  async (name) => {
-    const { controls, incident } = await plant(name)
-    expect(controls.both).toBeGreaterThan(2 * Math.max(controls.triggerAlone, controls.weaknessAlone))
-    if (amplifiers[name])
-      expect(await debrief(incident.spec, incident.until, incident.weakness.scopes[0]!)).toMatch(amplifiers[name])
-  },
-)
+test.each(names)('%s is an outage only with both its trigger and its weakness', async (name) => {
+  const { controls, incident } = await plant(name)
+  expect(controls.both).toBeGreaterThan(2 * Math.max(controls.triggerAlone, controls.weaknessAlone))
+  if (amplifiers[name])
+    expect(await debrief(incident.spec, incident.until, incident.weakness.scopes[0]!)).toMatch(amplifiers[name])
+})
 
 test.each([...queueAndQuotaBlueprints, ...slowBlueprints])(
   '$outage by $name is an outage only with its weakness',

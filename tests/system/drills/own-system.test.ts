@@ -3,7 +3,6 @@ import { listChanges } from '../../../src/system/drills/changes.ts'
 import { createExercise } from '../../../src/system/drills/create-exercise.ts'
 import { judgeFix } from '../../../src/system/drills/judge-fix.ts'
 import { system } from '../../../src/system/lab.ts'
-import { sampleOf } from '../../sample.ts'
 
 const example = (key: string): string => String(system.presets.find((preset) => preset.key === key)!.params['spec'])
 
@@ -20,7 +19,7 @@ const examples: readonly (readonly [string, string, RegExp])[] = [
 ]
 
 test.each<(typeof examples)[number]>([
-  ...sampleOf(examples, 1),
+  ...examples,
   ['an optional call without a timeout', withoutTimeout, /cut/],
   ['an import without limits', withoutLimits, /errors|crash/],
 ])(

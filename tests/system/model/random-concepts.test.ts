@@ -7,7 +7,7 @@ import { changes, toAct } from '../random-changes.ts'
 import { conceptSystems } from '../random-concepts.ts'
 import { compile, Run } from '../run.ts'
 
-const options = { seed: 42, numRuns: sampleSize(6, 20) }
+const options = { numRuns: sampleSize(6, 20) }
 
 test('systems with every concept keep their invariants and replay from a snapshot under random acts and changes', () => {
   fc.assert(
@@ -73,6 +73,6 @@ test('the declarations of a system with every concept refer only to what exists'
         expect(highlight(world, params, 1500).current).toBeInstanceOf(Array)
       }
     }),
-    { ...options, numRuns: sampleSize(3, 10) },
+    { numRuns: sampleSize(3, 10) },
   )
 })

@@ -83,6 +83,6 @@ test('after random crashes, releases and scaling, controllers replay exactly and
         expect(run.read(`${name}.requests`)).toBe(run.read(`${name}.succeeded`) + run.read(`${name}.failed`))
       }
     }),
-    { seed: 33, numRuns: sampleSize(8, 25) },
+    { numRuns: sampleSize(8, 25) },
   )
 })

@@ -77,7 +77,7 @@ const systems = fc
     ),
   }))
 
-const options = { seed: 33, numRuns: sampleSize(12, 40) }
+const options = { numRuns: sampleSize(12, 40) }
 
 test('random systems conserve requests and replay from a snapshot under random acts and changes', () => {
   fc.assert(
@@ -115,7 +115,7 @@ test('once traffic and faults stop, every request of a random system completes',
         expect(run.read(`${name}.blocked`)).toBe(0)
       }
     }),
-    { ...options, numRuns: sampleSize(8, 25) },
+    { numRuns: sampleSize(8, 25) },
   )
 })
 
@@ -136,6 +136,6 @@ test('the declarations of a random system refer only to what exists', () => {
         expect(highlight(world, params, 1500).current).toBeInstanceOf(Array)
       }
     }),
-    { ...options, numRuns: sampleSize(5, 15) },
+    { numRuns: sampleSize(5, 15) },
   )
 })

@@ -3,7 +3,6 @@ import type { ParamValues } from '../../../src/contract/param.ts'
 import { erlangWait } from '../../../src/labs/autoscaling/theory/formulas.ts'
 import { erlangB, mm1kLossProbability, pollaczekWait } from '../../../src/labs/backpressure/theory/formulas.ts'
 import { cascadingTimeouts } from '../../../src/labs/cascading-timeouts/lab.ts'
-import { sampleOf } from '../../sample.ts'
 import { compile, estimate, Run } from '../run.ts'
 
 const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
@@ -103,7 +102,7 @@ describe('agreement with the cascading-timeouts lab', () => {
     ],
   ]
 
-  test.each(sampleOf(cases, 1))('%s', (_, set, call) => {
+  test.each(cases)('%s', (_, set, call) => {
     const lab = compile(asSystem(set, call))
     const ours = seeds.map((seed) => new Run(lab, { seed }).until(100_000))
     const theirs = seeds.map((seed) => new Run(cascadingTimeouts, { seed, set: { ...chain, ...set } }).until(100_000))
