@@ -15,7 +15,7 @@ test('a visitor breaks and restores the backend on the home page, and is told wh
   await expect(page.locator('.hero').locator('button, input, [role="slider"]')).toHaveCount(2)
   await button(page, 'Pause').click()
   const firstLab = page.getByRole('link', { name: /^1 Circuit breaker/ })
-  await expect(firstLab.locator('.lab-card-text')).toBeInViewport({ ratio: 1 })
+  for (const place of [0, 1, 2, 3]) await expect(page.locator('.lab-card-text').nth(place)).toBeInViewport({ ratio: 1 })
   await expect(firstLab.locator('img:visible')).toBeInViewport()
   for (const id of labIds) await expect(page.locator(`a[href="#/${id}/play"]`).last()).toBeVisible()
   await button(page, 'Take down (Backend)').click()

@@ -3,7 +3,7 @@ import { Curve, Surface } from 'recharts'
 import type { Millis } from '../../base/units.ts'
 import type { Chart, Series } from '../../contract/chart.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
-import { LINE_SPACING, spreadApart } from './line-spacing.ts'
+import { spreadLines } from './line-spacing.ts'
 import type { AxisRange } from './range.ts'
 import type { ChartPoint } from './samples.ts'
 import { hasAreaFill, OTHER_RUN_STYLE, type SeriesStyle, seriesStyles, sortSeriesForStacking } from './series-style.ts'
@@ -69,15 +69,17 @@ function scaleOf({ view, range, width, height }: PlotProps) {
 function curvesFor(lines: readonly Series[], seriesStyle: StyleLookup, props: PlotProps): readonly ReactElement[] {
   const { chart, rows, height } = props
   const { x, y } = scaleOf(props)
-  const heights = rows.map((row) => {
-    // A measurement that matches its theory is meant to lie on it.
-    const exact = lines.map(({ probe }) => (typeof row[probe] === 'number' ? y(row[probe]) - BLEED : null))
-    const measured = exact.map((value, i) =>
-      lines[i]?.theory === undefined && value !== null && value >= 0 ? value : null,
-    )
-    const spread = lines.length > 1 ? spreadApart(measured, LINE_SPACING, height) : exact
-    return exact.map((value, i) => (value === null ? null : (spread[i] ?? value) + BLEED))
-  })
+  const exact = rows.map((row) =>
+    lines.map(({ probe }) => (typeof row[probe] === 'number' ? y(row[probe]) - BLEED : null)),
+  )
+  // A measurement that matches its theory is meant to lie on it.
+  const measured = exact.map((row) =>
+    row.map((value, i) => (lines[i]?.theory === undefined && value !== null && value >= 0 ? value : null)),
+  )
+  const spread = lines.length > 1 ? spreadLines(measured, height) : exact
+  const heights = exact.map((row, sample) =>
+    row.map((value, i) => (value === null ? null : (spread[sample]?.[i] ?? value) + BLEED)),
+  )
   return lines.map((series, line) => {
     const { probe, theory } = series
     const { stroke, width, dash, round } = seriesStyle(series)

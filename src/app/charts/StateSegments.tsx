@@ -27,7 +27,7 @@ export function StateSegments({ machine, ownTones, segments, y, height, named = 
     const ownTone = ownTones?.[state]
     const label = stateLabel(machine, state)
     const labelWidth = label.length * CHAR_WIDTH
-    const ink = tone === 'plain' ? 'var(--accent-ink)' : `var(--${tone === 'refused' ? 'failed' : tone}-ink)`
+    const ink = `var(--${tone === 'refused' ? 'failed' : tone}-ink)`
     return (
       <g key={x}>
         <rect x={x} y={y} width={width} height={height} fill={toneFill(tone)} />

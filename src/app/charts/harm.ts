@@ -16,7 +16,7 @@ export interface ShownStates {
 /** A state hides harm if it is green, or has no warning colour while most work fails. */
 function hidesHarm(machine: Machine, state: string, harm: NonNullable<HarmSpan['harm']>): boolean {
   const tone = stateTone(machine, state)
-  return tone === 'fine' || (harm === 'failed' && (tone === 'plain' || tone === 'idle'))
+  return tone === 'fine' || (harm === 'failed' && tone === 'idle')
 }
 
 /**

@@ -8,7 +8,11 @@ export function getMainStateMachine(lab: AnyLab): Machine | undefined {
   return drawable?.kind === 'machine' ? (drawable as Machine) : undefined
 }
 
-export const stateTone = (machine: Machine | undefined, state: string): Tone => machine?.states[state]?.tone ?? 'plain'
+/** A neutral state is grey, as in the diagram. */
+export function stateTone(machine: Machine | undefined, state: string): Tone {
+  const tone = machine?.states[state]?.tone ?? 'plain'
+  return tone === 'plain' ? 'idle' : tone
+}
 
 export const stateLabel = (machine: Machine | undefined, state: string): string =>
   machine?.states[state]?.label ?? state

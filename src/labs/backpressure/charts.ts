@@ -33,7 +33,7 @@ const depth: Chart<typeof params> = lines(
   'Queue depth',
   'items',
   'The queue is empty.',
-  [series('depth', 'waiting')],
+  [series('depth', 'depth')],
   {
     stepped: true,
     tall: true,
@@ -82,7 +82,7 @@ export const charts: readonly Chart<typeof params>[] = [
     ],
     { floor: 20 },
   ),
-  bars('served', 'Served', 'per second', 'No item has been served yet.', [series('served', 'processed', 'fine')], {
+  bars('served', 'Served', 'per second', 'No item has been served yet.', [series('served', 'served', 'fine')], {
     floor: 20,
   }),
   lines(

@@ -13,7 +13,7 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Extra pods', 'extraPods', 'at peak'),
 ]
 
-const responses = [series('good1', 'version 1', 'idle'), series('good2', 'version 2', 'fine')]
+const responses = [series('good1', 'version 1', 'fine'), series('good2', 'version 2')]
 const failures = [
   series('failed', 'failed', 'failed'),
   series('overCapacity', 'rejected', 'refused'),

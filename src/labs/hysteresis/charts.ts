@@ -16,7 +16,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Pool utilization',
     '%',
     'No samples yet.',
-    [series('reading', 'observed'), series('level', 'actual', 'dashed')],
+    [series('reading', 'reading'), series('level', 'actual', 'dashed')],
     {
       tall: true,
       floor: 1,

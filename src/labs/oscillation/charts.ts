@@ -47,7 +47,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Accumulated error',
     'instances × s',
     'No capacity error so far.',
-    [series('missing', 'missing', 'failed'), series('idle', 'idle', 'caution')],
+    [series('missing', 'too few', 'failed'), series('idle', 'too many', 'caution')],
     { floor: 100, shownWhen: open },
   ),
   bars('orders', 'Scaling activity', 'per second', 'No scaling actions yet.', [

@@ -5,7 +5,7 @@ import type { params } from './params.ts'
 /** The headline metrics of a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('In sync', 'right', 'of {agents} agents', { tone: 'fine' }),
-  metric('Out of sync', 'wrong', 'agents', { tone: 'failed' }),
+  metric('Out of sync', 'wrong', 'agents', { tone: 'caution' }),
   metric('Time to converge', 'reached', 'after the last change', { none: 'not converged yet' }),
   metric('Message rate', 'messageRate', 'on average'),
 ]

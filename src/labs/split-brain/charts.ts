@@ -7,7 +7,7 @@ const decisions = [
   series('largeSide', 'committed', 'fine'),
   series('smallSide', 'committed by minority', 'suspect'),
   series('refused', 'rejected', 'refused'),
-  series('unanswered', 'timed out', 'caution'),
+  series('unanswered', 'timed out', 'failed'),
 ]
 const harm = [series('lost', 'lost', 'failed'), series('contradicted', 'conflicting', 'dashed')]
 const queue = [series('queued', 'waiting'), series('changed', 'renumbered', 'dashed')]

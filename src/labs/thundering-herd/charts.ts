@@ -13,8 +13,8 @@ const NO_READ = 'No read has completed yet.'
 const NO_QUERY = 'The database is idle.'
 const outcomes = [
   series('fresh', 'fresh', 'fine'),
-  series('stale', 'stale', 'idle'),
-  series('waited', 'waited', 'caution'),
+  series('stale', 'stale', 'caution'),
+  series('waited', 'waited', 'idle'),
   series('failed', 'failed', 'failed'),
 ]
 const kinds = [series('needed', 'needed', 'fine'), series('duplicates', 'duplicate', 'failed')]

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { layoutChartColumn, listVisibleCharts } from '../../../src/app/charts/column-layout.ts'
 import { chartsToCsv } from '../../../src/app/charts/csv.ts'
-import { spreadApart } from '../../../src/app/charts/line-spacing.ts'
+import { spreadApart, spreadLines } from '../../../src/app/charts/line-spacing.ts'
 import { rateAt } from '../../../src/app/charts/rates.ts'
 import { RedrawScheduler } from '../../../src/app/charts/redraw-scheduler.ts'
 import { prepareRowData } from '../../../src/app/charts/row-data.ts'
@@ -106,6 +106,12 @@ test('another run’s line reads that run’s strategy, and is left out where th
   expect(otherOf('limits', 'own')).toBeUndefined()
   expect(otherOf('served', 'own')).toBeUndefined()
   expect(otherOf('limits', 'handed')?.probe).toBe('limit1')
+})
+
+test('noise of less than a pixel does not make two lines zigzag, but a real crossing swaps them', () => {
+  const samples = [49.6, 50.4, 49.6, 50.4, 52].map((noisy) => [noisy, 50])
+  const isAbove = spreadLines(samples, 100).map(([noisy, steady]) => noisy! < steady!)
+  expect(isAbove).toEqual([true, true, true, true, false])
 })
 
 test('lines on one value are drawn side by side within the plot, and others stay where they are', () => {

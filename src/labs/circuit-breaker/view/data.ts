@@ -1,4 +1,5 @@
-import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import { formatCount, formatNumber, type Millis } from '../../../base/units.ts'
+import { formatCountdown } from '../../../contract/guard.ts'
 import type { View } from '../../../contract/lab.ts'
 import { requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress, openUntil } from '../../../engines/circuit-breaker/statistics.ts'
@@ -91,8 +92,7 @@ function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerS
       return counting(world, now)
     case 'open': {
       const left = Math.max(0, end - now)
-      const countdown = left > 600_000 ? formatDuration(left) : `${(left / 1000).toFixed(1)} s`
-      const waits = left > 0 ? `probes in ${countdown}` : 'the next call is a probe'
+      const waits = left > 0 ? `probes in ${formatCountdown(left)}` : 'the next call is a probe'
       return { waits, results: [] }
     }
     case 'halfOpen':
