@@ -54,17 +54,21 @@ ${GENERATED}
 
 const list = (items: readonly string[]) => items.map((item) => `- ${escapeText(item)}`).join('\n')
 
-/** A table of the parameters that have limits of their own. Those with equal limits share a row. */
+/** Lists the parameters that have limits of their own, and gives each reason once. */
 function ranges(lab: AnyLab): string {
-  const namesByLimits = new Map<string, readonly string[]>()
+  const limitsByReason = new Map<string, Map<string, readonly string[]>>()
   for (const [name, param] of Object.entries(lab.params as Params)) {
     if (param.kind !== 'number' || typeof param.limits !== 'object') continue
-    const cell = `${describeRange(param)}, because ${escapeText(param.limits.reason)}`
-    namesByLimits.set(cell, [...(namesByLimits.get(cell) ?? []), `\`${name}\``])
+    const namesByRange = limitsByReason.get(param.limits.reason) ?? new Map<string, readonly string[]>()
+    const range = describeRange(param)
+    namesByRange.set(range, [...(namesByRange.get(range) ?? []), `\`${name}\``])
+    limitsByReason.set(param.limits.reason, namesByRange)
   }
-  const rows = Array.from(namesByLimits, ([cell, names]) => `| ${names.join(', ')} | ${cell} |`)
-  const table = ['| Parameter | Valid range |', '| --- | --- |', ...rows].join('\n')
-  return `## ${lab.number}. ${lab.title}\n\n${rows.length > 0 ? table : 'No exceptions.'}`
+  const items = Array.from(limitsByReason, ([reason, namesByRange]) => {
+    const limits = Array.from(namesByRange, ([range, names]) => `${names.join(', ')}: ${range}`)
+    return `- ${limits.join('; ')}, because ${escapeText(reason)}.`
+  })
+  return `## ${lab.number}. ${lab.title}\n\n${items.join('\n') || 'No exceptions.'}`
 }
 
 /** Names each source once, after the results that it gives. */

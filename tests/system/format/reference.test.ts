@@ -35,7 +35,6 @@ function describeValues(field: Field): string {
 
 function describeDefault(field: Field): string {
   if (field.required) return 'Required'
-  if (field.inherited) return ''
   if (field.kind === 'switch' || field.kind === 'choice') return `\`${field.default}\``
   if (field.kind === 'amount') return formatQuantity(field.default.value, field.default.percent ? 'share' : '')
   if (field.default === undefined) return ''
@@ -74,7 +73,8 @@ function describeVariant(base: Section, variant: NonNullable<Section['variant']>
   )
 }
 
-const linkTo = (label: string): string => `[${label}](#${label.toLowerCase().replaceAll(' ', '-')})`
+const anchorOf = (label: string): string => `#${label.toLowerCase().replaceAll(' ', '-')}`
+const linkTo = (label: string): string => `[${label}](${anchorOf(label)})`
 
 /** Names the rows that earlier sections have in full. `homes` has the label of the first section with each row. */
 function describeRepeats(rows: readonly (readonly string[])[], homes: ReadonlyMap<string, string>): readonly string[] {
@@ -97,20 +97,17 @@ function describeSection(
   if (seen.has(section)) return []
   seen.add(section)
   const nested = Object.entries(section.sections ?? {})
+  const fields = Object.entries(section.fields)
+  const inherited = fields.filter(([, field]) => field.inherited).map(([key]) => `\`${key}\``)
+  const mappings = nested.map(([key, { label, whenFalse }]) => {
+    const link = `[\`${key}\`](${anchorOf(label)})`
+    return whenFalse ? `${link} (or \`false\`: ${whenFalse})` : link
+  })
   const rows = [
     ...Object.entries(section.otherKeys ?? {}).map(([key, help]) => [`\`${key}\``, '', '', help]),
-    ...Object.entries(section.fields).map(([key, field]) => [
-      `\`${key}\``,
-      describeValues(field),
-      describeDefault(field),
-      describeField(field),
-    ]),
-    ...nested.map(([key, { label, whenFalse }]) => [
-      `\`${key}\``,
-      whenFalse ? 'Mapping or `false`' : 'Mapping',
-      '',
-      `See ${linkTo(label)}.${whenFalse ? ` \`false\`: ${whenFalse}` : ''}`,
-    ]),
+    ...fields
+      .filter(([, field]) => !field.inherited)
+      .map(([key, field]) => [`\`${key}\``, describeValues(field), describeDefault(field), describeField(field)]),
   ]
   const repeats = describeRepeats(rows, homes)
   const own = rows.filter((row) => !homes.has(row.join()))
@@ -120,6 +117,10 @@ function describeSection(
     `${path && `\`${path}\`: `}${section.help}`,
     ...(own.length > 0 ? [formatTable([['Key', 'Values', 'Default', 'Description'], ...own])] : []),
     ...repeats,
+    ...(inherited.length > 0
+      ? [`As in ${linkTo('Service')}, whose values are the defaults: ${inherited.join(', ')}.`]
+      : []),
+    ...(mappings.length > 0 ? [`Mappings: ${mappings.join(', ')}.`] : []),
     ...(section.variant ? describeVariant(section, section.variant, path) : []),
     ...nested.flatMap(([key, child]) => describeSection(child, key, '###', seen, homes)),
   ]
