@@ -1,13 +1,20 @@
 import { readFileSync } from 'node:fs'
-import { expect } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
 import { decodeFrames } from 'modern-gif'
 import { testUncached as test } from './fixtures.ts'
 import { runFor, runUntil } from './lockstep.ts'
-import { button, collectErrors, dragSlider, eventOf, runPast, shownDigest } from './page.ts'
+import { button, collectErrors, dragSlider, eventOf, runPast, selectSpeed, shownDigest } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
-test('the README’s steps: break the backend, ask why, see the run without the breaker, tune it, and share it', async ({
+/** The two counts that a pattern captures in a sentence. */
+async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly [number, number]> {
+  await expect(sentence).toContainText(pattern)
+  const [, first = '', second = ''] = (await sentence.textContent())?.match(pattern) ?? []
+  return [Number(first.replaceAll(',', '')), Number(second.replaceAll(',', ''))]
+}
+
+test('the README’s steps: break the backend, ask why, compare, make it recover, find the catch, and share it', async ({
   page,
   browser,
 }) => {
@@ -18,8 +25,8 @@ test('the README’s steps: break the backend, ask why, see the run without the 
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
 
   await button(page, 'Take backend down').click()
+  await runUntil(page, page.locator('.overview-diagram .d-value', { hasText: /[1-4]\sso\sfar/ }))
   await runUntil(page, () => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
-  await runFor(page, 2000)
   const chart = page.locator('#results-column [data-chart="outcomes"]')
   await expect(chart).toBeInViewport({ ratio: 1 })
   await button(page, 'Why?').click()
@@ -29,20 +36,41 @@ test('the README’s steps: break the backend, ask why, see the run without the 
   await expect(chart).toBeInViewport({ ratio: 1 })
 
   await page.getByRole('switch', { name: 'Without the breaker' }).click()
-  await expect(page.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
+  const comparison = page.locator('.without-account')
+  await selectSpeed(page, '5')
+  await button(page, 'Play').click()
+  await runFor(page, 10_000 / 5)
+  const [waited, waitedWithout] = await readCounts(comparison, /(\d+)\scallers waited for a timeout instead of (\d+)/)
+  expect(waitedWithout).toBeGreaterThan(2 * waited)
   await expect(chart).toContainText('failed, without')
   await expect(chart).toBeInViewport({ ratio: 1 })
 
-  await dragSlider(page, 'failuresToOpen', 0)
+  await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).click()
+  await expect(page.getByTestId('recipe')).toContainText('Restore backend')
+  await button(page, 'Make it happen').click()
+  await runUntil(page, page.getByText(/Occurred once, at/))
+  await expect(page.getByTestId('guard')).toContainText('Half-open → Closed')
+  await expect(page.locator('.caption > .tone-shape')).toBeHidden()
+  await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
+  await expect(button(page, 'Take backend down')).toBeVisible()
+  await expect(comparison).toHaveAttribute('data-kind', 'helps')
+
+  await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()
-  await expect(page.locator('.without-account')).toContainText(/failures to open at 1\scall instead of 5/)
-  await expect(page.getByRole('figure', { name: 'Trade-off of Failures to open' })).toHaveAttribute(
+  await expect(comparison).toContainText(/recovery timeout at 100\sms instead of 5\ss/)
+  await expect(page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })).toHaveAttribute(
     'aria-busy',
     'false',
   )
   await expect(chart).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.tuning-catch')).toContainText('The catch:')
-  const sentence = await page.locator('.without-account').textContent()
+  await expect(comparison).toContainText(/fewer\scalls were rejected/)
+  const [failed, failedBefore] = await readCounts(
+    page.locator('.tuning-catch'),
+    /The catch:.* (\d+)\scalls failed at the backend instead of (\d+)/,
+  )
+  expect(failed).toBeGreaterThan(failedBefore)
+  await expect(page.locator('.trade-off')).toContainText(/Too low: Failures.*Too high: Shortfall in successful calls/)
+  const sentence = await comparison.textContent()
 
   const digest = await shownDigest(page)
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()

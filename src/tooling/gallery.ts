@@ -54,16 +54,7 @@ async function photograph(page: Page, site: string, lab: AnyLab): Promise<void> 
   const picture = page.locator('#view .overview-system > .view-pane')
   for (const theme of THEMES) {
     await page.evaluate(`document.documentElement.dataset.theme = '${theme}', document.fonts.ready`)
-    const png = (await picture.screenshot()).toString('base64')
-    // Playwright writes only PNG and JPEG. The browser's WebP is a fifth of their size.
-    const webp = await page.evaluate<string>(`(async () => {
-      const image = Object.assign(new Image(), { src: 'data:image/png;base64,${png}' })
-      await image.decode()
-      const canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height })
-      canvas.getContext('2d').drawImage(image, 0, 0)
-      return canvas.toDataURL('image/webp', 0.8).split(',')[1]
-    })()`)
-    writeFileSync(join(FOLDER, `${lab.id}.${theme}.webp`), Buffer.from(webp, 'base64'))
+    await picture.screenshot({ type: 'webp', quality: 80, path: join(FOLDER, `${lab.id}.${theme}.webp`) })
   }
 }
 

@@ -1,5 +1,6 @@
 // `npm run regenerate [lab…]` writes the files that are derived from labs: drawings, pictures, golden runs and logs,
-// reference pages, outlines and the results of worked answers. Without a name, it covers all labs.
+// reference pages, outlines and the results of worked answers. Without a name, it covers all labs and `manual`,
+// the pictures in `docs`.
 
 import { readFileSync } from 'node:fs'
 import { labIds as courseLabIds } from '../labs/catalog.ts'
@@ -34,15 +35,8 @@ const listWritingTests = (): readonly string[] =>
     )
     .map((file) => file.replaceAll('\\', '/'))
 
-/** Returns the exit status. */
-async function regenerate(labs: readonly string[]): Promise<number> {
-  const labIds = [...courseLabIds, 'system']
-  const unknown = labs.find((id) => !labIds.includes(id))
-  if (unknown !== undefined) {
-    console.error(`There is no lab called ${unknown}. Choose from: ${labIds.join(', ')}.`)
-    return 2
-  }
-
+/** An empty list stands for all labs. Returns whether every file was written. */
+async function regenerateLabs(labs: readonly string[]): Promise<boolean> {
   console.log('\n── Drawings')
   const drawings = await run(process.execPath, [...process.execArgv, 'src/tooling/diagrams.ts', ...labs])
 
@@ -56,7 +50,29 @@ async function regenerate(labs: readonly string[]): Promise<number> {
   })
   reportChangedRuns(before, readGoldenRuns())
 
-  if (drawings.code === 0 && gallery.code === 0 && records.code === 0) return 0
+  return drawings.code === 0 && gallery.code === 0 && records.code === 0
+}
+
+async function regenerateManual(): Promise<boolean> {
+  console.log('\n── Pictures of the manual')
+  const { code } = await run(process.execPath, [...process.execArgv, 'e2e/manual-pictures.ts'])
+  return code === 0
+}
+
+/** Returns the exit status. */
+async function regenerate(names: readonly string[]): Promise<number> {
+  const known = [...courseLabIds, 'system', 'manual']
+  const unknown = names.find((name) => !known.includes(name))
+  if (unknown !== undefined) {
+    console.error(`There is no lab called ${unknown}. Choose from: ${known.join(', ')}.`)
+    return 2
+  }
+
+  const labs = names.filter((name) => name !== 'manual')
+  const results: boolean[] = []
+  if (names.length === 0 || labs.length > 0) results.push(await regenerateLabs(labs))
+  if (names.length === 0 || names.includes('manual')) results.push(await regenerateManual())
+  if (results.every(Boolean)) return 0
   console.error('Some files were not regenerated. Fix the errors above, and run the command again.')
   return 1
 }

@@ -1,0 +1,100 @@
+// Records the pictures of the README and of Play's guide from the built site: `npm run regenerate manual`.
+import { chromium, type Page } from '@playwright/test'
+import { ensureBrowser } from '../src/tooling/browser.mjs'
+import { build, isBuilt } from '../src/tooling/build.mjs'
+import { button } from './page.ts'
+import { startPrivateServer } from './site.ts'
+
+const WINDOW = { width: 1366, height: 768 }
+const WEBP = { type: 'webp', quality: 70 } as const
+
+const LABS_UNDER_FAULT = [
+  'rate-limiting/play?acts=3000:burst&at=4200',
+  'split-brain/play?acts=3000:part&at=9000',
+  'health-checks/play?acts=6000:hang&at=11500',
+  'autoscaling/play?acts=20000:rate=1440&at=36000',
+]
+
+async function open(page: Page, route: string): Promise<void> {
+  await page.goto('about:blank')
+  await page.goto(`./#/${route}`)
+  await page.locator('#view .d-drawing').waitFor()
+  await page.locator('#results-column [data-chart]').first().waitFor()
+  const [notice] = await page.locator('.notice').allTextContents()
+  if (notice !== undefined) throw new Error(`${route}: ${notice}`)
+}
+
+async function settle(page: Page): Promise<void> {
+  await page.evaluate(() => document.fonts.ready)
+  await page.locator('.diagram-wait, [aria-busy="true"]').first().waitFor({ state: 'detached' })
+  await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve, { timeout: 2000 })))
+}
+
+async function saveWindow(page: Page, name: string): Promise<void> {
+  await page.mouse.move(0, 0)
+  await settle(page)
+  await page.screenshot({ ...WEBP, path: `docs/${name}.webp` })
+}
+
+async function recordClip(page: Page): Promise<void> {
+  await open(page, 'circuit-breaker/play?acts=4000:connectionErrors=0.9;8000:connectionErrors=0&at=15000')
+  await settle(page)
+  await button(page, 'Share').click()
+  const [clip] = await Promise.all([page.waitForEvent('download'), button(page, 'Save clip').click()])
+  await clip.saveAs('docs/recording.gif')
+}
+
+async function recordLabs(page: Page): Promise<void> {
+  const images: string[] = []
+  for (const route of LABS_UNDER_FAULT) {
+    await open(page, route)
+    await settle(page)
+    const png = await page.locator('#view').screenshot()
+    images.push(`<img src="data:image/png;base64,${png.toString('base64')}">`)
+  }
+  await page.goto('about:blank')
+  await page.setContent(
+    `<main style="display: inline-grid; grid: auto / auto auto; gap: 6px">${images.join('')}</main>`,
+  )
+  await page.locator('main').screenshot({ ...WEBP, path: 'docs/labs.webp' })
+}
+
+async function recordWhy(page: Page): Promise<void> {
+  await open(page, 'circuit-breaker/play?acts=3000:kill&at=8000')
+  await button(page, 'Why?').click()
+  await page.getByTestId('account').waitFor()
+  await saveWindow(page, 'why')
+}
+
+async function recordRecipe(page: Page): Promise<void> {
+  await open(page, 'circuit-breaker/play?at=5000')
+  await page.locator('.overview-diagram [data-state="halfOpen"]').click()
+  await button(page, 'Make it happen').waitFor()
+  await saveWindow(page, 'make-it-happen')
+}
+
+async function recordTune(page: Page): Promise<void> {
+  await open(page, 'circuit-breaker/play?acts=3000:kill;14000:openWait=30000&at=14000')
+  await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+  await page.locator('.trade-off[aria-busy="false"]').waitFor()
+  await page.locator('.without-account[data-kind]').waitFor()
+  await button(page, 'Show me').waitFor()
+  await saveWindow(page, 'tune')
+}
+
+if (!isBuilt() && !(await build())) throw new Error('The site build failed. See the error above.')
+const server = await startPrivateServer()
+const executablePath = await ensureBrowser()
+const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ['--disable-lcd-text'] })
+try {
+  for (const record of [recordLabs, recordWhy, recordRecipe, recordTune, recordClip]) {
+    const baseURL = server.resolvedUrls?.local[0] ?? ''
+    const page = await browser.newPage({ viewport: WINDOW, baseURL, serviceWorkers: 'block' })
+    page.setDefaultTimeout(240_000)
+    await record(page)
+    await page.close()
+  }
+} finally {
+  await browser.close()
+  await server.close()
+}
