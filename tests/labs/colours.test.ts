@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import type { DiagramDefinition } from '../../src/machine/mermaid.ts'
 import type { Tone } from '../../src/machine/part.ts'
 
 interface Named {
@@ -12,7 +13,7 @@ interface Named {
 const colourOf = (tone: Tone): Tone => (tone === 'refused' ? 'failed' : tone)
 
 const listStates = ({ partRegistry }: AnyLab): readonly Named[] =>
-  Object.values(partRegistry.diagrams).flatMap((diagram): readonly Named[] => {
+  Object.values<DiagramDefinition>(partRegistry.diagrams).flatMap((diagram): readonly Named[] => {
     if (diagram.kind === 'machine') return Object.values(diagram.states)
     return diagram.kind === 'flow' ? Object.values(diagram.nodes) : []
   })
