@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 9,
   title: 'Cascading timeouts',
   question: 'Why can a small overload make every request in a call chain time out?',
-  semantics: 4,
+  semantics: 5,
   corrections,
   digestKeys,
   params,

@@ -56,6 +56,15 @@ test('an exceeded deadline costs no gRPC retry token (grpc-go shouldRetry)', () 
   expect(simulate('storm', { rules: 'grpc', arrivalRate: 50, errorShare: 0.05, loss: 0.1 }, 60_000).retries).toBe(102)
 })
 
+test('attempts that are in flight at a switch to gRPC are retried within its budget', () => {
+  const scenario = presetScenario(lab, 'attempts')
+  const params = { ...scenario.params, depth: 2, arrivalRate: 20, errorShare: 0, serviceTime: 8000, callTimeout: 1000 }
+  const run = startRun(lab, { ...scenario, params, acts: [{ at: 900, set: { rules: 'grpc' } }] })
+  run.advance({ time: 3000, event: Infinity })
+  // Ten tokens allow retries while more than five are left.
+  expect(run.tally.counts[lab.partRegistry.parts.retry.sent]).toBe(4)
+})
+
 test.each([
   ['aws2026', 35],
   ['aws', 100],

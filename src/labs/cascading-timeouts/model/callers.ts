@@ -265,8 +265,10 @@ export class Callers<World extends CallersWorld, M extends CallersContext> {
     const { breaker, budget, throttle } = client
     client.active -= 1
     if (succeeded) client.ledger.successes += 1
-    // A timeout shared by all attempts is gRPC's DEADLINE_EXCEEDED, which is never retryable.
-    const retryable = matchesRetryPolicy(rules, outcome) && (rules.perAttempt || outcome !== TIMEOUT)
+    // A timeout shared by all attempts is gRPC's DEADLINE_EXCEEDED, which is never retryable. An attempt that was sent
+    // before the settings changed can still have a timeout of its own.
+    const hasOwnTimeout = rules.perAttempt || calls.deadline[row]! < calls.until[caller]!
+    const retryable = matchesRetryPolicy(rules, outcome) && (hasOwnTimeout || outcome !== TIMEOUT)
     recordResult(budget, retryBudgetPolicies[rules.budget], succeeded, calls.paid[row]!, retryable)
     if (rules.breaker) {
       const took = ctx.now - calls.sentAt[row]!

@@ -24,4 +24,11 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'Calls at C per user no longer counts a user’s retry as another user.',
     affects: (run) => run.ever(({ userRetries }) => userRetries > 0),
   },
+  {
+    semantics: 5,
+    description: 'After a change of settings, a timeout that is retried now always costs a gRPC retry token.',
+    affects: (run) =>
+      run.changes('rules', 'perAttempt', 'passesDeadline', 'reserve', 'callTimeout', 'timeouts', 'step') &&
+      run.ever((set) => resolveCallSettings(set).budget === 'grpc'),
+  },
 ]
