@@ -12,14 +12,14 @@ test('request coalescing reduces an expiry to one query', async ({ page }) => {
   expect(errors).toEqual([])
 })
 
-test('a database cell names its read, and Why stays pinned to that query during playback', async ({ page }) => {
+test('a database cell names its read, and Why explains that query until the run plays on', async ({ page }) => {
   await openAt(page, '/thundering-herd?stop=at:6000', 5500)
   const cells = page.getByRole('listbox', { name: 'Queries' })
   await cells.locator('[data-look="fine"]').click()
   await expect(cells.getByRole('option')).toHaveAccessibleName(/^Read [\d,]+ queried 500 ms ago$/)
   await expect(page.getByText('Showing the occurrence at')).toContainText('00:05.00')
   await playUntil(page, 6000, '1')
-  await expect(page.getByText('Showing the occurrence at')).toContainText('00:05.00')
+  await expect(page.getByText('Showing the occurrence at')).toBeHidden()
 })
 
 test('a key selected in the grid is followed without moving the clock and can be expired', async ({ page }) => {
