@@ -39,6 +39,7 @@ const layers = {
   experiment: ['base', 'sim', 'contract', 'scenario'],
   course: [
     'base',
+    'machine/mermaid-text.ts',
     'sim',
     'contract',
     'scenario',
@@ -186,6 +187,7 @@ const featureImports = {
     'play/summary',
     'play/sweep',
     'play/tracking',
+    'play/tuning',
   ],
   'play/summary': ['play/inspect'],
   'play/sweep': ['play/inspect'],

@@ -200,7 +200,7 @@ class StateInterpreter {
     const from = this.#box(label.from).label
     const to = this.#box(label.to!).label
     const { unobservable } = this.#context.vocabulary.conventions
-    const describe = (words: string): string =>
+    const explain = (words: string): string =>
       unobservable && words.match(unobservable.words)
         ? `“${words}” never fires, because ${unobservable.reason}. Choose when ${from} changes to ${to}.`
         : describeUnclear(words, from, to)
@@ -213,14 +213,14 @@ class StateInterpreter {
       const isWhole = unclear.length === 0
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
       const added = `${label.from} --> ${label.to} : `
-      for (const part of unclear) this.#diagnostics.askForLine(label.line, describe(part), part, added)
+      for (const part of unclear) this.#diagnostics.askForLine(label.line, explain(part), part, added)
       return rules.map((rule) => ({ ...label, text: rule }))
     }
     if (unclear.length === 0)
       return this.#withoutEffect(label, ends.isLoop ? `stays in ${from}` : 'never happens in this lab')
     const error = findRuleError(label.text, this.#context)
     if (label.text !== '' && (!error || error.replacement !== undefined)) return [label]
-    this.#diagnostics.ask(label.line, describe(label.text), label.text)
+    this.#diagnostics.ask(label.line, explain(label.text), label.text)
     return [{ ...label, inert: 'ignored' }]
   }
 }

@@ -36,7 +36,7 @@ import type {
 export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
-export type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
+export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
 export type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
 

@@ -67,7 +67,7 @@ export async function reportSoak([minutes = '10']: readonly string[]): Promise<v
       // An unfinished answer holds copies of the run. The clock moves again once it is done.
       await page.getByRole('tab', { name: 'Charts' }).click()
       const clock = page.getByTestId('clock')
-      await clock.filter({ hasNotText: await clock.innerText() }).waitFor()
+      await clock.filter({ hasNotText: (await clock.textContent())! }).waitFor()
       const before = [sample * interval, (await clockOf(page)) / 60_000, await residentMegabytes(session)]
       const own = sum(await listHeaps(session, 'page'))
       const workers = await listHeaps(session, 'worker')

@@ -1,6 +1,7 @@
 import { createContext, useContext, useEffect, useMemo } from 'react'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { type DiagramSelection, useDiagramSelection } from '../state/page/diagram-selection.ts'
 import { showResultsTab } from '../state/page/panels.ts'
 import { stateAt } from '../state/page/spans.ts'
 import { explainTransition, toggleBreakpoint } from '../state/run/inspection.ts'
@@ -16,7 +17,6 @@ import { lazyComponent } from '../ui/lazy.tsx'
 import type { DiagramProps } from './diagram-props.ts'
 import type { DiagramHeights } from './fit.ts'
 import { listHiddenEdgesAt } from './hidden-edges.ts'
-import { type DiagramSelection, useDiagramSelection } from './selection.ts'
 
 const waiting = <div className="diagram-wait" />
 const load = () => import('./Diagram.tsx')

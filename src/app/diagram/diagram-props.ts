@@ -1,9 +1,9 @@
 import type { AnyLab } from '../../contract/lab.ts'
+import type { DiagramSelection } from '../state/page/diagram-selection.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
 import type { DiagramHeights } from './fit.ts'
 import type { DiagramTarget } from './interaction.ts'
 import type { DiagramLayout } from './layouts.ts'
-import type { DiagramSelection } from './selection.ts'
 
 /** An editor that draws on a diagram. Its diagram has no tooltips, which would cover what is being drawn. */
 export interface DiagramEditor {

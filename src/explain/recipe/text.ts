@@ -1,4 +1,5 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
+import { formatList } from '../../base/word-list.ts'
 import { formatParamValue } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Param } from '../../contract/param.ts'
@@ -24,6 +25,6 @@ export function describeRecipe(lab: AnyLab, acts: readonly PlannedAct[], now: Mi
     ...describeWait((acts[index + 1]?.at ?? arrival) - act.at),
   ])
   const steps = acts.length > 0 ? actions : describeWait(arrival - now)
-  const sentence = new Intl.ListFormat('en-GB').format(steps) || 'play on'
+  const sentence = formatList(steps) || 'play on'
   return `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`
 }

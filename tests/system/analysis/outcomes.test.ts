@@ -8,7 +8,9 @@ import { writeValues } from '../../../src/system/format/write.ts'
 import { start } from '../run.ts'
 import { derive, system as lab } from '../shop.ts'
 import { findFixes } from './first-fix.ts'
-import * as incidents from './slow-incidents.ts'
+import * as slowIncidents from './slow-incidents.ts'
+
+const incidents = { ...slowIncidents }
 
 const command = async (system: string, ...options: readonly string[]) =>
   runSimCommand([await toLink({ system }), '--jobs=1', ...options], [lab])

@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
-import { followTuning, hasSameFaults, showCatch, useTradeOff } from './trade-off-store.ts'
+import { followTuning, hasSameFaults, showCatch, useTradeOff } from './store.ts'
 import { describeCatch } from './trade-off-text.ts'
 
 /** What the After run's settings cost over a whole incident, which the user's run may not have shown. */

@@ -4,9 +4,9 @@ import { formatMean } from '../../../../contract/display/differences.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param } from '../../../../contract/param.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
+import { useTradeOff } from './store.ts'
 import { TradeOffBars } from './TradeOffBars.tsx'
 import { TradeOffLine } from './TradeOffLine.tsx'
-import { useTradeOff } from './trade-off-store.ts'
 import { describeTried, nameIncident, namePrice } from './trade-off-text.ts'
 
 const SIDES = { low: 'Too low', high: 'Too high' } as const

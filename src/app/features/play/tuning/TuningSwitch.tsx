@@ -23,7 +23,7 @@ function endTuning(end: () => void): void {
 /** Prepares the trade-off until the returned function is called. A failure recurs, and is reported, once tuning starts. */
 function startWorker(): () => void {
   const controller = new AbortController()
-  import('./trade-off-store.ts').then(({ prepareTuning }) => prepareTuning(controller.signal)).catch(() => undefined)
+  import('./store.ts').then(({ prepareTuning }) => prepareTuning(controller.signal)).catch(() => undefined)
   return () => controller.abort()
 }
 

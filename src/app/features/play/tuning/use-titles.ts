@@ -1,7 +1,7 @@
 import { titleRun } from '../../../../contract/display/tuning-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listOwnChanges } from '../../../../scenario/tuning.ts'
-import { useTradeOff } from './trade-off-store.ts'
+import { useTradeOff } from './store.ts'
 
 /** Titles the Before and After runs with their values, starting with the setting in use. */
 export function useTuningTitles(lab: AnyLab): { readonly before: string; readonly after: string } {

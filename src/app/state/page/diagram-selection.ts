@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { RecipeTarget } from '../../worker/protocol.ts'
-import { subscribeToRun } from '../state/session/session.ts'
+import type { RecipeTarget } from '../../../worker/protocol.ts'
+import { subscribeToRun } from '../session/session.ts'
 
 /** The arrow or state that the user pressed in a diagram. */
 export interface DiagramSelection {
