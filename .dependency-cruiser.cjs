@@ -206,7 +206,7 @@ const libraryImporters = {
   mermaid: '^src/app/diagram/',
   '@codemirror':
     '^src/app/((ui|features/play/(code|design)|features/builder/system/yaml)/code-mirror|features/play/code/keep-in-view)[.]ts$',
-  elkjs: '^src/app/diagram/prerender/',
+  '@viz-js/viz': '^src/app/diagram/prerender/',
   '@xyflow': '^src/app/features/builder/system/graph/',
   '@lezer': '^src/(app/features/play/code/syntax|course/model/code-outline|formats/syntax/javascript)[.]ts$',
   '@jitl': '^src/design/code/engine[.]ts$',

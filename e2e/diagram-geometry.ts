@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test'
+import { distance, hasKink, type Point } from '../src/app/diagram/prerender/geometry.ts'
 
 interface Box {
   readonly left: number
@@ -11,11 +12,23 @@ interface Item extends Box {
   readonly name: string
   /** Key of the node that the element belongs to. */
   readonly node: string | undefined
+  readonly part: string | undefined
+}
+
+interface Arrow {
+  readonly part: string | undefined
+  /** Points on the screen, 4 drawing units apart. */
+  readonly points: readonly Point[]
 }
 
 const MIN_TEXT_PX = 11
 /** Allows for subpixel rounding. */
 const TOLERANCE_PX = 1
+/** In drawing units. With the pill's padding, another arrow stays 12 units away from a label's text. */
+const LABEL_CLEARANCE = 9
+const HEAD_SIZE = 10
+/** Above the layout's own limit of 20°, because the two sample a curve at different points. */
+const KINK_DEGREES = 25
 
 /** Runs in the page. Returns the screen geometry of a diagram. */
 function measure(svg: SVGSVGElement) {
@@ -26,22 +39,23 @@ function measure(svg: SVGSVGElement) {
       const node = element.closest<SVGElement>('[data-state]')?.dataset['state']
       const part = element.closest<SVGElement>('[data-part]')?.dataset['part']
       const name = element.textContent ? `"${element.textContent}"` : `${element.classList[0]} of ${node ?? part}`
-      return width > 0 ? [{ name, node, left, right, top: top + inset, bottom: bottom - inset }] : []
+      return width > 0 ? [{ name, node, part, left, right, top: top + inset, bottom: bottom - inset }] : []
     })
   const clips: Box[] = []
   for (let parent = svg.parentElement; parent && parent !== document.body; parent = parent.parentElement) {
     if (getComputedStyle(parent).overflow !== 'visible') clips.push(parent.getBoundingClientRect().toJSON())
   }
-  const lines = [...svg.querySelectorAll<SVGPathElement>('.d-edge > .d-line')].map((line) => {
+  const lines = [...svg.querySelectorAll<SVGPathElement>('.d-line')].map((line) => {
     const matrix = line.getScreenCTM() ?? undefined
-    const points = Array.from({ length: Math.ceil(line.getTotalLength() / 8) }, (_, i) => {
-      const { x, y } = line.getPointAtLength(i * 8).matrixTransform(matrix)
-      return [x, y] as const
+    const points = Array.from({ length: Math.ceil(line.getTotalLength() / 4) }, (_, i) => {
+      const { x, y } = line.getPointAtLength(i * 4).matrixTransform(matrix)
+      return { x, y }
     })
     return { part: line.parentElement?.dataset['part'], points }
   })
   const fontSizes = [...svg.querySelectorAll('text')].map((text) => Number.parseFloat(getComputedStyle(text).fontSize))
   return {
+    scale,
     isConnected: svg.isConnected,
     textSize: scale * Math.min(...fontSizes),
     isSequence: svg.closest('[data-kind="sequence"]') !== null,
@@ -67,9 +81,33 @@ const exceedsWidth = (item: Box, clip: Box): boolean =>
 const exceedsHeight = (item: Box, clip: Box): boolean =>
   Math.max(clip.top - item.top, item.bottom - clip.bottom) > TOLERANCE_PX
 
-/** Lists everything in a diagram that is clipped, covered or too small. With `pageScrolls`, it may be below the fold. */
+const centreOf = ({ left, top, right, bottom }: Box): Point => ({ x: (left + right) / 2, y: (top + bottom) / 2 })
+
+const isWithin = ({ x, y }: Point, { left, top, right, bottom }: Box, margin: number): boolean =>
+  x > left - margin && x < right + margin && y > top - margin && y < bottom + margin
+
+const listNear = (label: Item, arrows: readonly Arrow[], margin: number): string[] =>
+  arrows
+    .filter(({ points }) => points.some((point) => isWithin(point, label, margin)))
+    .map(({ part }) => `${label.name} is too near the line of ${part}`)
+
+/** A label sits on its own arrow, which shows on both sides of it, and away from all others. */
+function findLabelDefects(label: Item, arrows: readonly Arrow[], scale: number): string[] {
+  const own = arrows.find(
+    ({ part, points }) => part === label.part && points.some((point) => distance(point, centreOf(label)) < 4 * scale),
+  )
+  if (!own) return [`${label.name} is not on its arrow`]
+  const hidesEnd = [own.points[0], own.points.at(-1)].some((end) => end && isWithin(end, label, 0))
+  const others = arrows.filter((arrow) => arrow !== own)
+  return [
+    ...(hidesEnd ? [`${label.name} hides an end of its arrow`] : []),
+    ...listNear(label, others, LABEL_CLEARANCE * scale),
+  ]
+}
+
+/** Lists what is clipped, covered, ambiguous or too small. With `pageScrolls`, the diagram may be below the fold. */
 export async function findDiagramDefects(svg: Locator, pageScrolls: boolean): Promise<string[]> {
-  const { isConnected, textSize, isSequence, window, clips, lines, texts, labels, heads, shapes, leaves } =
+  const { scale, isConnected, textSize, isSequence, window, clips, lines, texts, labels, heads, shapes, leaves } =
     await svg.evaluate(measure)
   // A diagram is drawn again when the run starts to use its mechanism, which can happen while it is being located.
   if (!isConnected) return findDiagramDefects(svg, pageScrolls)
@@ -86,10 +124,13 @@ export async function findDiagramDefects(svg: Locator, pageScrolls: boolean): Pr
         .filter((other) => overlaps(text, other))
         .map((other) => `${text.name} overlaps ${other.name}`),
     ),
-    ...labels.flatMap(({ name, left, top, right, bottom }) =>
-      lines
-        .filter(({ points }) => points.some(([x, y]) => x > left && x < right && y > top && y < bottom))
-        .map(({ part }) => `${name} covers the line of ${part}`),
+    ...labels.flatMap((label) => (isSequence ? listNear(label, lines, 0) : findLabelDefects(label, lines, scale))),
+    ...lines.filter(({ points }) => hasKink(points, KINK_DEGREES)).map(({ part }) => `the line of ${part} has a kink`),
+    ...heads.flatMap((head, i) =>
+      heads
+        .slice(i + 1)
+        .filter((other) => distance(centreOf(head), centreOf(other)) < HEAD_SIZE * scale)
+        .map((other) => `${head.name} touches ${other.name}`),
     ),
   ]
 }

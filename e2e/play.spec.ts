@@ -98,7 +98,8 @@ test('a guard shows its value, and its arrow and its setting light each other', 
   const opens = page.locator('.d-label[data-part="opens"]')
   await expect(page.locator('.d-label.d-next')).toHaveAccessibleName(/^Closed to Open: .*, 3 so far$/)
   const widthOf = (part: string) => opens.locator(part).evaluate((shape: SVGGraphicsElement) => shape.getBBox().width)
-  expect((await widthOf('.d-fill')) / (await widthOf('.d-patch'))).toBeCloseTo(3 / 5)
+  // The first drawing is replaced when the font arrives.
+  await expect.poll(async () => (await widthOf('.d-fill')) / (await widthOf('.d-patch'))).toBeCloseTo(3 / 5)
   await page.locator('[data-param="failuresToOpen"]').getByRole('slider').hover()
   await expect(page.locator('.d-linked')).toHaveAttribute('data-part', 'opens')
   await expect(page.locator('.chart-mark-line[data-linked]')).toHaveCount(1)

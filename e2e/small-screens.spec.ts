@@ -77,9 +77,9 @@ test.describe('on a phone', () => {
   })
 
   test('a tall diagram shows that it scrolls, and leaves the fault slider in view', async ({ page }) => {
-    await openAt(page, '/distributed-lock/play?picture=life', 3000)
+    await openAt(page, '/circuit-breaker/play?picture=flow', 3000)
     await expect(page.locator('.view-pane[data-scrolls] .d-drawing')).toBeInViewport()
-    const { y, height } = (await page.getByRole('slider', { name: 'Pause rate' }).boundingBox())!
+    const { y, height } = (await page.getByRole('slider', { name: 'Connection errors' }).boundingBox())!
     expect(y + height / 2).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
   })
 

@@ -1,4 +1,12 @@
-import { type Drawable, type PartText, type Tone, type ValueNames, type WithNumbers, withPartDefaults } from './part.ts'
+import {
+  type Drawable,
+  type NodeRows,
+  type PartText,
+  type Tone,
+  type ValueNames,
+  type WithNumbers,
+  withPartDefaults,
+} from './part.ts'
 
 /** The role of a flowchart node, which determines its shape. `question` is a decision, and `cell` is a data store. */
 export type NodeShape = 'start' | 'question' | 'step' | 'end' | 'cell'
@@ -24,8 +32,16 @@ export interface FlowEdge<Node extends string> extends PartText {
   readonly decides?: true
 }
 
+/** An arrow from a group back to a node, which closes a control loop. No subject takes it, so it is not a part. */
+interface Feedback<N extends string, G extends string> {
+  readonly from: G
+  readonly to: N
+  readonly label: string
+}
+
 export interface FlowDeclaration<N extends string, E extends string, G extends string = string> {
   readonly title: string
+  readonly rows?: NodeRows
   readonly direction: 'TB' | 'LR'
   /** Characters per line of a node when drawn from left to right, for a long chain that would not fit otherwise. */
   readonly wideWrap?: number
@@ -34,6 +50,7 @@ export interface FlowDeclaration<N extends string, E extends string, G extends s
   readonly groups?: Readonly<Record<G, { readonly label: string }>>
   readonly nodes: Readonly<Record<N, FlowNode & { readonly group?: G }>>
   readonly edges: Readonly<Record<E, FlowEdge<N>>>
+  readonly feedback?: NoInfer<Feedback<N, G>>
   /** Defaults for every edge. */
   readonly each?: Partial<PartText>
 }
@@ -47,6 +64,7 @@ export interface Flow<N extends string = string, E extends string = string> exte
   readonly groups: Readonly<Record<string, { readonly label: string }>>
   readonly nodes: Readonly<Record<N, FlowNode>>
   readonly edges: Readonly<Record<E, FlowEdge<N>>>
+  readonly feedback?: Feedback<N, string> | undefined
   readonly partNames: readonly E[]
 }
 
@@ -68,12 +86,14 @@ export function defineFlow<N extends string, E extends string>(declaration: Flow
   return {
     kind: 'flow',
     title: declaration.title,
+    rows: declaration.rows,
     direction: declaration.direction,
     wideWrap: declaration.wideWrap,
     subject: declaration.subject,
     groups: declaration.groups ?? {},
     nodes: declaration.nodes,
     edges,
+    feedback: declaration.feedback,
     partNames,
     partKeys: partNames,
     partText: (key) => edges[key as E],

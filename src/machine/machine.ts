@@ -1,4 +1,12 @@
-import { type Drawable, type PartText, type Tone, type ValueNames, type WithNumbers, withPartDefaults } from './part.ts'
+import {
+  type Drawable,
+  type NodeRows,
+  type PartText,
+  type Tone,
+  type ValueNames,
+  type WithNumbers,
+  withPartDefaults,
+} from './part.ts'
 
 /** A state nested in a composite state. */
 export interface InnerState {
@@ -35,6 +43,7 @@ export interface Edge<Name extends string> extends PartText {
 /** The input to `defineMachine`. */
 export interface MachineDeclaration<S extends Readonly<Record<string, OuterState>>, E extends string> {
   readonly title: string
+  readonly rows?: NodeRows
   readonly initial: keyof S & string
   readonly states: S
   readonly edges: Readonly<Record<E, Edge<StateName<S>>>>
@@ -108,6 +117,7 @@ export function defineMachine<S extends Readonly<Record<string, OuterState>>, E 
   return {
     kind: 'machine',
     title: declaration.title,
+    rows: declaration.rows,
     initial: enter(declaration.initial as Name),
     states,
     edges,

@@ -85,6 +85,13 @@ interface Line {
   readonly to: string
 }
 
+/** Whether every way into a top-level state is omitted, and so is every transition that starts only there. */
+function isCutOff(machine: Machine, state: string, omit: readonly string[]): boolean {
+  const isInside = (name: string): boolean => topLevelState(name) === state
+  const own = Object.entries(machine.edges).filter(([, edge]) => isInside(edge.to) || sources(edge).every(isInside))
+  return !isInside(machine.initial) && own.length > 0 && own.every(([key]) => omit.includes(key))
+}
+
 /** One line per transition and source state. A compact diagram merges lines between the same top-level states. */
 function listEdgeLines(
   machine: Machine,
@@ -98,6 +105,7 @@ function listEdgeLines(
   const merged = new Map<string, Line>()
   for (const { keys, from, to } of lines) {
     if (compact && isNestedTransition(machine, from, to)) continue
+    if (isCutOff(machine, topLevelState(from), omit)) continue
     const ends = compact
       ? `${topLevelState(from)} ${topLevelState(to)}`
       : `${from} ${to}${mergeSelfLoops && from === to ? '' : merged.size}`
@@ -119,13 +127,22 @@ const outerLine = (line: Line, { closedComposites }: MermaidOptions): Line =>
 
 const SINGLE_LINE: LineLengths = { node: Number.POSITIVE_INFINITY, edge: Number.POSITIVE_INFINITY }
 
-function nodeLabel(key: string, label: string, sign: string, { notes, wrap, samples = [] }: MermaidOptions): string {
+/** Characters by which a line of a state's note may exceed one of its name. A second line would make every state taller. */
+const STATE_NOTE_EXCESS = 6
+
+function nodeLabel(
+  key: string,
+  label: string,
+  sign: string,
+  { notes, wrap, samples = [] }: MermaidOptions,
+  noteExcess = 2,
+): string {
   const lines = wrap
     ? [
         ...wrapLabel(label, wrap.node).map((line) => `${sign} ${line}`),
         placeholderFor(
           samples.flatMap((sample) => sample.notes?.[key] ?? []),
-          wrap.node + 2,
+          wrap.node + noteExcess,
         ),
       ]
     : [`${sign} ${label}`, notes?.[key]]
@@ -150,11 +167,10 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
   const parts: Record<string, string[]> = {}
   const starts: Record<string, string> = {}
   const lines = listEdgeLines(machine, options)
-  const touched = new Set([
-    topLevelState(machine.initial),
-    ...lines.flatMap(({ from, to }) => [topLevelState(from), topLevelState(to)]),
-  ])
-  const connected = new Set(listEdgeLines(machine, {}).flatMap(({ from, to }) => [from, to].map(topLevelState)))
+  const listEnds = ({ from, to }: Line): string[] => [from, to, topLevelState(from), topLevelState(to)]
+  const touched = new Set([topLevelState(machine.initial), ...lines.flatMap(listEnds)])
+  const connected = new Set(listEdgeLines(machine, {}).flatMap(listEnds))
+  const isOmitted = (state: string): boolean => connected.has(state) && !touched.has(state)
   const text = ['stateDiagram-v2', `  direction ${direction ?? (compact ? 'TB' : 'LR')}`]
   let edges = 0
   const write = (indent: string, from: string, to: string, label?: string) => {
@@ -168,17 +184,18 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
     for (const key of keys) parts[key] = [...(parts[key] ?? []), id]
   }
   for (const [key, state] of Object.entries(machine.states)) {
-    if (connected.has(key) && !touched.has(key)) continue
+    if (isOmitted(key)) continue
     const composite = state.inner !== undefined && !compact
     nodeIds[key] = { kind: composite ? 'composite' : 'state', id: allocateId(key) }
     const label =
       wrap && composite
         ? nodeLabel(key, state.label, '', { ...options, wrap: SINGLE_LINE })
-        : nodeLabel(key, state.label, wrap ? TONE_SYMBOLS[state.tone] : '', options)
+        : nodeLabel(key, state.label, wrap ? TONE_SYMBOLS[state.tone] : '', options, STATE_NOTE_EXCESS)
     text.push(`  state "${label}" as ${nodeIds[key].id}${composite ? ' {' : ''}`)
     if (!composite) continue
     text.push(`    direction ${innerDirection}`)
     for (const [name, inner] of Object.entries(state.inner ?? {})) {
+      if (isOmitted(`${key}.${name}`) && machine.enter(key) !== `${key}.${name}`) continue
       const node: MermaidNode = { kind: 'state', id: allocateId(`${key}_${name}`) }
       nodeIds[`${key}.${name}`] = node
       text.push(`    state "${nodeLabel(`${key}.${name}`, inner.label, '', options)}" as ${node.id}`)
@@ -248,6 +265,10 @@ function flowToMermaid(flow: Flow, options: MermaidOptions): MermaidSource {
       return [key, [id]]
     }),
   )
+  if (flow.feedback) {
+    const { from, to, label } = flow.feedback
+    text.push(`  ${groups[from]?.id} -->|"${escapeLabel(label)}"| ${nodeIds[to]?.id}`)
+  }
   return { text: `${text.join('\n')}\n`, parts, nodes: nodeIds, groups, frames: [] }
 }
 

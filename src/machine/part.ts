@@ -52,10 +52,17 @@ export interface ValueNames<Own, Shared> {
   readonly valueLists?: { readonly [Key in keyof Own]: ValuesIn<Own[Key], ValuesIn<Shared, []>> }
 }
 
+/**
+ * The order of the nodes in each layout, as rows of keys between spaces. A dot is an empty cell. Without rows for all
+ * of its nodes, a drawing is ordered automatically.
+ */
+export type NodeRows = Readonly<Partial<Record<'wide' | 'tall' | 'folded', readonly string[]>>>
+
 /** The fields common to machines, flows and sequences. */
 export interface Drawable {
   readonly kind: 'machine' | 'flow' | 'sequence'
   readonly title: string
+  readonly rows?: NodeRows | undefined
   /** Keys of the parts in declaration order. */
   readonly partKeys: readonly string[]
   partText(key: string): PartText

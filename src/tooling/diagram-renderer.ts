@@ -1,11 +1,12 @@
-import type { RenderedSvg } from '../app/diagram/draw.ts'
 import type { LayoutName } from '../app/diagram/drawing-options.ts'
+import type { LayoutHints } from '../app/diagram/prerender/hints.ts'
+import type { CheckedSvg } from '../app/diagram/prerender/render.ts'
 import { ensureBrowser } from './browser.mjs'
 
 const ENTRY_MODULE = '/src/app/diagram/prerender/render.ts'
 
 export interface DiagramRenderer {
-  render(source: string, layout: LayoutName): Promise<RenderedSvg>
+  render(source: string, layout: LayoutName, hints: LayoutHints): Promise<CheckedSvg>
   close(): Promise<void>
 }
 
@@ -19,7 +20,7 @@ export async function startRenderer(): Promise<DiagramRenderer> {
     logLevel: 'error',
     cacheDir: 'node_modules/.setpoint/diagrams',
     server: { port: 0, host: '127.0.0.1', hmr: false, watch: null },
-    optimizeDeps: { include: ['mermaid', 'elkjs/lib/elk.bundled.js'], noDiscovery: true },
+    optimizeDeps: { include: ['mermaid', '@viz-js/viz'], noDiscovery: true },
   })
   const close = async (): Promise<void> => {
     await browser.close()
@@ -33,9 +34,9 @@ export async function startRenderer(): Promise<DiagramRenderer> {
     await page.route('**/drawings', (route) => route.fulfill({ contentType: 'text/html', body }))
     await page.goto(new URL('drawings', server.resolvedUrls?.local[0]).href)
     // Passed as a string because the import must resolve in the browser, not in Node.
-    const render = (source: string, layout: LayoutName) =>
-      page.evaluate<RenderedSvg>(
-        `import('${ENTRY_MODULE}').then(({ prerender }) => prerender(${JSON.stringify(source)}, '${layout}'))`,
+    const render = (source: string, layout: LayoutName, hints: LayoutHints) =>
+      page.evaluate<CheckedSvg>(
+        `import('${ENTRY_MODULE}').then(({ prerender }) => prerender(...${JSON.stringify([source, layout, hints])}))`,
       )
     return { render, close }
   } catch (error) {

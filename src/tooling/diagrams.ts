@@ -12,12 +12,14 @@ import {
 } from '../app/diagram/drawing-options.ts'
 import { chooseLayout, fitScale, MIN_SCALE, type Size } from '../app/diagram/fit.ts'
 import type { PrerenderedDrawing } from '../app/diagram/layouts.ts'
+import { getLayoutHints, type LayoutHints } from '../app/diagram/prerender/hints.ts'
 import { listSharedDrawings, type SharedDrawing, toSampleSystem } from '../app/diagram/prerender/system.ts'
 import { listDiagramVariants } from '../app/diagram/prerender/variants.ts'
 import { diagramSource, getDiagramDefinition, getDrawingName, variantKey } from '../app/diagram/source.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import { labIds as courseLabIds, loadLab } from '../labs/catalog.ts'
+import type { MermaidSource } from '../machine/mermaid.ts'
 import { type DiagramRenderer, startRenderer } from './diagram-renderer.ts'
 import { sampleTexts, type TextSample } from './diagram-samples.ts'
 
@@ -33,10 +35,12 @@ const PHONE: Size = { width: 390, height: Number.POSITIVE_INFINITY }
 let renderer: DiagramRenderer | undefined
 let renderCount = 0
 
-async function render(source: string, layout: LayoutName): Promise<RenderedSvg> {
+async function render(name: string, source: string, layout: LayoutName, hints: LayoutHints): Promise<RenderedSvg> {
   renderer ??= await startRenderer()
   renderCount += 1
-  return renderer.render(source, layout)
+  const { defects, ...drawing } = await renderer.render(source, layout, hints)
+  if (defects.length > 0) console.warn(`${name}, ${layout}: no clear route for ${defects.join(', ')}.`)
+  return drawing
 }
 
 const bestScale = (layouts: readonly Size[], viewport: Size, canScroll: boolean): number =>
@@ -51,24 +55,32 @@ function isNeeded(layout: LayoutName, earlier: readonly Size[], isSequence: bool
   return bestScale(earlier, PHONE, false) < MIN_SCALE
 }
 
+/** A folded layout needs rows for every node, so it has no nested states. */
+const canFold = ({ nodes }: MermaidSource, { rows }: LayoutHints): boolean =>
+  Object.values(nodes).every(({ id }) => rows.flat().includes(id))
+
 async function updateDiagram(lab: AnyLab, drawing: SharedDrawing, allSamples: readonly TextSample[]): Promise<void> {
   const [diagram] = drawing.diagrams
   const name = getDrawingName(lab, diagram)
   const file = join(FOLDER, `${name}.json`)
   const cached: PrerenderedDrawing[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []
-  const isSequence = getDiagramDefinition(lab, diagram).kind === 'sequence'
+  const definition = getDiagramDefinition(lab, diagram)
+  const isSequence = definition.kind === 'sequence'
   const samples = allSamples.filter((sample) => drawing.diagrams.some(({ key }) => key === sample.diagram))
   const variants: PrerenderedDrawing[][] = []
   for (const variant of drawing.variants) {
     const layouts: PrerenderedDrawing[] = []
     for (const layout of Object.keys(LAYOUTS) as LayoutName[]) {
-      if (!isNeeded(layout, layouts, isSequence)) continue
-      const { text } = diagramSource(lab, diagram, { ...variant, ...LAYOUTS[layout], samples })
+      if (layout !== 'folded' && !isNeeded(layout, layouts, isSequence)) continue
+      const source = diagramSource(lab, diagram, { ...variant, ...LAYOUTS[layout], samples })
+      const { text } = source
+      const hints = getLayoutHints(definition, source, layout)
+      if (layout === 'folded' && !canFold(source, hints)) continue
       const inputHash = fingerprint(
-        JSON.stringify([text, mermaidConfig(text, 'side-labels', layout), MERMAID_VERSION, RENDERER_REVISION]),
+        JSON.stringify([text, hints, mermaidConfig(text, 'plugin', layout), MERMAID_VERSION, RENDERER_REVISION]),
       )
       const known = [...cached, ...variants.flat(), ...layouts].find((entry) => entry.inputHash === inputHash)
-      const { width, height, svg } = known ?? (await render(text, layout))
+      const { width, height, svg } = known ?? (await render(name, text, layout, hints))
       layouts.push({
         key: variantKey(lab, diagram, variant),
         omit: variant.omit,

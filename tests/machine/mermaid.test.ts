@@ -251,3 +251,19 @@ test('each arrow of a compact diagram names its own source, also if another sour
   const { parts, starts } = toMermaid(machine, { compact: true })
   expect(parts['resets']?.map((id) => starts?.[id])).toEqual(['b', 'c'])
 })
+
+test('a state that cannot be entered loses its arrow of a shared transition', () => {
+  const state = { label: 'State', description: '', tone: 'plain' } as const
+  const machine = defineMachine({
+    title: 'Lease',
+    initial: 'held',
+    states: { held: state, renewed: state, expired: state },
+    edges: {
+      renews: { from: 'held', to: 'renewed', description: '' },
+      expires: { from: ['held', 'renewed'], to: 'expired', description: '' },
+    },
+  })
+  const { nodes, parts } = toMermaid(machine, { omit: ['renews'] })
+  expect(Object.keys(nodes)).toEqual(['held', 'expired'])
+  expect(parts['expires']).toHaveLength(1)
+})

@@ -4,10 +4,10 @@ import { wrapLabel } from '../../machine/mermaid-text.ts'
 import { svgElement } from '../ui/svg-element.ts'
 import { addBranchBackgrounds, type BranchGraphics } from './branch-graphics.ts'
 import { LAYOUTS } from './drawing-options.ts'
-import { decorateEdge, decorateStartEdge, type EdgeGraphics, setEdgeLabel } from './edge-graphics.ts'
+import { decorateEdge, decorateStaticEdge, type EdgeGraphics, setEdgeLabel } from './edge-graphics.ts'
 import type { DiagramLayout } from './layouts.ts'
 import { decorateComposite, decorateGroup, decorateNode, measureShape, type NodeGraphics } from './node-graphics.ts'
-import { findStartEdge, findSvgParts, removeHiddenParts, type SvgEdge } from './parts.ts'
+import { findStaticEdge, findSvgParts, removeHiddenParts, type SvgEdge } from './parts.ts'
 import { getEdgeEndpoints, nodeInfo } from './topology.ts'
 
 /** The SVG elements of a diagram that change during playback. */
@@ -39,7 +39,7 @@ export function decorateDiagram(
   const { direction, wrap } = { ...LAYOUTS[layout.layout], ...layout }
   const nodeWrap = (definition.kind === 'flow' && direction === 'LR' && definition.wideWrap) || wrap.node
   const found = removeHiddenParts(findSvgParts(svg, drawing), layout.visible)
-  const start = definition.kind === 'machine' ? findStartEdge(svg, drawing) : undefined
+  const staticEdge = findStaticEdge(svg, drawing)
   // Measure before changing anything, so that the browser lays the page out once.
   const measured = found.nodes.map((node) => ({ spot: node, box: measureShape(node) }))
   for (const group of found.groups)
@@ -57,7 +57,7 @@ export function decorateDiagram(
     graphics.group.classList.add('d-spot', `d-${node.kind}`, `d-tone-${state.tone}`)
     return graphics
   })
-  if (start) decorateStartEdge(start)
+  if (staticEdge) decorateStaticEdge(staticEdge, definition)
   const lines = found.edges.map((edge) => decorateLine(edge, definition, drawing, wrap.edge))
   const edges = new Map<string, EdgeGraphics[]>()
   for (const line of lines) for (const key of line.keys) edges.set(key, [...(edges.get(key) ?? []), line])

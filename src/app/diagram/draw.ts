@@ -1,6 +1,6 @@
 import type { LayoutLoaderDefinition } from 'mermaid'
 import { loadModule } from '../ui/module-loading.ts'
-import { DIAGRAM_FONT, type LayoutEngine, type LayoutName, mermaidConfig } from './drawing-options.ts'
+import { DIAGRAM_FONT, type LayoutName, mermaidConfig } from './drawing-options.ts'
 import type { Size } from './fit.ts'
 import { minifySvg } from './minify-svg.ts'
 
@@ -22,11 +22,7 @@ let previous: Promise<unknown> = Promise.resolve()
 const LIST_MARKER = /<br\/>(?=(?:[*+-]|\d+[.)]) )/g
 
 /** Loads Mermaid and renders a source text. Rejects if the text does not parse. */
-export function renderSvg(
-  source: string,
-  engine: LayoutEngine | LayoutPlugin,
-  layout: LayoutName,
-): Promise<RenderedSvg> {
+export function renderSvg(source: string, engine: 'dagre' | LayoutPlugin, layout: LayoutName): Promise<RenderedSvg> {
   const rendered = previous.then(() =>
     render(engine === 'dagre' ? source.replace(LIST_MARKER, '$&·') : source, engine, layout),
   )
@@ -34,10 +30,10 @@ export function renderSvg(
   return rendered
 }
 
-async function render(source: string, engine: LayoutEngine | LayoutPlugin, layout: LayoutName): Promise<RenderedSvg> {
+async function render(source: string, engine: 'dagre' | LayoutPlugin, layout: LayoutName): Promise<RenderedSvg> {
   const [{ default: mermaid }] = await Promise.all([loadModule(() => import('mermaid')), loadDiagramFont()])
-  if (typeof engine !== 'string') mermaid.registerLayoutLoaders([{ name: 'fixed', loader: async () => engine }])
-  mermaid.initialize(mermaidConfig(source, typeof engine === 'string' ? engine : 'fixed', layout))
+  if (typeof engine !== 'string') mermaid.registerLayoutLoaders([{ name: 'plugin', loader: async () => engine }])
+  mermaid.initialize(mermaidConfig(source, typeof engine === 'string' ? engine : 'plugin', layout))
   renderCount += 1
   const { svg } = await mermaid.render(`drawing${renderCount}`, source)
   const container = document.createElement('div')

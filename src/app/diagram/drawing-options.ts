@@ -4,16 +4,16 @@ import type { MermaidOptions } from '../../machine/mermaid.ts'
 /** The Mermaid version that rendered `public/drawings`. A test compares it with the installed version. */
 export const MERMAID_VERSION = '12.3.0'
 
-/** Increase this after changing `minify-svg.ts` or `prerender/elk-layout.ts`, so that all drawings are rendered again. */
-export const RENDERER_REVISION = 8
+/** Increase this after changing `minify-svg.ts` or the layout in `prerender/`, so that all drawings are rendered again. */
+export const RENDERER_REVISION = 9
 
 /** Text size in drawing units. */
 export const FONT_SIZE = 16
 export const DIAGRAM_FONT = `${FONT_SIZE}px "Inter Variable", sans-serif`
 
 /** Space between a label's text and its outline, in drawing units. */
-export const PILL_PADDING = { x: 8, y: 3 }
-/** Room for a guard's present value, directly above its label. */
+export const PILL_PADDING = { x: 6, y: 3 }
+/** Room for a guard's present value, next to its label. */
 export const PROGRESS_SIZE = { width: 112, height: 18 }
 
 /** The ways to arrange a diagram, in order of preference. The page shows the one that fits with the largest text. */
@@ -24,15 +24,16 @@ export const LAYOUTS = {
   medium: { direction: 'TB', wrap: { node: 18, edge: 15 } },
   narrow: { direction: 'TB', wrap: { node: 11, edge: 9 } },
   closed: { direction: 'TB', innerDirection: 'LR', closedComposites: true, wrap: { node: 28, edge: 11 } },
+  folded: { direction: 'TB', wrap: { node: 17, edge: 12 } },
 } as const satisfies Record<string, MermaidOptions>
 
 export type LayoutName = keyof typeof LAYOUTS
 
-/** `side-labels` is the ELK plugin used for pre-rendering. The page uses dagre, because ELK is a 440 kB download. */
-export type LayoutEngine = 'side-labels' | 'dagre'
+/** Mermaid's own layout, or the name under which one of our plugins is registered. */
+export type LayoutEngine = 'dagre' | 'plugin'
 
 /** Returns Mermaid's layout configuration. Colours come from `drawing.css`. */
-export function mermaidConfig(source: string, engine: LayoutEngine | 'fixed', layout: LayoutName) {
+export function mermaidConfig(source: string, engine: LayoutEngine, layout: LayoutName) {
   // Labels are already wrapped. Dagre draws them on top of their edges, so leave enough space for the line to show.
   const spacing = { wrappingWidth: 600, minNodeWidth: 40, nodeSpacing: 32, rankSpacing: 60 }
   const participants = source.match(/^ {2}participant .*/gm) ?? []

@@ -1,6 +1,7 @@
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import { wrapLabel } from '../../machine/mermaid-text.ts'
 import { lineHeight, roundToTenth, setTextLines, svgElement, translateElement } from '../ui/svg-element.ts'
+import { PILL_PADDING } from './drawing-options.ts'
 import type { SvgEdge } from './parts.ts'
 import { measureText } from './text-metrics.ts'
 
@@ -26,7 +27,12 @@ interface EdgeLabel {
   readonly text: SVGTextElement
   readonly x: number
   readonly y: number
+  readonly padding: typeof PILL_PADDING
 }
+
+/** A label on its arrow is a pill. A message's label lies above its arrow, and only hides the lifelines behind it. */
+const PILL = { padding: PILL_PADDING, rx: 12 }
+const MESSAGE_PATCH = { padding: { x: 2, y: 0 }, rx: 4 }
 
 /** The gap that Mermaid leaves for its own arrowhead at the end of an edge. */
 const gaps: Readonly<Record<DiagramDefinition['kind'], number>> = { machine: 0, flow: 4, sequence: 3 }
@@ -60,10 +66,13 @@ export function setEdgeLabel(edge: EdgeGraphics, key: string, label: string): vo
   group.dataset['part'] = key
   if (!words) return
   words.group.dataset['part'] = key
-  const lines = wrapLabel(label, edge.lineLength)
+  setLabelLines(words, wrapLabel(label, edge.lineLength))
+}
+
+function setLabelLines(words: EdgeLabel, lines: readonly string[]): void {
   setTextLines(words.text, lines, words.x, words.y)
-  const width = Math.max(...lines.map((line) => measureText(line, 600))) + 4
-  const height = lines.length * lineHeight
+  const width = Math.max(...lines.map((line) => measureText(line, 600))) + 2 * words.padding.x
+  const height = lines.length * lineHeight + 2 * words.padding.y
   for (const box of words.group.querySelectorAll(':scope > rect')) {
     box.setAttribute('x', String(roundToTenth(words.x - width / 2)))
     box.setAttribute('width', String(roundToTenth(width)))
@@ -83,10 +92,10 @@ export function setEdgeCount({ pill, count }: EdgeGraphics, text: string): void 
   back?.setAttribute('width', String(width))
 }
 
-/** Styles the arrow from the start dot to the initial state. */
-export function decorateStartEdge(element: SVGElement): void {
-  const line = arrowLine(element)
-  withHead(element, line, 0).setAttribute('class', 'd-start')
+/** Styles the arrow from the start dot to the initial state, or a flowchart's feedback arrow. */
+export function decorateStaticEdge({ line, label }: SvgEdge, definition: DiagramDefinition): void {
+  withHead(line, arrowLine(line), gaps[definition.kind]).setAttribute('class', 'd-start')
+  if (label && definition.kind === 'flow') setLabelLines(createEdgeLabel(label), [definition.feedback?.label ?? ''])
 }
 
 /** Converts a message `<line>` or an edge `<path>` to a plain path. */
@@ -137,7 +146,7 @@ const size = (element: Element | null | undefined, name: string): number => Numb
 function createEdgeLabel(label: SVGGElement): EdgeLabel {
   // The parent is already translated to the centre of the label.
   label.removeAttribute('transform')
-  return createLabel(label, 0, 0)
+  return createLabel(label, 0, 0, PILL)
 }
 
 /** A message's label sits above its line, which is at `lineY`. */
@@ -147,16 +156,12 @@ function createMessageLabel(texts: readonly SVGTextElement[], lineY: number): Ed
   const group = svgElement('g')
   first.before(group)
   for (const text of texts) text.remove()
-  return createLabel(group, size(first, 'x'), lineY - 6 - (texts.length * lineHeight) / 2)
+  return createLabel(group, size(first, 'x'), lineY - 6 - (texts.length * lineHeight) / 2, MESSAGE_PATCH)
 }
 
-function createLabel(group: SVGGElement, x: number, y: number): EdgeLabel {
+function createLabel(group: SVGGElement, x: number, y: number, { padding, rx }: typeof PILL): EdgeLabel {
   const text = svgElement('text', { class: 'd-words' })
-  group.replaceChildren(
-    svgElement('rect', { class: 'd-ring', rx: 4 }),
-    svgElement('rect', { class: 'd-patch', rx: 4 }),
-    text,
-  )
+  group.replaceChildren(svgElement('rect', { class: 'd-ring', rx }), svgElement('rect', { class: 'd-patch', rx }), text)
   group.setAttribute('class', 'd-label')
-  return { group, text, x, y }
+  return { group, text, x, y, padding }
 }

@@ -1,4 +1,4 @@
-import { FONT_SIZE } from './drawing-options.ts'
+import { FONT_SIZE, type LayoutName } from './drawing-options.ts'
 
 export interface Size {
   readonly width: number
@@ -55,6 +55,15 @@ export const requiredHeights = (layouts: readonly Size[], width: number): Diagra
   min: heightFor(layouts, width, MIN_SCALE),
   preferred: heightFor(layouts, width, PREFERRED_SCALE),
 })
+
+/** The folded layout bends the usual path, so it is offered only where the wide one is illegible. */
+export function withoutNeedlessFold<L extends Size & { readonly layout: LayoutName }>(
+  layouts: readonly L[],
+  width: number,
+): readonly L[] {
+  const isWideLegible = layouts.some((each) => each.layout === 'wide' && scaleForWidth(each, width) >= MIN_SCALE)
+  return isWideLegible ? layouts.filter(({ layout }) => layout !== 'folded') : layouts
+}
 
 /** The layout that needs the least height for legible text at this width. */
 export const chooseShortestLayout = <L extends Size>(layouts: readonly L[], width: number): L =>

@@ -30,14 +30,14 @@ export class GuardMeter {
   text = ''
   readonly #label: SVGGElement
   readonly #pill: Element | null
-  /** The side on which the layout kept room for the value. */
+  /** Where the layout kept room for the value. Without such a place, the value lies above the label. */
   readonly #side: { readonly x: number; readonly y: number }
   readonly #fill = svgElement('path', { class: 'd-fill' })
   readonly #value = svgElement('text', { class: 'd-value' })
   readonly #words = this.#value.appendChild(new Text())
 
   constructor(label: SVGGElement) {
-    const [x = 0, y = -1] = label.dataset['valueAt']?.split(',').map(Number) ?? []
+    const [x = 0, y = 0] = label.dataset['valueAt']?.split(',').map(Number) ?? []
     this.#side = { x, y }
     this.#label = label
     this.#pill = label.querySelector('.d-patch')
@@ -54,7 +54,7 @@ export class GuardMeter {
     update(this.#fill, 'd', guard?.progress ? outlineFill(width, height, corner, guard.progress) : '')
     const { x, y } = this.#side
     const across = Math.sign(x) * (width / 2 + SIDE_GAP)
-    const down = x === 0 ? Math.sign(y) * ((height + PROGRESS_SIZE.height) / 2 + 1) : y
+    const down = x === 0 && y === 0 ? -(height + PROGRESS_SIZE.height) / 2 : y
     update(this.#value, 'transform', `translate(${across} ${down})`)
     const text = guard ? describeGuard(guard) : ''
     if (text === this.text) return

@@ -34,6 +34,7 @@ const ALLOWED_ATTRIBUTES = new Set([
   'data-et',
   'data-id',
   'data-drawn',
+  'data-value-at',
 ])
 
 /** Attributes whose numbers can be rounded. */

@@ -6,6 +6,8 @@ export interface SvgEdge {
   readonly keys: readonly string[]
   /** The id in the Mermaid source. A transition has one arrow per source state. */
   readonly id: string
+  /** State machines only: the state that the arrow leaves. */
+  readonly start?: string | undefined
   readonly line: SVGElement
   readonly label?: SVGGElement
   readonly texts: readonly SVGTextElement[]
@@ -44,7 +46,7 @@ export function findSvgParts(svg: SVGElement, drawing: MermaidSource): SvgParts 
   for (const [key, ids] of Object.entries(drawing.parts)) {
     for (const id of ids) {
       const cached = edges.get(id) ?? edgeOf(svg, id)
-      if (cached) edges.set(id, { ...cached, keys: [...cached.keys, key] })
+      if (cached) edges.set(id, { ...cached, keys: [...cached.keys, key], start: drawing.starts?.[id] })
       else missing.push(key)
     }
   }
@@ -69,12 +71,12 @@ function edgeOf(svg: SVGElement, id: string): SvgEdge | undefined {
   return { keys: [], id, line, ...worded, texts: messageTexts(line) }
 }
 
-/** Finds the arrow from a state machine's start dot, which is the only arrow that is not a transition. */
-export const findStartEdge = (svg: SVGElement, drawing: MermaidSource): SVGElement | undefined => {
-  const taken = new Set(Object.values(drawing.parts).flat())
-  return [...svg.querySelectorAll<SVGElement>('[data-et="edge"]')].find(
-    ({ dataset }) => !taken.has(dataset['id'] ?? ''),
-  )
+/** Finds the only arrow that is not a part: the one from a state machine's start dot, or a flowchart's feedback. */
+export function findStaticEdge(svg: SVGElement, drawing: MermaidSource): SvgEdge | undefined {
+  const parts = new Set(Object.values(drawing.parts).flat())
+  const ids = [...svg.querySelectorAll<SVGElement>('[data-et="edge"]')].map(({ dataset }) => dataset['id'] ?? '')
+  const id = ids.find((each) => !parts.has(each))
+  return id === undefined ? undefined : edgeOf(svg, id)
 }
 
 const selectors: Readonly<Record<MermaidNode['kind'], (id: string) => string>> = {
@@ -123,7 +125,7 @@ export function removeHiddenParts(found: SvgParts, visible: MermaidSource): SvgP
     ...found,
     edges: retain(
       edges,
-      ({ keys }) => keys.length > 0,
+      ({ keys, start }) => keys.length > 0 && (start === undefined || start in visible.nodes),
       ({ line, label, texts }) => [line, label, ...texts],
     ),
     nodes: retain(found.nodes, ({ key }) => key in visible.nodes, ownElement),

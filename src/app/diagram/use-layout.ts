@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { useSize } from '../../view/use-width.ts'
 import { afterFirstPicture } from '../ui/first-picture.ts'
 import type { DiagramProps } from './diagram-props.ts'
-import { chooseLayout, chooseShortestLayout, type DiagramHeights, requiredHeights } from './fit.ts'
+import { chooseLayout, chooseShortestLayout, type DiagramHeights, requiredHeights, withoutNeedlessFold } from './fit.ts'
 import { type DiagramLayout, loadFirstLayouts, loadLayouts } from './layouts.ts'
 import { formatNodeNotes } from './notes.ts'
 import { getDiagramDefinition } from './source.ts'
@@ -19,10 +19,10 @@ export function useDiagramLayout(
 ): { layout: LoadedLayout | undefined; heights: DiagramHeights | undefined } {
   const loaded = useLoadedLayouts(props)
   const [width, height] = useSize(container)
-  const layouts = useMemo(
-    () => (loaded && props.steady ? [chooseShortestLayout(loaded, width)] : loaded),
-    [loaded, props.steady, width],
-  )
+  const layouts = useMemo(() => {
+    const suitable = loaded && withoutNeedlessFold(loaded, width)
+    return suitable && props.steady ? [chooseShortestLayout(suitable, width)] : suitable
+  }, [loaded, props.steady, width])
   const heights = useMemo(() => (layouts && width > 0 ? requiredHeights(layouts, width) : undefined), [layouts, width])
   const onHeights = useRef(props.onHeights)
   onHeights.current = props.onHeights

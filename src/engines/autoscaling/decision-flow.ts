@@ -5,6 +5,17 @@ import { decisionNodes } from './flow/decision-nodes.ts'
 /** Flowchart of one evaluation, from metrics to scaling action. CPU and memory are ratios; requests are per second. */
 export const decisionFlow = defineFlow({
   title: 'Scaling decision',
+  rows: {
+    tall: [
+      '. metrics',
+      '. evaluate',
+      'scaleUp hold scaleDown',
+      '. cooling',
+      'atLimit limits skip',
+      '. apply',
+      '. startCooldown',
+    ],
+  },
   direction: 'LR',
   subject: 'Evaluation',
   nodes: decisionNodes,

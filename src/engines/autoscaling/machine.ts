@@ -6,12 +6,17 @@ import { defineMachine } from '../../machine/machine.ts'
  */
 export const scalerMachine = defineMachine({
   title: 'Anti-flapping',
+  rows: {
+    wide: ['. scalingUp', 'stable . cooldown', '. scalingDown'],
+    tall: ['. . . stable', 'scalingUp . . . . . scalingDown', '. . . cooldown'],
+    folded: ['. . . stable', 'scalingUp . . . . . scalingDown', '. . . cooldown'],
+  },
   initial: 'stable',
   states: {
     stable: {
       label: 'Stable',
       description: 'No scaling action or cooldown is in progress. The next evaluation may scale.',
-      tone: 'plain',
+      tone: 'fine',
     },
     scalingUp: {
       label: 'Scaling up',
@@ -41,7 +46,7 @@ export const scalerMachine = defineMachine({
       hasProgress: true,
       from: 'stable',
       to: 'scalingUp',
-      label: 'threshold<br/>exceeded',
+      label: 'more needed',
       description: 'The policy recommends more instances, and the limits allow it.',
       reason: 'The policy recommends {to}, up from {from}',
       numbers: ['from', 'to:instances'],
@@ -53,7 +58,7 @@ export const scalerMachine = defineMachine({
       hasProgress: true,
       from: 'stable',
       to: 'scalingDown',
-      label: 'under-<br/>utilized',
+      label: 'fewer needed',
       description: 'The policy recommends fewer instances, and the limits allow it.',
       reason: 'The policy recommends {to}, down from {from}',
       numbers: ['from', 'to:instances'],
@@ -111,7 +116,7 @@ export const scalerMachine = defineMachine({
       hasProgress: true,
       from: 'cooldown.waiting',
       to: 'stable',
-      label: 'timer<br/>expires',
+      label: 'timer expires',
       description: 'The cooldown has expired, so the next evaluation may scale.',
       reason: 'The cooldown of {cooldown} has ended, so the next evaluation may scale',
       numbers: ['waited:ms', 'cooldown:ms'],

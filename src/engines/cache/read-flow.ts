@@ -3,6 +3,10 @@ import { defineFlow } from '../../machine/flow.ts'
 /** Flowchart of a cache read. */
 export const readFlow = defineFlow({
   title: 'Read flow',
+  rows: {
+    wide: ['. . query', 'look free wait value', '. . old'],
+    folded: ['look . value', 'free query', 'old . wait'],
+  },
   direction: 'LR',
   subject: 'Read',
   nodes: {

@@ -6,6 +6,7 @@ import { defineMachine } from '../../machine/machine.ts'
  */
 export const breakerMachine = defineMachine({
   title: 'Circuit breaker',
+  rows: { folded: ['closed open', '. halfOpen'] },
   initial: 'closed',
   states: {
     closed: {

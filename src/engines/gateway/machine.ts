@@ -3,6 +3,7 @@ import { defineMachine } from '../../machine/machine.ts'
 /** A backend's state as seen by the gateway's passive health check, which may differ from its actual health. */
 export const backendMachine = defineMachine({
   title: 'Backend state at the gateway',
+  rows: { folded: ['used passedOver', '. onTrial'] },
   initial: 'used',
   states: {
     used: {

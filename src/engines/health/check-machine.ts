@@ -3,6 +3,7 @@ import { defineMachine } from '../../machine/machine.ts'
 /** State machine for one health check. Between runs, the state shows the last outcome. */
 export const checkMachine = defineMachine({
   title: 'Health check',
+  rows: { tall: ['waiting . . . . . . . . success', '. . . . running', 'timeout . . . . . . . . failed'] },
   initial: 'waiting',
   states: {
     waiting: {

@@ -3,6 +3,10 @@ import { defineMachine } from '../../machine/machine.ts'
 /** Container lifecycle as driven by the kubelet's probes. */
 export const containerMachine = defineMachine({
   title: 'Pod',
+  rows: {
+    wide: ['waiting starting unready ready', '. . stopping'],
+    folded: ['waiting starting', 'stopping unready', '. ready'],
+  },
   initial: 'waiting',
   states: {
     waiting: {

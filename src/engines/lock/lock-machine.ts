@@ -8,6 +8,11 @@ const heartbeatNumbers = ['client', 'lock', 'token', 'left:ms'] as const
  */
 export const lockMachine = defineMachine({
   title: 'Life cycle of a lock',
+  rows: {
+    wide: ['. released', 'available acquired extended', '. expired'],
+    tall: ['released available expired', '.', '. acquired', '. extended'],
+    folded: ['released available expired', '. acquired', '. extended'],
+  },
   initial: 'available',
   states: {
     available: {

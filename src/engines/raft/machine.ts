@@ -3,6 +3,10 @@ import { defineMachine } from '../../machine/machine.ts'
 /** The roles of a Raft node and all permitted transitions between them. */
 export const roleMachine = defineMachine({
   title: 'Raft node roles',
+  rows: {
+    wide: ['follower asking candidate leader'],
+    folded: ['follower . asking', '.', 'leader . candidate', 'down'],
+  },
   initial: 'follower',
   states: {
     follower: {

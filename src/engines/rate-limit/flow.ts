@@ -7,8 +7,12 @@ import { multiTierNodes } from './flow/multi-tier-nodes.ts'
 /** Token bucket flowchart: refill, cap, check, then consume or reject. Times are in milliseconds. */
 export const bucketFlow = defineFlow({
   title: 'Token bucket',
+  rows: {
+    wide: ['request refill cap check reject', '. bucket update consume refused', '. . allowed'],
+    tall: ['. request', '. refill', 'bucket cap', '. check', '. consume reject', '. update', '. allowed refused'],
+    folded: ['request refused reject', 'refill cap check', 'bucket update consume', '. allowed'],
+  },
   direction: 'TB',
-  wideWrap: 8,
   subject: 'Request',
 
   nodes: bucketNodes,
@@ -21,6 +25,10 @@ export type BucketEdge = keyof typeof bucketEdges
 /** Flowchart of the per-user, per-IP and global limits. Times are in milliseconds. */
 export const multiTierFlow = defineFlow({
   title: 'User, IP and global limits',
+  rows: {
+    wide: ['. userLimits addressLimits globalLimit', 'request user address global decision allow', '. . . . deny'],
+    tall: ['. request', 'userLimits user', 'addressLimits address', 'globalLimit global', '. decision deny', '. allow'],
+  },
   direction: 'LR',
   subject: 'Request',
 

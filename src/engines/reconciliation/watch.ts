@@ -11,6 +11,10 @@ export const DISCONNECTED = 2
  */
 export const watchMachine = defineMachine({
   title: 'Watch',
+  rows: {
+    wide: ['listing watching . behind', '. disconnected'],
+    folded: ['listing watching . behind', '. disconnected'],
+  },
   initial: 'listing',
   states: {
     listing: {

@@ -28,6 +28,10 @@ const late = {
 /** Release lifecycle for all strategies, including both automatic and manual transitions. */
 export const rolloutMachine = defineMachine({
   title: 'Release lifecycle',
+  rows: {
+    wide: ['. paused', 'stable progressing . promoting', '.', 'degraded rollingBack stuck'],
+    folded: ['stable . . . . . promoting', '. . . progressing', 'degraded . . . . . rollingBack'],
+  },
   initial: 'stable',
   states: {
     stable: {
@@ -163,6 +167,7 @@ export const rolloutMachine = defineMachine({
       hasProgress: true,
       from: 'rollingBack',
       to: 'degraded',
+      label: 'drained',
       description: 'The new version has no traffic left. Its pods may stay a little longer.',
       message: 'Version {version} stopped getting traffic',
       tone: 'fine',

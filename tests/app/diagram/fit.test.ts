@@ -1,12 +1,21 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { chooseLayout, fitScale, requiredHeights } from '../../../src/app/diagram/fit.ts'
+import { chooseLayout, fitScale, requiredHeights, withoutNeedlessFold } from '../../../src/app/diagram/fit.ts'
 import { formatNodeNotes } from '../../../src/app/diagram/notes.ts'
 import { placeholderFor, wrapLabel } from '../../../src/machine/mermaid-text.ts'
 
 const wide = { width: 960, height: 160 }
 const tall = { width: 320, height: 640 }
 const anySize = fc.record({ width: fc.integer({ min: 50, max: 3000 }), height: fc.integer({ min: 50, max: 3000 }) })
+
+test('the folded layout is offered only where the wide one is illegible', () => {
+  const layouts = [
+    { ...wide, layout: 'wide' },
+    { width: 500, height: 200, layout: 'folded' },
+  ] as const
+  expect(withoutNeedlessFold(layouts, 724)).toEqual([layouts[0]])
+  expect(withoutNeedlessFold(layouts, 390)).toEqual(layouts)
+})
 
 test('a fitted drawing never exceeds its viewport', () => {
   fc.assert(

@@ -42,7 +42,9 @@ export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVa
   const later = presets.flatMap((values) =>
     initial(values).map((key) => listHiddenEdges(diagram, values, (part) => part === key)),
   )
-  const omissions = [...presets.slice(0, 1).map(initial), []]
+  // The branch of each algorithm is a diagram of its own, so they are never shown together.
+  const hasOnlyBranches = diagram.unselected && !diagram.omits
+  const omissions = [...presets.slice(0, 1).map(initial), ...(hasOnlyBranches ? [] : [[]])]
   const cover = (candidates: (readonly string[])[], maxHidden: number) => {
     for (const omit of candidates.toSorted((a, b) => a.length - b.length)) {
       const covers = (larger: readonly string[]) =>
@@ -51,8 +53,7 @@ export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVa
     }
   }
   cover(presets.map(initial), 1)
-  // The branch of each algorithm is a diagram of its own.
-  if (!diagram.omits) cover(nearbySettings(lab).map(initial), 0)
+  if (hasOnlyBranches) cover(nearbySettings(lab).map(initial), 0)
   cover([...nearbySettings(lab).map(initial), ...later], MAX_HIDDEN_PARTS)
   // A much larger drawing would take the picture's place as soon as a slider moves.
   cover(raisedDialSettings(lab).map(initial), 1)

@@ -11,7 +11,7 @@ const libraries = [
   { name: 'Mermaid', what: 'diagrams' },
   { name: 'dagre', what: 'diagram layout in the browser, as part of Mermaid' },
   { name: 'React Flow', what: 'the system builder’s graph' },
-  { name: 'elkjs', what: 'layout of the built-in diagrams, when the site is built' },
+  { name: 'Graphviz (Viz.js)', what: 'layout of the built-in diagrams, when the site is built' },
   { name: 'CodeMirror', what: 'design, YAML and code editors' },
   { name: 'QuickJS', what: 'the sandbox that runs your code' },
   { name: 'Sucrase', what: 'removal of TypeScript types from your code' },

@@ -4,6 +4,7 @@ import { defineMachine } from '../../../machine/machine.ts'
 /** The circuit breaker of one backend. It shares its keys with `backendMachine`, which writes the log entries. */
 export const backendBreakerMachine = defineMachine({
   title: 'Circuit breaker per backend',
+  rows: { folded: ['used passedOver', '. onTrial'] },
   initial: 'used',
   states: {
     used: { label: 'Closed', description: 'The load balancer may select this backend.', tone: 'fine' },

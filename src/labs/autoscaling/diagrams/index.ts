@@ -82,21 +82,27 @@ function cooldownLabels(params: ScalingParams): Labels {
   if (!hasSharedCooldown(params)) return {}
   const { cooldownDown, cooldownUp } = params
   if (cooldownUp === cooldownDown)
-    return { added: 'action taken', removed: 'action taken', expires: `after<br/>${formatDuration(cooldownUp)}` }
+    return { added: 'action taken', removed: 'action taken', expires: `after ${formatDuration(cooldownUp)}` }
   // These labels must fit the space of those that they replace.
   const wait = (cooldown: Millis): string => `wait ${formatNumber(cooldown / 1000)} s`
-  return { added: wait(cooldownUp), removed: wait(cooldownDown), expires: 'wait<br/>ends' }
+  return { added: wait(cooldownUp), removed: wait(cooldownDown), expires: 'wait ends' }
 }
 
 /** Only the threshold policy scales because of a threshold alone. */
 const machineLabels = (params: ScalingParams): Labels => ({
   ...cooldownLabels(params),
-  ...(params.policy !== 'thresholds' && { exceeds: 'more<br/>needed', underuses: 'fewer<br/>needed' }),
+  ...(params.policy === 'thresholds' && {
+    exceeds: `CPU > ${share(params.upper)}`,
+    underuses: `CPU < ${share(params.lower)}`,
+  }),
 })
 
-/** Hides the cooldown from policies that have none. Its duration hides nothing, so the layout stays while it changes. */
-const machineOmits = (params: ScalingParams): readonly string[] =>
-  hasSharedCooldown(params) ? [] : ['added', 'removed', 'expires']
+/** An action leads either to the cooldown or straight back to Stable. */
+function machineOmits(params: ScalingParams): readonly string[] {
+  const up = hasCooldown(params, params.cooldownUp)
+  const down = hasCooldown(params, params.cooldownDown)
+  return [up ? 'addedFreely' : 'added', down ? 'removedFreely' : 'removed', ...(up || down ? [] : ['expires'])]
+}
 
 /** Hides the zero-replica and out-of-range edges until they have been taken. */
 const hpaOmits = (_: ScalingParams, taken: Taken): readonly string[] =>
@@ -140,6 +146,7 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
     highlight: machineHighlight,
     labels: machineLabels,
     omits: machineOmits,
+    reserves: ['added', 'removed', 'expires', 'addedFreely', 'removedFreely'],
     describeMove: describeTransition,
   },
   {

@@ -5,6 +5,7 @@ import { limitEdges, limitNodes } from './limit-branches.ts'
 /** The mechanisms that count outstanding items instead of the queue's depth. Each has a branch, shown while it runs. */
 export const creditFlow = defineFlow({
   title: 'Credit and concurrency limits',
+  rows: { folded: ['finished timeout lower', 'keep use tolerance', '. raise scale'] },
   direction: 'LR',
   subject: 'Item',
   nodes: {

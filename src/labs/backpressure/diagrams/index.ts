@@ -124,10 +124,13 @@ type Labels = Readonly<Record<string, string>>
 function machineLabels(params: PressureParams): Labels {
   const marks = queueConfigOf(params)
   const relief = resumeThreshold(marks)
+  // The sliders give the watermarks as shares of the capacity.
+  const high =
+    marks.rule === 'watermarks' && params.high < 1 ? `<br/>(over ${formatQuantity(params.high, 'share')})` : ''
   return {
     fills: `depth ≥ ${formatNumber(fillingThreshold(marks))}`,
     empties: `depth < ${formatNumber(fillingThreshold(marks))}`,
-    presses: `depth ≥ ${formatNumber(pressureThreshold(marks))}`,
+    presses: `depth ≥ ${formatNumber(pressureThreshold(marks))}${high}`,
     fillsUp: `depth ≥ ${formatNumber(rejectThreshold(marks))}`,
     eases: `depth < ${formatNumber(rejectThreshold(marks))}`,
     relaxes: relief === 0 ? 'queue<br/>empty' : `depth ≤ ${formatNumber(relief)}`,

@@ -12,6 +12,7 @@ import { signalEdges } from './signal-edges.ts'
 /** Items go from the producers through the queue to the consumers, signals the other way. */
 const pressureFlow = defineFlow({
   title: 'Item flow and backpressure signals',
+  rows: { tall: ['. producers', 'consumer queue', 'done level', 'green yellow red', '. signal lost'] },
   direction: 'LR',
   subject: 'Item',
   groups: { producers: { label: 'Producers' } },

@@ -5,6 +5,10 @@ import { defineMachine } from '../../../machine/machine.ts'
 /** Lifecycle of a call at the service selected by the `watched` parameter. */
 export const callMachine = defineMachine({
   title: 'Calls at a service',
+  rows: {
+    wide: ['refused failed', 'waiting working answered', '. orphan dropped'],
+    folded: ['refused failed answered', 'waiting . working', 'orphan . dropped'],
+  },
   initial: 'waiting',
   states: {
     waiting: {

@@ -3,6 +3,7 @@ import { formatNumber } from '../../../base/units.ts'
 import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
+import { queueCapacityOf } from '../model/index.ts'
 import type { ChainWorld } from '../model/world.ts'
 import { type ChainParams, type params, selectedServiceIndex } from '../params/index.ts'
 import { countAbandonedInQueue, countCallsByState } from './call-machine.ts'
@@ -14,6 +15,9 @@ function retryOmits(values: ChainParams): readonly string[] {
   const { breaker, budget, throttle } = resolveCallSettings(values)
   return [...(budget === 'none' ? ['spent'] : []), ...(breaker || throttle || runsCode(values) ? [] : ['held'])]
 }
+
+const canReject = (values: ChainParams): boolean =>
+  values.begins !== 'anything' || runsCode(values) || queueCapacityOf(selectedServiceIndex(values), values) < Infinity
 
 /** Counts the calls in each state. The picture's queue also holds abandoned calls, so the note says how many. */
 function callHighlight(world: ChainWorld, values: ChainParams, now: Millis): Highlight {
@@ -44,10 +48,11 @@ export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
     chooser: 'watched',
     highlight: callHighlight,
     describeMove: describeCall,
-    reserves: ['cancelled'],
+    reserves: ['cancelled', 'refuses'],
     omits: (values) => [
       ...(selectedServiceIndex(values) === values.depth - 1 ? ['asks', 'retries', 'fails'] : []),
       ...(resolveCallSettings(values).cancels ? [] : ['cancelled']),
+      ...(canReject(values) ? [] : ['refuses']),
     ],
   },
   {

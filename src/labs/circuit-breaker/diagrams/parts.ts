@@ -12,6 +12,19 @@ import { threadFlow } from './thread-flow.ts'
  */
 const requestFlow = defineFlow({
   title: 'Request flow',
+  rows: {
+    tall: [
+      '. . . call',
+      '. execute . state . . permit',
+      '. . . timer refuse',
+      '. . . toHalfOpen fallback rejection',
+      '. result . probe',
+      'success failure ignored probeResult . . reopened',
+      '. threshold . probeSuccess',
+      'error opened . enough . . stays',
+      '. . . closed',
+    ],
+  },
   direction: 'TB',
   subject: 'Call',
   nodes: requestNodes,

@@ -5,6 +5,17 @@ const quiet = { numbers: ['call'], quiet: true } as const
 /** Thread safety diagram: client threads, the lock, and the shared fields in the critical section. */
 export const threadFlow = defineFlow({
   title: 'Thread safety',
+  rows: {
+    tall: [
+      'first second third others',
+      '.',
+      'turnedAway lock . line',
+      '.',
+      '. section',
+      'stampede release wiped',
+      'state failures lastFailure',
+    ],
+  },
   direction: 'LR',
   subject: 'Call',
   groups: { section: { label: 'Critical section' } },

@@ -88,10 +88,15 @@ function storageHighlight({ fenced, unfenced, totals }: LockWorld, values: LockP
   }
 }
 
+const RENEWALS = ['extends', 'checksAgain', 'prolongs']
+
 /** Hides lock transitions that the settings rule out, and rare ones that have not occurred yet. */
 function lifeOmits(values: LockParams, taken: (part: string) => boolean): readonly string[] {
   const leases = values.service === 'lease'
+  const renews = values.heartbeat > 0 || values.service === 'election' || RENEWALS.some(taken)
   return [
+    ...(renews ? [] : RENEWALS),
+    ...(renews || values.guard === 'service' ? [] : ['checks']),
     ...(values.releaseBy === 'anyone' && !leases ? [] : ['snatches']),
     ...(values.guard === 'service' && !leases ? [] : ['valid', 'stillValid']),
     ...(values.noticed === 'asked' && !leases ? [] : ['invalid']),
@@ -180,7 +185,7 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
     labels: machineLabels,
     omits: lifeOmits,
     describeMove: describeLock,
-    reserves: ['refuses', 'refusesAgain'],
+    reserves: ['refuses', 'refusesAgain', 'checks', ...RENEWALS],
   },
   {
     key: 'client',

@@ -63,6 +63,7 @@ export const condition = defineMachine({
 /** Flowchart of one request, including retries. */
 const call = defineFlow({
   title: 'Request path',
+  rows: { wide: ['user line answered', '. late lost'] },
   direction: 'TB',
   subject: 'Request',
   nodes: {

@@ -26,8 +26,12 @@ function membersHighlight({ replicas, sources, stats }: GossipWorld): Highlight 
   }
 }
 
-/** Hides the crash and restart edges until they occur. */
-const rumorOmits = (): readonly string[] => ['falls', 'returns']
+/** Hides the crash and restart edges until they occur, and the stop if there is no stop rule. */
+const rumorOmits = ({ forwards, interest }: GossipParams): readonly string[] => [
+  'falls',
+  'returns',
+  ...(forwards && interest === 'kept' ? ['tires'] : []),
+]
 
 const bySwim = ['suspects', 'refutes', 'accuses', 'confirms', 'condemns', 'drops'] as const
 const byHeartbeats = ['quiets', 'expires', 'convicts', 'beats'] as const
@@ -79,6 +83,7 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
     tab: 'Rumor states',
     highlight: (world, values) => ({ ...rumorHighlight(world, values), guards: rumorGuards(world) }),
     omits: rumorOmits,
+    reserves: ['tires'],
     describeMove: describeRumorMove,
   },
 ]

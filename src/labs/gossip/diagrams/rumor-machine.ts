@@ -3,6 +3,7 @@ import { defineMachine } from '../../../machine/machine.ts'
 /** A node's epidemic state for the current rumor. The lab adds `down` to the engine's three states. */
 export const rumorMachine = defineMachine({
   title: 'Rumor state of a node',
+  rows: { folded: ['ignorant telling', '. silent'] },
   initial: 'ignorant',
   states: {
     ignorant: { label: 'Susceptible', description: 'The node has not received the rumor yet.', tone: 'idle' },

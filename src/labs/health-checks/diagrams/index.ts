@@ -123,7 +123,11 @@ const containerLabels = (): Readonly<Record<string, string>> => ({
 })
 
 /** Hides the edges of disabled probes, and the crash edge until a crash occurs. */
-const containerOmits = ({ liveReads, startupProbe }: HealthParams, taken: Taken): readonly string[] => [
+const containerOmits = (
+  { liveReads, readyReads, rotationBy, startupProbe }: HealthParams,
+  taken: Taken,
+): readonly string[] => [
+  ...(rotationBy === 'readiness' && readyReads !== 'none' ? [] : ['unreadies']),
   ...(taken('crashes') ? [] : ['crashes']),
   ...(startupProbe ? [] : ['startupKills']),
   ...(liveReads === 'none' ? ['livenessKills'] : []),

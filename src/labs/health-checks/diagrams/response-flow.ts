@@ -66,6 +66,16 @@ const readingEdges = {
  */
 export const responseFlow = defineFlow({
   title: 'Checks, aggregator, response',
+  rows: {
+    tall: [
+      '. . checks',
+      '. . aggregator',
+      '. unhealthy degraded healthy',
+      'nothing . counts . same',
+      '. joins leaves restarts',
+      '. users panic',
+    ],
+  },
   direction: 'TB',
   subject: 'Response',
   groups: responseGroups,

@@ -6,9 +6,20 @@ const applied = { to: 'correction', description: 'The result is the correction, 
 /** From the error to the correction and the capacity that results. Only the selected controller is drawn and recorded. */
 export const controllerFlow = defineFlow({
   title: 'Controller',
+  rows: {
+    folded: ['error proportional integral derivative band correction', '. . . . . actual', 'few enough many'],
+    wide: [
+      '. . . . . . few',
+      'error proportional integral derivative band correction actual',
+      '. . . . . . enough',
+      '. . . . . . many',
+    ],
+  },
   direction: 'LR',
   wideWrap: 18,
   subject: 'Evaluation',
+  groups: { actual: { label: 'Actual count' } },
+  feedback: { from: 'actual', to: 'error', label: 'metrics' },
   nodes: {
     error: {
       label: 'Error in<br/>the metrics',
@@ -32,13 +43,21 @@ export const controllerFlow = defineFlow({
       label: 'Too few',
       description: 'The count is below the demand, or has not settled since.',
       shape: 'end',
+      group: 'actual',
       tone: 'failed',
     },
-    enough: { label: 'On target', description: 'The count is within one of the demand.', shape: 'end', tone: 'fine' },
+    enough: {
+      label: 'On target',
+      description: 'The count is within one of the demand.',
+      shape: 'end',
+      group: 'actual',
+      tone: 'fine',
+    },
     many: {
       label: 'Too many',
       description: 'The count is above the demand, or has not settled since.',
       shape: 'end',
+      group: 'actual',
       tone: 'caution',
     },
   },
@@ -55,14 +74,12 @@ export const controllerFlow = defineFlow({
     few: {
       from: 'correction',
       to: 'few',
-      label: 'actual count',
       description: 'The correction leaves too few instances.',
     },
-    enough: { from: 'correction', to: 'enough', label: 'actual count', description: 'The count stays on target.' },
+    enough: { from: 'correction', to: 'enough', description: 'The count stays on target.' },
     many: {
       from: 'correction',
       to: 'many',
-      label: 'actual count',
       description: 'The correction leaves too many instances.',
     },
   },

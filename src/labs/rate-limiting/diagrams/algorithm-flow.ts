@@ -132,6 +132,9 @@ for (const [key, { allow, check, update }] of Object.entries(branches)) {
 /** One branch per algorithm. Only the selected one is drawn and recorded. */
 export const algorithmFlow = defineFlow({
   title: 'Selected limiter',
+  rows: {
+    folded: ['request rejected', ...Object.keys(branches).flatMap((key) => [`${key} ${key}Check`, `. ${key}Allow`])],
+  },
   direction: 'LR',
   subject: 'Request',
   nodes,

@@ -15,10 +15,12 @@ function roles({ nodes }: ClusterWorld): Highlight {
   return { current: [...new Set(nodes.map(({ role }) => role))], notes }
 }
 
-/** Hides the crash transitions and the unused election path until one of their transitions occurs. */
-function unusedRoles({ preVote }: ClusterParams, taken: (part: string) => boolean): readonly string[] {
+/** Hides crashes, the unused election path and a disabled quorum check until one of their transitions occurs. */
+function unusedRoles({ checkQuorum, preVote }: ClusterParams, taken: (part: string) => boolean): readonly string[] {
   const otherElection = preVote ? ['timesOut'] : ['asks', 'stands', 'splits', 'withdraws']
-  return [otherElection, ['crashes', 'restarts']].filter((edges) => !edges.some(taken)).flat()
+  return [otherElection, ['crashes', 'restarts'], checkQuorum ? [] : ['stepsDown']]
+    .filter((edges) => !edges.some(taken))
+    .flat()
 }
 
 export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
@@ -27,11 +29,13 @@ export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
     governs: {
       votesNeeded: ['stands', 'wins'],
       electionTimeout: ['asks', 'timesOut', 'splits', 'stepsDown'],
-      checkQuorum: ['stepsDown'],
+      // Without the check, only a higher term makes a leader step down.
+      checkQuorum: ['stepsDown', 'outdated'],
     },
     tab: 'Node roles',
     highlight: (world, _, now) => ({ ...roles(world), guards: roleGuards(world, now) }),
     omits: unusedRoles,
+    reserves: ['stepsDown'],
     describeMove: describeNode,
   },
   {

@@ -3,6 +3,10 @@ import { defineFlow } from '../../../machine/flow.ts'
 /** Optimistic replication: a shop decides locally, and gossip spreads the update afterwards. */
 export const replicationFlow = defineFlow({
   title: 'Local update and merge',
+  rows: {
+    wide: ['check local peer', 'soldOut oversold unheard'],
+    folded: ['soldOut check', 'peer local', 'unheard . oversold'],
+  },
   direction: 'LR',
   subject: 'Shop',
   nodes: {
