@@ -104,6 +104,11 @@ describe('NGINX files', () => {
     expect((await read('cascading-timeouts', { 'site.conf': site })).params.callTimeout).toBe(30_000)
   })
 
+  test('the first location stays the default if clients can reach it', async () => {
+    const open = site.replace('internal; ', '')
+    expect((await read('cascading-timeouts', { 'site.conf': open })).params.callTimeout).toBe(1000)
+  })
+
   test('a site inherits from the block that includes it', () => {
     const server = 'server { location / { proxy_pass http://app; } }'
     const main = 'stream { include streams/*; }\nhttp { proxy_read_timeout 7s; include sites-enabled/*; }'
@@ -155,6 +160,21 @@ spec: { replicas: 6, strategy: { canary: { analysis: { templates: [{ templateNam
       messages: expect.stringContaining('Line 2 of analysis.yaml'),
     })
   })
+})
+
+test('an Envoy route finds its cluster in another xDS file', async () => {
+  const routes = `resources:
+  - "@type": type.googleapis.com/envoy.config.route.v3.RouteConfiguration
+    virtual_hosts:
+      - { name: shop, domains: ["*"], routes: [{ match: { prefix: / }, route: { cluster: app, timeout: 7s } }] }`
+  const clusters = `resources:
+  - "@type": type.googleapis.com/envoy.config.cluster.v3.Cluster
+    name: app
+    lb_policy: LEAST_REQUEST
+    outlier_detection: { base_ejection_time: 17s }`
+  const files = { 'rds.yaml': routes, 'cds.yaml': clusters }
+  await expectLike('api-gateway', files, routes + clusters.replace('resources:', ''))
+  expect(Object.values((await read('api-gateway', files)).params)).toEqual(expect.arrayContaining([7000, 17_000]))
 })
 
 test('Terraform takes a variable from another file', () => {

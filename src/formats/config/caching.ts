@@ -105,7 +105,7 @@ export function readCaching(input: string, wanted?: string): Read {
   const caching = new Set(cachingBlocks(blocks))
   const isCached = (block: NginxBlock) =>
     caching.has(block) && findDirectiveOwner(block, 'proxy_cache')?.set.get('proxy_cache')?.[0] !== 'off'
-  const locations = selection.sortByReach(routes).filter(({ block }) => isCached(block))
+  const locations = routes.filter(({ block }) => isCached(block))
   // `proxy_cache` turns caching on. The other directives may be inherited by locations that cache nothing.
   const enabled = locations.filter(({ block }) => findDirectiveOwner(block, 'proxy_cache'))
   const fragment = blocks
@@ -117,7 +117,7 @@ export function readCaching(input: string, wanted?: string): Read {
     const header = readCacheControl(text, wanted)
     return 'failed' in header ? header : { ...header, notices: [...notices, ...noticeTexts(header.notices)] }
   }
-  const chosen = selectEntry(candidates, wanted)
+  const chosen = selectEntry(selection.putDefaultFirst(candidates), wanted)
   if ('failed' in chosen) return chosen
   const read = nginxCache(chosen.taken.block)
   return 'failed' in read

@@ -3,8 +3,6 @@ import { findDirectiveOwner, type NginxBlock } from '../syntax/nginx.ts'
 /** Which requests a block of a server gets. `root` gets those that match no other path. */
 export type Reach = 'root' | 'some' | 'none'
 
-const REACHES: readonly Reach[] = ['root', 'some', 'none']
-
 interface Location {
   readonly block: NginxBlock
   /** `=`, `~`, `~*`, `^~`, or empty for a prefix and a name. */
@@ -109,9 +107,12 @@ export class NginxLocations {
     return this.#reachable.has(location) ? 'some' : 'none'
   }
 
-  /** Puts the entries that get ordinary requests first, and those that clients cannot reach last. */
-  sortByReach<Entry extends { readonly block: NginxBlock }>(entries: readonly Entry[]): readonly Entry[] {
-    return REACHES.flatMap((reach) => entries.filter(({ block }) => this.reachOf(block) === reach))
+  /** The first entry is the default. If clients cannot reach it, the one that gets ordinary requests takes its place. */
+  putDefaultFirst<Entry extends { readonly block: NginxBlock }>(entries: readonly Entry[]): readonly Entry[] {
+    const find = (reach: Reach): Entry | undefined => entries.find(({ block }) => this.reachOf(block) === reach)
+    if (find('none') !== entries[0]) return entries
+    const best = find('root') ?? find('some')
+    return best ? [best, ...entries.filter((entry) => entry !== best)] : entries
   }
 
   /** Follows a request for which there is no file, to the location that handles it. */

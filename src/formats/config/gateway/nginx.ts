@@ -153,7 +153,7 @@ function readBlock(block: NginxBlock, zones: Zones, servers: NginxBlock | undefi
 }
 
 /**
- * Lists the locations that proxy requests (reachable ones with an upstream block first), then other blocks with a limit, then
+ * Lists the locations that proxy requests (those with an upstream block first), then other blocks with a limit, then
  * unused upstreams. In a fragment that proxies nothing, limits are combined with the first upstream.
  */
 export function findNginxGateways(config: Config): readonly GatewayRoute[] {
@@ -163,11 +163,9 @@ export function findNginxGateways(config: Config): readonly GatewayRoute[] {
   const unused = blocks.filter((block) => !used.has(block))
   const upstreams = unused.filter(({ name, set }) => name.startsWith('upstream ') && set.has('server'))
   const limited = unused.filter(({ set }) => set.has('limit_req'))
-  const isBalanced = ({ block, upstream }: NginxRoute): boolean => !!upstream && selection.reachOf(block) !== 'none'
   const all = [
     ...selection
-      .sortByReach(routes)
-      .toSorted((a, b) => Number(isBalanced(b)) - Number(isBalanced(a)))
+      .putDefaultFirst(routes.toSorted((a, b) => Number(!a.upstream) - Number(!b.upstream)))
       .map((route) => ({
         name: route.upstream ? `${route.upstream.name} in ${route.name}` : route.name,
         aliases: route.aliases,

@@ -139,7 +139,7 @@ export function readNginxLimits(config: Config): readonly LimitEntry[] {
     .filter(({ annotations }) => annotations)
     .map(({ block, aliases = [] }) => [block, aliases] as const)
   const entries = [...owners, ...ingresses].map(([block, names]) => ({ block, names }))
-  return selection.sortByReach(entries).flatMap(({ block, names }) => {
+  return selection.putDefaultFirst(entries).flatMap(({ block, names }) => {
     const scope = new NginxScope(block)
     const limits = readScopeLimits(scope, zones)
     const ignored = scope.finish()

@@ -84,5 +84,5 @@ export function readNginxPolicies(config: Config): readonly CallPolicy[] {
   const { routes, selection } = findNginxRoutes(config)
   const used = new Set(routes.map(({ upstream }) => upstream))
   const upstreams = new Map([...used].map((block) => [block, block && readUpstream(block)]))
-  return selection.sortByReach(routes).map((route) => readRoute(route, upstreams.get(route.upstream)))
+  return selection.putDefaultFirst(routes).map((route) => readRoute(route, upstreams.get(route.upstream)))
 }
