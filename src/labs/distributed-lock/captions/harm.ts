@@ -35,7 +35,8 @@ function explainStaleWrite(world: LockWorld, client: number): readonly Cause<typ
   return [{ blames: sources.messageFault, text: `The write of client ${client} spent ${transit} in the network.` }]
 }
 
-const conflict = defineEvent([storage.conflicts], {
+export const conflict = defineEvent([storage.conflicts], {
+  caption: { kind: 'conflict', tone: 'failed' },
   account: ({ values: { client, token } }, { params: { fencing }, present, world }) => ({
     causes: explainStaleWrite(world, client),
     rule:
@@ -50,13 +51,15 @@ const conflict = defineEvent([storage.conflicts], {
   ],
 })
 
-const rejection = defineEvent([storage.rejects], {
+export const rejection = defineEvent([storage.rejects], {
+  caption: { kind: 'rejection', tone: 'caution' },
   account: ({ values }, { world }) => ({ causes: explainStaleWrite(world, values.client) }),
   evidence: listWrites,
   followUpStats: (_, { world }) => [['Total writes rejected', formatNumber(world.totals.rejected)]],
 })
 
-const lateRelease = defineEvent([life.snatches], {
+export const lateRelease = defineEvent([life.snatches], {
+  caption: { kind: 'lateRelease', tone: 'failed' },
   account: ({ values }, { world }) => ({ causes: explainLockLoss(world, values.client) }),
 })
 
