@@ -38,7 +38,9 @@ test('selecting a worker or a service changes what is traced without moving the 
 
   await openView(page, 'Call states')
   const calling = page.locator('[data-state]', { hasText: 'Calling' }).locator('.d-note-text, .d-header-note').first()
-  await expect(calling).toHaveText('0')
+  // C calls no other service, so it has no Calling state.
+  await expect(page.locator('[data-diagram="call"] [data-state="waiting"]')).toBeVisible()
+  await expect(calling).toHaveCount(0)
   await page.locator('#view').getByRole('radio', { name: 'A', exact: true }).press('Space')
   await expect(calling).toHaveText(/^[1-9]/)
   await expect.poll(() => clockOf(page)).toBe(14_000)

@@ -184,7 +184,7 @@ export const lesson: Lesson<P> = {
       key: 'cooldown',
       title: 'Stop the flapping',
       text:
-        'A [cooldown](machine.cooldown) blocks further scaling for a fixed time, so that the autoscaler ' +
+        'A cooldown blocks further scaling for a fixed time, so that the autoscaler ' +
         'sees the effect of one action before it takes the next. An [instance](instances) still takes ' +
         'about {startUp} to start.',
       scenario: steady(),

@@ -91,7 +91,7 @@ export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }
             object="stale-writes"
           />
         )}
-        {freeLines > 0 && <DroppedWork count={rejected} label="rejected" object="rejected" />}
+        {freeLines > 0 && <DroppedWork count={rejected} label="rejected" tone="caution" object="rejected" />}
       </Place>
     </>
   )
