@@ -128,7 +128,8 @@ export function caption(run: FleetRunState): Caption {
   if (world.controllerDown) return controllerDown(fleet, latest(controller.crashes))
   if (way === 'watch' && world.stream.some((state) => state !== WATCHING))
     return reconnecting(fleet, latest(watch.breaks, watch.refused, watch.expired))
-  const death = latest(push.workerDies)
+  // Polling records no part for a worker's death.
+  const death = way === 'pull' ? asStandIn(latest(push.workerDies)) : latest({ push, ack, watch }[way].workerDies)
   const isLosing = values.loss > 0 || (world.partitioned && way !== 'watch')
   if (loss && isLosing) return losing(fleet, loss)
   if (death && values.lifetime > 0 && (way !== 'watch' || values.resyncEvery > 0)) return dying(fleet, death)

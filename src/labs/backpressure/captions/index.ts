@@ -101,13 +101,13 @@ const bottlenecks = {
 
 export const accepting = defineCaption(
   'accepting',
-  ({ capacity, depth, oldestWait }) => (depth * 2 > capacity || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
+  ({ isHalfFull, oldestWait }) => (isHalfFull || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
   ({
     bottleneck,
     depth,
     heldBack,
     oldestWait,
-  }: Queue & Numbers<'capacity' | 'heldBack'> & { readonly bottleneck: keyof typeof bottlenecks }) =>
+  }: Queue & Numbers<'heldBack'> & Readonly<{ bottleneck: keyof typeof bottlenecks; isHalfFull: boolean }>) =>
     'The queue is **accepting** new items, ' +
     'and ' +
     `${oldestWait >= NOTABLE_WAIT ? `the oldest has waited ${formatDuration(Math.round(oldestWait))}` : queued(depth)}.` +
@@ -245,7 +245,7 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
   if (state === 'pressuring' || isCycling) return describePressure(run, queue, isCycling)
   const notice = () => justLost({}, latest(...losses))
   const heldBack = world.senders.pending.reduce((sum, pending) => sum + pending, 0)
-  const figures = { ...queue, capacity: values.capacity, heldBack, bottleneck: findBottleneck(run) }
+  const figures = { ...queue, isHalfFull: fifo.size * 2 > values.capacity, heldBack, bottleneck: findBottleneck(run) }
   return describeBuffers(run) ?? withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice)
 }
 

@@ -197,7 +197,12 @@ function describeHarm(run: ReleaseState, summary: Caption): Caption | undefined 
   const isFaulty =
     calls.failed > 0 && trueErrorRate(run.world, run.params, rollout.stable.version, run.now) >= UNHEALTHY_ERROR_RATE
   const isAffectingUsers = summary.tone === 'fine' && calls.hurt > (seconds.at(-1 - HARM_NOTICE_SECONDS)?.hurt ?? 0)
-  return (isFaulty && summary.tone !== 'failed') || isAffectingUsers
+  // The errors of a version that has just been replaced do not count as the release's.
+  const hasJustFailed =
+    summary.tone === 'fine' &&
+    run.params.oldErrors >= UNHEALTHY_ERROR_RATE &&
+    seconds.slice(-HARM_NOTICE_SECONDS).some((second) => second[1].failed + second[2].failed > 0)
+  return (isFaulty && summary.tone !== 'failed') || isAffectingUsers || hasJustFailed
     ? failedRequests({ calls: calls.offered, unserved: calls.failed + calls.refused }, event)
     : undefined
 }
