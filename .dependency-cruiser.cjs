@@ -114,7 +114,7 @@ const layers = {
     systemSearches,
     'system/drills/(index|create-exercise|exercise|link).ts',
   ],
-  tooling: ['sim', 'contract', 'scenario', 'labs/catalog.ts', 'app/diagram', 'api/worker.ts'],
+  tooling: ['sim', 'machine/mermaid.ts', 'contract', 'scenario', 'labs/catalog.ts', 'app/diagram', 'api/worker.ts'],
 }
 
 /** What each folder of src/app may import from the rest of src/app. */
@@ -415,9 +415,9 @@ const rules = [
   },
   {
     name: 'no-app-in-e2e',
-    comment: 'End-to-end tests use the built site, not its modules',
+    comment: 'End-to-end tests use the built site, not its modules. They share only the arithmetic of curves.',
     from: { path: '^e2e/' },
-    to: { path: '^src/app/' },
+    to: { path: '^src/app/', pathNot: '^src/app/diagram/prerender/geometry[.]ts$' },
   },
   { name: 'no-cycles', from: {}, to: { circular: true } },
   { name: 'no-unresolvable', from: {}, to: { couldNotResolve: true } },

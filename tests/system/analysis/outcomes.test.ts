@@ -8,9 +8,9 @@ import { writeValues } from '../../../src/system/format/write.ts'
 import { start } from '../run.ts'
 import { derive, system as lab } from '../shop.ts'
 import { findFixes } from './first-fix.ts'
-import * as slowIncidents from './slow-incidents.ts'
+import * as incidents from './slow-incidents.ts'
 
-const incidents = { ...slowIncidents }
+const incidentsByName = new Map(Object.entries(incidents))
 
 const command = async (system: string, ...options: readonly string[]) =>
   runSimCommand([await toLink({ system }), '--jobs=1', ...options], [lab])
@@ -40,7 +40,7 @@ describe('a run that ends before the outcome', () => {
     ['pileUp', 70, 'the number of busy workers of web is still growing'],
     ['autoRefresh', 60, 'no work of web (chart) has had time to complete'],
   ] as const)('keeps its default length in %s, and says why it is unsettled', async (name, seconds, unsettled) => {
-    const { position, story } = await run({ system: incidents[name] }, { jobs: 1 })
+    const { position, story } = await run({ system: incidentsByName.get(name)! }, { jobs: 1 })
     expect([position.time, story]).toMatchObject([1000 * seconds, { settled: false, unsettled }])
   })
 
@@ -91,7 +91,7 @@ describe('a story', () => {
     ['longRequests', 44, 'api.terminationGracePeriod', 'grace period of 30 s'],
     ['scaledDown', 4608, 'web.startupTime', 'startup time of 1 min'],
   ] as const)('names the trigger and the weakness of %s', async (name, destroyed, setting, text) => {
-    const story = await settle(incidents[name])
+    const story = await settle(incidentsByName.get(name)!)
     const { causes, confirmed, weaknesses } = story.periods[0]!
     expect([story.destroyed, confirmed![0]!.kind]).toEqual([destroyed, 'action'])
     expect(weaknesses[0]).toMatchObject({ settings: [setting], text: expect.stringContaining(text) })

@@ -164,13 +164,11 @@ export function findNginxGateways(config: Config): readonly GatewayRoute[] {
   const upstreams = unused.filter(({ name, set }) => name.startsWith('upstream ') && set.has('server'))
   const limited = unused.filter(({ set }) => set.has('limit_req'))
   const all = [
-    ...selection
-      .putDefaultFirst(routes.toSorted((a, b) => Number(!a.upstream) - Number(!b.upstream)))
-      .map((route) => ({
-        name: route.upstream ? `${route.upstream.name} in ${route.name}` : route.name,
-        aliases: route.aliases,
-        read: () => readBlock(route.block, zones, route.upstream, route),
-      })),
+    ...selection.putDefaultFirst(routes.toSorted((a, b) => Number(!a.upstream) - Number(!b.upstream))).map((route) => ({
+      name: route.upstream ? `${route.upstream.name} in ${route.name}` : route.name,
+      aliases: route.aliases,
+      read: () => readBlock(route.block, zones, route.upstream, route),
+    })),
     ...limited
       .filter(({ name }) => routes.length === 0 || name.startsWith('location'))
       .map((block) => ({
