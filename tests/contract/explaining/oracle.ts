@@ -89,7 +89,9 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, { blame
   const isEarlier = (control: string) =>
     visit.scenario.acts.some((act) => controlOf(act) === control && act.at <= (caption.event?.time ?? Infinity))
   const later = named.length > 0 ? visit.scenario.acts.map(controlOf).filter((control) => !isEarlier(control)) : []
-  for (const removal of [{ controls: [...named, ...later] }, { blames }]) {
+  // A cure is tested with its fault in place, because a run without either is calm too.
+  const isCure = isCalm(caption) && later.length > 0 && findRemaining({ controls: named }) <= MAX_REMAINING
+  for (const removal of [{ controls: isCure ? named : [...named, ...later] }, { blames }]) {
     const remaining = Object.values(removal)[0].length > 0 ? findRemaining(removal) : 0
     if (remaining > MAX_REMAINING) yield `${Math.round(100 * remaining)}% remains without ${JSON.stringify(removal)}`
   }
