@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
-import { type Caption, type CaptionKind, type CaptionTone, type Figures, hasKind } from './caption.ts'
+import { type Caption, type CaptionKind, type Figures, hasKind } from './caption.ts'
 import type { Params, ParamValue, Values } from './param.ts'
-import { findRecent, type Occurrence, type OccurrenceOf, type RunState } from './run-state.ts'
+import type { Occurrence, OccurrenceOf, RunState } from './run-state.ts'
 
 /** Something that a replay can remove: every use of an act, or a setting, which is then held at a harmless value. */
 export type Blame<P extends Params = Params> =
@@ -73,18 +73,7 @@ export interface Explanation<P extends Params, World, Event, Taken = Occurrence>
 /** All that a lab says about an event, beyond the values, guard and reason that its part declares. */
 interface EventDeclaration<P extends Params, World, Event, Taken extends Occurrence<never>>
   extends Pick<Explanation<P, World, Event, Taken>, 'evidence' | 'followUpStats'> {
-  /** The caption that reports it. Its sentence defaults to the part's reason. */
-  readonly caption?: {
-    readonly kind: string
-    readonly tone: CaptionTone
-    readonly write?: (values: Taken['values']) => string
-  }
   readonly account?: (occurrence: Taken, inquiry: Inquiry<P, World, Event>) => Account<P> | undefined
-}
-
-export interface ExplainedEvent<P extends Params, World, Event> extends Explanation<P, World, Event> {
-  /** Returns the caption of its latest occurrence, if that is less than `within` old. */
-  findCaption(run: RunState<P, World>, within: Millis): Caption | undefined
 }
 
 /** The builders of a lab's `explanations`, typed with its parameters, world and events. */
@@ -93,7 +82,7 @@ export interface Explainers<P extends Params, World, Event> {
   readonly defineEvent: <const Parts extends readonly number[]>(
     parts: Parts,
     declaration: EventDeclaration<P, World, Event, OccurrenceOf<Parts[number]>>,
-  ) => ExplainedEvent<P, World, Event>
+  ) => Explanation<P, World, Event>
   /** Declares the account of a kind of caption. If it returns undefined, that of the caption's event is used. */
   readonly explainCaption: <Given extends Figures>(
     kind: CaptionKind<Given>,
@@ -102,16 +91,10 @@ export interface Explainers<P extends Params, World, Event> {
 }
 
 export const createExplainers = <P extends Params, World, Event>(): Explainers<P, World, Event> => ({
-  defineEvent: (parts, { account, caption, ...details }) => ({
+  defineEvent: (parts, { account, ...details }) => ({
     ...(details as Explanation<P, World, Event>),
     parts,
     ...(account && { account: (inquiry) => account(inquiry.occurrence as never, inquiry) }),
-    findCaption(run, within) {
-      const event: Occurrence | undefined = findRecent<readonly number[]>(run, within, ...parts)
-      if (!event || !caption) return undefined
-      const text = caption.write?.(event.values as never) ?? run.tell(event)
-      return { kind: caption.kind, tone: caption.tone, figures: event.values, event, text }
-    },
   }),
   explainCaption: ({ kind }, account) => ({
     kind,

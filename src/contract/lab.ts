@@ -97,8 +97,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
   readonly describeMove?: (move: Move<P, World>) => MoveDetails
   /** Keys of parts that belong to an alternative that runs but is not selected. They stay hidden when they occur. */
   readonly unselected?: (params: Values<P>) => readonly string[]
-  /** True while the whole diagram belongs to such an alternative. The page's log and causal chains then omit it. */
-  readonly isUnlogged?: (params: Values<P>) => boolean
+  /** Whether the log, causal chains and What happened omit a part as such an alternative's. Defaults to `unselected`. */
+  readonly isUnlogged?: (params: Values<P>, part: string) => boolean
 }
 
 /** A custom visualisation. The lab's `View.tsx` renders the data that `read` returns. */

@@ -1,6 +1,12 @@
+import { groupBy } from '../base/group-by.ts'
+import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+
+/** Changes of one setting that follow each other within this much playback are one drag. */
+export const DRAG_GAP: Millis = 1000
 
 /** A run's acts, with the event in which each was applied. */
 export interface ActHistory {
@@ -16,14 +22,27 @@ export type ControlUses = readonly number[]
 /** Identifies the slider or button that made an act. */
 export const controlOf = (act: PlannedAct): string => act.do ?? Object.keys(act.set ?? {}).join()
 
+/** Counts the acts that were applied up to an event. */
+export const countActs = ({ events }: ActHistory, event: number): number =>
+  events.filter((each) => each <= event).length
+
 /** Groups the acts up to an event by their slider or button, most recently used last. */
-export function groupByControl({ acts, events }: ActHistory, event: number): readonly ControlUses[] {
-  const controls = new Map<string, number[]>()
+export function groupByControl(history: ActHistory, event: number): readonly ControlUses[] {
+  const controls = history.acts.slice(0, countActs(history, event)).map(controlOf)
+  const groups = groupBy([...controls.keys()], (index) => controls[index])
+  return [...groups.values()].sort((a, b) => Math.max(...a) - Math.max(...b))
+}
+
+/** Groups acts into presses and drags, in order. */
+export function listGestures(lab: AnyLab, acts: readonly PlannedAct[]): readonly ControlUses[] {
+  const gestures: number[][] = []
   for (const [index, act] of acts.entries()) {
-    if (!(events[index]! <= event)) break
-    if (!controls.get(controlOf(act))?.push(index)) controls.set(controlOf(act), [index])
+    const previous = acts[index - 1]
+    const isSameSlider = previous && !act.do && controlOf(previous) === controlOf(act)
+    if (isSameSlider && act.at - previous.at < DRAG_GAP * playSpeedOf(lab)) gestures.at(-1)?.push(index)
+    else gestures.push([index])
   }
-  return [...controls.values()].sort((a, b) => a.at(-1)! - b.at(-1)!)
+  return gestures
 }
 
 /** Returns the settings after the first `count` acts. */

@@ -1,4 +1,4 @@
-import type { Millis } from '../base/units.ts'
+import { capitalize } from '../base/units.ts'
 import { describeAct, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -7,10 +7,8 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { isSameAct } from '../scenario/scenario.ts'
-import { type ActHistory, type ControlUses, paramsAfter } from './act-history.ts'
+import { type ActHistory, type ControlUses, DRAG_GAP, paramsAfter } from './act-history.ts'
 
-/** Changes of one setting that follow each other within this much playback are one drag. */
-export const DRAG_GAP: Millis = 1000
 /** Of several settings that one act changes, this many are named. */
 const MAX_SETTINGS = 2
 
@@ -38,7 +36,7 @@ export function describeActions(source: ActionSource, controls: readonly Control
       `${actors[index] === actors[index - 1] ? '' : `${actors[index]} `}${describeUses(source, uses, actors[index] === 'you')}`,
   )
   const text = clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses[0]!
-  return `${text[0]!.toUpperCase()}${text.slice(1)}.`
+  return `${capitalize(text)}.`
 }
 
 function describeUses(source: ActionSource, uses: ControlUses, isOwn: boolean): string {
@@ -72,7 +70,8 @@ function describeSettings({ history, lab }: ActionSource, uses: ControlUses): st
   const changed = all.filter((name) => new Set(valuesOf(name)).size > 1)
   // A choice can imply other settings, which the user did not touch.
   const choice = changed.find((name) => lab.params[name].kind === 'choice')
-  const names = choice ? [choice] : (changed.length > 0 ? changed : all).slice(0, MAX_SETTINGS)
+  const candidates = changed.length > 0 ? changed : all
+  const names = choice ? [choice] : candidates.slice(0, MAX_SETTINGS)
   return names.map((name) => describeChanges(lab.params[name], valuesOf(name))).join(' and ') || 'changed nothing'
 }
 
@@ -81,8 +80,8 @@ function describeChanges(param: Param, values: readonly ParamValue[]): string {
   const [from, to, later] = values.slice(-3) as [ParamValue, ParamValue, ParamValue?]
   const show = (value: ParamValue): string => formatParamValue(param, value)
   const isOrdered = param.kind === 'number' && !param.valueNames && from !== to
-  const verb = isOrdered ? (to > from ? 'raised' : 'lowered') : 'set'
-  const start = isOrdered ? ` from ${show(from)}` : ''
   const then = later === undefined ? '' : `, then set it to ${show(later)}`
-  return `${verb} “${qualifiedLabel(param)}”${start} to ${show(to)}${then}`
+  const label = `“${qualifiedLabel(param)}”`
+  if (!isOrdered) return `set ${label} to ${show(to)}${then}`
+  return `${to > from ? 'raised' : 'lowered'} ${label} from ${show(from)} to ${show(to)}${then}`
 }

@@ -52,10 +52,10 @@ function isRecurring({ cause, event }: JournalEntry, journal: Journal): boolean 
 }
 
 /** Returns the last failure in an event that has a sentence of its own. */
-const findFailure = (lab: AnyLab, { parts }: JournalEntry) =>
+const findFailure = (lab: AnyLab, { params, parts }: JournalEntry) =>
   parts.findLast(({ part }) => {
     const { message, reason, tone } = lab.partRegistry.texts[part]!
-    return tone === 'failed' && (reason ?? message) !== undefined
+    return tone === 'failed' && (reason ?? message) !== undefined && !isUnlogged(lab, part, params)
   })
 
 function explainFailure(lab: AnyLab, entry: JournalEntry, params: ParamValues): string | undefined {
@@ -90,7 +90,7 @@ export function chainOf(
   target: Target | undefined,
   { acts, events: actEvents }: ActHistory,
   causalActs: readonly number[],
-  params: Parameters<typeof markerLabel>[2],
+  params: ParamValues,
 ): CausalChainEntry[] {
   const numbers = new Set([...(target ? collectCauses(lab, journal, target, actEvents) : []), ...causalActs])
   const links = [...numbers]
@@ -120,11 +120,7 @@ const tellEffect = ({ note, ...cause }: CausalChainEntry, move: string | undefin
 })
 
 /** A project has no diagram of its own, so its calls follow their event, or precede what the event only resulted in. */
-function describeWithDecisions(
-  lab: AnyLab,
-  entry: JournalEntry,
-  params: Parameters<typeof markerLabel>[2],
-): CausalChainEntry[] {
+function describeWithDecisions(lab: AnyLab, entry: JournalEntry, params: ParamValues): CausalChainEntry[] {
   const cause = describeCause(lab, entry, params)
   if (!lab.project) return cause
   const calls = entry.decisions.map(
@@ -140,11 +136,7 @@ function describeWithDecisions(
 }
 
 /** Describes an event in a causal chain, with the log message of the part that it triggered as a note. */
-function describeCause(
-  lab: AnyLab,
-  entry: JournalEntry,
-  params: Parameters<typeof markerLabel>[2],
-): CausalChainEntry[] {
+function describeCause(lab: AnyLab, entry: JournalEntry, params: ParamValues): CausalChainEntry[] {
   const parts = entry.parts.filter(({ part }) => !isUnlogged(lab, part, params))
   const logged = parts.findLast(
     ({ part }) => !(lab.partRegistry.texts[part] as PartText).quiet && lab.partRegistry.texts[part]?.message,

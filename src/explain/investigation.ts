@@ -1,14 +1,15 @@
 import { type Account, type Explanation, type Inquiry, selectExplanations } from '../contract/account.ts'
-import type { Caption } from '../contract/caption.ts'
+import { type Caption, hasKind } from '../contract/caption.ts'
 import { valuesByName } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import type { Occurrence } from '../contract/run-state.ts'
 import type { Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
-import { groupByControl, paramsAfter } from './act-history.ts'
-import { type Causes, type Inspected, testCauses } from './counterfactual.ts'
+import { countActs, paramsAfter } from './act-history.ts'
+import { type Causes, testCauses } from './counterfactual.ts'
 import { Journal } from './journal.ts'
+import type { Inspected } from './replays.ts'
 import { type Replayed, replayThrough, type Taken } from './step.ts'
 
 /** How many events are replayed to find the causes that an event recorded. */
@@ -72,12 +73,10 @@ export function* investigate(
   }
   const tested = yield* testCauses(inspected, effect, account?.causes?.flatMap((cause) => cause ?? []) ?? [])
   // An act that is the event itself is a recorded cause, even if the same would soon have happened without it.
-  const direct = groupByControl(history, event).filter((uses) => taken && uses.includes(entry!.act))
-  // A later action that would also have sufficed has not caused an event that came first.
-  const earlier = tested.controls.filter(([first]) => history.events[first!]! <= event)
-  const isLaterRedundant = tested.areEachSufficient && effect.part !== undefined && earlier.length > 0
-  const controls = tested.controls.length === 0 && !caption ? direct : isLaterRedundant ? earlier : tested.controls
-  const causes = { ...tested, controls }
+  const ownEvent = effect.part === undefined ? undefined : event
+  const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
+  const direct = history.events.flatMap((each, act) => (each === reported ? [[act]] : []))
+  const causes = tested.controls.length > 0 ? tested : { ...tested, controls: direct }
   return { journal, replayed, taken, occurrence, explanations, account, causes }
 }
 
@@ -96,14 +95,13 @@ function createInquiry(
   occurrence: Occurrence | undefined,
   caption: Caption | undefined,
 ): Inquiry<never, unknown, unknown> {
-  const countActs = (event: number): number => history.events.filter((each) => each < event).length
   return {
     ...createRunState(lab, simulation),
     present: createRunState(lab, run.simulation),
     caption,
     occurrence,
     paramsAt: ({ event }) =>
-      (journal.events.get(event)?.params ?? paramsAfter(lab, history, countActs(event))) as never,
+      (journal.events.get(event)?.params ?? paramsAfter(lab, history, countActs(history, event - 1))) as never,
     findEarlier: (parts, accepts = () => true) =>
       journal.findLast(({ number, time, parts: recorded }) =>
         recorded

@@ -2,9 +2,11 @@ import type { Millis } from '../base/units.ts'
 import { type Caption, severityOf } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
+import type { Numbers } from '../contract/run-state.ts'
 import type { Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
+import { readFigures } from './effect.ts'
 import { outerTargets } from './outer-targets.ts'
 import type { HarmSpan } from './types.ts'
 import { isUnlogged } from './unlogged.ts'
@@ -24,30 +26,37 @@ type AnySimulation = Simulation<unknown, unknown, unknown>
 export interface Condition {
   readonly position: Position
   readonly caption: Caption
+}
+
+/** The lab's figures at one position. */
+export interface Reading {
+  readonly position: Position
+  readonly figures: Numbers
   readonly params: unknown
 }
 
-/** The occurrences of one part between two acts, with the values and settings of the first. */
-export interface Series {
+/** One occurrence of a part, with the values and settings that applied. */
+export interface LoggedEvent {
   readonly part: number
   readonly position: Position
   readonly numbers: readonly number[]
   readonly params: unknown
   readonly acted: number
-  readonly events: number[]
+  /** How many times its part has occurred since the last act, including this time. */
+  readonly repeat: number
 }
 
-/** Records what a run's moments are made from: the changes of its caption, and its notable events. */
+/** Records what a run's moments are made from: the changes of its caption, its figures and its notable events. */
 export class MomentLog {
   readonly #lab: AnyLab
   readonly #simulation: AnySimulation
   readonly #period: Millis
   /** By part: whether it is logged, and reports trouble or changes the state of the main machine. */
   readonly #isNotable: readonly boolean[]
-  #latestSeries = new Map<number, Series>()
-  #lastReading: Millis = -1
+  #latest = new Map<number, LoggedEvent>()
   conditions: Condition[] = []
-  series: Series[] = []
+  readings: Reading[] = []
+  events: LoggedEvent[] = []
   /** When the caption reported harm, so that the state strip can agree with it. */
   harms: readonly HarmSpan[] = []
 
@@ -64,24 +73,13 @@ export class MomentLog {
   /** Call it once for each occurrence, and not again in a replay. */
   onPart(part: number, a: number, b: number, c: number, d: number): void {
     if (!this.#isNotable[part]) return
-    const { acted, number, params } = this.#simulation
-    const latest = this.#latestSeries.get(part)
-    if (latest?.acted === acted) {
-      if (latest.events.length < MAX_REPEATS) latest.events.push(number)
-    } else if (!isUnlogged(this.#lab, part, params) && !this.#isUnselected(part)) {
-      const { position } = this.#simulation
-      const series = { part, position, numbers: [a, b, c, d], params, acted, events: [number] }
-      this.series.push(series)
-      this.#latestSeries.set(part, series)
-    }
-  }
-
-  /** Whether a part belongs to an alternative that runs beside the selected one. */
-  #isUnselected(part: number): boolean {
-    const name = this.#lab.partRegistry.names[part]
-    return this.#lab.diagrams.some(({ key, unselected }) =>
-      unselected?.(this.#simulation.params as never).some((each) => name === `${key}.${each}`),
-    )
+    const { acted, params } = this.#simulation
+    const latest = this.#latest.get(part)
+    const repeat = latest?.acted === acted ? latest.repeat + 1 : 1
+    if (repeat > MAX_REPEATS || isUnlogged(this.#lab, part, params)) return
+    const event = { part, position: this.#simulation.position, numbers: [a, b, c, d], params, acted, repeat }
+    this.events.push(event)
+    this.#latest.set(part, event)
   }
 
   /** The times of the readings depend only on the lab, so a run gives the same moments however it was played. */
@@ -89,14 +87,16 @@ export class MomentLog {
     let period = this.#period
     while (time > period * MAX_READINGS) period *= 2
     const isDue = Math.floor(time / period) > Math.floor((time - this.#lab.sampleInterval) / period)
-    if (!isDue || time <= this.#lastReading) return
-    this.#lastReading = time
+    if (!isDue || time <= (this.readings.at(-1)?.position.time ?? -1)) return
     const caption = readCaption(this.#lab, this.#simulation, time)
     const severity = severityOf(caption)
+    const { number: event, params, world } = this.#simulation
+    const position = { time, event }
+    const figures = readFigures(this.#lab, world, params, time)
+    this.readings.push({ position, figures, params })
     const previous = this.conditions.at(-1)?.caption
     if (previous && severityOf(previous) === severity && (severity === 0 || previous.kind === caption.kind)) return
-    const { number: event, params } = this.#simulation
-    this.conditions.push({ position: { time, event }, caption, params })
+    this.conditions.push({ position, caption })
     if (HARMS[severity] !== this.harms.at(-1)?.harm) this.harms = [...this.harms, { from: time, harm: HARMS[severity] }]
   }
 
@@ -104,19 +104,17 @@ export class MomentLog {
   truncate({ event, time }: Position): void {
     this.conditions = this.conditions.filter(({ position }) => position.time < time)
     this.harms = this.harms.filter(({ from }) => from < time)
-    this.#lastReading = Math.min(this.#lastReading, time - this.#lab.sampleInterval / 2)
-    this.series = this.series
-      .filter(({ position }) => position.event <= event)
-      .map((series) => ({ ...series, events: series.events.filter((each) => each <= event) }))
-    this.#latestSeries = new Map(this.series.map((series) => [series.part, series]))
+    this.readings = this.readings.filter(({ position }) => position.time < time)
+    this.events = this.events.filter(({ position }) => position.event <= event)
+    this.#latest = new Map(this.events.map((each) => [each.part, each]))
   }
 
   /** Returns a log that continues this one from the position of a copy of the run. */
   branch(copy: AnySimulation): MomentLog {
     const log = new MomentLog(this.#lab, copy)
     log.conditions = this.conditions
-    log.series = this.series
-    log.#lastReading = this.#lastReading
+    log.readings = this.readings
+    log.events = this.events
     log.truncate(copy.position)
     return log
   }

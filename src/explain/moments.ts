@@ -1,14 +1,16 @@
 import { groupBy } from '../base/group-by.ts'
 import { capitalize, formatEventTime, formatNumber, type Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
-import { fillComparison, partTextFor } from '../contract/display/text.ts'
+import { fillComparison, parseValueDeclaration, partTextFor } from '../contract/display/text.ts'
+import { describeAmount } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Position } from '../sim/model.ts'
-import { type ControlUses, controlOf } from './act-history.ts'
-import { type ActionSource, DRAG_GAP, describeActions } from './action-text.ts'
-import { type Condition, MAX_REPEATS, type MomentLog, type Series } from './moment-log.ts'
+import { type ControlUses, listGestures } from './act-history.ts'
+import { type ActionSource, describeActions } from './action-text.ts'
+import { isHarm, listFigures } from './effect.ts'
+import { type Condition, type LoggedEvent, MAX_REPEATS, type MomentLog, type Reading } from './moment-log.ts'
 import type { Moment } from './types.ts'
 
 /** Harm that lasts for less playback is left out. */
@@ -32,6 +34,7 @@ export interface MomentSource extends ActionSource {
 
 /** A stretch of harm, with the calm periods in it that are too short to count as a recovery. */
 interface Incident {
+  readonly start: Position
   readonly conditions: Condition[]
   length: Millis
   recovery?: Position
@@ -39,20 +42,13 @@ interface Incident {
 
 export const comparePositions = (a: Position, b: Position): number => a.time - b.time || a.event - b.event
 
+const includes = ({ start, recovery }: Incident, { position: { time } }: Reading): boolean =>
+  start.time <= time && time <= (recovery?.time ?? Infinity)
+
 /** Lists the actions, with each drag as one. Frequent repeats of an action are folded into its first. */
 function listActions(source: MomentSource): readonly Moment[] {
   const { acts, events } = source.history
-  const gestures: number[][] = []
-  for (const [index, act] of acts.slice(0, events.length).entries()) {
-    const previous = acts[index - 1]
-    const isDrag =
-      previous &&
-      !act.do &&
-      controlOf(previous) === controlOf(act) &&
-      act.at - previous.at < DRAG_GAP * playSpeedOf(source.lab)
-    if (isDrag) gestures.at(-1)!.push(index)
-    else gestures.push([index])
-  }
+  const gestures = listGestures(source.lab, acts.slice(0, events.length))
   const keyOf = (uses: ControlUses): string => JSON.stringify({ ...acts[uses.at(-1)!], at: 0 })
   return listGroups(gestures, keyOf).flatMap((repeats) => {
     const isFolded = repeats.length >= FOLDED_ACTIONS
@@ -75,7 +71,7 @@ function listIncidents({ end, lab, log: { conditions } }: MomentSource): readonl
   for (const [index, condition] of conditions.entries()) {
     const length = (conditions[index + 1]?.position ?? end).time - condition.position.time
     if (!isCalm(condition.caption)) {
-      if (!open) incidents.push({ conditions: [], length: 0 })
+      if (!open) incidents.push({ start: condition.position, conditions: [], length: 0 })
       open = incidents.at(-1)!
       open.conditions.push(condition)
       open.length += length
@@ -89,51 +85,92 @@ function listIncidents({ end, lab, log: { conditions } }: MomentSource): readonl
 }
 
 /** Tells an occurrence with the values and settings that applied then. */
-function describeEvent(lab: AnyLab, { numbers, params, part }: Pick<Series, 'numbers' | 'params' | 'part'>): string {
+function describeEvent(lab: AnyLab, { numbers, params, part }: LoggedEvent): string {
   const text = partTextFor(lab, part, params as ParamValues)
-  const template =
-    (numbers[3] === 1 ? text.flaggedMessage : undefined) ?? text.message ?? text.reason ?? text.description
+  const template = text.message ?? text.reason ?? text.description
   const sentence = capitalize(fillComparison(lab, text, template, numbers, params as ParamValues))
   return sentence.endsWith('.') ? sentence : `${sentence}.`
 }
 
-/** Lists the first occurrence of each notable part between two actions, with the number of its repeats. */
-function listEvents(source: MomentSource, series: readonly Series[], reported: ReadonlySet<number>): readonly Moment[] {
-  const { lab } = source
-  const toneOf = (part: number) => lab.partRegistry.texts[part]!.tone ?? 'plain'
-  const rank = ([{ part }]: Group<Series>): number => (reported.has(part) ? 0 : toneOf(part) === 'failed' ? 1 : 2)
-  const isMain = ([{ part }]: Group<Series>): boolean => lab.partRegistry.names[part]!.startsWith(`${lab.main}.`)
-  const parts = listGroups(series, ({ part }) => part)
+/** Selects the repeat with the longest duration or the largest error that its message gives, or else the last. */
+function selectExtreme(lab: AnyLab, repeats: Group<LoggedEvent>): LoggedEvent {
+  const { message = '', numbers = [] } = lab.partRegistry.texts[repeats[0].part] ?? {}
+  const index = numbers
+    .map(parseValueDeclaration)
+    .findIndex(({ name, unit }) => (unit === 'ms' || unit === 'instances') && message.includes(`{${name}}`))
+  const sizeOf = (event: LoggedEvent): number => event.numbers[index] ?? 0
+  return repeats.reduce((extreme, each) => (sizeOf(each) >= sizeOf(extreme) ? each : extreme))
+}
+
+function describeRepeats(lab: AnyLab, repeats: Group<LoggedEvent>): Pick<Moment, 'text' | 'firstText'> {
+  const firstText = describeEvent(lab, repeats[0])
+  if (repeats.length === 1) return { text: firstText }
+  const isCapped = repeats.some(({ repeat }) => repeat === MAX_REPEATS)
+  const count = `${isCapped ? 'at least ' : ''}${formatNumber(repeats.length)}`
+  const extreme = selectExtreme(lab, repeats)
+  const text = describeEvent(lab, extreme)
+  const time = text === firstText ? '' : `, at ${formatEventTime(extreme.position.time)}`
+  return { text: withNote(text, `one of ${count}${time}`), firstText }
+}
+
+/** Lists each notable part where it first occurred between two actions. Those that a caption reported come first. */
+function listEvents(
+  source: MomentSource,
+  events: readonly LoggedEvent[],
+  reported: ReadonlySet<number>,
+): readonly Moment[] {
+  const { main, partRegistry } = source.lab
+  const toneOf = (part: number) => partRegistry.texts[part]?.tone ?? 'plain'
+  const nameOf = (part: number): string => partRegistry.names[part] ?? ''
+  function rank([{ part }]: Group<LoggedEvent>): number {
+    if (reported.has(part)) return 0
+    return toneOf(part) === 'failed' ? 1 : 2
+  }
+  const isMain = ([{ part }]: Group<LoggedEvent>): boolean => nameOf(part).startsWith(`${main}.`)
+  const parts = listGroups(events, ({ part }) => part)
     .filter(([{ part }]) => reported.has(part) || !source.findRoutine().has(part))
     .sort((a, b) => rank(a) - rank(b) || Number(isMain(b)) - Number(isMain(a)))
   // One event can record a part in each of several diagrams.
   return listGroups(parts, ([{ position }]) => position.event)
     .slice(0, MAX_EVENTS_PER_ACTION)
-    .map(([all]): Moment => {
-      const [first] = all
-      const count = all.reduce((total, { events }) => total + events.length, 0)
-      const times = all.some(({ events }) => events.length === MAX_REPEATS)
-        ? `at least ${formatNumber(count)}`
-        : formatNumber(count)
-      const text = describeEvent(lab, first)
+    .map(([repeats]) => {
+      const [{ part, position }] = repeats
       return {
         kind: 'event',
-        position: first.position,
-        tone: toneOf(first.part),
-        part: lab.partRegistry.names[first.part]!,
-        ...(count > 1 ? { text: withNote(text, `the first of ${times}`), firstText: text } : { text }),
+        position,
+        tone: toneOf(part),
+        part: nameOf(part),
+        ...describeRepeats(source.lab, repeats),
       }
     })
 }
 
-/** Tells the start of harm, or of another kind of failure, by its caption. */
-function describeHarm({ caption, position }: Condition, verb: 'began' | 'changed'): Moment {
-  return {
-    kind: 'harm',
-    position,
-    tone: caption.tone,
-    text: `Symptoms ${verb}: “${caption.text.replaceAll('**', '')}”`,
+/** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
+function describeHarm(lab: AnyLab, before: Reading, { figures, params, position }: Reading): string | undefined {
+  const risen = listFigures(lab).flatMap(([key, figure]) => {
+    const [start, value] = [before.figures[key] || 0, figures[key] ?? 0]
+    // An internal figure that was already counting, such as messages sent, belongs to normal operation.
+    const isNews = !figure.isBenefit && !figure.isMomentary && (isHarm(figure) || start === 0)
+    const rise = (value - start) / (figure.margin ?? 1)
+    return isNews && rise >= 1 ? { figure, rise, value } : []
+  })
+  const [first, ...others] = risen
+  if (!first || !isHarm(first.figure)) return undefined
+  const told = [first, ...others.sort((a, b) => b.rise - a.rise).slice(0, 1)]
+  const clauses = told.map(({ figure, value }) => describeAmount(lab, figure, value, params as ParamValues))
+  return `By ${formatEventTime(position.time)}, ${clauses.join(', and ')}.`
+}
+
+/** Tells the harm of a period where it first showed, with the amount at the last of its `troubled` readings. */
+function listHarm(lab: AnyLab, before: Reading | undefined, troubled: readonly Reading[]): readonly Moment[] {
+  const last = troubled.at(-1)
+  const text = before && last && describeHarm(lab, before, last)
+  if (!text) return []
+  for (const reading of troubled) {
+    const firstText = describeHarm(lab, before, reading)
+    if (firstText) return [{ kind: 'harm', position: reading.position, tone: 'caution', text, firstText }]
   }
+  return []
 }
 
 /** Lists what happened from one action to the next. */
@@ -151,28 +188,23 @@ function listPeriod(
       .flatMap(({ caption: { event } }) => (event && !event.isStandIn ? event.part : []))
       .filter((part) => source.lab.partRegistry.texts[part]!.tone !== 'fine'),
   )
-  const events = listEvents(source, source.log.series.filter(isWithin), reported)
-  const onset = incidents.map(({ conditions: [first] }) => first!).find(isWithin)
-  const isTold = events.some(({ part }) => part === source.lab.partRegistry.names[onset?.caption.event?.part ?? -1])
-  // An action during an incident can cause another kind of failure, which no event of the mechanism reports.
-  const changes = incidents.flatMap((incident) => {
-    const earlier = incident.conditions.filter(({ position }) => comparePositions(position, from) < 0)
-    const isNew = ({ caption }: Condition): boolean =>
-      caption.tone === 'failed' &&
-      !earlier.some((each) => each.caption.kind === caption.kind && each.caption.tone === 'failed')
-    const change = earlier.length > 0 ? incident.conditions.filter(isWithin).find(isNew) : undefined
-    return change ? [describeHarm(change, 'changed')] : []
-  })
+  const { events, readings } = source.log
+  const before = readings.findLast(({ position }) => comparePositions(position, from) < 0) ?? readings[0]
+  const troubled = readings.filter((reading) => isWithin(reading) && incidents.some((each) => includes(each, reading)))
   // Harm that comes and goes has ended only after its last return.
-  const last = incidents.findLast(({ conditions: [first] }) => comparePositions(first!.position, to) < 0)?.recovery
+  const last = incidents.findLast(({ start }) => comparePositions(start, to) < 0)?.recovery
   const recovery: Moment[] =
     last && isWithin({ position: last })
-      ? [{ kind: 'recovery', position: last, tone: 'fine', text: 'The symptoms ended.' }]
+      ? [{ kind: 'recovery', position: last, tone: 'fine', text: 'Operation returned to normal.' }]
       : []
-  return [...events, ...(onset && !isTold ? [describeHarm(onset, 'began')] : []), ...changes, ...recovery]
+  return [
+    ...listEvents(source, events.filter(isWithin), reported),
+    ...listHarm(source.lab, before, troubled),
+    ...recovery,
+  ]
 }
 
-/** Lists a run's actions, the start of harm, the mechanism's responses, broken invariants and the recovery, in order. */
+/** Lists a run's actions, the harm, the mechanism's responses, broken invariants and the recovery, in order. */
 export function listMoments(source: MomentSource): readonly Moment[] {
   const byPosition = (a: Moment, b: Moment): number => comparePositions(a.position, b.position)
   const actions = listActions(source).toSorted(byPosition)

@@ -13,6 +13,7 @@ import { deepCopy } from '../sim/copy.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import type { StepParts } from './step-parts.ts'
+import { locate } from './unlogged.ts'
 
 /** How many events before its end a flowchart's path may begin. */
 const PATH_LOOKBACK_EVENTS = 5000
@@ -48,13 +49,6 @@ export function* replayThrough(simulation: AnySimulation, event: number, budget:
   const before = deepCopy(simulation.world)
   simulation.advance({ time: Infinity, event })
   return { simulation, before }
-}
-
-/** Splits a part's name into its diagram and its key. */
-function locate(lab: AnyLab, part: number): { readonly diagram: string; readonly key: string } {
-  const name = lab.partRegistry.names[part]!
-  const dot = name.indexOf('.')
-  return { diagram: name.slice(0, dot), key: name.slice(dot + 1) }
 }
 
 const findDiagram = (lab: AnyLab, key: string): Diagram<never, unknown> | undefined =>
@@ -124,13 +118,13 @@ export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): ToldMov
   const move = describeMove(lab, taken, replayed)
   const drawable: Drawable = lab.partRegistry.diagrams[move.diagram]
   const step = toStep(lab, move, replayed)
-  const route =
-    drawable.kind === 'machine'
-      ? traceStates(lab, drawable as Machine, [move], replayed, false)
-      : drawable.kind === 'flow'
-        ? titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!)
-        : traceArrow(drawable as Sequence, move.key)
-  return { title: formatStepTitle({ ...step, ...route }), reason: move.reason }
+  const tell = (route: Pick<Step, 'states'>): ToldMove => ({
+    title: formatStepTitle({ ...step, ...route }),
+    reason: move.reason,
+  })
+  if (drawable.kind === 'machine') return tell(traceStates(lab, drawable as Machine, [move], replayed, false))
+  if (drawable.kind === 'flow') return tell(titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!))
+  return tell(traceArrow(drawable as Sequence, move.key))
 }
 
 /** Names a flowchart's subject, and the node that its last edge leads to. */

@@ -8,13 +8,13 @@ import type { Position } from '../sim/model.ts'
 
 /** One line of what happened in a run. */
 export interface Moment {
-  /** An `event` is a logged occurrence of a part. `harm` is the start of trouble that no such event reports. */
+  /** An `event` is a logged occurrence of a part. `harm` is where a figure began to show harm. */
   readonly kind: 'action' | 'harm' | 'event' | 'violation' | 'recovery'
   readonly position: Position
   readonly tone: Tone
   /** A sentence in the past tense. */
   readonly text: string
-  /** For an event that repeats: the sentence about its first occurrence, without the count. */
+  /** What was true at its position, if `text` also covers later repeats or harm. */
   readonly firstText?: string
   /** The name of an event's part. */
   readonly part?: string
@@ -36,10 +36,12 @@ export interface WhyExplanation {
   readonly part: string | undefined
   /** At most three sentences, from the user's actions to the present. */
   readonly account?: readonly string[]
-  /** The indices of the acts that it names: the last use of each control without which this does not happen. */
+  /** The indices of the acts that it names: the last use of each control that is necessary or sufficient. */
   readonly causalActs?: readonly number[]
   /** What the cause that it names blames. A replay without these has lost most of the effect. */
   readonly blames?: readonly Blame[]
+  /** The key of the figure by which those acts and blames were weighed. */
+  readonly figure?: string | undefined
   /** What happened in the run, up to the furthest position played. A selected part and a system have none. */
   readonly moments?: readonly Moment[]
   /** Details of the occurrence. Absent if the transition has not fired yet. */

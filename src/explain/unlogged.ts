@@ -1,7 +1,15 @@
 import type { AnyLab } from '../contract/lab.ts'
 
+/** Splits a part's name into its diagram and its key. */
+export function locate(lab: AnyLab, part: number): { readonly diagram: string; readonly key: string } {
+  const name = lab.partRegistry.names[part] ?? ''
+  const dot = name.indexOf('.')
+  return { diagram: name.slice(0, dot), key: name.slice(dot + 1) }
+}
+
 /** Whether a part belongs to an unselected alternative, whose messages would read as those of the selected one. */
-export const isUnlogged = ({ diagrams, partRegistry }: AnyLab, part: number, params: unknown): boolean =>
-  diagrams.some(
-    (diagram) => diagram.isUnlogged?.(params as never) && partRegistry.names[part]!.startsWith(`${diagram.key}.`),
-  )
+export function isUnlogged(lab: AnyLab, part: number, params: unknown): boolean {
+  const { diagram, key } = locate(lab, part)
+  const declared = lab.diagrams.find((each) => each.key === diagram)
+  return declared?.isUnlogged?.(params as never, key) ?? declared?.unselected?.(params as never).includes(key) ?? false
+}

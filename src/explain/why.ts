@@ -1,11 +1,15 @@
+import { isCalm } from '../contract/caption.ts'
+import type { Difference } from '../contract/display/differences.ts'
 import { formatGuard } from '../contract/display/text.ts'
+import { describeDifference } from '../contract/display/without-text.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
-import { describeActions } from './action-text.ts'
+import { type ActionSource, describeActions } from './action-text.ts'
 import { readCaption } from './caption.ts'
 import { chainOf } from './causal-chain.ts'
+import type { Causes } from './counterfactual.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
 import { type ToldMove, tellMove } from './step.ts'
@@ -47,23 +51,44 @@ function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: Wh
   ]
 }
 
-/** Tells the way from the user's actions to the present. `actions` is the sentence about those that replays confirmed. */
+/** A gesture is told as a cause or as a fix. Once all is calm, a fix explains the present and the fault does not. */
+function separateFix(causes: Causes, isOver: boolean): Causes {
+  const { controls, fix } = causes
+  if (!fix) return causes
+  if (isOver) return fix.differences.length > 0 ? { controls: [], fix } : { ...causes, fix: undefined }
+  const earlier = controls.map((uses) => uses.filter((act) => !fix.uses.includes(act)))
+  const isCause = earlier.some((uses) => uses.length === 0)
+  return isCause ? { ...causes, fix: undefined } : { ...causes, controls: earlier, harm: undefined }
+}
+
+/** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
+function tellActions(source: ActionSource, { controls, fix, harm }: Causes, params: ParamValues) {
+  function addResult(sentence: string, differences: readonly Difference[]): string {
+    const clauses = differences.map((each) => describeDifference(source.lab, each, params))
+    const result = clauses.length > 0 ? `and as a result ${clauses.join(', but ')}` : 'which needs more time to help'
+    return `${sentence.slice(0, -1)}, ${result}.`
+  }
+  const harmful = controls.length > 0 ? describeActions(source, controls) : undefined
+  return {
+    harmful: harmful && harm && !harm.isBetter ? addResult(harmful, [harm]) : harmful,
+    helpful: fix && addResult(describeActions(source, [fix.uses]), fix.differences),
+  }
+}
+
+/** Tells the way from the user's actions to the present. The cause gives way if there are too many sentences. */
 function tellAccount(
   { account, causes: { cause, isTooFarBack } }: Finding,
-  actions: string | undefined,
+  { harmful, helpful }: ReturnType<typeof tellActions>,
   move: ToldMove | undefined,
   isStep: boolean,
-): { readonly sentences: readonly string[]; readonly hasCause: boolean } {
+): readonly string[] {
   // A reason can call the actor “it”, so it needs its title, unless that is the line above.
-  const needsTitle = !account && (actions !== undefined || !isStep)
+  const needsTitle = !account && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
-  const rest = [rule, account?.present].flatMap((text) => text ?? [])
-  const hasCause = cause !== undefined && (actions === undefined || rest.length + 2 <= MAX_SENTENCES)
-  const sentences = [...new Set([...(actions ? [actions] : []), ...(hasCause ? [cause.text] : []), ...rest])]
-  return {
-    sentences: isTooFarBack && sentences.length < MAX_SENTENCES ? [...sentences, TOO_FAR_BACK] : sentences,
-    hasCause,
-  }
+  const ending = harmful || cause ? [rule, helpful ?? account?.present] : [helpful, rule, account?.present]
+  const sentences = [...new Set([harmful, cause?.text, ...ending])].filter((text) => text !== undefined)
+  if (sentences.length > MAX_SENTENCES) return sentences.filter((text) => text !== cause?.text)
+  return isTooFarBack && sentences.length < MAX_SENTENCES ? [...sentences, TOO_FAR_BACK] : sentences
 }
 
 /** Returns the guard, evidence and recorded causes of the finding's event. */
@@ -105,16 +130,18 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const context = subject && { subject, moments: listRunMoments(recorded, query.scheduled) }
   const finding = yield* investigate(recorded, question)
   if (!finding) return { ...context, part }
-  const { causes, occurrence, replayed, taken } = finding
+  const { occurrence, replayed, taken } = finding
+  const causes = separateFix(finding.causes, caption !== undefined && isCalm(caption))
   const move = taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
-  const actions =
-    causes.controls.length > 0 ? describeActions(toActionSource(recorded, query.scheduled), causes.controls) : undefined
-  const { hasCause, sentences } = tellAccount(finding, actions, move, step !== undefined)
+  const params = recorded.run.simulation.params as ParamValues
+  const actions = tellActions(toActionSource(recorded, query.scheduled), causes, params)
+  const sentences = tellAccount({ ...finding, causes }, actions, move, step !== undefined)
   const answer = {
     ...context,
     account: sentences,
     causalActs: causes.controls.map((uses) => uses.at(-1)!),
-    blames: hasCause ? causes.cause!.blames : [],
+    blames: causes.cause && sentences.includes(causes.cause.text) ? causes.cause.blames : [],
+    figure: causes.figure,
   }
   if (!occurrence || !move) return { ...answer, part: undefined }
   const isStandIn = caption?.event?.isStandIn === true

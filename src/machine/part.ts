@@ -31,7 +31,10 @@ export const withPartDefaults = <P extends Readonly<Record<string, PartText>>>(
 ): P => Object.fromEntries(Object.entries(parts).map(([key, part]) => [key, { ...each, ...part }])) as P
 
 /** A part's index in the lab's registry, typed with the names of its values. Pass it to `ctx.recordPart`. */
-export type Part<Name extends string = string> = number & { readonly __part: Name }
+export type Part<Name extends string = string, Values = unknown> = number & {
+  readonly __part: Name
+  readonly __values: Values
+}
 
 /** Infers each part's `numbers` from a diagram's declaration, under its field `Field`. */
 export type WithNumbers<Field extends string, Own, Shared> = {
@@ -41,9 +44,12 @@ export type WithNumbers<Field extends string, Own, Shared> = {
 type WithoutUnit<Declared> = Declared extends `${infer Name}:${string}` ? Name : Declared & string
 type NamesIn<Numbers, Otherwise> = Numbers extends readonly (infer Declared)[] ? WithoutUnit<Declared> : Otherwise
 
-/** The names of each part's values. It exists only as a type. */
+type ValuesIn<Numbers, Otherwise> = Numbers extends readonly string[] ? { [Index in keyof Numbers]: number } : Otherwise
+
+/** The names and the number of each part's values. It exists only as a type. */
 export interface ValueNames<Own, Shared> {
   readonly valueNames?: { readonly [Key in keyof Own]: NamesIn<Own[Key], NamesIn<Shared, never>> }
+  readonly valueLists?: { readonly [Key in keyof Own]: ValuesIn<Own[Key], ValuesIn<Shared, []>> }
 }
 
 /**
@@ -68,8 +74,10 @@ type NamesOfPart<D, Key> = D extends { readonly valueNames?: infer Names }
     : string
   : string
 
+type ValuesOfPart<D, Key> = D extends { readonly valueLists?: infer Lists } ? Lists[Key & keyof Lists] : unknown
+
 type PartsOf<D> = D extends { readonly partNames: readonly (infer K extends string)[] }
-  ? { readonly [Key in K]: Part<NamesOfPart<D, Key>> }
+  ? { readonly [Key in K]: Part<NamesOfPart<D, Key>, ValuesOfPart<D, Key>> }
   : never
 
 /** Indexes all parts of a lab. For example, the model records `parts.machine.opens`. */

@@ -19,9 +19,9 @@ export interface SimContext<Params, Event, Stream extends string = string> {
   /** Schedules an event after a non-negative delay. */
   after(delay: Millis, event: Event): void
   /**
-   * Records an occurrence of a part (a diagram transition or step), with up to four values named in its declaration.
+   * Records an occurrence of a part (a diagram transition or step), with the values that it declares.
    */
-  recordPart(part: number, a?: number, b?: number, c?: number, d?: number): void
+  recordPart<Part extends number>(part: Part, ...values: PartValues<Part>): void
   /** Marks an earlier event as an additional cause of the current one. */
   because(number: number): void
   /** Removes and returns the first pending event that is due at `due` and accepted. It is slow, and meant for acts. */
@@ -94,3 +94,8 @@ export interface Observer<Event> {
   /** Called at each multiple of the sampling period, with the state as of `time`. */
   sampled?(time: Millis): void
 }
+
+/** One number for each value that a part declares. A part that is looked up at run time takes up to four. */
+type PartValues<Part> = Part extends { readonly __values: infer Values extends readonly number[] }
+  ? Values
+  : [a?: number, b?: number, c?: number, d?: number]

@@ -14,7 +14,7 @@ test('the timeline ends with the caption, and the cost has the labels of Play', 
       '--act 12s:connectionErrors=0 --act 12s:lostAnswers=1 --act 60s:lostAnswers=0 --until 10m',
   )
   expect(text).toMatch(/01:00\.0 +You lowered “Lost responses” from 100% to 0%\.\n.*10:00\.0 +The run ends\. /s)
-  expect(text).not.toContain('The symptoms ended.')
+  expect(text).not.toContain('returned to normal')
   expect(text).toMatch(/Succeeded +10 of 1,200 calls\n.*\n +Rejected with fallback +1,184 calls/)
 })
 

@@ -23,7 +23,7 @@ test('an outage is told from the action to the recovery, with its repeats folded
   expect(moments[0]).toMatchObject({ kind: 'action', text: 'You pressed “Take backend down”.' })
   expect(moments.filter(({ part }) => part === 'machine.opens')).toHaveLength(1)
   expect(moments.filter(({ part }) => part === 'machine.reopens').map(({ text }) => text)).toEqual([
-    expect.stringMatching(/\(the first of \d\)\.$/),
+    expect.stringMatching(/\(one of \d\)\.$/),
     ...moments
       .filter(({ part, position }) => part === 'machine.reopens' && position.time > 30_000)
       .map(({ text }) => text),
@@ -73,7 +73,23 @@ test('a second fault that causes another kind of failure is a moment', () => {
     { at: 3000, do: 'hang' },
     { at: 21_000, do: 'dbDown' },
   ]
-  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(/database down.*Symptoms changed/s)
+  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(
+    /database down.*By 00:29\.\d, there were \d\d requests not served/s,
+  )
+})
+
+test('harm is told by its amount, and stepping to it gives only what is known by then', () => {
+  const harm = momentsOf(openPlay(circuitBreaker, outage, 9000)).find(({ kind }) => kind === 'harm')!
+  expect(harm.text).toMatch(/^By 00:08\.8, 10 callers waited for a timeout, and \d\d calls were rejected\.$/)
+  expect(harm.firstText).toContain('1 caller waited')
+})
+
+test('calm must last three seconds of playback, at the lab’s speed, to count as a recovery', () => {
+  const presets = templateLab.presets.map((preset) => ({ ...preset, speed: 10 }))
+  const caption = ({ now }) => ({ kind: 'any', text: 'Any.', tone: now < 10_000 ? 'failed' : 'fine' })
+  const tell = (time: number) => textOf(openPlay({ ...templateLab, presets, caption }, [], time))
+  expect(tell(30_000)).not.toContain('returned to normal')
+  expect(tell(45_000)).toContain('returned to normal')
 })
 
 test('a broken invariant always counts', () => {

@@ -21,5 +21,8 @@ test('the oracle rejects one hung pod as the cause of a database outage', () => 
   const visit = { name: '', scenario: { ...presetScenario(healthChecks, 'play'), acts }, time: 16_000 }
   const { caption, why } = ask(healthChecks, visit)
   expect([...testBlames(healthChecks, visit, caption, { causalActs: [0] })].join()).toMatch(/omits dbDown/)
+  expect([...testBlames(healthChecks, visit, caption, { ...why, causalActs: [0, 1] })]).toEqual([
+    expect.stringMatching(/^hang is neither necessary nor sufficient/),
+  ])
   expect([...testBlames(healthChecks, visit, caption, why)]).toEqual([])
 })

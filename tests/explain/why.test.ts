@@ -66,20 +66,10 @@ describe('Why', () => {
     expect(askWhy(openPlay(circuitBreaker, acts, 5600)).causalActs).toEqual([0])
   })
 
-  test('does not blame an action that only changes the event beside a condition', () => {
-    const { fills } = templateLab.partRegistry.parts.machine
-    const caption = ({ latest, params }) => ({
-      kind: 'any',
-      text: 'It is slow.',
-      tone: params.serviceTime > 1000 ? 'caution' : 'fine',
-      event: latest(fills),
-    })
-    const acts = [
-      { at: 1000, set: { serviceTime: 1500 } },
-      { at: 3000, set: { rate: 100 } },
-    ]
-    const session = openPlay({ ...templateLab, caption }, acts, 8000, { rate: 1, limit: 32, serviceTime: 10 })
-    expect(askWhy(session).causalActs).toEqual([0])
+  test('tests the controls that were used last', () => {
+    const harmless = Object.entries({ openWait: 6000, probesToClose: 3, callTimeout: 1600, workers: 9, arrivalRate: 5 })
+    const acts = [...harmless.map(([name, value]) => ({ at: 1000, set: { [name]: value } })), { at: 2000, do: 'kill' }]
+    expect(askWhy(openPlay(circuitBreaker, acts, 7000)).causalActs).toEqual([5])
   })
 
   test('the caption of a paused service mentions the failures for which Why blames an earlier fault', () => {
@@ -88,7 +78,7 @@ describe('Why', () => {
       { at: 5600, do: 'pause' },
     ]
     const { causalActs, subject } = askWhy(openPlay(feedbackLoops, acts, 6100, {}, 8795))
-    expect([causalActs, subject!.caption!.text]).toEqual([[1, 0], expect.stringContaining('have not succeeded')])
+    expect([causalActs, subject!.caption!.text]).toEqual([[0], expect.stringContaining('have not succeeded')])
   })
 
   test('describes the switch’s present state, and not a reading before its latest change', () => {

@@ -43,7 +43,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'rate-limiting',
     'play?focus=distributed&acts=3000:cut;5000:mend&at=6000',
-    { caption: /failed closed/, why: /server is up again/, never: /reached the \*\*limit/ },
+    {
+      caption: /failed closed/,
+      why: /server was down.*“Restore server”, and as a result 2 fewer/,
+      never: /reached the \*\*limit/,
+    },
   ],
   [
     'rate-limiting',
@@ -75,6 +79,22 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?acts=2100:stampede&at=2450',
     { why: /every client read the key at once/, never: /8\/s|per second/ },
   ],
+  [
+    'circuit-breaker',
+    'play?acts=2600:connectionErrors=0.7;6400:arrivalRate=30&at=12010',
+    { why: /could not connect/, never: /overloaded|queued|Arrival/ },
+  ],
+  ['circuit-breaker', 'play?acts=3200:kill&at=11130', { why: /recovery timeout of 5 s has expired/ }],
+  [
+    'circuit-breaker',
+    'play?acts=3200:kill;12000:heal&at=25000',
+    { why: /^You pressed “Restore backend”, and as a result 29 fewer calls were rejected/ },
+  ],
+  ['thundering-herd', 'play?acts=1400:recomputeTime=2000;3100:stampede&at=3310', { why: /read the key at once/ }],
+  ['backpressure', 'play?acts=2700:offered=40;6200:high=0.95&at=12000', { why: /Offered load.*High watermark/ }],
+  ['cascading-timeouts', 'play?acts=4300:arrivalRate=12&at=14130', { why: /could finish only 6/, never: /Retries/ }],
+  ['split-brain', 'play?acts=2700:part;10200:heal&at=12030', { why: /^You pressed “Partition the network”\./ }],
+  ['gossip', 'forgotten?at=70000', { why: /No node contacts a member that it has forgotten/ }],
 ])('%s/%s names its true cause', async (id, path, expected) => {
   const { askWhy, caption } = await open(id, path)
   const why = askWhy()

@@ -22,7 +22,7 @@ export interface Difference {
 
 /** The differences that a sentence tells. */
 export interface Selection {
-  /** One or two that point the same way as the lead, which is the first. */
+  /** The main difference, then at most one more that favours the same run. */
   readonly leading: readonly Difference[]
   /** The recorded cause of the lead, if the lead is a loss. */
   readonly cause: Difference | undefined

@@ -1,7 +1,7 @@
 import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
-import { figuresOf, type RunOutcome, type Without } from '../without.ts'
+import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
 import { type Difference, formatFigure, listDifferences, type Selection, selectDifferences } from './differences.ts'
 
 /** What two runs show at one instant. */
@@ -22,7 +22,7 @@ const VERDICT_HYSTERESIS = 1.25
 
 const UNEQUAL_FAULTS = 'The faults differ: you dropped or delayed a message that only one run had in flight.'
 
-const fillClause = ({ figure }: Difference, count: number, value: string): string =>
+const fillClause = ({ figure }: Pick<Difference, 'figure'>, count: number, value: string): string =>
   figure.text
     .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => pluralize(Math.round(count), one, many))
     .replace('{n}', value)
@@ -147,6 +147,17 @@ const tellChange = (each: Difference): string =>
 export function describeLoss(lab: AnyLab, loss: Difference, params: ParamValues): string {
   const clause = loss.figure.isShortfall ? tellGap(loss) : tellValues(loss, false)
   return fillTerms(clause, withoutOf(lab).terms?.(params as never))
+}
+
+/** Tells one difference as a clause, in the words of a comparison after a change. */
+export const describeDifference = (lab: AnyLab, difference: Difference, params: ParamValues): string =>
+  fillTerms(tellChange(difference), withoutOf(lab).terms?.(params as never))
+
+/** Tells a figure's value as a clause. The text of a shortfall counts successes, so its label stands in. */
+export function describeAmount(lab: AnyLab, figure: Figure, value: number, params: ParamValues): string {
+  const amount = formatFigure(figure, value)
+  if (figure.isShortfall) return `there were ${amount} ${figure.label.toLowerCase()}`
+  return fillTerms(fillClause({ figure }, value, amount), withoutOf(lab).terms?.(params as never))
 }
 
 function weighChange({ causes = {} }: Without, all: readonly Difference[], change: string): WithoutAccount {

@@ -27,7 +27,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
   },
   prices: {
     succeeded: {
-      label: 'Writes not committed, or lost',
+      label: 'Writes lost or not committed',
       text: '{n} {write was|writes were} committed and kept',
       // Of two conflicting commits, healing will destroy one.
       read: ({ ledger, writes }) =>

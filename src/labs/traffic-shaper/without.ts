@@ -45,7 +45,7 @@ export const without = defineWithout<typeof params, ShaperWorld>({
   effects: {
     videoDelay: {
       label: 'Video delay, p99',
-      text: 'the video’s p99 delay is {n}',
+      text: 'the video’s p99 delay was {n}',
       read: ({ waits }, _, now) => percentile(waits[VIDEO]!, 0.99, now, Infinity),
       unit: 'ms',
       margin: 50,

@@ -1,11 +1,12 @@
 import { formatEventTime } from '../../../src/base/units.ts'
 import { formatStepTitle } from '../../../src/contract/step.ts'
+import { controlOf } from '../../../src/explain/act-history.ts'
 import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
 import type { CaptionFacts } from '../captions/figures.ts'
 import { findViolations } from '../rule.ts'
 import { captionRules } from './captions.ts'
-import { ask, oracleRule } from './oracle.ts'
+import { ask, measure, oracleRule } from './oracle.ts'
 import { drawPairs } from './pairs.ts'
 import { listSteppedRuns, listSteps, stepRules } from './steps.ts'
 import { listGestureStories, listOptionStories } from './stories.ts'
@@ -46,6 +47,12 @@ if (only === 'pairs')
     console.log(
       `[${visit.name}] at ${formatEventTime(visit.time)}, ${link}\n  ${caption.text}\n  Why: ${why.account?.join(' ')}`,
     )
+    const used = [...new Set(visit.scenario.acts.map(controlOf))]
+    for (const controls of [[], ...used.map((control) => [control]), ...(used.length > 1 ? [used] : [])]) {
+      const totals = Object.entries(measure(lab, visit, caption, visit.scenario.seed, { controls }).total)
+      const amounts = totals.flatMap(([key, value]) => (value ? `${key} ${Math.round(value)}` : []))
+      console.log(`  Without ${controls.join(' and ') || 'nothing'}: ${amounts.join(', ')}`)
+    }
     for (const { position, text } of why.moments ?? []) console.log(`    ${formatEventTime(position.time)} ${text}`)
   }
 if (only === undefined || only === 'check' || only === 'oracle')

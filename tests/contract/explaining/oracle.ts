@@ -1,9 +1,10 @@
+import { sum } from '../../../src/base/math.ts'
 import type { Blame } from '../../../src/contract/account.ts'
-import { type Caption, hasKind, isCalm, severityOf } from '../../../src/contract/caption.ts'
+import { type Caption, isCalm } from '../../../src/contract/caption.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { playSpeedOf } from '../../../src/contract/play.ts'
 import { controlOf } from '../../../src/explain/act-history.ts'
-import { readCaption } from '../../../src/explain/caption.ts'
+import { isHarm, listFigures, OCCURRENCES, readFigures } from '../../../src/explain/effect.ts'
 import type { WhyExplanation } from '../../../src/explain/types.ts'
 import { simulationSetup, toIntervention } from '../../../src/scenario/run.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
@@ -20,30 +21,27 @@ import { linkTo } from './stories.ts'
 const SEEDS = 3
 const PAIRS = thorough ? 60 : sampleSize(3, 6)
 const MAX_EVENTS = 60_000
-/** The effect is measured from this many seconds of playback before the question, to this many after it. */
-const PERIOD = { before: 3, after: 6, step: 0.5 }
+/** The effect is measured from this many seconds of playback before its event, to this many after the question. */
+const PERIOD = { before: 3, after: 6 }
 /** Removing what is blamed may leave at most this share. It is above one half, because other seeds differ by chance. */
 const MAX_REMAINING = 0.75
-/** An action must be named if removing it leaves at most this share on every seed, and does not merely postpone it. */
+/** An action must be named if removing it leaves at most this share of the main harm on every seed, and no more in all. */
 const NECESSARY = 0.1
+/** An action suffices if it brings about this share of the effect alone. */
+const SUFFICIENT = 0.5
+/** Less harm than this many of a figure's margins can be chance. */
+const MIN_MARGINS = 3
 const MAX_WORDS = 65
 
-type Blamed = Pick<WhyExplanation, 'blames' | 'causalActs'>
+type Blamed = Pick<WhyExplanation, 'blames' | 'causalActs' | 'figure'>
 
 interface Removal {
   readonly controls?: readonly string[]
   readonly blames?: readonly Blame[]
 }
 
-/** How long a replay shows the caption's condition around the question, and how often the caption's event occurs. */
-function measure(
-  lab: AnyLab,
-  { scenario, time }: Visit,
-  caption: Caption,
-  seed: number,
-  removal: Removal,
-  after = PERIOD.after,
-) {
+/** What a replay adds to each figure and to the count of the caption's event, up to the question and beyond it. */
+export function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption, seed: number, removal: Removal) {
   const { blames = [], controls = [] } = removal
   const held = Object.fromEntries(
     blames.flatMap((blame) => ('setting' in blame ? [[blame.setting, blame.harmless]] : [])),
@@ -54,55 +52,75 @@ function measure(
     .map((act) => ({ ...toIntervention(lab, act), at: act.at }))
   const run = new Simulation(simulationSetup(lab, { ...scenario, seed, params: { ...scenario.params, ...held } }))
   run.plan(acts.map((act) => (act.set ? { ...act, set: { ...act.set, ...held } } : act)))
-  const amounts = { captions: 0, parts: 0 }
-  let earlier: number | undefined
-  for (let second = -PERIOD.before; second <= after; second += PERIOD.step) {
-    run.advance({ time: Math.max(0, time + second * 1000 * playSpeedOf(lab)), event: MAX_EVENTS })
-    const other = readCaption(lab, run)
-    const isSame = caption.kind!.split('+').every((kind) => hasKind(other, kind))
-    if (isSame && severityOf(other) >= severityOf(caption)) amounts.captions += 1
-    const count = run.tally.counts[caption.event?.part ?? -1] ?? 0
-    earlier ??= count
-    amounts.parts = count - earlier
+  const selectors = Object.values(lab.probes).map(({ selectedBy }) => selectedBy)
+  const strategy = Object.fromEntries(
+    acts.flatMap(({ set }) => Object.entries(set ?? {})).filter(([name]) => selectors.includes(name)),
+  )
+  function readAt(at: number): Record<string, number> {
+    if (at > 0) run.advance({ time: at, event: MAX_EVENTS })
+    const figures = readFigures(lab, run.world, { ...run.params, ...strategy }, run.now)
+    return { ...figures, [OCCURRENCES]: run.tally.counts[caption.event?.part ?? -1] ?? 0 }
   }
-  return amounts
+  const second = 1000 * playSpeedOf(lab)
+  const start = readAt((caption.event?.time ?? time) - PERIOD.before * second)
+  for (const [key, { isMomentary }] of listFigures(lab)) if (isMomentary) start[key] = 0
+  const since = (end: Record<string, number>) =>
+    Object.fromEntries(Object.entries(end).map(([key, value]) => [key, value - (start[key] || 0)]))
+  const total = readAt(time)
+  return { total, recent: since(total), around: since(readAt(time + PERIOD.after * second)) }
 }
 
 /** Lists what replays hold against the causes that an answer names. */
-export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, { blames = [], causalActs = [] }: Blamed) {
-  const seeds = Array.from({ length: SEEDS }, (_, index) => visit.scenario.seed + index)
-  const actual = new Map<number, ReturnType<typeof measure>>()
-  const actualOf = (seed: number) =>
-    actual.get(seed) ?? actual.set(seed, measure(lab, visit, caption, seed, {})).get(seed)!
-  /** The smaller of the shares of the condition and of the event that remain, over all seeds. */
-  function findRemaining(removal: Removal): number {
-    const replays = seeds.map((seed) => measure(lab, visit, caption, seed, removal))
-    const shares = (['captions', 'parts'] as const).map(
-      (amount) =>
-        replays.reduce((sum, each) => sum + each[amount], 0) /
-        seeds.reduce((sum, seed) => sum + actualOf(seed)[amount], 0),
+export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer: Blamed) {
+  const { blames = [], causalActs = [], figure: key = '' } = answer
+  const periods = ['recent', 'around'] as const
+  const { acts, seed } = visit.scenario
+  const replays = new Map<string, ReturnType<typeof measure>[]>()
+  function replay({ controls = [], blames: removed = [] }: Removal) {
+    const removal = { controls, blames: removed }
+    const name = JSON.stringify(removal)
+    if (!replays.has(name))
+      replays.set(
+        name,
+        Array.from({ length: SEEDS }, (_, n) => measure(lab, visit, caption, seed + n, removal)),
+      )
+    return replays.get(name)!
+  }
+  /** Whether the second replay has clearly less of the answer's effect than the first, over all seeds. */
+  const lessens = (first: Removal, second: Removal): boolean =>
+    periods.some((period) => {
+      const [a = 0, b = 0] = [first, second].map((each) => sum(replay(each).map((run) => run[period][key] || 0)))
+      const [more, less] = new Map(listFigures(lab)).get(key)?.isBenefit ? [b, a] : [a, b]
+      return more > 0 && less <= MAX_REMAINING * more
+    })
+  const used = [...new Set(acts.filter(({ at }) => at <= visit.time).map(controlOf))]
+  const named = causalActs.map((index) => controlOf(acts[index]!))
+  const only = (control: string): Removal => ({ controls: used.filter((other) => other !== control) })
+  const isNecessary = (control: string): boolean => lessens({}, { controls: [control] })
+  // An action that does a little harm of its own is no cause beside one that does nearly all of it.
+  const isSufficient = (control: string): boolean =>
+    lessens(only(control), { controls: used }) &&
+    periods.some((period) => replay(only(control))[0]![period][key]! >= SUFFICIENT * replay({})[0]![period][key]!)
+  const isEventItself = (control: string): boolean =>
+    acts.some((act) => controlOf(act) === control && act.at === caption.event?.time)
+  for (const control of named)
+    if (!isEventItself(control) && !isNecessary(control) && !isSufficient(control))
+      yield `${control} is neither necessary nor sufficient for ${key}`
+  if (blames.length > 0 && ![{}, ...named.map(only)].some((run) => lessens(run, { ...run, blames })))
+    yield `most of ${key} remains without ${JSON.stringify(blames)}`
+
+  if (isCalm(caption) || used.every((control) => named.includes(control))) return
+  const [harm, { margin = 1 } = {}] =
+    listFigures(lab).find(([name, figure]) => isHarm(figure) && replay({})[0]!.recent[name]! >= (figure.margin ?? 1)) ??
+    []
+  if (!harm || replay({}).some(({ recent }) => recent[harm]! < MIN_MARGINS * margin)) return
+  const goesWithout = (control: string): boolean =>
+    replay({ controls: [control] }).every(
+      ({ around, total }, n) =>
+        total[harm]! < replay({})[n]!.total[harm]! && around[harm]! < NECESSARY * replay({})[n]!.recent[harm]!,
     )
-    return Math.min(...shares.filter((share) => !Number.isNaN(share)))
-  }
-  const named = causalActs.map((index) => controlOf(visit.scenario.acts[index]!))
-  // An action after the caption's event may bring the same about again, so it is removed with those that are named.
-  const isEarlier = (control: string) =>
-    visit.scenario.acts.some((act) => controlOf(act) === control && act.at <= (caption.event?.time ?? Infinity))
-  const later = named.length > 0 ? visit.scenario.acts.map(controlOf).filter((control) => !isEarlier(control)) : []
-  // A cure is tested with its fault in place, because a run without either is calm too.
-  const isCure = isCalm(caption) && later.length > 0 && findRemaining({ controls: named }) <= MAX_REMAINING
-  for (const removal of [{ controls: isCure ? named : [...named, ...later] }, { blames }]) {
-    const remaining = Object.values(removal)[0].length > 0 ? findRemaining(removal) : 0
-    if (remaining > MAX_REMAINING) yield `${Math.round(100 * remaining)}% remains without ${JSON.stringify(removal)}`
-  }
-  if (isCalm(caption)) return
-  const used = new Set(visit.scenario.acts.filter(({ at }) => at <= visit.time).map(controlOf))
-  const isNecessary = (control: string) => (seed: number) =>
-    measure(lab, visit, caption, seed, { controls: [control] }, 3 * PERIOD.after).captions <
-    NECESSARY * actualOf(seed).captions
   for (const control of used)
-    if (!named.includes(control) && seeds.every(isNecessary(control)))
-      yield `it omits ${control}, without which the effect goes`
+    if (!named.includes(control) && goesWithout(control)) yield `it omits ${control}, without which ${harm} goes`
 }
 
 /** Asks Why about the caption of a visit. */

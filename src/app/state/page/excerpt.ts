@@ -103,11 +103,8 @@ export function chooseExcerpt(all: readonly Moment[], now: Millis, speed: number
     const delay = (timeOf(moment) - timeOf(response ?? moment)) / speed
     return delay <= MAX_OUTCOME_DELAY && (delay >= TOGETHER || moment.kind === 'violation')
   })
-  const symptom = effects.find(({ kind }) => kind === 'harm')
-  const picked = [...new Set([cause, response, findOutcome(later, speed), symptom])].filter(
-    (each) => each !== undefined,
-  )
-  const moments = incident.filter((moment) => picked.slice(0, 3).includes(moment))
+  const picked = [cause, response, findOutcome(later, speed)]
+  const moments = incident.filter((moment) => picked.includes(moment))
   const length = EXCERPT_LENGTH * speed
   const first = cause && (!onset || timeOf(onset) - timeOf(cause) <= length) ? cause : onset
   const from = first ? toLeadInStart(timeOf(first), speed) : roundDown(now - length, speed)

@@ -339,7 +339,7 @@ function crash(world: GatewayWorld, call: number, ctx: GatewayContext): void {
   const backend = calls.service[call]!
   const request = calls.orphan[call] === 1 ? null : world.open[calls.caller[call]!]
   if (request) request.crashes += 1
-  ctx.recordPart(request && request.crashes >= 3 ? tries.spreads : tries.crashes, calls.number[call], backend + 1)
+  ctx.recordPart(request && request.crashes >= 3 ? tries.spreads : tries.crashes, calls.number[call]!, backend + 1)
   Object.assign(world.backends[backend]!, {
     crashedUntil: ctx.now + ctx.params.crashTime,
     changedBy: ctx.number,

@@ -129,6 +129,7 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
     omits: decisionOmits,
     // These happen between evaluations, so only captions and Why use them.
     unselected: () => ['crashes', 'backlogs'],
+    isUnlogged: () => false,
     describeMove: describeEvaluation,
   },
   {

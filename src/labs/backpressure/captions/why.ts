@@ -48,7 +48,7 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
         ended,
       },
     offered >= usual && {
-      clause: `the producers offered ${perSecond(offered)}, and the ${who} can serve ${perSecond(usual)}`,
+      clause: `the producers offered ${perSecond(offered)} against a normal service rate of ${perSecond(usual)}`,
       blames: [
         { setting: 'offered', harmless: Math.min(values.offered, usual / 2) },
         { setting: 'disobedient', harmless: 0 },

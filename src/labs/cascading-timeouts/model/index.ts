@@ -104,7 +104,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
     const isQueued = calls.phase[row] === QUEUED
     if (!isQueued && calls.startedAt[row] === 0) return
     const part = isQueued ? call.forsakenInLine : call.forsakenAtWork
-    ctx.recordPart(part, calls.number[row], isQueued ? age(world, row, ctx) : ctx.now - calls.startedAt[row]!)
+    ctx.recordPart(part, calls.number[row]!, isQueued ? age(world, row, ctx) : ctx.now - calls.startedAt[row]!)
     trackAtService(world, row, ctx, 'was abandoned', part)
   },
   onLeave: handleLeave,
@@ -120,15 +120,15 @@ const chain = new Callers<ChainWorld, ChainContext>(kit, {
     else if (calls.orphan[row] === 0 && service - 1 === selectedServiceIndex(ctx.params))
       ctx.recordPart(
         calls.attempt[row] === 1 ? call.asks : call.retries,
-        calls.number[calls.caller[row]!],
-        calls.attempt[row],
+        calls.number[calls.caller[row]!]!,
+        calls.attempt[row]!,
       )
     traceCallSent(world, row, service, deadline, ctx)
   },
   onRetryStep({ requests: { calls } }, caller, edge, ctx) {
     const { depth, hop } = ctx.params
     const shown = hop === 'all' || calls.service[caller] === (hop === 'first' ? 0 : depth - 2)
-    if (shown) ctx.recordPart(retry[edge], calls.number[caller], calls.tries[caller], calls.allowed[caller])
+    if (shown) ctx.recordPart(retry[edge], calls.number[caller]!, calls.tries[caller]!, calls.allowed[caller]!)
   },
 })
 

@@ -3,7 +3,8 @@ import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import type { Numbers, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { BreakerWorld } from '../model/world.ts'
+import { QUEUED, rankObstacles } from '../model/obstacles.ts'
+import { type BreakerWorld, RECENT_CALLS } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { countWastedWork, measureTraffic } from '../view/traffic.ts'
 import { closedCaption } from './closed.ts'
@@ -78,6 +79,8 @@ function describeOverload({ last, latest, now, params: values, world }: BreakerR
   const isCycling =
     now - last(machine.closes) < 2 * world.breaker.wait && !(last(machine.reopens) > last(machine.closes))
   if (!isCycling || backend !== 'up' || arrivalRate <= backendRate) return undefined
+  const [obstacle = QUEUED] = rankObstacles(world, RECENT_CALLS)
+  if (obstacle !== QUEUED) return undefined
   return overloadCycle({ backendRate, arrivalRate, state: world.audit.state }, latest(machine.opens, machine.opensSlow))
 }
 

@@ -94,7 +94,7 @@ function describeProbing({
 }
 
 /** Half-open can be over in milliseconds, so it shares a kind with Open, and tells the cause of the opening as past. */
-const tripped = defineCaption(
+export const tripped = defineCaption(
   'tripped',
   ({ isProbing }) => (isProbing ? 'caution' : 'failed'),
   (figures: Opening & ((Open & { readonly isProbing: false }) | (Probing & { readonly isProbing: true }))) => {

@@ -13,7 +13,7 @@ import { type BreakerWorld, RECENT_CALLS } from '../model/world.ts'
 import { type BreakerParams, params } from '../params/index.ts'
 import { closed, tolerating, unanswered } from './closed.ts'
 import { overloadCycle, unprotected } from './index.ts'
-import { findOldestProbe, probeHangs } from './tripped.ts'
+import { findOldestProbe, probeHangs, tripped } from './tripped.ts'
 
 type BreakerRunState = RunState<typeof params, BreakerWorld>
 type BreakerInquiry = Inquiry<typeof params, BreakerWorld, BreakerEvent>
@@ -145,6 +145,12 @@ export const explanations = [
     ...blame('Calls queued', [QUEUED], { ...inquiry, params: inquiry.present.params }),
     rule: 'An open breaker lets the backend’s queue drain, but a closed one passes on the full load.',
   })),
+  explainCaption(tripped, ({ isProbing, seen = RECENT_CALLS }, inquiry) => {
+    const expiry = isProbing ? inquiry.present.latest(machine.halfOpens) : undefined
+    return (
+      expiry && { ...explainTransition('Calls failed or were slow', seen, inquiry), rule: inquiry.present.tell(expiry) }
+    )
+  }),
   explainCaption(probeHangs, (_, inquiry) => {
     const { world } = inquiry.present
     return {

@@ -99,7 +99,7 @@ export function startTrackedCall(world: BreakerWorld, ctx: BreakerContext): void
 function send(world: BreakerWorld, ctx: BreakerContext, attempt: number, fault: Outcome, work: Millis): void {
   const { calls } = world.requests
   const row = requestKit.call(world, USER, attempt, ctx)
-  ctx.recordPart(flow.asks, calls.number[row])
+  ctx.recordPart(flow.asks, calls.number[row]!)
   calls.outcome[row] = fault
   calls.fault[row] = fault
   calls.met[row] = OK

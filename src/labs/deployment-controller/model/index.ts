@@ -141,7 +141,7 @@ function recordEdges(world: ReleaseWorld, newAnalysis: boolean, ctx: ReleaseCont
       for (const { isFailure, event } of world.checks) if (isFailure && event < ctx.number) ctx.because(event)
     // A user design rolls back through its own transition, so the built-in failure edge is not recorded.
     if (!world.designSlot || !edge.startsWith('fails'))
-      ctx.recordPart(partRegistry.parts.machine[edge], version, number)
+      ctx.recordPart(partRegistry.parts.machine[edge], version ?? 0, number ?? 0)
     if (aborted) world.failedChecks = world.checks.flatMap(({ isFailure, outcome }) => (isFailure ? outcome : []))
     if (edge === 'stalls' || edge === 'timesOut') world.missedDeadline = ctx.params.deadline
     if (released) restorePlannedSteps(world, ctx.params)

@@ -1,6 +1,6 @@
 import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, RunState } from '../../../contract/run-state.ts'
+import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isLeader } from '../../../engines/lock/election.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { findSetback } from '../model/obstacles.ts'
@@ -19,21 +19,15 @@ const twoLeaders = defineCaption(
   ({ leader, rival }: Numbers<'leader' | 'rival'>) => `Clients ${leader} and ${rival} are **both acting as leader**.`,
 )
 
-const elected = defineEvent([election.wins], { caption: { kind: 'elected', tone: 'fine' } })
+const elected = defineCaption('elected', 'fine', ({ reason }: { readonly reason: string }) => reason)
 
-const stopped = defineEvent([election.stops], {
-  caption: {
-    kind: 'stopped',
-    tone: 'caution',
-    write: ({ client, tried }) =>
-      `Client ${client} **stopped** after failing to renew for ${formatRoundedDuration(tried)}. ` +
-      'There is no leader until a candidate finds the Lease expired.',
-  },
-  account: ({ values: { client, deadline } }, run) => ({
-    causes: explainFailedRenewal(run, client),
-    rule: `Client ${client} exited at its renew deadline of ${formatDuration(deadline)}.`,
-  }),
-})
+const stopped = defineCaption(
+  'stopped',
+  'caution',
+  ({ client, tried }: Numbers<'client' | 'tried'>) =>
+    `Client ${client} **stopped** after failing to renew for ${formatRoundedDuration(tried)}. ` +
+    'There is no leader until a candidate finds the Lease expired.',
+)
 
 const leaderless = defineCaption(
   'leaderless',
@@ -67,12 +61,13 @@ const leading = defineCaption(
 export function electionCaption(run: RunState<typeof params, LockWorld>): Caption {
   const { latest, now, world } = run
   const [first, second] = world.actors.filter(({ candidate }) => isLeader(candidate))
-  if (!first) return stopped.findCaption(run, now - run.last(election.wins)) ?? leaderless({})
+  const stop = findRecent(run, now - run.last(election.wins), election.stops)
+  if (!first) return stop ? stopped(stop.values, stop) : leaderless({})
   const { candidate, lock, pausedUntil } = first
   const leader = lock.number
   if (second) return twoLeaders({ leader, rival: second.lock.number }, latest(election.wins))
-  const win = run.numbers(election.wins).client === leader && elected.findCaption(run, CAPTION_DURATION)
-  if (win) return win
+  const win = findRecent(run, CAPTION_DURATION, election.wins)
+  if (win?.values.client === leader) return elected({ ...win.values, reason: run.tell(win) }, win)
   if (now < pausedUntil)
     return leaderPaused({ leader, pauseLeft: pausedUntil - now }, latest(election.renewed, election.wins))
   if (candidate.deadline !== Infinity && candidate.hasRead)
@@ -95,5 +90,10 @@ export const electionExplanations = [
   explainCaption(notRenewing, ({ leader }, { present }) => ({ causes: explainFailedRenewal(present, leader), rule })),
   explainCaption(leaderless, () => ({ rule: 'No candidate has found the Lease free or expired yet.' })),
   explainCaption(leading, () => ({ rule })),
-  stopped,
+  defineEvent([election.stops], {
+    account: ({ values: { client, deadline } }, run) => ({
+      causes: explainFailedRenewal(run, client),
+      rule: `Client ${client} exited at its renew deadline of ${formatDuration(deadline)}.`,
+    }),
+  }),
 ]

@@ -35,8 +35,7 @@ function explainStaleWrite(world: LockWorld, client: number): readonly Cause<typ
   return [{ blames: sources.messageFault, text: `The write of client ${client} spent ${transit} in the network.` }]
 }
 
-export const conflict = defineEvent([storage.conflicts], {
-  caption: { kind: 'conflict', tone: 'failed' },
+const conflict = defineEvent([storage.conflicts], {
   account: ({ values: { client, token } }, { params: { fencing }, present, world }) => ({
     causes: explainStaleWrite(world, client),
     rule:
@@ -51,15 +50,13 @@ export const conflict = defineEvent([storage.conflicts], {
   ],
 })
 
-export const rejection = defineEvent([storage.rejects], {
-  caption: { kind: 'rejection', tone: 'caution' },
+const rejection = defineEvent([storage.rejects], {
   account: ({ values }, { world }) => ({ causes: explainStaleWrite(world, values.client) }),
   evidence: listWrites,
   followUpStats: (_, { world }) => [['Total writes rejected', formatNumber(world.totals.rejected)]],
 })
 
-export const lateRelease = defineEvent([life.snatches], {
-  caption: { kind: 'lateRelease', tone: 'failed' },
+const lateRelease = defineEvent([life.snatches], {
   account: ({ values }, { world }) => ({ causes: explainLockLoss(world, values.client) }),
 })
 

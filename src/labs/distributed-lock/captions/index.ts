@@ -8,7 +8,7 @@ import { actorOf, type LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { explainCaption, explainLockLoss, sources } from './causes.ts'
 import { electionCaption, electionExplanations } from './election.ts'
-import { conflict, eventExplanations, lateRelease, rejection } from './harm.ts'
+import { eventExplanations } from './harm.ts'
 
 type LockRunState = RunState<typeof params, LockWorld>
 
@@ -16,6 +16,15 @@ const { client: clientParts, life, storage } = partRegistry.parts
 
 /** How long the caption reports a conflict, rejection or expiry. */
 const CAPTION_DURATION: Millis = 4000
+
+const quote = ({ reason }: { readonly reason: string }): string => reason
+
+/** The events that a caption reports in their part's own words, the most harmful first. */
+const harms = [
+  [storage.conflicts, defineCaption('conflict', 'failed', quote)],
+  [life.snatches, defineCaption('lateRelease', 'failed', quote)],
+  [storage.rejects, defineCaption('rejection', 'caution', quote)],
+] as const
 
 const expiry = defineCaption(
   'expiry',
@@ -71,10 +80,10 @@ const describeWaiting = (waiting: number): string =>
 
 /** Reports the most harmful recent event, or else who holds the first lock. */
 export function caption(run: LockRunState): Caption {
-  const harm =
-    conflict.findCaption(run, CAPTION_DURATION) ??
-    lateRelease.findCaption(run, CAPTION_DURATION) ??
-    rejection.findCaption(run, CAPTION_DURATION)
+  const [harm] = harms.flatMap(([part, report]) => {
+    const event = findRecent(run, CAPTION_DURATION, part)
+    return event ? report({ ...event.values, reason: run.tell(event) }, event) : []
+  })
   if (run.params.service === 'election') return harm ?? electionCaption(run)
   const { gaveUp: count, gaveUpAt } = run.world.totals
   const notice = () => gaveUp({ gaveUp: count }, run.latest(clientParts.givesUp))

@@ -134,7 +134,7 @@ function sendAttempt(world: FeedbackWorld, attempt: number, ctx: FeedbackContext
     }
   } else world.repeated += 1
   const row = kit.call(world, USER, attempt, ctx)
-  ctx.recordPart(attempt === 1 ? call.sends : call.again, world.requests.calls.number[row])
+  ctx.recordPart(attempt === 1 ? call.sends : call.again, world.requests.calls.number[row]!)
   trackEdge(world.tracking, world.requests.calls.number[row]!, attempt === 1 ? 'sends' : 'again', now)
   kit.send(world, row, 0, now + params.timeout, ctx)
 }

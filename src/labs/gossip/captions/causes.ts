@@ -30,8 +30,14 @@ export const explainLostMessages = (rumor: number, counts: FaultCounts): Causes 
     }))
 
 /** Says what kept a member from being heard. `recorded` is its entry in `DetectionStats.faults`. */
-export const explainSilence = (member: number, recorded: number): Causes =>
-  listFaults(recorded).map((fault) => ({
+export function explainSilence({ stats }: GossipWorld, member: number, recorded: number): Causes {
+  const receiver = stats.slowReceivers[member]
+  const texts: Partial<Record<DeliveryFault, string>> = {
+    down: `Node n${member} had gone down.`,
+    slow: `Node n${receiver} or its link was slow, so it read ${receiver === member ? 'its messages' : `the messages of n${member}`} late.`,
+  }
+  return listFaults(recorded).map((fault) => ({
     blames: faults[fault][0],
-    text: fault === 'down' ? `Node n${member} had gone down.` : `${faults[fault][1]} messages to or from n${member}.`,
+    text: texts[fault] ?? `${faults[fault][1]} messages to or from n${member}.`,
   }))
+}

@@ -136,7 +136,7 @@ export const explanations = [
   explainCaption(falseDeath, (_, { present }) => {
     const { faults, member } = present.world.stats.falseDeath
     return {
-      causes: explainSilence(member, faults),
+      causes: explainSilence(present.world, member, faults),
       rule: `A failure detector stopped waiting for n${member}, and declared it dead although it was running.`,
     }
   }),

@@ -37,11 +37,18 @@ export function describeChange(run: GossipRunState): Caption | undefined {
   const { member } = event.values
   const downAt = run.world.stats.downAt[member]!
   const downFor = downAt === NEVER ? undefined : run.now - downAt
-  const truth = downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`
   const tone = partRegistry.texts[event.part]!.tone as CaptionTone
-  const text = `${run.tell(event)} In fact **n${member} ${truth}**.`
-  return { kind: 'memberChange', tone, figures: { member, downFor }, event, text }
+  return memberChange({ member, downFor, tone, reason: run.tell(event) }, event)
 }
+
+type Change = Readonly<{ member: number; downFor: Millis | undefined; tone: CaptionTone; reason: string }>
+
+const memberChange = defineCaption(
+  'memberChange',
+  ({ tone }) => tone,
+  ({ downFor, member, reason }: Change) =>
+    `${reason} In fact **n${member} ${downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`}**.`,
+)
 
 const unwatched = defineCaption(
   'unwatched',
@@ -53,8 +60,8 @@ const unwatched = defineCaption(
 
 const membership = defineCaption(
   'membership',
-  ({ clusterSize, seenDead, seenSuspect, up }) =>
-    seenSuspect > 0 || seenDead > 0 || up < clusterSize ? 'caution' : 'fine',
+  ({ clusterSize, seenAlive, seenDead, seenSuspect, up }) =>
+    seenSuspect > 0 || seenDead > 0 || up < clusterSize || seenAlive < up ? 'caution' : 'fine',
   ({
     clusterSize,
     seenAlive,
@@ -107,6 +114,13 @@ function listStates({ values }: Occurrence<'member' | 'observer'>, run: GossipRu
 
 export const memberExplanations = [
   explainCaption(unwatched, () => ({ rule: 'No failure detector runs, so no node learns of a crash.' })),
+  explainCaption(membership, ({ seenAlive, seenDead, seenSuspect, up }, { present, world }) => {
+    const hasHealed = world.replicas.partitioned && !present.world.replicas.partitioned
+    if (!hasHealed || !world.swim || seenAlive + seenSuspect >= up) return undefined
+    if (seenDead === 0) return { rule: 'No node contacts a member that it has forgotten.', present: HEALED }
+    const rule = `Without reconnects, no node contacts a member that has been dead for over ${formatRoundedDuration(present.params.gossipToDead)}.`
+    return present.params.reconnects ? undefined : { rule, present: HEALED }
+  }),
   explainCaption(membership, ({ watcher }, { occurrence }) =>
     occurrence && occurrence.part !== rumor.falls
       ? undefined
@@ -117,7 +131,7 @@ export const memberExplanations = [
       const hasRestarted = !isRunning(world.replicas, member) && isRunning(present.world.replicas, member)
       const hasHealed = world.replicas.partitioned && !present.world.replicas.partitioned
       return {
-        causes: explainSilence(member, world.stats.faults[member]!),
+        causes: explainSilence(world, member, world.stats.faults[member]!),
         present: hasRestarted ? `Node n${member} has since restarted.` : hasHealed ? HEALED : undefined,
       }
     },

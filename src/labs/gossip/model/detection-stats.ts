@@ -55,6 +55,8 @@ export interface DetectionStats {
   falseDeath: { readonly member: number; readonly faults: number }
   /** Per member, a bitmask of the faults that its messages have met since the observer last saw it recover. */
   readonly faults: Uint8Array
+  /** By member: the receiver of its latest delayed message, which can be the member itself. */
+  readonly slowReceivers: Int32Array
   changes: number
   /** Time of the last membership change, fault or reconfiguration. */
   lastActivityAt: Millis
@@ -87,6 +89,7 @@ export const createDetectionStats = (capacity: number): DetectionStats => ({
   falseDeathAt: NaN,
   falseDeath: { member: 0, faults: 0 },
   faults: new Uint8Array(capacity),
+  slowReceivers: new Int32Array(capacity),
   changes: 0,
   lastActivityAt: 0,
   incarnationRegressions: 0,

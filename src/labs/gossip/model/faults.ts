@@ -28,8 +28,17 @@ export const listFaults = (bits: number): readonly DeliveryFault[] =>
   DELIVERY_FAULTS.filter((_, index) => (bits >> index) & 1)
 
 /** Records what dropped or will delay a failure detector's message. `copies` is the number that will arrive. */
-export function recordDelivery(faults: Uint8Array, replicas: Replicas, from: number, to: number, copies: number): void {
+export function recordDelivery(
+  { faults, slowReceivers }: { readonly faults: Uint8Array; readonly slowReceivers: Int32Array },
+  replicas: Replicas,
+  from: number,
+  to: number,
+  copies: number,
+): void {
   if (copies === 0) markFault(faults, findDropReason(replicas, from, to), from, to)
-  else if (replicas.network.slowness[to]! > 0 || replicas.nodes.extraLatency[to]! > 0)
+  else if (replicas.network.slowness[to]! > 0 || replicas.nodes.extraLatency[to]! > 0) {
     markFault(faults, 'slow', from, to)
+    slowReceivers[from] = to
+    slowReceivers[to] = to
+  }
 }

@@ -104,7 +104,7 @@ function sendMessage(
   heartbeats.sent += 1
   const copies = post(world.replicas, ctx, event, event.from, event.node, MEMBERSHIP_MESSAGE, ctx.random.mail)
   setPayload(world.replicas.messages, copies, messageCodes[event.type], event.type === 'pulse' ? 0 : event.member)
-  recordDelivery(world.stats.faults, world.replicas, event.from, event.node, copies)
+  recordDelivery(world.stats, world.replicas, event.from, event.node, copies)
 }
 
 /** Records a heartbeat. Fixed timeouts use its send time; phi accrual uses its arrival time. */

@@ -143,7 +143,7 @@ function transmit({ replicas, stats }: GossipWorld, { messages: sent }: Swim, ct
   const copies = sendMessage(replicas, ctx, event, from, to, kind, ctx.random.mail, way)
   if (kind !== UNTRACED) setPayload(replicas.messages, copies, sent.kind[slot] as number, sent.count[slot] as number)
   setCopiesInFlight(sent, slot, copies)
-  recordDelivery(stats.faults, replicas, from, to, copies)
+  recordDelivery(stats, replicas, from, to, copies)
 }
 
 const change: MembershipChange = {

@@ -117,7 +117,7 @@ export const explanations = [
     const [first, ...others] = serviceNames.flatMap((_, service) =>
       present.world.rotations[service]!.size === 0 ? [service] : [],
     )
-    const rule = 'A service with no pod in rotation rejects every request.'
+    const rule = 'A service with no pod in rotation rejects every request, until a pod passes its probes again.'
     return explainShortage(present, rule, others.length > 0 ? undefined : first)
   }),
   explainCaption(restartStorm, (_, { present }) => ({

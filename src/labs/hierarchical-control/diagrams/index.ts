@@ -37,6 +37,7 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
     key: 'report',
     governs: { lease: ['leasesAll', 'leasesPart'], alone: ['unheard'], loss: ['unheard'] },
     tab: 'Lease renewal',
+    isUnlogged: ({ way }) => way !== 'handed',
     describeMove: markCell,
     highlight: (world, values) => ({
       current: [],
@@ -50,6 +51,7 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
   {
     key: 'lease',
     tab: 'Lease state',
+    isUnlogged: ({ way }) => way !== 'handed',
     highlight: ({ states }) => countByState(['held', 'waiting', 'alone'], states),
     describeMove: describeLease,
   },
@@ -63,6 +65,7 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
   {
     key: 'budget',
     tab: 'Rebalancing',
+    isUnlogged: ({ way }) => way !== 'handed',
     describeMove: markCell,
     highlight: ({ behind }) => ({ current: [behind ? 'behind' : 'there'] }),
     // This edge appears only after the hotspot has moved again during rebalancing.

@@ -31,7 +31,12 @@ export const diagrams: readonly Diagram<typeof params, SwitchingWorld>[] = [
     describeMove: describeSwitch,
     omits: ({ hold, inARow }) => (inARow > 1 ? ['turnsOn', 'turnsOff'] : hold > 0 ? [] : inTime),
   },
-  { key: 'single', tab: 'One threshold', highlight: ({ single }) => ({ current: [single.switch.on ? 'on' : 'off'] }) },
+  {
+    key: 'single',
+    tab: 'One threshold',
+    isUnlogged: () => true,
+    highlight: ({ single }) => ({ current: [single.switch.on ? 'on' : 'off'] }),
+  },
   {
     key: 'reading',
     tab: 'Decision flow',

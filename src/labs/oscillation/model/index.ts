@@ -135,7 +135,7 @@ function enterState(world: LoopWorld, missing: number, ctx: LoopContext): void {
     ctx.recordPart(state === 'enough' ? balance.exceeds : balance.overshoots, -missing, since)
     world.state = 'many'
   } else if (world.near >= SETTLED_EVALUATIONS && state !== 'enough') {
-    ctx.recordPart(state === 'few' ? balance.settles : balance.calms, world.recovery, since)
+    ctx.recordPart(state === 'few' ? balance.settles : balance.calms, world.recovery)
     world.state = 'enough'
   }
 }

@@ -81,6 +81,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     key: 'push',
     governs: { commands: ['delivered'], loss: ['lost'] },
     tab: 'Push',
+    isUnlogged: ({ way }) => way !== 'push',
     highlight: (world) => pushOutcomes(world, PUSH),
     omits: unusedPushEdges,
     describeMove: describeAgent,
@@ -89,6 +90,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     key: 'ack',
     governs: { commands: ['delivered'], loss: ['lost', 'ackLost'] },
     tab: 'Push + ack',
+    isUnlogged: ({ way }) => way !== 'ack',
     highlight: (world) => pushOutcomes(world, ACK),
     omits: unusedPushEdges,
     describeMove: describeAgent,
@@ -97,6 +99,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     key: 'reconcile',
     governs: { pullEvery: ['polled'], resyncEvery: ['passed'] },
     tab: 'Reconcile',
+    isUnlogged: ({ way }, part) => way !== (POLL_EDGES.includes(part) ? 'pull' : 'watch'),
     describeMove: describeAgent,
     highlight: (_, { pullEvery, resyncEvery }) => ({
       current: [],
@@ -113,6 +116,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     key: 'watch',
     governs: { resyncEvery: ['repairs'], spread: ['resumes', 'refused'], history: ['expired'], loss: ['lost'] },
     tab: 'Watch',
+    isUnlogged: ({ way }) => way !== 'watch',
     highlight: (world, values, now) => ({
       ...countByState(states, statesOf(world)),
       guards: watchGuards(world, values, now),

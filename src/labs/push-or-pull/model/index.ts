@@ -54,7 +54,7 @@ function reconcileAgent(
   const running = world.fleets[strategy]!.workers[agent]
   const same = running === desiredWorkers
   ctx.recordPart(fromUpdate ? reconcile.heard : reconcile.passed, agent)
-  ctx.recordPart(same ? reconcile.same : reconcile.differs, agent, running, desiredWorkers)
+  ctx.recordPart(same ? reconcile.same : reconcile.differs, agent, running!, desiredWorkers)
   if (fromUpdate) world.setbacks[strategy]![agent] = undefined
   if (same) return
   if (strategy === WATCH && world.fleets[WATCH]!.drifted[agent] && running! < desiredWorkers)
@@ -251,7 +251,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       const running = world.fleets[PULL]!.workers[agent]
       const result = running === desiredWorkers ? reconcile.pollSame : reconcile.pollDiffers
       ctx.recordPart(reconcile.polled, agent)
-      ctx.recordPart(result, agent, running, desiredWorkers)
+      ctx.recordPart(result, agent, running!, desiredWorkers)
       if (isTracked(world, PULL, agent, revision, ctx))
         trackDelivery(world, [reconcile.polled, result], 'reached the last agent when it polled', ctx)
       reconcileAgent(world, PULL, agent, desiredWorkers, true, ctx)

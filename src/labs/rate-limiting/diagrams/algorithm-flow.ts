@@ -111,7 +111,7 @@ for (const [key, { allow, check, update }] of Object.entries(branches)) {
     message: 'Request {request} was allowed',
     reason: hasQuota
       ? 'It fits within the limit, which leaves room for {left}'
-      : 'The shared server is down, and the gateway fails open',
+      : 'The shared server was down, and the gateway failed open',
     ...(hasQuota && { numbers: ['request', 'left:calls'], rule: 'room for {left} after this one' }),
   }
   edges[`${key}Rejects`] = {
@@ -124,7 +124,7 @@ for (const [key, { allow, check, update }] of Object.entries(branches)) {
     message: 'The selected limiter rejected request {request}',
     reason: hasQuota
       ? 'The limit leaves room for {left}, so it does not fit'
-      : 'The shared server is down, and the gateway fails closed',
+      : 'The shared server was down, and the gateway failed closed',
     ...(hasQuota && { numbers: ['request', 'left:calls', 'wait:ms'], rule: 'room for {left}, retry after {wait}' }),
   }
 }

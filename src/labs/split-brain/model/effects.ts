@@ -89,7 +89,7 @@ export class ClusterEffects implements StepContext, LedgerObserver {
 
   onEntryTransition(slot: number, edge: EntryEdge, node: RaftNode): void {
     const { generation, index, row } = this.world.ledger.commands
-    this.ctx.recordPart(parts.decision[edge], node.id, index[slot], node.term)
+    this.ctx.recordPart(parts.decision[edge], node.id, index[slot]!, node.term)
     if (edge !== 'decides' && edge !== 'fences') return
     completeRequest(
       this,

@@ -25,6 +25,12 @@ function unusedRequestEdges({ shared }: ShopParams, taken: (edge: string) => boo
   return unused.some(taken) ? [] : unused
 }
 
+function isOtherStrategy(values: ShopParams, edge: string): boolean {
+  if (['asksRight', 'rightYes', 'rightNo'].includes(edge)) return selectedStrategy(values) !== 'rights'
+  if (['asksAll', 'majorityYes', 'majorityNo'].includes(edge)) return selectedStrategy(values) !== 'majority'
+  return !priceEdges.includes(edge) && overviewDiagram(values) !== 'replica'
+}
+
 /** Returns the diagram of the selected strategy. */
 export function overviewDiagram(values: ShopParams): 'rights' | 'replica' | 'buyer' {
   const strategy = selectedStrategy(values)
@@ -36,6 +42,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
   {
     key: 'replica',
     tab: 'Update and merge',
+    isUnlogged: (values) => overviewDiagram(values) !== 'replica',
     highlight: replicaHighlight,
     describeMove: describeReplication,
     labels: ({ way }) => ({ merges: way === 'overwrite' ? 'overwrite' : 'merge' }),
@@ -46,6 +53,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     key: 'buyer',
     governs: { writeAnswers: ['answersYes', 'answersNo'], readAnswers: ['answersYes', 'answersOld', 'answersNo'] },
     tab: 'Request path',
+    isUnlogged: isOtherStrategy,
     highlight: () => ({ current: [] }),
     omits: unusedRequestEdges,
     describeMove: describeRequest,
@@ -55,6 +63,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
   {
     key: 'rights',
     tab: 'Quota states',
+    isUnlogged: (values) => selectedStrategy(values) !== 'rights',
     highlight: (world) => countByState(['inHand', 'asking', 'out'], statesOf(world)),
     describeMove: (move) => ({ ...describeShop(move), from: statesOf(move.before)[move.values['shop']! - 1] }),
   },

@@ -51,7 +51,7 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
   if (moment && !step)
     return (
       <p className="transition-guard" data-testid="guard">
-        <Quantities text={moment.text} />
+        <Quantities text={moment.firstText ?? moment.text} />
       </p>
     )
   // A lesson names transitions only while the learner steps through them.

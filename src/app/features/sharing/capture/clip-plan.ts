@@ -9,7 +9,8 @@ const FRAME_INTERVAL: Millis = 100
 const FINAL_PAUSE: Millis = 2000
 /** 200 words per minute. */
 const TIME_PER_WORD: Millis = 300
-export const MAX_CAPTIONS = 3
+/** The action and the response. A third caption describes the last frame. */
+const MAX_MOMENTS = 2
 
 /** A line of a clip, which appears in a frame and stays to the end. */
 export interface ClipCaption extends Pick<Moment, 'text' | 'tone'> {
@@ -37,7 +38,8 @@ export function planClip({ from, to }: TimeRange, speed: number, moments: readon
   const times = [...Array.from({ length: steps }, (_, step) => Math.round(from + ((to - from) * step) / steps)), to]
   const earlier = moments.findLast(({ kind, position }) => kind === 'action' && position.time < from)
   const shown = moments.filter((moment) => moment === earlier || moment.position.time >= from)
-  const captions = chooseExcerpt(shown, to, speed).moments.map(({ position: { time }, text, firstText, tone }) => ({
+  const told = chooseExcerpt(shown, to, speed).moments.slice(0, MAX_MOMENTS)
+  const captions = told.map(({ position: { time }, text, firstText, tone }) => ({
     frame: times.findIndex((frameTime) => frameTime >= time),
     time,
     // The repeats may come after the clip's end.

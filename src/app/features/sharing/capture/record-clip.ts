@@ -1,7 +1,7 @@
 import { EXCERPT_LENGTH } from '../../../state/page/excerpt.ts'
 import { replayRun } from '../../../state/run/replay.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { type ClipCaption, type ClipPlan, listDelays, MAX_CAPTIONS } from './clip-plan.ts'
+import { type ClipCaption, type ClipPlan, listDelays } from './clip-plan.ts'
 import { encodeGif, type Film } from './gif.ts'
 import { createSheet, type Sheet } from './sheet.tsx'
 import { createViewCamera, findView, nextPaint, waitForLayout } from './view-camera.ts'
@@ -12,15 +12,12 @@ const MAX_PIXELS = 800_000
 /** The chart covers more playback than the longest clip, so that it is not empty in the first frame. */
 const CHART_SPAN = 1.25 * EXCERPT_LENGTH
 
-/** A comparison ends on its sentence. Another clip ends on the run's caption, if its moments leave room. */
+/** A comparison ends on its sentence. Another clip ends on the caption of its last frame. */
 function listCaptions({ captions, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
   const frame = times.length - 1
   const sentence = view.querySelector('.without-account')?.textContent
-  if (sentence) return [...captions.slice(0, MAX_CAPTIONS - 1), { frame, text: sentence, tone: 'plain' }]
-  const caption = useSession.getState().frame?.caption
-  return caption && captions.length < MAX_CAPTIONS
-    ? [...captions, { frame, text: caption.text, tone: caption.tone }]
-    : captions
+  const last = sentence ? ({ text: sentence, tone: 'plain' } as const) : useSession.getState().frame?.caption
+  return last ? [...captions, { frame, text: last.text, tone: last.tone }] : captions
 }
 
 /** Replays the run in the visible view, and takes a picture at each time of the plan. */

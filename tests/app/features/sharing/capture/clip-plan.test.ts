@@ -48,11 +48,13 @@ describe('a clip and a playing link', () => {
     expect(told).toEqual(expected)
     expect(link.position?.time).toBe(from)
     expect(moments.every(({ position: { time } }) => from < time && time < to)).toBe(true)
-    expect(plan.captions.map(({ text }) => text)).toEqual(moments.map(({ text, firstText }) => firstText ?? text))
-    expect(plan.captions.map(({ text }) => text).join()).not.toContain('the first of')
+    expect(plan.captions.map(({ text }) => text)).toEqual(
+      moments.slice(0, 2).map(({ text, firstText }) => firstText ?? text),
+    )
+    expect(plan.captions.map(({ text }) => text).join()).not.toContain('(one of')
     expect(
       plan.captions.map(({ frame, time }) => [plan.times[frame - 1]! < time!, plan.times[frame]! >= time!]),
-    ).toEqual(moments.map(() => [true, true]))
+    ).toEqual(moments.slice(0, 2).map(() => [true, true]))
   })
 
   test('show the latest incident, and not a harmless change after it', async () => {
@@ -72,8 +74,8 @@ describe('a clip and a playing link', () => {
   })
 
   test('never show what is still to come', async () => {
-    const { from, plan, told } = await share('circuit-breaker', '3000:kill;30000:heal', 4234.56)
-    expect([from, plan.times.at(-1)]).toEqual([1000, 4234.56])
+    const { from, plan, told } = await share('circuit-breaker', '3000:kill;30000:heal', 4834.56)
+    expect([from, plan.times.at(-1)]).toEqual([1000, 4834.56])
     expect(told).toEqual(['action', 'harm'])
   })
 
