@@ -7,7 +7,8 @@ import { changes, toAct } from '../random-changes.ts'
 import { conceptSystems } from '../random-concepts.ts'
 import { compile, Run } from '../run.ts'
 
-const options = { numRuns: sampleSize(6, 20) }
+// Shrinking a system of this size takes longer than the whole suite.
+const options = { numRuns: sampleSize(6, 20), endOnFailure: true }
 
 test('systems with every concept keep their invariants and replay from a snapshot under random acts and changes', () => {
   fc.assert(
@@ -38,7 +39,10 @@ test('once traffic and faults stop, a system with every concept completes its re
       const limits = Object.keys(lab.params).filter((key) => key.endsWith('.memory.limit'))
       // A replica that is starved of CPU fails its liveness probe and restarts for as long as it has a backlog.
       const cores = Object.keys(lab.params).filter((key) => key.endsWith('.cores'))
+      // A startup probe that gives up before the startup time has passed keeps its replica in a crash loop.
+      const startups = Object.keys(lab.params).filter((key) => key.endsWith('.startupProbe.failureThreshold'))
       const acts = [
+        ...startups.map((key) => ({ at: 8001, set: { [key]: 3 } })),
         ...cores.map((key) => ({ at: 8001, set: { [key]: lab.params[key].default } })),
         ...limits.map((key) => ({ at: 8001, set: { [key]: 1000 * lab.params[key].default } })),
         ...random.map((change) => toAct(lab, change)),
