@@ -20,6 +20,8 @@ import { fromJson, toJson } from './snapshot-json.ts'
 const END = { time: RUN_DURATION, event: MAX_EVENTS }
 /** Far enough into a run for seeks to start from checkpoints. */
 const SEEK_LIMIT = { time: 10 * RUN_DURATION, event: 3 * MAX_EVENTS }
+/** The other scenarios seek within the checked run. */
+const LONG_SEEK_RUNS = 3
 const SEEKS = sampleSize(15, 50)
 
 /** A simulation whose events cannot be changed once they are scheduled. */
@@ -80,10 +82,11 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'seeking gives the same state as replaying',
     *violations({ lab }) {
-      for (const { name, scenario } of sampleScenarios(lab).slice(0, 3)) {
+      for (const [index, { name, scenario }] of sampleScenarios(lab).entries()) {
+        const isLong = index < LONG_SEEK_RUNS
         const timeline = new Timeline(simulationSetup(lab, scenario), toInterventions(lab, scenario))
-        timeline.seek(SEEK_LIMIT)
-        const eventNumbers = randomIntegers(SEEKS, timeline.simulation.number)
+        timeline.seek(isLong ? SEEK_LIMIT : END)
+        const eventNumbers = randomIntegers(isLong ? SEEKS : 2, timeline.simulation.number)
         const digests = new Map<number, string>()
         const run = startRun(lab, scenario)
         for (const event of [...eventNumbers].sort((a, b) => a - b)) {
