@@ -14,7 +14,7 @@ const use = defineMachine({
   states: {
     users: { label: 'Useful work', description: 'Most of C’s responses reach a waiting caller.', tone: 'fine' },
     nobody: { label: 'Wasted work', description: 'C is busy, but mostly with abandoned calls.', tone: 'failed' },
-    stopped: { label: 'Stopped', description: 'C starts no calls, so they wait in its queue.', tone: 'caution' },
+    stopped: { label: 'Stopped', description: 'C starts no calls, so they wait in its queue.', tone: 'failed' },
     failing: { label: 'Failing', description: 'C returns an error for at least half of its calls.', tone: 'failed' },
     unserved: {
       label: 'Requests failing',
