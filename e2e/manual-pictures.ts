@@ -1,4 +1,4 @@
-// Records the pictures of the README and of Play's guide from the built site: `npm run regenerate manual`.
+// Records the pictures of the README, Play's guide and link previews from the built site: `npm run regenerate manual`.
 import { chromium, type Page } from '@playwright/test'
 import { ensureBrowser } from '../src/tooling/browser.mjs'
 import { build, isBuilt } from '../src/tooling/build.mjs'
@@ -82,12 +82,25 @@ async function recordTune(page: Page): Promise<void> {
   await saveWindow(page, 'tune')
 }
 
+/** The size is declared in the Open Graph tags of `index.html`. */
+async function recordPreview(page: Page): Promise<void> {
+  await open(page, 'circuit-breaker/play?acts=3000:kill&at=8000')
+  await settle(page)
+  const png = await page.locator('#view').screenshot()
+  await page.locator('body').evaluate((body, image) => {
+    body.innerHTML = `<main style="display: flex; align-items: center; gap: 32px; width: 1200px; height: 630px; padding: 32px">
+      <p style="flex: 1; font-size: 30px; line-height: 1.3"><b style="display: block; font-size: 64px">Setpoint</b>
+      See how distributed systems fail and recover</p><img src="data:image/png;base64,${image}"></main>`
+  }, png.toString('base64'))
+  await page.locator('main').screenshot({ path: 'public/preview.png' })
+}
+
 if (!isBuilt() && !(await build())) throw new Error('The site build failed. See the error above.')
 const server = await startPrivateServer()
 const executablePath = await ensureBrowser()
 const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ['--disable-lcd-text'] })
 try {
-  for (const record of [recordLabs, recordWhy, recordRecipe, recordTune, recordClip]) {
+  for (const record of [recordLabs, recordWhy, recordRecipe, recordTune, recordPreview, recordClip]) {
     const baseURL = server.resolvedUrls?.local[0] ?? ''
     const page = await browser.newPage({ viewport: WINDOW, baseURL, serviceWorkers: 'block' })
     page.setDefaultTimeout(240_000)
