@@ -57,7 +57,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
 
   await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()
-  await expect(comparison).toContainText(/recovery timeout at 100\sms instead of 5\ss/)
+  await expect(comparison).toContainText(/recovery timeout at 100\sms \(was 5\ss\)/)
   await expect(page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })).toHaveAttribute(
     'aria-busy',
     'false',
@@ -66,10 +66,10 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await expect(comparison).toContainText(/fewer\scalls were rejected/)
   const [failed, failedBefore] = await readCounts(
     page.locator('.tuning-catch'),
-    /The catch:.* (\d+)\scalls failed at the backend instead of (\d+)/,
+    /The catch:.* ([\d.]+)\scalls failed at the backend instead of ([\d.]+)/,
   )
   expect(failed).toBeGreaterThan(failedBefore)
-  await expect(page.locator('.trade-off')).toContainText(/Too low: Failures.*Too high: Shortfall in successful calls/)
+  await expect(page.locator('.trade-off')).toContainText(/Too low: Failures.*Too high: Drop in successful calls/)
   const sentence = await comparison.textContent()
 
   const digest = await shownDigest(page)

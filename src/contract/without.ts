@@ -28,6 +28,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isViolation?: true
   /** Set if it describes only the present or the last few seconds, and so cannot judge a whole incident. */
   readonly isMomentary?: true
+  /** The setting that defines it, which is also one of the `terms`. It cannot compare runs that differ in that setting. */
+  readonly definedBy?: string
   /** Set for a maximum, of which both values are told instead of their difference. */
   readonly isPeak?: true
   /** Set if callers do not experience it, such as messages sent or wasted work. It is told after what they do. */
@@ -80,6 +82,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly prices: Readonly<Record<string, Figure<P, World>>>
   /** Further effects of the main settings, by which only runs with different settings are compared. */
   readonly effects?: Readonly<Record<string, Figure<P, World>>>
+  /** A lasting fault that a main setting exists for, and that Play does not offer. `name` reads after "with". */
+  readonly furtherFault?: { readonly name: string; readonly set: ParamValues }
   /** Recorded counts that are told only as the reason for another figure. */
   readonly causes?: Readonly<Record<string, Figure<P, World>>>
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sum } from '../../src/base/math.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { readOutcome } from '../../src/contract/without.ts'
@@ -29,13 +30,7 @@ const ENDS_WITHOUT_CATCH: readonly string[] = [
   'circuit-breaker probesToClose=1',
   'backpressure low=0',
   'deployment-controller pause=0',
-  // A healthy release has no errors in Play.
-  'deployment-controller limit=0.001',
-  'deployment-controller failureLimit=0',
-  'traffic-shaper shapedTo=0',
-  'traffic-shaper shapedTo=1',
   'traffic-shaper shaperBurst=1600',
-  'traffic-shaper shaperBurst=1000000000',
   'hierarchical-control lease=15',
 ]
 
@@ -91,18 +86,45 @@ test.each([
   ['cascading-timeouts', '7000:arrivalRate=15;22000:callTimeout=3600000', 'wasted'],
   ['gossip', '3000:loss=0.8;18000:k=1', 'missed'],
   ['health-checks', '6000:hang;9000:liveReads=none', 'hung'],
-])('%s, %s: the catch is %s, and Show me opens a run with its figures', async (id, acts, key) => {
+])('%s, %s: the catch is %s, and Show me opens one of the runs whose mean it gives', async (id, acts, key) => {
   const lab = labNamed(id)
   const { findCatch, tuning } = tune(lab, acts)
   const { example, price } = await findCatch()
   const { after, until } = example!
-  const [own, other] = [after, withSettings(after, tuning.before)].map((run) => figuresAt(lab, run, until)[key])
+  const runs = price!.incident.runs.map((run) => ({ ...run, params: after.params }))
+  const read = (run: Scenario) =>
+    [run, withSettings(run, tuning.before)].map((each) => figuresAt(lab, each, until)[key]!)
+  const pairs = runs.map(read).filter((pair) => pair.every(Number.isFinite))
+  const [own, other] = [0, 1].map((side) => sum(pairs.map((pair) => pair[side]!)) / pairs.length)
   expect(price).toMatchObject({ key, own, other })
+  expect(runs).toContainEqual(after)
+  const [shown, shownBefore] = read(after)
+  expect(Math.sign(shown! - shownBefore!)).toBe(Math.sign(own! - other!))
 })
 
-test('a low shaper rate has a price, although a rate of 0 means no limit', async () => {
-  const [low] = await tune(labNamed('traffic-shaper'), '1500:mislabel;4000:shapedTo=0.7').drawCharts()
-  expect(low!.price).toBeDefined()
+test.each([
+  ['traffic-shaper', '1500:mislabel;4000:shapedTo=0.7', 'uploads', 'degraded'],
+  ['split-brain', '3000:part;8000:electionTimeout=9540', 'leaderless', 'succeeded'],
+  ['deployment-controller', '30000:newErrors=0.2;80000:failureLimit=14', 'rolledBack', 'hurt'],
+])('%s, %s: too low a value costs %s, and too high a value %s', async (id, acts, ...keys) => {
+  const charts = await tune(labNamed(id), acts).drawCharts()
+  expect(charts.map(({ price }) => price?.key)).toEqual(keys)
+})
+
+test.each([
+  ['circuit-breaker', '5000:kill;10000:openWait=80300'],
+  ['distributed-lock', '3000:pause;8000:ttl=46590'],
+])('%s, %s: the chart agrees with the catch, and does not level off where the runs end', async (id, acts) => {
+  const { findCatch, drawCharts } = tune(labNamed(id), acts)
+  const { after, before, keepsRising, points } = (await drawCharts())[1]!
+  expect(after - before).toBeCloseTo((await findCatch()).price!.gap)
+  expect(keepsRising).toBe(true)
+  expect(points.at(-1)!.mean).toBeGreaterThan(points.at(-2)!.mean)
+})
+
+test('a window is not judged by the calls per window', async () => {
+  const { price } = await tune(labNamed('rate-limiting'), '3000:burst;8000:window=20000').findCatch()
+  expect(price?.key).not.toBe('peak')
 })
 
 test('the catch of a timer lasts until that timer has expired', async () => {

@@ -41,7 +41,8 @@ export function tune(lab: AnyLab, gestures: Scenario | string) {
     findCatch: () => findCatch(judge, change.after, change.before),
     async drawCharts() {
       const charts: TradeOffChart[] = []
-      for await (const chart of chartTradeOff(judge, change)) charts.push(chart)
+      const { price } = await findCatch(judge, change.after, change.before)
+      for await (const chart of chartTradeOff(judge, change, price)) charts.push(chart)
       return charts
     },
   }

@@ -33,11 +33,11 @@ test('Before has the settings of the first fault, and After has the current ones
 })
 
 test.each([
-  ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min instead of 5 s'],
+  ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min (was 5 s)'],
   [
     'distributed-lock',
     '1000:pause;2000:ttl=6000;3000:heartbeat=100',
-    'TTL at 6 s instead of 1.5 s and heartbeat interval at 100 ms instead of 500 ms',
+    'TTL at 6 s (was 1.5 s) and heartbeat interval at 100 ms (was 500 ms)',
   ],
   [
     'distributed-lock',

@@ -135,7 +135,12 @@ describe('the figures', () => {
   test.each<readonly [string, Omit<PlannedAct, 'at'>, number, RegExp]>([
     ['cascading-timeouts', { do: 'stop' }, 15_000, /^With .*, C’s queue holds \d+ abandoned calls? instead of \d\d\.$/],
     ['cascading-timeouts', { set: { slowShare: 0.61 } }, 16_554, /C’s queue holds 0 abandoned calls instead of 9\.$/],
-    ['gossip', { set: { loss: 0.64 } }, 20_000, /^With gossip, the rumors missed \d+ nodes? instead of \d+/],
+    [
+      'gossip',
+      { set: { loss: 0.64 } },
+      20_000,
+      /^With gossip, \d+ rumor deliver(y was|ies were) missed instead of \d+/,
+    ],
     ['without-consensus', { do: 'cut' }, 12_000, /combining the shops’ counts would lose 0 sales instead of \d+/],
   ])('of %s say what they count after %o', async (id, act, time, sentence) => {
     expect((await compare(id, {}, [{ at: 7450, ...act }], time)).text).toMatch(sentence)

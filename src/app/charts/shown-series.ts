@@ -40,6 +40,8 @@ function listPairs({ shownWhen, showsAllOf }: Chart, series: readonly Series[], 
   if (!params) return series.map((each) => ({ ...each, otherProbe: each.probe }))
   const [own, other] = params
   if (showsAllOf !== undefined && own[showsAllOf] !== other[showsAllOf]) return []
+  const selected = series.find(({ probe }) => probe === own[showsAllOf ?? ''])
+  if (selected) return [{ ...selected, otherProbe: selected.probe }]
   const appliesToOther = shownWhen?.(other as never) ?? true
   return series.flatMap((each) =>
     each.probeFor || appliesToOther ? { ...each, otherProbe: each.probeFor?.(other) ?? each.probe } : [],

@@ -18,7 +18,7 @@ export function describeSetting(lab: AnyLab, name: string, value: ParamValue): s
 }
 
 /**
- * Says how the After run's settings differ from the Before run's, as it reads after "With": "TTL at 6 s instead of 1.5 s".
+ * Says how the After run's settings differ from the Before run's, as it reads after "With": "TTL at 6 s (was 1.5 s)".
  * Of the `changed` settings it names all or none, because any of them may cause the difference.
  */
 export function describeSettingChange(
@@ -31,7 +31,7 @@ export function describeSettingChange(
   return changed
     .map(
       (name) =>
-        `${describeSetting(lab, name, after[name]!)} instead of ${formatParamValue(lab.params[name], before[name]!)}`,
+        `${describeSetting(lab, name, after[name]!)} (was ${formatParamValue(lab.params[name], before[name]!)})`,
     )
     .join(' and ')
 }

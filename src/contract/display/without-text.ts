@@ -2,7 +2,14 @@ import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
 import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
-import { type Difference, formatFigure, listDifferences, type Selection, selectDifferences } from './differences.ts'
+import {
+  type Difference,
+  formatFigure,
+  formatMean,
+  listDifferences,
+  type Selection,
+  selectDifferences,
+} from './differences.ts'
 
 /** What two runs show at one instant. */
 export interface WithoutAccount {
@@ -24,21 +31,24 @@ const UNEQUAL_FAULTS = 'The faults differ: you dropped or delayed a message that
 
 const fillClause = ({ figure }: Pick<Difference, 'figure'>, count: number, value: string): string =>
   figure.text
-    .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => pluralize(Math.round(count), one, many))
+    .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => pluralize(count, one, many))
     .replace('{n}', value)
 
+/** Whether a figure's text counts good things, whose total says little. */
+export const isToldAsGap = ({ isBenefit, isShortfall }: Figure): boolean => Boolean(isBenefit ?? isShortfall)
+
 /** "5 fewer calls succeeded" */
-function tellGap(difference: Difference): string {
+function tellGap(difference: Difference, format = formatFigure): string {
   const { figure, gap, other, own } = difference
   const isMore = figure.isShortfall ? own < other : own > other
-  return fillClause(difference, gap, `${formatFigure(figure, gap)} ${isMore ? 'more' : 'fewer'}`)
+  return fillClause(difference, Number(format(figure, gap)), `${format(figure, gap)} ${isMore ? 'more' : 'fewer'}`)
 }
 
 /** "12 calls failed instead of 96". A price leaves out "instead of 0". */
-function tellValues(difference: Difference, omitsZero: boolean): string {
+function tellValues(difference: Difference, omitsZero: boolean, format = formatFigure): string {
   const { figure, other, own } = difference
-  const clause = fillClause(difference, own, formatFigure(figure, own))
-  return omitsZero && other === 0 ? clause : `${clause} instead of ${formatFigure(figure, other)}`
+  const clause = fillClause(difference, Number(format(figure, own)), format(figure, own))
+  return omitsZero && other === 0 ? clause : `${clause} instead of ${format(figure, other)}`
 }
 
 /** Joins a selection into one or two sentences that follow `opening`. `link` opens the second. */
@@ -70,7 +80,9 @@ const listAll = (
   other: RunOutcome,
   previous?: WithoutAccount,
 ): readonly Difference[] =>
-  listDifferences({ ...figuresOf(without), ...without.causes }, [own], [other], previous?.figures)
+  listDifferences({ ...figuresOf(without), ...without.causes }, [own], [other], previous?.figures).filter(
+    ({ figure: { definedBy = '' } }) => own.terms?.[definedBy] === other.terms?.[definedBy],
+  )
 
 /** The first gain that differs decides, unless a price outweighs it. Without a gain, the first price does. */
 function decide(
@@ -99,7 +111,7 @@ function weighMechanism(
     return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
   const kind = decide(without, differences, previous)
   const tell = (each: Difference): string =>
-    each.figure.isBenefit || each.figure.isShortfall ? tellGap(each) : tellValues(each, !(each.key in without.gains))
+    isToldAsGap(each.figure) ? tellGap(each) : tellValues(each, !(each.key in without.gains))
   if (kind === 'helps') {
     // If only the price reaches callers, the sentence starts with it.
     const experienced = differences.filter(({ figure }) => !figure.isInternal)
@@ -143,9 +155,9 @@ export function describeWithout(
 const tellChange = (each: Difference): string =>
   each.figure.unit || each.figure.isPeak ? tellValues(each, false) : tellGap(each)
 
-/** Tells one difference as a clause with both values, or with their gap for a shortfall. */
+/** Tells a difference of means as a clause with both values, or with their gap if the text counts good things. */
 export function describeLoss(lab: AnyLab, loss: Difference, params: ParamValues): string {
-  const clause = loss.figure.isShortfall ? tellGap(loss) : tellValues(loss, false)
+  const clause = isToldAsGap(loss.figure) ? tellGap(loss, formatMean) : tellValues(loss, false, formatMean)
   return fillTerms(clause, withoutOf(lab).terms?.(params as never))
 }
 
@@ -157,7 +169,7 @@ export const describeDifference = (lab: AnyLab, difference: Difference, params: 
 export function describeAmount(lab: AnyLab, figure: Figure, value: number, params: ParamValues): string {
   const amount = formatFigure(figure, value)
   if (figure.isShortfall) return `there were ${amount} ${figure.label.toLowerCase()}`
-  return fillTerms(fillClause({ figure }, value, amount), withoutOf(lab).terms?.(params as never))
+  return fillTerms(fillClause({ figure }, Math.round(value), amount), withoutOf(lab).terms?.(params as never))
 }
 
 function weighChange({ causes = {} }: Without, all: readonly Difference[], change: string): WithoutAccount {
@@ -171,7 +183,7 @@ function weighChange({ causes = {} }: Without, all: readonly Difference[], chang
 
 /**
  * Compares a run after a change of settings with the run before it, at the same instant. `change` reads after "With":
- * "a recovery timeout of 2 s instead of 5 s". `previous` is as for `describeWithout`.
+ * "recovery timeout at 2 s (was 5 s)". `previous` is as for `describeWithout`.
  */
 export function describeTuning(
   lab: AnyLab,

@@ -30,7 +30,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
   hint: ({ consumerState }) => (consumerState === 'up' ? 'Stop the consumers.' : ''),
   gains: {
     lost: {
-      label: 'Lost or overdue items',
+      label: 'Items lost or never served',
       causes: ['dropped'],
       text: '{n} {item was|items were} lost or overdue',
       read: (world, values, now) => probes.lost.read(world, values, now) + overdue.count(world, values, now),

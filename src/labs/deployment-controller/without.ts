@@ -14,6 +14,7 @@ export const without = defineWithout<typeof params, ReleaseWorld>({
   set: ({ strategy }) => ({ strategy: strategy === 'flagger' ? 'canary' : strategy, analysis: false, pipeline: false }),
   isOff: (values) => !hasCanaryAnalysis(values),
   hint: ({ newErrors }) => (newErrors === 0 ? 'Break version 2.' : ''),
+  furtherFault: { name: '0.5% errors in both versions', set: { oldErrors: 0.005, newErrors: 0.005 } },
   gains: {
     hurt: {
       label: 'Affected users',

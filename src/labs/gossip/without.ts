@@ -48,8 +48,8 @@ export const without = defineWithout<typeof params, GossipWorld>({
   },
   gains: {
     missed: {
-      label: 'Nodes missed',
-      text: 'the rumors missed {n} {node|nodes}',
+      label: 'Missed rumor deliveries',
+      text: '{n} rumor {delivery was|deliveries were} missed',
       read: countMisses,
       margin: 2,
       isNoisy: true,
@@ -106,8 +106,8 @@ export const without = defineWithout<typeof params, GossipWorld>({
   },
   causes: {
     overtaken: {
-      label: 'Nodes overtaken by the next rumor',
-      text: '{n} {was|were} still waiting when a new one began',
+      label: 'Deliveries overtaken by the next rumor',
+      text: '{n} {was|were} still pending when a new rumor began',
       read: ({ overtakenNodes }) => overtakenNodes,
       margin: 2,
       isNoisy: true,

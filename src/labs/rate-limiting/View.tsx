@@ -21,7 +21,9 @@ const gauges = ['background', 'patternCalls'].map((name) => <Gauge key={name} pa
 /** Shows who sends calls, whose calls the charted limiter rejects, and the load that reaches the backend. */
 export default function View({ compact = false, compared, data, speed }: LabViewProps) {
   const system = data as LimiterSystemData
-  const other = (compared as LimiterSystemData | undefined)?.rows[0]
+  const beside = compared as LimiterSystemData | undefined
+  // Counts over different windows cannot share a scale.
+  const other = beside?.window === system.window ? beside.rows[0] : undefined
   const { isUnlimited, now, senders } = system
   const sum = (count: (sender: Sender) => number): number => senders.reduce((all, sender) => all + count(sender), 0)
   const allowed = sum((sender) => sender.allowed)
@@ -57,7 +59,7 @@ export default function View({ compact = false, compared, data, speed }: LabView
                 system={system}
                 allowed={allowed}
                 isShort={layout.isLow && system.limits.length > 0}
-                otherPeak={other?.peak ?? 0}
+                other={other}
               />
             </Place>
           </>

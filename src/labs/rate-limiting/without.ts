@@ -51,6 +51,7 @@ export const without = defineWithout<typeof params, LimiterWorld>({
     peak: {
       label: 'Peak calls per window',
       isPeak: true,
+      definedBy: 'window',
       topic: 'load',
       isInternal: true,
       text: 'the backend received at most {n} {call|calls} in any {window}',
@@ -60,6 +61,7 @@ export const without = defineWithout<typeof params, LimiterWorld>({
     peakOfKey: {
       label: 'Peak calls per window',
       isPeak: true,
+      definedBy: 'window',
       topic: 'load',
       isInternal: true,
       text: 'the backend received at most {n} {call|calls} in any {window} for the key that is shown',
@@ -74,6 +76,7 @@ export const without = defineWithout<typeof params, LimiterWorld>({
       read: (world, values, now) => (isOnlyKey(values) ? countRecentCalls(world, values, now) : NaN),
       margin: PEAK_MARGIN,
       isPeak: true,
+      definedBy: 'window',
       topic: 'load',
       isInternal: true,
     },

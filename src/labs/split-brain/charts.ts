@@ -1,5 +1,5 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { bars, lines, metric, referenceLine, series, when } from '../../contract/declare.ts'
+import { bars, lines, metric, series, when } from '../../contract/declare.ts'
 import type { params } from './params.ts'
 
 const EMPTY = 'Nothing to show yet.'
@@ -16,10 +16,7 @@ const steps = { stepped: true, floor: 2 }
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
   bars('decisions', 'Writes', 'per second', EMPTY, decisions, { tall: true }),
-  lines('leaders', 'Concurrent leaders', '', EMPTY, [series('leaders', 'acting as leader')], {
-    ...steps,
-    marks: [referenceLine('expected', () => 1)],
-  }),
+  lines('leaders', 'Concurrent leaders', '', EMPTY, [series('leaders', 'acting as leader')], steps),
   lines('term', 'Highest term', '', EMPTY, [series('term', 'term')], steps),
   bars('reads', 'Reads', 'per second', EMPTY, [series('fresh', 'fresh', 'fine'), series('stale', 'stale', 'failed')]),
   lines('harm', 'Lost and conflicting writes', 'so far', EMPTY, harm, steps),

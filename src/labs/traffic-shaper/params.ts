@@ -214,7 +214,7 @@ export const params = defineParams({
       0,
       'Shaper rate',
       'Percentage of the link rate, or 0 to disable shaping. For HTB, this is the root rate.',
-      { step: 0.001, limits: { step: 1e-9, reason: 'a slow shaper can be on a fast link' } },
+      { step: 0.001, valueNames: { 0: 'Off' }, limits: { step: 1e-9, reason: 'a slow shaper can be on a fast link' } },
     ),
     shaperBurst: numberParam(
       3000,

@@ -14,6 +14,7 @@ export const without = defineWithout<typeof params, ShaperWorld>({
   set: { scheduler: 'fifo' },
   hint: ({ mislabelled, uploads, uploadsB }, { calls }) =>
     uploads + uploadsB === 0 && calls.state === 'good' && mislabelled !== 'uploads' ? 'Start some uploads.' : '',
+  furtherFault: { name: 'four uploads through a modem', set: { modem: true, uploads: 4 } },
   gains: {
     degraded: {
       label: 'Time with degraded calls',

@@ -35,7 +35,7 @@ const majority = series('majority', 'majority', 'dotted')
 
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
-  lines('sold', 'Sold', 'tickets', nobody, [...byWay, series('rights', 'quotas', 'fine'), majority], {
+  lines('sold', 'Tickets sold', 'in each sale', nobody, [...byWay, series('rights', 'quotas', 'fine'), majority], {
     showsAllOf: 'way',
     stepped: true,
     tall: true,

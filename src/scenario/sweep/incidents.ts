@@ -12,6 +12,8 @@ import { differingFrom, findTrouble, isTunable } from '../tuning.ts'
 export interface Incident {
   /** One of Play's faults. Undefined for those of the user's run. */
   readonly fault: Gesture | undefined
+  /** Present if no single control names the fault. */
+  readonly name?: string
   /** The same incident with different seeds and lengths. */
   readonly runs: readonly Scenario[]
   readonly until: Millis
@@ -53,7 +55,7 @@ function listEndings(lab: AnyLab, scenario: Scenario, opening: ParamValues): rea
 }
 
 /**
- * Lists the incidents on which settings are judged: the faults of the Before run, and then each of Play's.
+ * Lists the incidents on which settings are judged: the faults of the Before run, each of Play's, and the lab's further one.
  * They last longer if that run has long timers, as imported settings do.
  */
 export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[] {
@@ -83,11 +85,15 @@ export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[
     return { fault: undefined, ...vary(Math.min(first, opensAt + MAX_HEALTHY_TIME * scale), acts, length) }
   }
 
-  const others = listPlayFaults(lab, before.params).map(({ start, end }) => {
+  function inject(fault: Gesture, end?: Gesture): Incident {
     const length = FAULT_TIME * scale
-    const acts = [{ ...start, at: 0 }, ...(end ? [{ ...end, at: length }] : [])]
-    return { fault: start, ...vary(opensAt + HEALTHY_TIME * scale, acts, length) }
-  })
+    const acts = [{ ...fault, at: 0 }, ...(end ? [{ ...end, at: length }] : [])]
+    return { fault, ...vary(opensAt + HEALTHY_TIME * scale, acts, length) }
+  }
+
+  const others = listPlayFaults(lab, before.params).map(({ start, end }) => inject(start, end))
+  const further = lab.play?.without.furtherFault
+  if (further) others.push({ ...inject({ set: further.set }), name: further.name })
   const first = before.acts[findTrouble(lab, before.acts)]
   const last = before.acts.at(-1)
   return first && last ? [finishOwn(first.at, last.at), ...others] : others

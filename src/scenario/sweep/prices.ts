@@ -27,7 +27,7 @@ export interface Finding {
   readonly tried: readonly Incident[]
 }
 
-/** The price of the After run's settings, with the figures of one run that shows it. */
+/** The price of the After run's settings, with the most typical of the runs that show it. */
 export interface Catch extends Finding {
   readonly example?: { readonly after: Scenario; readonly until: Millis }
 }
@@ -56,15 +56,20 @@ export async function measure(
 
 const hasEnded = ({ figures }: Measured): boolean => Object.keys(figures).length > 0
 
-/** Returns the difference in a price's figure, if the first runs are worse in it. */
-export const findLoss = (
-  { key, figure }: Price,
-  own: readonly Measured[],
-  other: readonly Measured[],
-): Difference | undefined => listDifferences({ [key]: figure }, own, other).find(({ isBetter }) => !isBetter)
+/** Returns the difference in a price's figure and incident, if `params` do worse there than `reference`. */
+export async function findLoss(
+  judge: Judge,
+  { key, figure, incident }: Price,
+  params: ParamValues,
+  reference: ParamValues,
+): Promise<Price | undefined> {
+  const own = await measure(judge, incident, params)
+  const [difference] = listDifferences({ [key]: figure }, own, await measure(judge, incident, reference))
+  return difference?.isBetter === false ? { ...difference, incident } : undefined
+}
 
 /** A broken guarantee comes first, and then what callers experience. */
-function severityOf({ figure }: Difference): number {
+export function severityOf({ figure }: Difference): number {
   if (figure.isViolation) return 2
   return figure.isInternal ? 0 : 1
 }
@@ -81,7 +86,12 @@ const OWN_PREFERENCE = 2
 const weightOf = (price: Price): number => shareOf(price) * (isOwn(price) ? OWN_PREFERENCE : 1)
 
 /** Finds where `params` do worse than `reference`. Each incident offers the first of the lab's figures that is worse. */
-export async function findPrice(judge: Judge, params: ParamValues, reference: ParamValues): Promise<Finding> {
+export async function findPrice(
+  judge: Judge,
+  params: ParamValues,
+  reference: ParamValues,
+  isWanted?: (price: Price) => Promise<boolean>,
+): Promise<Finding> {
   const figures = judge.lab.play ? figuresOf(judge.lab.play.without) : {}
   const prices: Price[] = []
   const tried: Incident[] = []
@@ -91,35 +101,67 @@ export async function findPrice(judge: Judge, params: ParamValues, reference: Pa
     const own = await measure(judge, incident, params)
     if (!own.every(hasEnded)) continue
     tried.push(incident)
-    const loss = listDifferences(figures, own, other).find(({ figure, isBetter }) => !isBetter && !figure.isMomentary)
-    if (loss) prices.push({ ...loss, incident })
+    for (const loss of listDifferences(figures, own, other)) {
+      const { definedBy = '', isMomentary } = loss.figure
+      if (loss.isBetter || isMomentary || params[definedBy] !== reference[definedBy]) continue
+      if (isWanted && !(await isWanted({ ...loss, incident }))) continue
+      prices.push({ ...loss, incident })
+      break
+    }
   }
   prices.sort((a, b) => severityOf(b) - severityOf(a) || weightOf(b) - weightOf(a))
   return { price: prices[0], tried }
 }
 
-/** Finds the price of a change, and the most typical of the runs that show it. */
+/** Whether a timer that starts as the fault ends is still running at the end of an incident. */
+const outlasts = (timer: Millis, { runs, until }: Incident): boolean =>
+  runs.some(({ acts }) => (acts.at(-1)?.at ?? 0) + timer > until)
+
+/** Returns by how much `params` do worse than `reference` in each of a price's runs. */
+async function listGaps(
+  judge: Judge,
+  { key, figure, incident }: Price,
+  params: ParamValues,
+  reference: ParamValues,
+): Promise<readonly number[]> {
+  const own = await measure(judge, incident, params)
+  const other = await measure(judge, incident, reference)
+  const sign = figure.isBenefit ? -1 : 1
+  return own.map(({ figures }, run) => sign * (Number(figures[key]) - Number(other[run]?.figures[key])))
+}
+
+/** A loss is not over if it grows by this factor in a run that is half as long again. */
+const MIN_GROWTH = 1.1
+
+/** Whether a timer in `params` outlasts a price's incident, and its harm goes on. */
+export async function isCutShort(
+  judge: Judge,
+  price: Price,
+  params: ParamValues,
+  reference: ParamValues,
+): Promise<boolean> {
+  const { incident } = price
+  if (!outlasts(findLongestTimer(judge.lab, params, reference), incident)) return false
+  const gaps = await listGaps(judge, price, params, reference)
+  const run = gaps.findIndex((gap) => gap > 0)
+  if (run < 0) return false
+  const longer = { ...incident, runs: incident.runs.slice(run, run + 1), until: Math.round(1.5 * incident.until) }
+  const [later = NaN] = await listGaps(judge, { ...price, incident: longer }, params, reference)
+  return later > MIN_GROWTH * gaps[run]!
+}
+
+/** Finds the price of a change. Its incident lasts until the changed timers have expired, if their harm does. */
 export async function findCatch(judge: Judge, after: ParamValues, before: ParamValues): Promise<Catch> {
-  const finding = await findPrice(judge, after, before)
-  const { price, tried } = finding
-  if (!price) return finding
-  const findExample = async (incident: Incident) => {
-    const own = await measure(judge, incident, after)
-    const other = await measure(judge, incident, before)
-    const losses = incident.runs.flatMap((run, index) => {
-      const loss = findLoss(price, own.slice(index, index + 1), other.slice(index, index + 1))
-      return loss
-        ? { price: { ...loss, incident }, example: { after: { ...run, params: after }, until: incident.until } }
-        : []
-    })
-    return losses.toSorted((a, b) => Math.abs(a.price.gap - price.gap) - Math.abs(b.price.gap - price.gap))[0]
+  let { price, tried } = await findPrice(judge, after, before)
+  if (!price) return { price, tried }
+  if (await isCutShort(judge, price, after, before)) {
+    const until = price.incident.until + findLongestTimer(judge.lab, after, before)
+    price = (await findLoss(judge, { ...price, incident: { ...price.incident, until } }, after, before)) ?? price
   }
-  const typical = await findExample(price.incident)
-  if (!typical) return finding
-  // The harm of a timer that outlasts the incident is not over at the incident's end.
-  const { after: run, until } = typical.example
-  const timer = findLongestTimer(judge.lab, after, before)
-  const isCutShort = (run.acts.at(-1)?.at ?? 0) + timer > until
-  const whole = isCutShort ? await findExample({ ...price.incident, runs: [run], until: until + timer }) : undefined
-  return { ...(whole ?? typical), tried }
+  const { gap: mean, incident } = price
+  const distances = (await listGaps(judge, price, after, before)).map((gap) =>
+    gap > 0 ? Math.abs(gap - mean) : Infinity,
+  )
+  const typical = incident.runs[distances.indexOf(Math.min(...distances))]!
+  return { price, tried, example: { after: { ...typical, params: after }, until: incident.until } }
 }

@@ -26,7 +26,20 @@ test('without the limiter, the backend is not over a limit', () => {
   const burst = { at: 1000, do: 'burst', with: { calls: 100, user: 1 } }
   const run = play(begin({ focus: 'tokenBucket', pattern: 'none', background: 0, limiting: false }, [burst]), 1500)
   const system = readSystem(run.world, run.params, run.now)
-  const markup = renderToStaticMarkup(<Backend system={system} allowed={100} otherPeak={0} isShort={false} />)
+  const markup = renderToStaticMarkup(<Backend system={system} allowed={100} other={undefined} isShort={false} />)
   expect(markup).toContain('limit (off)')
   expect(markup).not.toContain('over limit')
+})
+
+test('two compared runs draw the backend against one limit, so a larger bucket does not enlarge it', () => {
+  const [small, large] = [10, 1000].map((capacity) => {
+    const run = play(begin({ focus: 'tokenBucket', pattern: 'none', capacity }), 1500)
+    return readSystem(run.world, run.params, run.now)
+  })
+  const markup = renderToStaticMarkup(
+    <PictureControlsContext value={{ ...NO_CONTROLS, hasSliders: true }}>
+      <Backend system={large!} allowed={0} other={small!.rows[0]} isShort={false} />
+    </PictureControlsContext>,
+  )
+  expect(markup).toContain(`stricter limit <span>${small!.rows[0]!.bound} in`)
 })

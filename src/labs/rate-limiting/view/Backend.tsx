@@ -11,20 +11,21 @@ const MIN_PILE = 25
 interface BackendProps {
   readonly system: LimiterSystemData
   readonly allowed: number
-  /** The peak of the compared run, which is drawn on the same scale. */
-  readonly otherPeak: number
+  /** The compared run, which is drawn on the same scale and, in Play, against the same limit. */
+  readonly other: LimiterSystemData['rows'][number] | undefined
   /** The box has room for only a count and its pile. */
   readonly isShort: boolean
 }
 
 /** Draws one window's calls against the backend's capacity or, if that is unknown, the limiter's own limit. */
-export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
+export function Backend({ allowed, isShort, other, system }: BackendProps) {
   // Play follows the latest window. A lesson or a task judges the busiest one.
   const showsPeak = !usePictureControls().hasSliders
   const { capacity, isLimiting, limits, now, received, rows, senders, window } = system
   const { bound, peak, peakAt } = rows[0]!
   const isKnown = capacity > 0
-  const most = isKnown ? capacity : bound
+  const stricter = other && !showsPeak ? Math.min(bound, other.bound) : bound
+  const most = isKnown ? capacity : stricter
   if (isShort || senders.length > 1 || most === Infinity)
     return (
       <ServiceBox title="Backend" note={`${formatCount(allowed, 'calls')} received`} object="backend">
@@ -34,7 +35,10 @@ export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
   const count = showsPeak ? peak : received
   const excess = Math.max(0, count - most)
   // Without the limiter, its limit is only a mark to compare with.
-  const hasLimit = isKnown || isLimiting
+  const hasLimit = isKnown || (isLimiting && most === bound)
+  const borrowed = bound === Infinity ? 'built-in limit' : 'stricter limit'
+  const limit = most < bound ? borrowed : 'rate limit'
+  const mark = isLimiting ? limit : 'limit (off)'
   const isOver = hasLimit && (received > most || (peak > most && now - peakAt < window))
   return (
     <ServiceBox
@@ -42,7 +46,7 @@ export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
       state={isOver ? ['failed', isKnown ? 'overloaded' : 'over limit'] : undefined}
       note={
         <>
-          <i className="limiter-limit" /> {isKnown ? 'can handle' : isLimiting ? 'limit' : 'limit (off)'}{' '}
+          <i className="limiter-limit" /> {isKnown ? 'can handle' : mark}{' '}
           <span>
             {formatNumber(most)} in {formatDuration(window)}
           </span>
@@ -66,7 +70,7 @@ export function Backend({ allowed, isShort, otherPeak, system }: BackendProps) {
           ['free', Math.max(0, most - count)],
           ['failed', excess],
         ]}
-        capacity={growCapacity(1.25 * most, count, otherPeak)}
+        capacity={growCapacity(1.25 * most, count, other?.peak ?? 0)}
         limit={most}
         object="load"
       />

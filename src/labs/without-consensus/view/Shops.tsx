@@ -50,7 +50,8 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   const isCut = shops.together < count
   const good = `${formatNumber(isSale ? correct + incorrect : correct)} of ${formatNumber(all)}`
   const bad = `${formatNumber(incorrect)} ${isSale ? 'oversold' : 'lost'}`
-  const title = isSale ? 'Tickets sold' : 'Likes counted'
+  const sold = shops.sale > 0 ? `Sold in sale ${shops.sale + 1}` : 'Tickets sold'
+  const title = isSale ? sold : 'Likes counted'
   // The CRDT's count is the least scale, so that a run can be compared with it.
   const merged = shops.columns.find(({ way }) => way === 'merge')!
   const most = Math.max(correct + incorrect, merged.correct + merged.incorrect, isSale ? 1.5 * all : 1)

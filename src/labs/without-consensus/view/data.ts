@@ -30,6 +30,8 @@ export interface StrategyColumn extends StrategyResult {
 export interface ShopsViewData {
   readonly columns: readonly StrategyColumn[]
   readonly now: Millis
+  /** The number of finished sales. */
+  readonly sale: number
   readonly messages: readonly TracedMessage[]
   readonly open: readonly boolean[]
   /** The number of shops on the first side of the partition, or all shops if there is none. */
@@ -52,6 +54,7 @@ function read(world: ShopWorld, params: ShopParams, now: Millis): ShopsViewData 
       return { way, ...result, all, localValues: states.map((_, shop) => localValue(world, way, shop, params)) }
     }),
     now,
+    sale: world.sale,
     messages: messagesBetween(replicas.messages, now - RECENT, now),
     open: states.map((_, shop) => isRunning(replicas, shop)),
     together: replicas.partitioned && side > 0 ? side : states.length,

@@ -1,7 +1,6 @@
 import './without.css'
 import { useContext, useRef, useState } from 'react'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
-import type { WithoutAccount } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { useWidth } from '../../../../view/use-width.ts'
@@ -14,7 +13,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
-import { useTuningTitles } from '../tuning/use-titles.ts'
+import { RunTitle } from '../tuning/RunTitle.tsx'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
@@ -38,12 +37,10 @@ export interface PairedViewsProps {
 
 /** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
 export default function PairedViews({ pairing, lab, tab, natural, compact }: PairedViewsProps) {
-  const account = usePairedRun(lab, pairing)
   const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
   const diagram = useSession(({ frame }) =>
     tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
   )
-  const titles = useTuningTitles(lab)
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
   const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
   const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
@@ -51,10 +48,22 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
   const style = { '--picture-height': `${height}px` } as React.CSSProperties
   if (name === undefined) return null
   const isTuning = pairing === 'before'
-  const own = <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? titles.after : `With ${name}`} />
+  const own = (
+    <Picture
+      lab={lab}
+      tab={tab}
+      compact={compact}
+      title={isTuning ? <RunTitle lab={lab} run="After" /> : `With ${name}`}
+    />
+  )
   const other = (
     <DisplayedRunContext value={useBaselineRun}>
-      <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? titles.before : `Without ${name}`} />
+      <Picture
+        lab={lab}
+        tab={tab}
+        compact={compact}
+        title={isTuning ? <RunTitle lab={lab} run="Before" /> : `Without ${name}`}
+      />
     </DisplayedRunContext>
   )
   return (
@@ -69,8 +78,9 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
         <TabView lab={lab} tab={tab} natural={natural} />
       )}
       <Account
-        account={account}
-        lead={isTuning ? 'So far: ' : ''}
+        lab={lab}
+        pairing={pairing}
+        lead={isTuning ? 'Up to now: ' : ''}
         waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`}
       />
       {isTuning && <Catch lab={lab} />}
@@ -90,7 +100,7 @@ function Picture({
   tab,
   compact,
   title,
-}: Omit<PairedViewsProps, 'natural' | 'pairing'> & { readonly title: string }) {
+}: Omit<PairedViewsProps, 'natural' | 'pairing'> & { readonly title: React.ReactNode }) {
   const root = useRef<HTMLElement>(null)
   const width = useWidth(root)
   const isOwn = useContext(DisplayedRunContext) === useSession
@@ -124,14 +134,14 @@ function Picture({
   )
 }
 
-interface AccountProps {
-  readonly account: WithoutAccount | undefined
+interface AccountProps extends Pick<PairedViewsProps, 'lab' | 'pairing'> {
   readonly lead: string
   readonly waiting: string
 }
 
 /** Screen readers hear the sentence while the run is paused, when its figures hold still. */
-function Account({ account, lead, waiting }: AccountProps) {
+function Account({ lab, pairing, lead, waiting }: AccountProps) {
+  const account = usePairedRun(lab, pairing)
   const share = useBaselineRun(({ frame }) => frame?.underway?.share)
   const playing = useSession((state) => state.playing)
   return (

@@ -26,7 +26,7 @@ export function Catch({ lab }: { readonly lab: AnyLab }) {
           type="button"
           className="button small"
           aria-disabled={isShown}
-          data-hint="Open this incident as Before and After. Undo returns to your run."
+          data-hint="Open the most typical of these runs as Before and After. Undo returns to your run."
           onClick={isShown ? undefined : showCatch}
         >
           {isShown ? 'Shown' : 'Show me'}

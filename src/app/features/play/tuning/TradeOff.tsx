@@ -1,13 +1,12 @@
 import './trade-off.css'
 import { formatRoundedDuration } from '../../../../base/units.ts'
-import { formatMean } from '../../../../contract/display/differences.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param } from '../../../../contract/param.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
 import { useTradeOff } from './store.ts'
 import { TradeOffBars } from './TradeOffBars.tsx'
 import { TradeOffLine } from './TradeOffLine.tsx'
-import { describeTried, nameIncident, namePrice } from './trade-off-text.ts'
+import { describeChange, describeTried, nameIncident, namePrice } from './trade-off-text.ts'
 
 const SIDES = { low: 'Too low', high: 'Too high' } as const
 
@@ -21,8 +20,9 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
   const { change, charts, failure, isDone } = useTradeOff()
   const title = `Trade-off of ${lab.params[setting].label}`
   const isCurrent = change?.setting === setting
+  const drop = charts.some(({ price }) => price?.figure.isBenefit) ? ' A drop counts from the best result.' : ''
   const note = isDone
-    ? 'Lower is better. Each value is the mean of three runs with a fault, its end and the recovery.'
+    ? `Lower is better. Each value is the mean of three whole incidents.${drop}`
     : 'Simulating whole incidents…'
   return (
     <figure
@@ -53,7 +53,7 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
   const param: Param = lab.params[change.setting]
   const lead = side && <b>{SIDES[side]}: </b>
   if (!price) {
-    const verdict = side || isFirst ? 'No price found' : 'No other price found'
+    const verdict = side || isFirst ? 'No harm in the incidents tried' : 'No other harm in the incidents tried'
     return (
       <div className="trade-off-chart" data-side={side}>
         <p className="trade-off-title">
@@ -67,6 +67,7 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
     )
   }
   const { figure, incident } = price
+  const isUnavoidable = figure.isViolation && chart.points.every(({ mean }) => mean > 0)
   return (
     <div className="trade-off-chart" data-side={side}>
       <p className="trade-off-title">
@@ -74,13 +75,11 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
           {lead}
           {namePrice(price)}
         </span>
-        <b className="trade-off-change">
-          {formatMean(figure, chart.before)} <span aria-hidden>→</span>
-          <span className="unseen">before, and after</span> {formatMean(figure, chart.after)}
-        </b>
+        <b className="trade-off-change">{describeChange(figure, chart)}</b>
       </p>
       <p>
-        With {nameIncident(lab, incident)}, in runs of {formatRoundedDuration(incident.until)}
+        With {nameIncident(lab, incident)}, in runs of {formatRoundedDuration(incident.until)}.
+        {isUnavoidable && <b> No value tried prevents this.</b>}
       </p>
       {param.kind === 'number' ? (
         <TradeOffLine param={param} change={change} chart={chart} figure={figure} />

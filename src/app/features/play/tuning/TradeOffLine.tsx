@@ -19,9 +19,26 @@ const BOTTOM = TOP + HEIGHT
 /** Marks that are closer than this part of the width have their labels on either side. */
 const CLOSE = 0.3
 
-/** The labelled places on the track. Long labels leave room for the ends and the middle only. */
-const TICKS: readonly number[] = [0, 0.25, 0.5, 0.75, 1]
-const MAX_TICK_CHARACTERS = 36
+/** The places on the track that are labelled if they have room, most important first. */
+const TICKS: readonly number[] = [0, 1, 0.5, 0.25, 0.75]
+/** The part of the narrowest chart's width that one character of a label takes. */
+const CHARACTER = 0.028
+/** The part of the width that sets a value such as Off apart from the curve. */
+const NAMED_GAP = 0.16
+
+interface Tick {
+  readonly x: number
+  readonly label: string
+}
+
+/** Leaves out each tick whose label would touch an earlier one. The label at the right end lies left of its tick. */
+function fitTicks(ticks: readonly Tick[]): readonly Tick[] {
+  const reach = ({ x, label }: Tick): number => CHARACTER * (x === 1 ? label.length - 1 : label.length / 2)
+  const fitted: Tick[] = []
+  for (const tick of ticks)
+    if (fitted.every((other) => Math.abs(tick.x - other.x) > reach(tick) + reach(other) + CHARACTER)) fitted.push(tick)
+  return fitted
+}
 
 const percent = (share: number): string => `${share * 100}%`
 
@@ -30,35 +47,51 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
   const axis = axisOf(param, change)
   const points = chart.points.filter(({ mean }) => Number.isFinite(mean))
   const highest = Math.max(chart.before || 0, ...points.map(({ mean }) => mean))
-  const xOf = (value: ParamValue | undefined): number => axis.indexOf(Number(value)) / axis.last || 0
+  const isNamed = (value: ParamValue | undefined): boolean => param.valueNames?.[Number(value)] !== undefined
+  const gap = isNamed(axis.valueAt(0)) ? NAMED_GAP : 0
+  const xOf = (value: ParamValue | undefined): number =>
+    isNamed(value) ? 0 : gap + (1 - gap) * (axis.indexOf(Number(value)) / axis.last || 0)
+  const named = points.find(({ value }) => isNamed(value))
+  const curve = points.filter((point) => point !== named)
+  const last = chart.keepsRising ? curve.at(-1) : undefined
   const yOf = (mean: number): number => BOTTOM - HEIGHT * (mean / highest || 0)
   const before = xOf(change.before[change.setting])
   const after = xOf(change.after[change.setting])
   const labelOf = (value: ParamValue): string => formatParamValue(param, value)
-  const ticks = TICKS.map((share) => axis.valueAt(Math.round(share * axis.last)))
-  const hasRoom = ticks.map(labelOf).join('').length <= MAX_TICK_CHARACTERS
-  const labelled = new Set(ticks.filter((_, index) => hasRoom || index % 2 === 0))
+  const stops = [...TICKS.map((share) => Math.round(share * axis.last)), ...(gap > 0 ? [1] : [])]
+  const ticks = fitTicks(stops.map(axis.valueAt).map((value) => ({ x: xOf(value), label: labelOf(value) })))
   return (
     <>
       <svg className="trade-off-line" height={BOTTOM + 18} aria-hidden>
-        <line x2="100%" y1={BOTTOM} y2={BOTTOM} />
+        <line x1={percent(gap)} x2="100%" y1={BOTTOM} y2={BOTTOM} />
         {[...new Set([0, highest])].map((mean) => (
-          <text key={mean} x={-7} y={yOf(mean) + 3} textAnchor="end">
+          <text key={mean} x={-7} y={yOf(mean) + 1} textAnchor="end">
             {formatMean(figure, mean)}
           </text>
         ))}
-        {[...labelled].map((value) => (
-          <svg key={value} x={percent(xOf(value))} y={BOTTOM} aria-hidden>
+        {ticks.map(({ x, label }) => (
+          <svg key={x} x={percent(x)} y={BOTTOM} aria-hidden>
             <line y2={4} />
-            <text x={xOf(value) === 1 ? 8 : 0} y={15} textAnchor={xOf(value) === 1 ? 'end' : 'middle'}>
-              {labelOf(value)}
+            <text x={x === 1 ? 8 : 0} y={15} textAnchor={x === 1 ? 'end' : 'middle'}>
+              {label}
             </text>
           </svg>
         ))}
         <Marks before={before} after={after} />
         <svg viewBox={`0 0 1 ${BOTTOM}`} height={BOTTOM} preserveAspectRatio="none" aria-hidden>
-          <polyline points={points.map(({ value, mean }) => `${xOf(value)},${yOf(mean)}`).join(' ')} />
+          <polyline points={curve.map(({ value, mean }) => `${xOf(value)},${yOf(mean)}`).join(' ')} />
         </svg>
+        {named && <rect x={-3} y={yOf(named.mean) - 3} width={6} height={6} />}
+        {last && (
+          <g>
+            <svg x={percent(xOf(last.value))} y={yOf(last.mean)} aria-hidden>
+              <path d="M3 -3L13 -13M7 -13h6v6" />
+            </svg>
+            <text x="100%" dx={8} y={TOP + HEIGHT / 2} textAnchor="end">
+              keeps rising
+            </text>
+          </g>
+        )}
         {Number.isFinite(chart.before) && (
           <circle className="before" cx={percent(before)} cy={yOf(chart.before)} r={3} />
         )}
@@ -66,6 +99,7 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
       </svg>
       <p className="unseen">
         {points.map(({ value, mean }) => `${formatMean(figure, mean)} at ${labelOf(value)}`).join(', ')}.
+        {last && ' It keeps rising beyond that.'}
       </p>
     </>
   )

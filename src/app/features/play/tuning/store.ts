@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { Millis } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { serializeActs } from '../../../../scenario/act-text.ts'
 import { type Scenario, withSettings } from '../../../../scenario/scenario.ts'
@@ -48,14 +49,19 @@ const createJudge = (lab: AnyLab, before: Scenario, signal: AbortSignal): Judge 
   run: (sweep) => runInTurn(sweep, signal),
 })
 
+/** A slider must rest this long before the sweeps start again, because they would slow the redrawing of After. */
+const REST: Millis = 250
+
 async function judgeChange(judge: Judge, change: SettingChange): Promise<void> {
   const previous = useTradeOff.getState()
   const isSameSetting = previous.change?.setting === change.setting
   const earlier = isSameSetting ? previous.charts.map((chart) => ({ ...chart, after: NaN })) : []
   useTradeOff.setState({ change, charts: earlier, isDone: false }, true)
-  useTradeOff.setState({ caught: await findCatch(judge, change.after, change.before) })
+  if (isSameSetting) await new Promise((resolve) => setTimeout(resolve, REST))
+  const caught = await findCatch(judge, change.after, change.before)
+  useTradeOff.setState({ caught })
   const charts: TradeOffChart[] = []
-  for await (const chart of chartTradeOff(judge, change)) {
+  for await (const chart of chartTradeOff(judge, change, caught.price)) {
     charts.push(chart)
     useTradeOff.setState({ charts: [...charts, ...earlier.slice(charts.length)] })
   }

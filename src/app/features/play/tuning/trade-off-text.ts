@@ -1,14 +1,18 @@
 import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
+import { formatMean } from '../../../../contract/display/differences.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
-import { describeLoss } from '../../../../contract/display/without-text.ts'
+import { describeLoss, isToldAsGap } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
+import type { Figure } from '../../../../contract/without.ts'
 import type { Incident } from '../../../../scenario/sweep/incidents.ts'
 import type { Catch, Price } from '../../../../scenario/sweep/prices.ts'
+import type { TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
 
 /** Names an incident by its control, as it reads after "with". */
-export function nameIncident(lab: AnyLab, { fault }: Incident): string {
+export function nameIncident(lab: AnyLab, { fault, name }: Incident): string {
+  if (name) return name
   if (!fault) return 'your load and faults'
   const [dial] = Object.entries(fault.set ?? {})
   return dial ? describeSetting(lab, ...dial) : `“${lab.acts[fault.do ?? '']?.label}”`
@@ -16,25 +20,30 @@ export function nameIncident(lab: AnyLab, { fault }: Incident): string {
 
 /** Names a chart's figure so that less is better. */
 export const namePrice = ({ figure }: Price): string =>
-  figure.isBenefit ? `Shortfall in ${inSentence(figure.label)}` : figure.label
+  figure.isBenefit ? `Drop in ${inSentence(figure.label)}` : figure.label
+
+/** Gives a chart's figures for Before and After in the form that the catch uses. */
+export function describeChange(figure: Figure, { before, after }: TradeOffChart): string {
+  const [from, to] = [before, after].map((mean) => formatMean(figure, mean))
+  if (!Number.isFinite(after - before)) return ''
+  if (from === to) return 'No change'
+  if (!isToldAsGap(figure)) return `${from} → ${to}`
+  return `After: ${after > before ? '+' : '−'}${formatMean(figure, Math.abs(after - before))}`
+}
 
 /** Says which incidents showed no price. */
 export function describeTried(lab: AnyLab, tried: readonly Incident[]): string {
   if (tried.length === 0) return 'The incidents could not be simulated to their end. Try a lower load.'
-  return `Tried: ${formatList(tried.map((incident) => nameIncident(lab, incident)))}. Another fault may show one.`
+  return `Tried: ${formatList(tried.map((incident) => nameIncident(lab, incident)))}. Other faults may still do harm.`
 }
 
 /** Tells the price of After's settings as a heading and a sentence. It never recommends a value. */
-export function describeCatch(
-  lab: AnyLab,
-  { example, price, tried }: Catch,
-  after: ParamValues,
-): readonly [string, string] {
+export function describeCatch(lab: AnyLab, { price, tried }: Catch, after: ParamValues): readonly [string, string] {
   if (!price) return [tried.length > 0 ? 'No catch found.' : 'Not tested.', describeTried(lab, tried)]
   const loss = describeLoss(lab, price, after)
-  const length = formatRoundedDuration(example?.until ?? price.incident.until)
+  const length = formatRoundedDuration(price.incident.until)
   const trial = price.incident.fault
-    ? `In a separate run of ${length} with ${nameIncident(lab, price.incident)}`
-    : `When your incident was replayed through its recovery (${length})`
+    ? `With ${nameIncident(lab, price.incident)} (mean of three separate runs of ${length})`
+    : `Over your whole incident and its recovery (mean of three runs of ${length})`
   return ['The catch:', `${trial}, ${loss}.`]
 }
