@@ -17,10 +17,13 @@ interface RecordedPath {
 export class FlowPaths {
   /** Oldest first. A search from the end is faster than a map, because most steps continue the newest path. */
   #paths: RecordedPath[] = []
+  /** Subjects are usually numbered in order, so a new one needs no search. */
+  #highest = -Infinity
 
   /** Appends a step to a subject's path, unless it was already recorded before a rewind. */
   add(diagram: string, subject: number, part: string, time: Millis, event: number): void {
-    const steps = this.#stepsOf(diagram, subject)
+    const steps = subject > this.#highest ? undefined : this.#stepsOf(diagram, subject)
+    if (subject > this.#highest) this.#highest = subject
     if (steps === undefined) {
       this.#paths.push({ diagram, subject, time, steps: [{ part, event }] })
       if (this.#paths.length > MAX_PATHS) this.#paths.shift()
