@@ -70,8 +70,8 @@ export interface Conventions {
   readonly unsupported?: RegExp
   /** Interprets a flowchart's step. `steps` are all its nodes, and `written` has the actions that the design already takes. */
   step?(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined
-  /** Words for an event that the mechanism cannot observe, and so no reason for an arrow to fire. Needs the flag `g`. */
-  readonly unobservable?: { readonly words: RegExp; readonly reason: string } | undefined
+  /** Words for an event that the mechanism cannot observe. An arrow that relies on them runs as released, but is quoted. */
+  readonly unobservable?: { readonly words: RegExp; readonly reason: string }
   /** What differs in a task, where a convention must not supply what the learner is asked for. */
   readonly inTask?: Partial<Conventions> & {
     /** The rules whose phrases leave out their condition. Those phrases are read by their words. */

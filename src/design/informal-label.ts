@@ -34,10 +34,7 @@ function interpretAlternative(
   { vocabulary }: CompileContext,
   { isNegated = false, repeated = [] }: LabelOptions,
 ): readonly string[] | undefined {
-  const { unobservable } = vocabulary.conventions
-  const observed = unobservable ? text.replace(unobservable.words, '') : text
-  if (observed !== text && observed.trim() === '') return undefined
-  const words = readWords(observed, isNegated)
+  const words = readWords(text, isNegated)
   const rules = vocabulary.conventions.transition({ ...ends, words })
   if (rules === undefined || rules.length === 0) return rules
   const readsAlike = (other: string): boolean =>

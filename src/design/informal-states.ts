@@ -199,11 +199,6 @@ class StateInterpreter {
   #readByWords(label: OutlineLabel, text: string): readonly OutlineLabel[] {
     const from = this.#box(label.from).label
     const to = this.#box(label.to!).label
-    const { unobservable } = this.#context.vocabulary.conventions
-    const explain = (words: string): string =>
-      unobservable && words.match(unobservable.words)
-        ? `“${words}” never fires, because ${unobservable.reason}. Choose when ${from} changes to ${to}.`
-        : describeUnclear(words, from, to)
     const leavingTarget = this.#outline.labels.filter((other) => other.from === label.to && other.to !== label.to)
     const repeated = leavingTarget.flatMap((other) => (other.to && readWords(other.text).duration) || [])
     if (this.lease) repeated.push(this.lease.duration)
@@ -212,16 +207,32 @@ class StateInterpreter {
     if (rules.length > 0) {
       const isWhole = unclear.length === 0
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
+      this.#quoteUnobservable(label, rules, (rest) => interpretLabel(rest, ends, this.#context, { repeated }).rules)
       const added = `${label.from} --> ${label.to} : `
-      for (const part of unclear) this.#diagnostics.askForLine(label.line, explain(part), part, added)
+      for (const part of unclear) this.#diagnostics.askForLine(label.line, describeUnclear(part, from, to), part, added)
       return rules.map((rule) => ({ ...label, text: rule }))
     }
     if (unclear.length === 0)
       return this.#withoutEffect(label, ends.isLoop ? `stays in ${from}` : 'never happens in this lab')
     const error = findRuleError(label.text, this.#context)
     if (label.text !== '' && (!error || error.replacement !== undefined)) return [label]
-    this.#diagnostics.ask(label.line, explain(label.text), label.text)
+    this.#diagnostics.ask(label.line, describeUnclear(label.text, from, to), label.text)
     return [{ ...label, inert: 'ignored' }]
+  }
+
+  /** Quotes a label that gets one of its rules only from an event that the mechanism cannot observe. */
+  #quoteUnobservable(
+    { from, line, text, to = from }: OutlineLabel,
+    rules: readonly string[],
+    interpret: (text: string) => readonly string[],
+  ): void {
+    const { unobservable } = this.#context.vocabulary.conventions
+    if (!unobservable?.words.test(text)) return
+    const stated = interpret(text.split(unobservable.words).join(''))
+    const supplied = rules.find((rule) => !stated.includes(rule))
+    if (supplied === undefined) return
+    const message = `In “${text}”, ${unobservable.reason}. It runs as “${supplied}” instead, so draw that trigger.`
+    this.#diagnostics.addIdle(line, message, text, { from, to })
   }
 }
 

@@ -8,15 +8,14 @@ import { interpretSteps } from './informal-steps.ts'
 import type { DiagramOutline } from './outline.ts'
 import { createCompileContext } from './scope.ts'
 
-/** `isCurrent` is false for the run of a task that an earlier release has linked to. */
-export function toTaskVocabulary(vocabulary: DesignVocabulary, isCurrent: boolean): DesignVocabulary {
+export function toTaskVocabulary(vocabulary: DesignVocabulary): DesignVocabulary {
   const { withoutPhrases = [], ...changes } = vocabulary.conventions.inTask ?? {}
   const phrases = Object.entries(vocabulary.phrases).filter(([rule]) => !withoutPhrases.includes(rule))
   return {
     ...vocabulary,
     isTask: true,
     phrases: Object.fromEntries(phrases),
-    conventions: { ...vocabulary.conventions, ...changes, ...(!isCurrent && { unobservable: undefined }) },
+    conventions: { ...vocabulary.conventions, ...changes },
   }
 }
 

@@ -1,6 +1,6 @@
 import type { DesignParts } from '../contract/design/design-parts.ts'
 import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design/design-slot.ts'
-import { TASK_MARKER, withoutTaskMarker } from '../contract/design/task-marker.ts'
+import { withoutTaskMarker } from '../contract/design/task-marker.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'
@@ -42,7 +42,7 @@ function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagn
  */
 export function parseDesign(source: string, usual: DesignVocabulary, scope: ValueScope): ParsedDesign {
   const text = withoutTaskMarker(source)
-  const vocabulary = text === source ? usual : toTaskVocabulary(usual, source.endsWith(TASK_MARKER))
+  const vocabulary = text === source ? usual : toTaskVocabulary(usual)
   const version = declaredVersionOf(text)
   const parsed = parseAs(version === 2, text, vocabulary, scope)
   if (version !== undefined || parsed.diagnostics.length === 0) return parsed

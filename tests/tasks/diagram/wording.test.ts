@@ -25,10 +25,10 @@ test.each([
   ['distributed-lock', 'Held --> Free: lease never expires', 'unclear', 'after ttl'],
   ['distributed-lock', 'Held --> Free: lease expires without renewal', 'after ttl', 'after ttl'],
   ['distributed-lock', 'Held --> Free: no heartbeat', 'after ttl', 'after ttl'],
-  ['distributed-lock', 'Held --> Free: holder crashes', 'unclear', 'after ttl'],
-  ['distributed-lock', 'Held --> Free: the client dies', 'unclear', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: holder crashes', 'after ttl', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: the client dies', 'after ttl', 'after ttl'],
   ['distributed-lock', 'Held --> Free: lease of a crashed holder expires', 'after ttl', 'after ttl'],
-  ['distributed-lock', 'Held --> Free: holder crashes\n%% reading: task', 'unclear', 'after ttl'],
+  ['distributed-lock', 'Held --> Free: holder crashes\n%% reading: task', 'after ttl', 'after ttl'],
   ['circuit-breaker', 'Open --> HalfOpen', 'unclear', 'after openWait'],
   ['circuit-breaker', 'Open --> HalfOpen: retry without waiting', 'unclear', 'after openWait'],
   ['circuit-breaker', 'Open --> HalfOpen: cooldown is over', 'after openWait', 'after openWait'],
@@ -110,16 +110,19 @@ test('a flowchart does not get the transitions that it omits', async () => {
   expect(await check('1.1', design)).toMatchObject({ verdict: 'failed' })
 })
 
-test('a lock that sees a crash fails, and is told why', async () => {
+test.each([
+  ['holder crashes', true],
+  ['crash', true],
+  ['the client dies', true],
+  ['lease of a crashed holder expires', false],
+])('a lock with “%s” stays solved, and is told if only the crash gave it a timer', async (label, isQuoted) => {
   const design =
     'stateDiagram-v2\n[*] --> Free\nFree --> Held: acquire\nHeld --> Free: the holder releases it\n' +
-    'Held --> Held: holder sends extend\nHeld --> Free: holder crashes'
-  expect(await check('3.2', design)).toMatchObject({
-    verdict: 'failed',
-    reason: expect.stringMatching(
-      /“holder crashes” never fires, because the lock service cannot.*triggers for an arrow/,
-    ),
-  })
+    `Held --> Held: holder sends extend\nHeld --> Free: ${label}`
+  const { verdict, reason } = await check('3.2', design)
+  expect(verdict).toBe('solved')
+  const quote = new RegExp(`“${label}”, the crash itself does nothing.*“after ttl”.*triggers for an arrow`)
+  expect(quote.test(reason)).toBe(isQuoted)
 })
 
 test('a verdict quotes every box that does nothing, and offers the editor’s actions', async () => {

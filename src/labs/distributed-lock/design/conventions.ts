@@ -87,8 +87,8 @@ export const conventions: Conventions = {
     },
     transition: taskTransition,
     unobservable: {
-      words: /crash(?:e[sd])?|\bdies\b/gi,
-      reason: 'the lock service cannot tell a crashed holder from one that is still working',
+      words: /crash(?:e[sd])?|\bdies\b/i,
+      reason: 'the crash itself does nothing, because the lock service cannot see it',
     },
     withoutPhrases: ['extend [valid]', 'release [valid]'],
   },
